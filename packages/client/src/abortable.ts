@@ -6,7 +6,7 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Runs `work` and waits for it until the signal aborts. The work itself goes on. */
+/** Runs `work` and rejects early if the signal aborts. The work itself is not cancelled. */
 export async function abortable<T>({ signal }: CallOptions, work: () => Promise<T>): Promise<T> {
   if (signal === undefined) return work();
   signal.throwIfAborted();

@@ -5,7 +5,7 @@ import type { BatchMessage, SendMessage, SendOutcome } from "./diagnostics.ts";
 import { Producer } from "./producer/producer.ts";
 import { startLeaders } from "./producer/scripted-leaders.test.ts";
 
-test("a tracer hears of sends and batches, and adds headers that travel along", async () => {
+test("a tracer receives send and batch events, and can add headers to a record", async () => {
   const [cluster, leaders] = await startLeaders();
   const producer = new Producer(cluster.client());
   const batches: BatchMessage[] = [];

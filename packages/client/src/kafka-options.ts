@@ -27,7 +27,7 @@ export interface KafkaOptions extends ClientKeyOptions {
   readonly schemaRegistry?: { readonly properties: Readonly<Record<string, string>> } | undefined;
 }
 
-/** The cluster that these options describe; `endpoints` says who the bootstrap servers are. */
+/** Creates the `Cluster` for these options. `endpoints` selects brokers or controllers. */
 export function clusterOf(
   options: KafkaOptions,
   endpoints: ClusterOptions["endpoints"] = "brokers",

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Kafka } from "./kafka.ts";
 
-test("an option that is undefined leaves the default of its Kafka object", async () => {
+test("an undefined option does not override the default of the Kafka object", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   const kafka = new Kafka({ runtime, producer: { transactionalId: "payments" } });
   const producer = kafka.producer({ transactionalId: undefined });
@@ -11,7 +11,7 @@ test("an option that is undefined leaves the default of its Kafka object", async
   await assert.rejects(runtime.run(sent), { message: /^this producer has a transactionalId/ });
 });
 
-test("a consumer reads without a group where groupId is null, whatever its Kafka object says", () => {
+test("groupId: null overrides the default group of the Kafka object", () => {
   const kafka = new Kafka({ runtime: simulatedRuntime({ seed: 1 }), consumer: { groupId: "g" } });
   const groupOf = (groupId: string | null | undefined): string =>
     kafka.consumer({ topics: ["t"], groupId }).groupMetadata().groupId;

@@ -102,7 +102,7 @@ export class Kafka {
 /** The same symbol in every copy of the client, such as `naru/client` and `@naru/client`. */
 const CLUSTER = Symbol.for("naru.client.cluster");
 
-/** The connections of a `Kafka`, for tools that send requests of their own. */
+/** Returns the internal cluster of a `Kafka`, for tools that send their own requests. */
 export function clusterBehind(kafka: Kafka): Cluster {
   const cluster = Reflect.get(kafka, CLUSTER) as Cluster | undefined;
   if (cluster !== undefined) return cluster;
@@ -111,7 +111,7 @@ export function clusterBehind(kafka: Kafka): Cluster {
   );
 }
 
-/** An option that is undefined counts as left out. */
+/** Merges options with defaults. An undefined option is treated as omitted. */
 function withDefaults<Options extends object>(options: Options, defaults: object = {}): Options {
   const set = Object.entries(options).filter(([, value]) => value !== undefined);
   return { ...defaults, ...Object.fromEntries(set) } as Options;

@@ -1,6 +1,6 @@
 /**
- * The parts of producer and consumer, for a package of ours that gives them another interface. They
- * may change with any version.
+ * Producer and consumer internals, for other Naru packages that wrap them in a different API. They
+ * may change in any version.
  */
 export { describeConsumerGroup } from "./admin/groups/describe-consumer-group.ts";
 export { Cluster } from "./cluster/cluster.ts";

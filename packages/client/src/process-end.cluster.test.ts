@@ -1,6 +1,6 @@
-// Goal: a client that was closed keeps no process alive, and Node has no warning for it.
-// Method: a process of its own for each kind of work, with a broker that accepts connections and
-// never responds: whatever still waited for it would keep the process for 30 seconds.
+// Goal: a closed client does not keep the process alive or cause a Node warning.
+// Method: one child process per client type, with a broker that accepts connections and never
+// responds. Any leftover request would keep the process alive for 30 seconds.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -12,7 +12,7 @@ const run = promisify(execFile);
 const works = {
   producer: `kafka.producer().send({ topic: "t", value: "x" }).catch(() => {})`,
   consumer: `kafka.consumer({ topics: ["t"] }).poll().catch(() => {})`,
-  "member of a group": `kafka.consumer({ topics: ["t"], groupId: "g" }).poll().catch(() => {})`,
+  "group member": `kafka.consumer({ topics: ["t"], groupId: "g" }).poll().catch(() => {})`,
   admin: `kafka.admin().listTopics().catch(() => {})`,
 };
 
@@ -24,7 +24,7 @@ before(async () => {
 after(() => server.close());
 
 for (const [who, work] of Object.entries(works)) {
-  test(`a process ends when the client of its ${who} is closed`, async () => {
+  test(`the process exits after close() with a pending ${who} call`, async () => {
     const { port } = server.address() as AddressInfo;
     const connected = once(server, "connection");
     const script = `
@@ -45,8 +45,8 @@ for (const [who, work] of Object.entries(works)) {
   });
 }
 
-// While no broker can be reached, only timers will bring news, and Node ends with what waits.
-test("a process that waits for records outlives its brokers", async () => {
+// With no broker reachable, only timers are pending, and Node would exit if none were referenced.
+test("a process that waits for records stays alive while no broker is reachable", async () => {
   const script = `
     import { Kafka } from "@naru/client";
     const kafka = new Kafka({ bootstrapServers: "127.0.0.1:1" });
@@ -67,11 +67,11 @@ test("a process that waits for records outlives its brokers", async () => {
 const calls = {
   send: `kafka.producer().send({ topic: "t", value: "x" })`,
   transaction: `kafka.producer({ transactionalId: "x" }).beginTransaction()`,
-  "list of topics": `kafka.admin().listTopics()`,
+  "topic listing": `kafka.admin().listTopics()`,
 };
 
 for (const [what, call] of Object.entries(calls)) {
-  test(`a process that awaits its ${what} waits for a broker to come`, async () => {
+  test(`a process that awaits a ${what} stays alive while no broker is reachable`, async () => {
     const script = `
       import { Kafka } from "@naru/client";
       const kafka = new Kafka({ bootstrapServers: "127.0.0.1:1" });

@@ -3,12 +3,12 @@ import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Kafka } from "./kafka.ts";
 
-// Method: a simulated network has no TLS, which no retry mends, as a wrong password.
+// Method: TLS always fails on the simulated network, with a fatal error like a wrong password.
 const runtime = simulatedRuntime({ seed: 1 });
 const kafka = new Kafka({ bootstrapServers: "broker:9092", ssl: true, runtime });
 const refused = { code: "TLS_FAILED", retriable: false };
 
-test("a client that is not let in says why at once, whatever it does", async () => {
+test("every client type rejects immediately after a fatal connection error", async () => {
   const sent = kafka.producer().send({ topic: "t", value: "x" });
   await assert.rejects(runtime.run(sent), refused);
   await assert.rejects(runtime.run(kafka.admin().listTopics()), refused);
@@ -17,7 +17,7 @@ test("a client that is not let in says why at once, whatever it does", async () 
     for await (const _ of consumer) assert.fail("found a record, expected an error.");
   };
   await assert.rejects(runtime.run(read()), refused);
-  // Whoever asks again is told again.
+  // A second attempt gets the same error.
   await assert.rejects(runtime.run(read()), refused);
   await assert.rejects(runtime.run(consumer.endOffsets([{ topic: "t", partition: 0 }])), refused);
 });

@@ -7,7 +7,7 @@ import { withRetries, type RetryPolicy } from "./retry.ts";
 const policy: RetryPolicy = { backoffMs: 100, backoffMaxMs: 1_000, timeoutMs: 20_000 };
 const busy = new ProtocolError("COORDINATOR_LOAD_IN_PROGRESS", "busy");
 
-test("what may succeed later is tried again, ever less often, until it does", async () => {
+test("a retriable error is retried with exponential backoff until the call succeeds", async () => {
   const sim = simulatedRuntime({ seed: 5 });
   const triesMs: number[] = [];
   const options = { clock: sim.clock, random: sim.random, policy };
@@ -22,7 +22,7 @@ test("what may succeed later is tried again, ever less often, until it does", as
   }
 });
 
-test("when the time is over, the last error is told and kept as the cause", async () => {
+test("a timeout error includes the last error in its message and as its cause", async () => {
   const sim = simulatedRuntime({ seed: 5 });
   const options = { clock: sim.clock, random: sim.random, policy };
   await assert.rejects(
@@ -37,7 +37,7 @@ test("when the time is over, the last error is told and kept as the cause", asyn
   assert.ok(sim.clock.monotonicMs() <= 20_000);
 });
 
-test("what can never succeed is not tried again, nor what the caller gives up", async () => {
+test("a non-retriable error is not retried, and mayRetry can stop the retries", async () => {
   const sim = simulatedRuntime({ seed: 5 });
   let attempts = 0;
   const attempt = (error: Error) => () => {

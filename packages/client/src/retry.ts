@@ -2,7 +2,7 @@ import { exponentialBackoffMs, isError, isMarkedRetriable } from "@naru/runtime"
 import type { Clock, Random } from "@naru/runtime";
 import { TimeoutError } from "@naru/protocol";
 
-/** How a call is tried again: Kafka's `retry.backoff[.max].ms` and `default.api.timeout.ms`. */
+/** Retry settings: Kafka's `retry.backoff[.max].ms` and `default.api.timeout.ms`. */
 export interface RetryPolicy {
   readonly backoffMs: number;
   readonly backoffMaxMs: number;
@@ -23,15 +23,15 @@ export interface RetryOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly policy: RetryPolicy;
-  /** Says no to a further attempt that the error alone would allow. */
+  /** Returns false to stop retrying an error that is otherwise retriable. */
   readonly mayRetry?: ((error: RetriableError, attempts: number) => boolean) | undefined;
-  /** Ends the waiting between two attempts: the call then rejects with the signal's reason. */
+  /** Aborts the backoff between attempts. The call then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Runs `attempt` until it succeeds, fails for good, or the time is over; then the last error is the
- * cause of a TimeoutError. An error is tried again when it says `retriable`.
+ * Runs `attempt` and retries errors that are marked `retriable`. On timeout, throws a TimeoutError
+ * with the last error as its cause.
  */
 export async function withRetries<T>(
   what: string,
@@ -46,7 +46,7 @@ export async function withRetries<T>(
       return await attempt();
     } catch (error) {
       if (!isRetriable(error) || mayRetry?.(error, attempts) === false) throw error;
-      // Full jitter: clients that failed together must not come back together.
+      // Full jitter, so that clients that failed together do not retry together.
       const waitMs = random.next() * exponentialBackoffMs(attempts - 1, backoff);
       if (clock.monotonicMs() + waitMs >= deadlineMs) {
         const last = isError(error) ? error.message : error.code;
@@ -61,7 +61,7 @@ export async function withRetries<T>(
   }
 }
 
-/** Whether the same call may succeed later, as an error of Naru says. */
+/** Returns whether an error is marked as retriable. */
 export function isRetriable(error: unknown): error is RetriableError {
   return isMarkedRetriable(error);
 }

@@ -1,4 +1,4 @@
-// What the tests of the client share: brokers on a simulated network that answer by script.
+// A fixture for client tests: brokers with scripted responses on a simulated network.
 import { FrameCollector } from "@naru/connection";
 import {
   apiByKey,
@@ -27,17 +27,17 @@ import type { Connection, Receiver } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { Cluster, type ClusterOptions } from "./cluster/cluster.ts";
 
-/** What a broker may do instead of answering. */
+/** The ways in which a broker can fail to respond. */
 type Silence = "silent" | "hang-up";
 
-/** Answers one request: writes the body, or says what happens instead. */
+/** Handles one request. Either writes the response body or returns a `Silence`. */
 export type Script = (
   reader: Reader,
   writer: Writer,
   version: number,
 ) => Promise<Silence | undefined>;
 
-/** A script from an API's two codecs. */
+/** Creates a script from an API's request decoder and response encoder. */
 export function script<Request, Response extends object>(
   decode: (reader: Reader, version: number) => Request,
   encode: (writer: Writer, response: Response, version: number) => void,
@@ -51,7 +51,7 @@ export function script<Request, Response extends object>(
   };
 }
 
-/** A topic as the scripted brokers tell of it: the leader of each partition. */
+/** A topic in the scripted metadata, with the leader of each partition. */
 export interface ScriptedTopic {
   leaders: number[];
   error?: ErrorName;
@@ -59,15 +59,17 @@ export interface ScriptedTopic {
 
 export const TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAg";
 
-/** Brokers 1, 2 ... of a simulated world; scripts hold for all of them and may be changed. */
+/**
+ * Simulated brokers with ids from 1. They share their scripts, which can be replaced at any time.
+ */
 export class ScriptedCluster {
   readonly sim: SimulatedRuntime;
   readonly scripts = new Map<number, Script>();
   readonly topics = new Map<string, ScriptedTopic>();
-  /** Every request but ApiVersions, by name and broker: "Produce@1". */
+  /** Every request except ApiVersions, formatted as "Produce@1" with the broker id. */
   readonly asked: string[] = [];
   readonly versions = new Map<number, { min: number; max: number }>();
-  /** Levels that the cluster runs at, by feature. */
+  /** The finalized level of each feature. */
   readonly features = new Map<string, number>();
   /** Connections that the brokers have accepted. */
   connectionCount = 0;

@@ -1,6 +1,6 @@
 /**
- * What the command line needs beyond the public interface: the cluster itself, and calls that say
- * what became of each thing, as Kafka's tools print it. It may change with any version.
+ * Internals for the command-line tools: the `Cluster`, and admin calls that return an outcome per
+ * item, as Kafka's tools print them. They may change in any version.
  */
 export * from "./index.ts";
 export type { Cluster } from "./cluster/cluster.ts";

@@ -9,11 +9,11 @@ import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulat
 
 const first = { topic: "t", partition: 0 };
 const readers = {
-  "that was assigned its partition": {},
+  "with a manual assignment": {},
   "without a group": { topics: ["t"] },
-  "of a classic group": { topics: ["t"], groupId: "g" },
-  "of the consumer protocol": { topics: ["t"], groupId: "g", groupProtocol: "consumer" },
-  "of a pattern": { topics: { pattern: "t" }, groupId: "g", groupProtocol: "consumer" },
+  "in a classic group": { topics: ["t"], groupId: "g" },
+  "with the consumer protocol": { topics: ["t"], groupId: "g", groupProtocol: "consumer" },
+  "with a pattern subscription": { topics: { pattern: "t" }, groupId: "g", groupProtocol: "consumer" },
 } as const;
 
 for (const [kind, options] of Object.entries(readers)) {
@@ -23,7 +23,7 @@ for (const [kind, options] of Object.entries(readers)) {
     return consumer;
   };
 
-  test(`a consumer ${kind} finds the next leader when its leader stays dead`, async () => {
+  test(`a consumer ${kind} fails over to the new leader after its leader is killed`, async () => {
     const cluster = await startCluster({ time: "virtual", seed: 1 });
     await cluster.createTopic("t", { numPartitions: 1 });
     const { bootstrapServers } = cluster;
@@ -43,8 +43,8 @@ for (const [kind, options] of Object.entries(readers)) {
   });
 
   for (const isAway of [true, false]) {
-    const when = isAway ? "while it was cut off" : "while it waits for records";
-    test(`a consumer ${kind} reads all of a topic that was made anew ${when}`, async () => {
+    const when = isAway ? "while it was disconnected" : "while it waits for records";
+    test(`a consumer ${kind} reads all of a topic that was recreated ${when}`, async () => {
       await besideBroker(1, async (sim, kafka) => {
         const producer = kafka.producer();
         const consumer = await open(clientOn(sim.node("reader")));
@@ -55,7 +55,7 @@ for (const [kind, options] of Object.entries(readers)) {
         await kafka.admin().deleteTopic("t");
         await kafka.admin().createTopic({ name: "t", numPartitions: 1 });
         await producer.send(["x", "y", "z"].map((value) => ({ topic: "t", value })));
-        // A commit of the old topic's offset is due meanwhile.
+        // Wait long enough for an auto-commit of the old topic's offset.
         await sim.clock.after(6_000);
         sim.links.heal();
         assert.deepEqual(await next, ["x", "y", "z"]);
@@ -65,7 +65,7 @@ for (const [kind, options] of Object.entries(readers)) {
   }
 }
 
-test("a producer asks the cluster before it refuses a partition that it does not know", async () => {
+test("a producer refreshes its metadata before it rejects an unknown partition", async () => {
   await besideBroker(1, async (sim, kafka) => {
     const producer = clientOn(sim.node("writer")).producer();
     await producer.send({ ...first, value: "a" });
@@ -80,7 +80,7 @@ test("a producer asks the cluster before it refuses a partition that it does not
   });
 });
 
-test("a send to a topic that was deleted creates it again, as the first send did", async () => {
+test("a send to a deleted topic auto-creates it again", async () => {
   await besideBroker(1, async (sim, kafka) => {
     const producer = clientOn(sim.node("writer")).producer();
     await producer.send({ topic: "t", value: "a" });

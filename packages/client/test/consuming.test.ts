@@ -13,7 +13,7 @@ const kinds = {
   "with the consumer protocol": { groupId: "g", groupProtocol: "consumer" },
 } as const;
 
-test("a paused partition holds up no other, and goes on where it stood", async () => {
+test("a paused partition does not block others, and resumes at its position", async () => {
   await besideBroker(2, async (_, kafka) => {
     await write(kafka, { partitions: 2, count: 400 });
     const consumer = kafka.consumer({ ...earliest, maxPartitionFetchBytes: 1_000 });
@@ -32,7 +32,7 @@ test("a paused partition holds up no other, and goes on where it stood", async (
   });
 });
 
-test("after a seek no record of an earlier fetch is handed out", async () => {
+test("after a seek, records from earlier fetches are not delivered", async () => {
   await besideBroker(1, async (sim, kafka) => {
     await write(kafka, { partitions: 1, count: 6 });
     const consumer = kafka.consumer(earliest);
@@ -40,7 +40,7 @@ test("after a seek no record of an earlier fetch is handed out", async () => {
     for await (const { offset } of consumer) {
       read.push(offset);
       if (read.length === 3) consumer.seek({ topic: "t", partition: 0, offset: 5 });
-      // Now a fetch waits at the end of the log.
+      // At this point a fetch is long-polling at the log end.
       if (read.length === 4) {
         void sim.clock.after(200).then(() => {
           consumer.seek({ topic: "t", partition: 0, offset: 4 });
@@ -52,7 +52,7 @@ test("after a seek no record of an earlier fetch is handed out", async () => {
   });
 });
 
-test("records are handed out in their order, whatever time their serdes take", async () => {
+test("records keep their order regardless of how long their serdes take", async () => {
   await besideBroker(1, async (sim, kafka) => {
     const late = async <T>(value: T, ms: number): Promise<T> => {
       await sim.clock.after(ms);
@@ -74,7 +74,7 @@ test("records are handed out in their order, whatever time their serdes take", a
   });
 });
 
-test("a batch that a transaction has committed does not come again after a break", async () => {
+test("a batch committed by a transaction is not redelivered after a break", async () => {
   await besideBroker(1, async (_, kafka) => {
     await write(kafka, { partitions: 1, count: 3 });
     const consumer = kafka.consumer({ ...earliest, groupId: "g", enableAutoCommit: false });
@@ -84,12 +84,12 @@ test("a batch that a transaction has committed does not come again after a break
       break;
     }
     for await (const { records } of consumer.batches({ until: "end" })) {
-      assert.fail(`${records.length} records came again`);
+      assert.fail(`${records.length} records were redelivered`);
     }
   });
 });
 
-test("a consumer that is slower than its broker holds little more than fetchMaxBytes", async () => {
+test("a slow consumer buffers little more than fetchMaxBytes", async () => {
   const [partitions, recordBytes, fetchMaxBytes] = [32, 10_000, 100_000];
   await besideBroker(partitions, async (sim, kafka) => {
     const value = Buffer.alloc(recordBytes);
@@ -98,7 +98,7 @@ test("a consumer that is slower than its broker holds little more than fetchMaxB
     await consumer.poll();
     await sim.clock.after(60_000);
     const fetchedBytes = consumer.metrics()["bytes-consumed-total"];
-    // A broker gives at least one batch, on either connection.
+    // The broker returns at least one batch on each of the two connections.
     const most = fetchMaxBytes + 3 * recordBytes;
     assert.ok(fetchedBytes <= most, `${fetchedBytes} bytes, at most ${most} were expected`);
     let count = 0;
@@ -107,7 +107,7 @@ test("a consumer that is slower than its broker holds little more than fetchMaxB
   });
 });
 
-test("a consumer that waits for records asks a broker once in fetchMaxWaitMs", async () => {
+test("an idle consumer sends at most one fetch per fetchMaxWaitMs", async () => {
   await besideBroker(8, async (_, kafka) => {
     const consumer = kafka.consumer({ ...earliest, fetchMaxWaitMs: 500 });
     assert.deepEqual(await consumer.poll({ timeoutMs: 60_000 }), []);
@@ -117,7 +117,7 @@ test("a consumer that waits for records asks a broker once in fetchMaxWaitMs", a
 });
 
 for (const [kind, options] of Object.entries(kinds)) {
-  test(`a consumer goes on after an outage, and tells of it once, ${kind}`, async () => {
+  test(`a consumer resumes after an outage and logs it once, ${kind}`, async () => {
     await besideBroker(1, async (sim, kafka) => {
       const told: string[] = [];
       const logger = { ...silentLogger, warn: (line: string) => void told.push(line) };
@@ -138,8 +138,8 @@ for (const [kind, options] of Object.entries(kinds)) {
       }
       await consumer.close();
       assert.deepEqual(read, [0, 1, 2]);
-      // Fetches, metadata and the coordinator each have a line for the beginning, and one for the
-      // end. The loop may be over before metadata is asked for again.
+      // The fetcher, the metadata updater and the coordinator each log the failure and the
+      // recovery. The loop may end before the next metadata request.
       const sources = kind === "without a group" ? 2 : 3;
       const [begun, ended] = ["Retrying.", "recovered."].map(
         (end) => told.filter((line) => line.endsWith(end)).length,
@@ -154,7 +154,7 @@ for (const [kind, options] of Object.entries({
   "with cooperative members": { groupId: "g", partitionAssignmentStrategy: "cooperative-sticky" },
   "with the consumer protocol": { groupId: "g", groupProtocol: "consumer" as const },
 })) {
-  test(`a loop up to the end waits for a topic that a member subscribes to, ${kind}`, async () => {
+  test(`a loop with until: "end" waits for a newly subscribed topic, ${kind}`, async () => {
     await besideBroker(1, async (_, kafka) => {
       const consumer = kafka.consumer({ ...earliest, ...options });
       const countUpToEnd = async (): Promise<number> => {
@@ -167,7 +167,7 @@ for (const [kind, options] of Object.entries({
       await kafka.producer().send({ topic: "u", value: "one" });
       consumer.subscribe(["t", "u"]);
       assert.equal(await countUpToEnd(), 1);
-      // What is taken back at once, or does not exist, holds up nobody.
+      // A subscription change that is reverted, or that adds a missing topic, must not block.
       consumer.subscribe(["t"]);
       consumer.subscribe(["t", "u"]);
       assert.equal(await countUpToEnd(), 0);
@@ -178,7 +178,7 @@ for (const [kind, options] of Object.entries({
   });
 }
 
-test("a loop that awaits the end of its own consumer goes on in time, and is told why it waited", async () => {
+test("awaiting close() inside the consume loop times out and logs a warning", async () => {
   await besideBroker(1, async (sim, kafka) => {
     await write(kafka, { partitions: 1, count: 2 });
     const told: string[] = [];
@@ -197,7 +197,7 @@ test("a loop that awaits the end of its own consumer goes on in time, and is tol
   });
 });
 
-test("a consumer that prefers the nearest offset passes over nothing that is left", async () => {
+test("outOfRange: \"nearest\" resumes at the closest valid offset and skips no record", async () => {
   await besideBroker(1, async (_, kafka) => {
     await write(kafka, { partitions: 1, count: 10 });
     await kafka.admin().deleteRecords([{ topic: "t", partition: 0, beforeOffset: 4 }]);
@@ -215,7 +215,7 @@ test("a consumer that prefers the nearest offset passes over nothing that is lef
   });
 });
 
-test("a fetch that waits for long hides no partition that came after it", async () => {
+test("a long poll does not delay a partition that is assigned later", async () => {
   await besideBroker(2, async (sim, kafka) => {
     const consumer = kafka.consumer({ autoOffsetReset: "earliest", fetchMaxWaitMs: 20_000 });
     const places = [0, 1].map((partition) => ({ topic: "t", partition }));
@@ -230,7 +230,7 @@ test("a fetch that waits for long hides no partition that came after it", async 
   });
 });
 
-test("a topic that does not exist is told once, and read when it does", async () => {
+test("a missing topic is logged once, and consumed when it is created", async () => {
   await besideBroker(1, async (sim, kafka) => {
     const told: string[] = [];
     const logger = { ...silentLogger, warn: (line: string) => void told.push(line) };
@@ -246,7 +246,7 @@ test("a topic that does not exist is told once, and read when it does", async ()
   });
 });
 
-test("a consumer tells where it begins, and what the group has written there", async () => {
+test("startingPositions returns the starting offsets and the committed metadata", async () => {
   await besideBroker(2, async (_, kafka) => {
     await write(kafka, { partitions: 2, count: 8 });
     const places = [0, 1].map((partition) => ({ topic: "t", partition }));
@@ -261,9 +261,9 @@ test("a consumer tells where it begins, and what the group has written there", a
   });
 });
 
-describe("a consumer closes in time while its brokers are down", () => {
+describe("a consumer closes within its timeout while its brokers are down", () => {
   for (const [kind, options] of Object.entries(kinds)) {
-    test(`${kind}, while it waits for records and while a record takes for ever`, async () => {
+    test(`${kind}, both while idle and while a handler hangs`, async () => {
       for (const work of [async () => {}, () => new Promise<void>(() => {})]) {
         await besideBroker(1, async (sim, kafka) => {
           await write(kafka, { partitions: 1, count: 1 });
@@ -281,7 +281,7 @@ describe("a consumer closes in time while its brokers are down", () => {
           await sim.clock.after(10_000);
           const beganMs = sim.clock.monotonicMs();
           await consumer.close({ timeoutMs: 5_000 });
-          // It closes the consumer once more, which takes no time.
+          // This closes the consumer a second time, which returns immediately.
           await kafka.close({ timeoutMs: 5_000 });
           assert.ok(sim.clock.monotonicMs() - beganMs <= 5_000);
         });
@@ -296,7 +296,7 @@ interface WrittenRecords {
   readonly value?: Payload;
 }
 
-/** Writes to the partitions in turn. */
+/** Writes records to the partitions round-robin. */
 async function write(
   kafka: Kafka,
   { partitions, count, value = "x" }: WrittenRecords,

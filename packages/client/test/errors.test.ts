@@ -4,7 +4,7 @@ import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker"
 
 const where = { topic: "t", partition: 0, broker: `${BROKER}:9092` };
 
-test("the error of a refused record names its topic, partition and broker", async () => {
+test("the error for a rejected record names its topic, partition and broker", async () => {
   await besideBroker(1, async (_, kafka) => {
     const record = { topic: "t", value: Buffer.alloc(1_100_000) };
     const options = { maxRequestSize: 2_000_000 };
@@ -28,7 +28,7 @@ test("the error of a record that timed out names its topic, partition and broker
   });
 });
 
-test("calls that cannot work are refused with what to do instead", async () => {
+test("invalid calls fail with an error that says what to do instead", async () => {
   await besideBroker(1, async (_, kafka) => {
     assert.throws(() => kafka.consumer({ topics: "t" as never }), /expected a list/);
     const consumer = kafka.consumer({ topics: ["t"], autoOffsetReset: "none" });

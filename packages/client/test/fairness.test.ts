@@ -8,7 +8,7 @@ import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker"
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 const value = Buffer.alloc(1_000);
 
-test("partitions with a backlog take turns in a slow loop", async () => {
+test("partitions with a backlog are consumed round-robin in a slow loop", async () => {
   await besideBroker(2, async (sim, kafka) => {
     const records = Array.from({ length: 200 }, (_, n) => ({
       topic: "t",
@@ -25,7 +25,7 @@ test("partitions with a backlog take turns in a slow loop", async () => {
   });
 });
 
-test("records of a paused partition take no room from the fetches of others", async () => {
+test("buffered records of a paused partition do not shrink the fetches of other partitions", async () => {
   await besideBroker(2, async (sim, kafka) => {
     const producer = kafka.producer({ batchSize: 0 });
     const fill = (partition: number): Promise<unknown> =>
@@ -44,7 +44,7 @@ test("records of a paused partition take no room from the fetches of others", as
   });
 });
 
-test("a loop up to the end does not wait behind the marker of a transaction", async () => {
+test("a loop with until: \"end\" does not wait when the log ends with a transaction marker", async () => {
   await besideBroker(1, async (sim, kafka) => {
     await kafka
       .producer({ transactionalId: "x" })
@@ -57,7 +57,7 @@ test("a loop up to the end does not wait behind the marker of a transaction", as
   });
 });
 
-test("a value that an asynchronous serde refuses throws where it is read, and the loop goes on", async () => {
+test("an asynchronous serde's error is thrown when its value is read, and other records are unaffected", async () => {
   await besideBroker(1, async (_, kafka) => {
     await kafka.producer().send(["1", "{", "3"].map((text) => ({ topic: "t", value: text })));
     const json: Serde<unknown> = {
@@ -72,7 +72,7 @@ test("a value that an asynchronous serde refuses throws where it is read, and th
   });
 });
 
-test("a batch behind a full one leaves after its linger time, though no response has come", async () => {
+test("a batch is sent after its linger time even while the previous batch is unacknowledged", async () => {
   await besideBroker(1, async (sim, kafka) => {
     const producer = kafka.producer({ batchSize: 1_500 });
     await producer.send({ topic: "t", value });
@@ -89,7 +89,7 @@ test("a batch behind a full one leaves after its linger time, though no response
   });
 });
 
-test("a signal ends each call at once that waits for a silent broker", async () => {
+test("an abort signal immediately rejects every call that waits for an unreachable broker", async () => {
   await besideBroker(1, async (sim, kafka) => {
     const places = [{ topic: "t", partition: 0 }];
     const [producer, consumer] = [kafka.producer(), kafka.consumer({ ...earliest, groupId: "g" })];

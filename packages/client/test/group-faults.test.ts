@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { seedsOfTest } from "@naru/harness/seed";
 import { GroupUnderFaults } from "./group-faults.ts";
 
-// Goal: a group loses no record, and commits none that was not done, whatever fails.
-// Method: a seed; Naru's own broker and the members' processes in one simulated world.
+// Goal: under any fault, a group loses no record and commits no unprocessed record.
+// Method: Naru's broker and the member processes run in one seeded simulation.
 const kinds = {
   range: {},
   "cooperative-sticky": { partitionAssignmentStrategy: "cooperative-sticky" },

@@ -16,14 +16,14 @@ const MEMBERS_MAX = 3;
 const PAUSE_MS_MAX = 4_000;
 const GROUP = "g";
 
-/** What a seed made of it, for whoever wants to know that something has happened. */
+/** Counts of the events in one run, so that a test can check that faults occurred. */
 export interface GroupOutcome {
   readonly members: number;
   readonly killed: number;
   readonly powerLosses: number;
 }
 
-/** A session of 45 s, and a rebalance. */
+/** Time for a 45 s session to expire and the group to rebalance. */
 const TAKE_OVER_MS = 60_000;
 
 interface Member {
@@ -31,13 +31,13 @@ interface Member {
   readonly close: () => Promise<void>;
 }
 
-/** Reads numbers in a group whatever happens: none may be lost, or committed too early. */
+/** Consumes in a group under faults, and checks that no record is lost or committed too early. */
 export class GroupUnderFaults {
   readonly #sim: SimulatedRuntime;
   readonly #chance: SimulatedRandom;
   readonly #options: ConsumerOptions;
   readonly #seed: number;
-  /** "partition-offset" of the records whose loop body has ended. */
+  /** The processed records, as "partition-offset". */
   readonly #done = new Set<string>();
   readonly #members: Member[] = [];
   #broker: SimulatedNode;
@@ -70,11 +70,11 @@ export class GroupUnderFaults {
     if (this.#members.length === 0) this.#join();
     await writing;
     while (this.#done.size < RECORDS) await this.#sim.clock.after(100);
-    // Records that a killed member did are committed when another has done them again.
+    // A killed member's uncommitted records are committed after another member reprocesses them.
     if (this.#counts.killed > 0) await this.#sim.clock.after(TAKE_OVER_MS);
     await Promise.all(this.#members.map(({ close }) => close()));
     const committed = await this.#checkCommits(kafka);
-    assert.equal(committed, RECORDS, `seed ${this.#seed}: all is committed when members have left`);
+    assert.equal(committed, RECORDS, `seed ${this.#seed}: uncommitted records remain after close`);
   }
 
   async #write(kafka: Kafka): Promise<void> {
@@ -133,7 +133,7 @@ export class GroupUnderFaults {
     this.#counts.killed += 1;
   }
 
-  /** Whatever is committed was done; returns how many records that are. */
+  /** Asserts that every committed record was processed. Returns the number of committed records. */
   async #checkCommits(kafka: Kafka): Promise<number> {
     let count = 0;
     for (const { partition, offset } of await kafka.admin().listConsumerGroupOffsets(GROUP)) {
@@ -141,7 +141,7 @@ export class GroupUnderFaults {
       for (let before = 0; before < offset; before += 1) {
         const isDone = this.#done.has(`${partition}-${before}`);
         const where = `seed ${this.#seed}: numbers-${partition}`;
-        assert.ok(isDone, `${where}: ${offset} is committed, and ${before} was not done`);
+        assert.ok(isDone, `${where}: ${offset} is committed, and ${before} was not processed`);
       }
     }
     return count;

@@ -18,12 +18,12 @@ const PARTITIONS = 4;
 const RECORDS = 1_000;
 
 for (const [kind, { options, keepsReading }] of Object.entries(kinds)) {
-  test(`partitions move when onPartitionsRevoked has ended, and no record comes twice, with ${kind}`, async () => {
+  test(`partitions move only after onPartitionsRevoked returns, without duplicates, with ${kind}`, async () => {
     await besideBroker(PARTITIONS, async (sim, kafka) => {
       const read: string[] = [];
       const leaving = new Set<number>();
       let readMeanwhile = 0;
-      // Nothing else commits: the next member begins where this has ended.
+      // This is the only commit, so it determines where the next owner starts.
       const onPartitionsRevoked = async (gone: readonly TopicPartition[]): Promise<void> => {
         for (const { partition } of gone) leaving.add(partition);
         await sim.clock.after(2_000);
@@ -32,7 +32,7 @@ for (const [kind, { options, keepsReading }] of Object.entries(kinds)) {
       };
       const loop = async (consumer: Consumer): Promise<void> => {
         for await (const { partition, offset } of consumer) {
-          assert.ok(!leaving.has(partition), `t-${partition} is being given back, and was read`);
+          assert.ok(!leaving.has(partition), `t-${partition} was delivered while it was being revoked`);
           if (leaving.size > 0) readMeanwhile += 1;
           read.push(`${partition}-${offset}`);
           await sim.clock.after(20);
@@ -51,14 +51,14 @@ for (const [kind, { options, keepsReading }] of Object.entries(kinds)) {
       await writing;
       while (read.length < RECORDS) await sim.clock.after(100);
       assert.equal(second.assignment().length, PARTITIONS / 2);
-      assert.equal(readMeanwhile > 0, keepsReading, "what stays is read on during a rebalance");
+      assert.equal(readMeanwhile > 0, keepsReading, "retained partitions are consumed in a rebalance");
       await Promise.all([first.close(), second.close(), ...loops]);
       assert.equal(new Set(read).size, RECORDS);
       assert.equal(read.length, RECORDS);
     });
   });
 
-  test(`a member stays in its group while one record takes longer than a session, with ${kind}`, async () => {
+  test(`a member stays in its group while one record takes longer than the session timeout, with ${kind}`, async () => {
     await besideBroker(PARTITIONS, async (sim, kafka) => {
       await kafka.producer().send(["a", "b"].map((value) => ({ topic: "t", partition: 0, value })));
       const told: string[] = [];
@@ -77,7 +77,7 @@ for (const [kind, { options, keepsReading }] of Object.entries(kinds)) {
     });
   });
 
-  test(`a static member that starts again gets its partitions back, and no other loses any, with ${kind}`, async () => {
+  test(`a restarted static member regains its partitions without affecting other members, with ${kind}`, async () => {
     await besideBroker(PARTITIONS, async (sim) => {
       const changes: string[] = [];
       const start = async (groupInstanceId: string): Promise<Consumer> => {
@@ -120,9 +120,9 @@ async function write(sim: SimulatedRuntime, kafka: Kafka): Promise<void> {
   }
 }
 
-// confluentinc/librdkafka 1802 and 5111
+// Covers the scenario of librdkafka issues 1802 and 5111.
 for (const [kind, { options }] of Object.entries(kinds)) {
-  test(`a pause outlasts rebalances only in the partitions that stay, with ${kind}`, async () => {
+  test(`only the partitions that a member keeps stay paused across rebalances, with ${kind}`, async () => {
     await besideBroker(PARTITIONS, async (sim, kafka) => {
       const read: number[] = [];
       const loop = async (consumer: Consumer): Promise<void> => {

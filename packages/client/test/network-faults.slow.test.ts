@@ -4,7 +4,7 @@ import { runUnderNetworkFaults } from "./network-faults.ts";
 
 const seeds = seedsOfTest({ first: 100, count: 30 });
 
-describe("clients of a broker in trouble lose no record, double none, and keep the order", () => {
+describe("under network and broker faults, no record is lost, duplicated or reordered", () => {
   for (const seed of seeds) {
     test(`seed ${seed}`, () => runUnderNetworkFaults(seed));
   }

@@ -1,6 +1,6 @@
 import { test } from "node:test";
 import { runUnderNetworkFaults } from "./network-faults.ts";
 
-test("clients of a broker in trouble lose no record, double none, and keep the order", async () => {
+test("under network and broker faults, no record is lost, duplicated or reordered", async () => {
   for (const seed of [1, 3]) await runUnderNetworkFaults(seed);
 });

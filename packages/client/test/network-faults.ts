@@ -13,10 +13,12 @@ import {
 const PARTITION_COUNT = 3;
 const RECORD_COUNT = 240;
 const BOOTSTRAP = "broker:9092";
-/** Time enough for everything that comes back by itself, when nothing disturbs it any more. */
+/** A timeout long enough for clients to recover from any injected fault. */
 const LIMIT_MS = 600_000;
 
-/** Runs one seed. Throws when a record is lost, doubled, out of order, or never comes to an end. */
+/**
+ * Runs one seed. Throws if a record is lost, duplicated or reordered, or the run does not finish.
+ */
 export async function runUnderNetworkFaults(seed: number): Promise<void> {
   const sim = simulatedRuntime({ seed });
   const life = new Life(sim);
@@ -53,7 +55,7 @@ class Life {
     this.#isCalm = true;
     await trouble;
     for (const topic of ["numbers", "copies"]) await this.#check(kafka, topic);
-    assert.equal(seen.size, RECORD_COUNT, "records that the group has worked on");
+    assert.equal(seen.size, RECORD_COUNT, "records processed by the group");
     await kafka.close();
     await this.#broker?.close();
   }
@@ -74,7 +76,7 @@ class Life {
     });
   }
 
-  /** Something goes wrong every second or two, until nobody needs the cluster any more. */
+  /** Injects a fault every second or two, until the workload has finished. */
   async #trouble(): Promise<void> {
     const { clock, links } = this.#sim;
     const machines = ["writer", "reader-1", "reader-2", "copier"];
@@ -108,7 +110,7 @@ class Life {
     await producer.close();
   }
 
-  /** A member whose handler sometimes throws, and which sometimes starts anew. */
+  /** Runs a group member whose handler sometimes throws, after which it restarts. */
   async #readInGroup(machine: string, seen: Set<string>): Promise<void> {
     while (seen.size < RECORD_COUNT) {
       const kafka = this.#kafka(machine);
@@ -126,7 +128,7 @@ class Life {
 
   async #work(consumer: Consumer, seen: Set<string>): Promise<void> {
     const { clock } = this.#sim;
-    // Nobody else may be there to read the rest: the loop ends when all is done.
+    // Another member may consume the last records, so stop the loop once all have been seen.
     const stop = async (): Promise<void> => {
       while (seen.size < RECORD_COUNT) await clock.after(100);
       consumer.stop();
@@ -143,7 +145,7 @@ class Life {
     }
   }
 
-  /** Each record is copied once, in transactions. */
+  /** Copies each record exactly once, using transactions. */
   async #copy(): Promise<void> {
     let copied = 0;
     while (copied < RECORD_COUNT) {
@@ -168,7 +170,7 @@ class Life {
   async #check(kafka: Kafka, topic: string): Promise<void> {
     const options = { autoOffsetReset: "earliest", isolationLevel: "read_committed" } as const;
     const found: ConsumerRecord[] = [];
-    // The markers of the last commit come a moment after it is certain.
+    // The last transaction's markers are written shortly after its commit is acknowledged.
     while (found.length < RECORD_COUNT) {
       found.length = 0;
       const consumer = kafka.consumer({ ...options, topics: [topic] });

@@ -17,7 +17,7 @@ test("producers and consumers retry a serde that fails temporarily, and keep the
     assert.deepEqual(values, ["a", "b", "c"]);
   }));
 
-test("an outage that lasts ends with the serde's error, within the client's limits", () =>
+test("a lasting serde outage fails with the serde's error, within the client's timeouts", () =>
   besideBroker(1, async (sim, kafka) => {
     const down = topic("t", { value: flakySerde(() => true) });
     await assert.rejects(

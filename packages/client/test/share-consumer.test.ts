@@ -23,7 +23,7 @@ test("slow members share one producer batch evenly", () =>
     for (const each of consumers) assert.equal(each.metrics()["records-consumed-total"], 5);
   }));
 
-// KAFKA-18016
+// Covers the scenario of KAFKA-18016.
 test("an acknowledgement that is made during a fetch is sent after it", () =>
   onShareCluster(1, async (queue) => {
     await queue.create(["a", "b"]);
@@ -35,7 +35,7 @@ test("an acknowledgement that is made during a fetch is sent after it", () =>
     await queue.drained();
   }));
 
-// KAFKA-18164, KAFKA-19485, KAFKA-20330
+// Covers the scenarios of KAFKA-18164, KAFKA-19485 and KAFKA-20330.
 test("a broker restart fails the acknowledgements of the old session, and consumption resumes", () =>
   onShareCluster(1, async (queue, cluster) => {
     await queue.create(["a", "b"]);
@@ -53,7 +53,7 @@ test("a broker restart fails the acknowledgements of the old session, and consum
     await queue.drained();
   }));
 
-// KAFKA-18769
+// Covers the scenario of KAFKA-18769.
 test("a new leader redelivers the records that were locked at the old one", () =>
   onShareCluster(3, async (queue, cluster) => {
     await queue.create(["a", "b"]);
@@ -112,7 +112,7 @@ test("a topic that is deleted and recreated is consumed from its new start", () 
   }));
 
 for (const seed of [1, 2]) {
-  test(`no record is lost or follows its confirmed accept while each broker crashes, seed ${seed}`, () =>
+  test(`no record is lost, or redelivered after a confirmed accept, while each broker crashes, seed ${seed}`, () =>
     onShareCluster(
       3,
       async (queue, cluster) => {
@@ -151,7 +151,7 @@ for (const seed of [1, 2]) {
     ));
 }
 
-test("a group setting is rejected as an option, and logged as a default that the group lacks", () =>
+test("a group setting is rejected as an option, and logged as a default that differs from the group's", () =>
   onShareCluster(1, async (queue, cluster) => {
     await queue.create(["a"]);
     const consumer = { isolationLevel: "read_committed", autoOffsetReset: "earliest" } as const;

@@ -4,7 +4,7 @@ import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
 
-test("a batch whose transaction outlasts transaction.timeout.ms comes again", async () => {
+test("a batch is redelivered if its transaction exceeds transaction.timeout.ms", async () => {
   await using cluster = await startCluster({ time: "virtual", brokers: 1 });
   await cluster.run(async () => {
     await using kafka = new Kafka({

@@ -2,9 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { copyUnderFaults, writeUnderFaults } from "./transaction-faults.ts";
 
-// Goal: records that a client writes in transactions are there exactly once, in order, whatever
-// fails.
-// Method: a seed; Naru's own broker and the clients' processes in one simulated world.
+// Goal: under any fault, records written in transactions appear exactly once and in order.
+// Method: Naru's broker and the client processes run in one seeded simulation.
 for (const level of [1, 2] as const) {
   test(`transactions write each record once under faults, with transaction.version ${level}`, async () => {
     for (let seed = 1; seed <= 10; seed += 1) {

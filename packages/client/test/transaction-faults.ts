@@ -9,13 +9,15 @@ const RECORDS = 100;
 const numbers = Array.from({ length: RECORDS }, (_, number) => number);
 const group = { groupId: "g", memberId: "", generationId: -1, groupInstanceId: null };
 
-/** A member without a connection loses its partitions after 2 s, or only its transactions. */
+/**
+ * When disconnected, "a" loses its partitions after 2 s. "b" usually loses only its transaction.
+ */
 const copiers = [
   { transactionalId: "a", sessionTimeoutMs: 2_000 },
   { transactionalId: "b", sessionTimeoutMs: 8_000 },
 ] as const;
 
-/** Writes numbers in transactions whatever happens, and checks that each is there once. */
+/** Writes numbers in transactions under faults, and checks that each appears exactly once. */
 export async function writeUnderFaults(seed: number, level: 1 | 2): Promise<FaultyWorld> {
   const world = new FaultyWorld({ seed, level, pauseMsMax: 250, lifeMsMax: 5_000 });
   const { kafka } = world;
@@ -27,7 +29,7 @@ export async function writeUnderFaults(seed: number, level: 1 | 2): Promise<Faul
   return world;
 }
 
-/** Copies numbers as a group of two, a transaction for each batch that a member reads. */
+/** Copies numbers with a group of two members, using one transaction per consumed batch. */
 export async function copyUnderFaults(seed: number, level: 1 | 2): Promise<FaultyWorld> {
   const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifeMsMax: 40_000 });
   const { kafka } = world;
@@ -55,7 +57,7 @@ function recordOf(
   return { topic, partition: number % PARTITIONS, value: String(number) };
 }
 
-/** Copies the partitions of one member. False when only a new process can continue. */
+/** Copies one member's partitions. Returns false if the process must be restarted. */
 async function copy(
   kafka: Kafka,
   { transactionalId, sessionTimeoutMs }: (typeof copiers)[number],
@@ -80,7 +82,7 @@ async function copy(
         tx.send(batch.records.map(({ value }) => recordOf("copies", Number(value)))),
       );
     }
-    // The other member gets the partitions of this one at once, and not after a session timeout.
+    // Leave the group, so that the other member takes over without waiting for a session timeout.
     await consumer.close();
     return true;
   } catch (error) {
@@ -89,10 +91,10 @@ async function copy(
   }
 }
 
-/** Continues at the committed offset. False when only a new producer can continue. */
+/** Resumes at the committed offset. Returns false if a new producer is required. */
 async function write(kafka: Kafka, chance: Random): Promise<boolean> {
   const producer = kafka.producer({ transactionalId: "t", requestTimeoutMs: 2_000 });
-  // From its beginning on, no transaction of an earlier producer is open.
+  // An empty transaction initializes the producer, which ends any earlier open transaction.
   await producer.transaction(() => {});
   const [reached] = await kafka.admin().listConsumerGroupOffsets(group.groupId);
   let next = reached?.offset ?? 0;
@@ -125,7 +127,7 @@ async function writeSome(
   }
 }
 
-/** Each number is there once, and in the order of its partition. */
+/** Asserts that each number appears exactly once, in order within its partition. */
 async function checkNumbers(kafka: Kafka, topic: string): Promise<void> {
   await using consumer = kafka.consumer({
     topics: [topic],

@@ -9,7 +9,7 @@ export interface ResourceConfigs extends Outcome {
   readonly configs: readonly DescribedConfig[];
 }
 
-/** The configuration of topics, brokers or groups, with where each value comes from. */
+/** Describes the configuration of topics, brokers or groups, with the source of each value. */
 export async function describeConfigs(
   cluster: Cluster,
   resources: readonly ConfigResource[],

@@ -32,7 +32,7 @@ export interface TopicDescription {
   readonly partitions: readonly PartitionDescription[];
 }
 
-/** Topics with all that is known of their replicas, page by page of `partitionCountMax`. */
+/** Describes topics and their replicas, in pages of at most `partitionCountMax` partitions. */
 export async function describeTopicPartitions(
   cluster: Cluster,
   names: readonly string[],
@@ -75,5 +75,5 @@ export async function describeTopicPartitions(
   return [...topics.values()];
 }
 
-/** What Kafka's admin client asks for. */
+/** The page size of the Java admin client. */
 const DEFAULT_PARTITION_COUNT_MAX = 2_000;

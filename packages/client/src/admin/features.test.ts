@@ -15,7 +15,7 @@ interface Rig {
   readonly requests: UpdateFeaturesRequest[];
 }
 
-/** A broker that answers for the request as a whole, and for each of its features. */
+/** Starts a broker that returns `whole` as the top-level error and `each` for every feature. */
 async function rig(whole: ErrorName, each: ErrorName): Promise<Rig> {
   const cluster = await ScriptedCluster.start();
   const requests: UpdateFeaturesRequest[] = [];
@@ -38,14 +38,14 @@ async function rig(whole: ErrorName, each: ErrorName): Promise<Rig> {
   return { cluster, admin: new Admin(cluster.client()), requests };
 }
 
-test("levels are asked for with how they may change", async () => {
+test("updateFeatures sends each level with its upgrade type", async () => {
   const { cluster, admin, requests } = await rig("NONE", "NONE");
   const updates = [
     { name: "a.version", level: 2, type: "upgrade" },
     { name: "b.version", level: 0, type: "unsafe-downgrade" },
   ] as const;
   await cluster.run(admin.updateFeatures(updates, { validateOnly: true }));
-  const [{ featureUpdates, validateOnly } = assert.fail("nothing was asked")] = requests;
+  const [{ featureUpdates, validateOnly } = assert.fail("no request was sent")] = requests;
   assert.equal(validateOnly, true);
   assert.deepEqual(
     featureUpdates.map(({ feature, maxVersionLevel, upgradeType }) => [
@@ -64,7 +64,7 @@ for (const [version, message] of [
   [2, "the whole"],
   [1, "no a.version"],
 ] as const) {
-  test(`a refusal in version ${version} is thrown in the controller's words`, async () => {
+  test(`a version ${version} error response rejects with the controller's message`, async () => {
     const isWhole = version === 2;
     const { cluster, admin } = await rig(
       isWhole ? "INVALID_UPDATE_VERSION" : "NONE",

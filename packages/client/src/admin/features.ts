@@ -29,7 +29,7 @@ export interface ClusterFeatures {
   readonly epoch: number;
 }
 
-/** What one broker says of its features and of the cluster's. */
+/** Returns the supported features of one broker and the cluster's finalized levels. */
 export async function describeFeatures(
   cluster: Cluster,
   nodeId?: number,
@@ -54,7 +54,7 @@ export async function describeFeatures(
   };
 }
 
-/** How a level may change. An unsafe downgrade may lose metadata. */
+/** The wire values of upgrade types. An unsafe downgrade may lose metadata. */
 const updateTypes = { upgrade: 1, "safe-downgrade": 2, "unsafe-downgrade": 3 } as const;
 
 export interface FeatureUpdate {
@@ -63,7 +63,7 @@ export interface FeatureUpdate {
   readonly type: keyof typeof updateTypes;
 }
 
-/** Changes all these levels, or none; throws in the controller's words what is wrong. */
+/** Updates feature levels atomically. Throws with the controller's error message on failure. */
 export async function updateFeatures(
   cluster: Cluster,
   updates: readonly FeatureUpdate[],
@@ -78,7 +78,7 @@ export async function updateFeatures(
     })),
     validateOnly: options.validateOnly ?? false,
   });
-  // The brokers of Kafka 3 answer feature by feature.
+  // Kafka 3 brokers return an error for each feature.
   const failed = response.results.find(({ errorCode }) => errorCode !== 0) ?? response;
   const { errorCode, errorMessage } = response.errorCode === 0 ? failed : response;
   throwIfFailed("features", outcomeOf("features", errorCode, errorMessage));

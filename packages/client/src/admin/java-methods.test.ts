@@ -19,8 +19,8 @@ const served = `
 `;
 
 const left: Readonly<Record<string, string>> = {
-  "an admin has no connections of its own: `Kafka` makes and closes it": "create close",
-  "not served yet": "metrics",
+  "`Kafka` creates the admin client and owns its connections": "create close",
+  "not supported yet": "metrics",
   "streams groups": `
     alterStreamsGroupOffsets deleteStreamsGroupOffsets deleteStreamsGroups describeStreamsGroups
     listStreamsGroupOffsets`,
@@ -30,10 +30,10 @@ const left: Readonly<Record<string, string>> = {
     clientInstanceId registerMetricForSubscription unregisterMetricFromSubscription`,
 };
 
-/** Beside Java's, for a single thing. */
+/** Single-item convenience methods that Java does not have. */
 const ours = "createTopic deleteTopic describeTopic";
 
-test("Admin has the methods of Java's Admin, but those that are left out for a reason", () => {
+test("Admin has every method of Java's Admin except the listed omissions", () => {
   const isThere = (name: string): boolean => name in Admin.prototype;
   assert.deepEqual(
     words(served).filter((name) => !isThere(name)),

@@ -26,7 +26,7 @@ async function start(): Promise<{ cluster: ScriptedCluster; admin: Admin }> {
   return { cluster, admin: new Admin(cluster.client()) };
 }
 
-test("what has failed is asked again of the new leader, and what was done is not", async () => {
+test("only the failed partitions are retried, on their new leader", async () => {
   const { cluster, admin } = await start();
   cluster.topics.set("t", { leaders: [1, 1] });
   const asked: (readonly number[])[] = [];
@@ -61,7 +61,7 @@ test("what has failed is asked again of the new leader, and what was done is not
   assert.deepEqual(names, ["DeleteRecords@1", "DeleteRecords@2"]);
 });
 
-test("a group is deleted by its next coordinator when the first has lost it", async () => {
+test("deleting a group is retried on the new coordinator after NOT_COORDINATOR", async () => {
   const { cluster, admin } = await start();
   let coordinator = 1;
   cluster.on(
@@ -91,7 +91,7 @@ test("a group is deleted by its next coordinator when the first has lost it", as
   assert.deepEqual(names, ["DeleteGroups@1", "DeleteGroups@2"]);
 });
 
-test("a call ends after timeoutMs, also when its broker never answers", async () => {
+test("a call rejects after timeoutMs even if the broker never responds", async () => {
   const { cluster, admin } = await start();
   let isAsked = false;
   cluster.on(
@@ -108,7 +108,7 @@ test("a call ends after timeoutMs, also when its broker never answers", async ()
   assert.equal(isAsked, true);
 });
 
-test("what one broker has done stands when another does not answer in time", async () => {
+test("when one broker times out, only its partitions are reported as failed", async () => {
   const { cluster, admin } = await start();
   cluster.topics.set("t", { leaders: [2, 1] });
   cluster.on(
@@ -130,7 +130,7 @@ test("what one broker has done stands when another does not answer in time", asy
   });
 });
 
-test("a signal ends a call that waits for its broker", async () => {
+test("an abort signal rejects a call whose request is in flight", async () => {
   const { cluster, admin } = await start();
   const stop = new AbortController();
   const reason = new Error("enough");
@@ -145,7 +145,7 @@ test("a signal ends a call that waits for its broker", async () => {
   await assert.rejects(cluster.run(created), reason);
 });
 
-test("what is no list is refused with what was expected", async () => {
+test("a non-array argument is rejected with an error that names the expected type", async () => {
   const { admin } = await start();
   const names = { topics: ["t"] } as unknown as string[];
   const message = "admin: topics were not deleted: found object, expected an array.";

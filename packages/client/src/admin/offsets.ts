@@ -26,7 +26,7 @@ export interface ListOffsetsOptions {
 
 const timestamps = { latest: -1, earliest: -2, "max-timestamp": -3 } as const;
 
-/** Offsets of the partitions of one topic, by partition; -1 where there is no such record. */
+/** Returns an offset for each partition of a topic, or -1 if no record matches. */
 export async function listOffsets(
   cluster: Cluster,
   topicName: string,

@@ -15,13 +15,13 @@ export function outcomeOf(name: string, errorCode: number, message: string | nul
   return { name, error: errorByCode(errorCode), message };
 }
 
-/** Throws when something failed, in the broker's words where it gave some. */
+/** Throws if the outcome is an error, using the broker's message when there is one. */
 export function throwIfFailed(what: string, { error, message }: Outcome): void {
   if (error === "NONE") return;
   throw new ProtocolError(error, message ?? `${what}: the broker returned ${error}.`);
 }
 
-/** What became of each of these things, from their values and errors. */
+/** Converts per-item values and errors to outcomes. Rethrows errors that are not item errors. */
 export function outcomesOf(names: readonly string[], answers: readonly unknown[]): Outcome[] {
   return answers.map((answer, index) => {
     const name = names[index] ?? "";

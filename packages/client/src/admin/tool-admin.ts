@@ -215,7 +215,7 @@ export class ToolAdmin {
     return listGroups(this.#cluster, options);
   }
 
-  /** Describes classic groups. Throws GROUP_ID_NOT_FOUND if a group is missing or not classic. */
+  /** Describes groups of either protocol. Throws GROUP_ID_NOT_FOUND if a group is missing. */
   describeGroups(groupIds: readonly string[]): Promise<GroupDescription[]> {
     return describeGroups(this.#cluster, groupIds);
   }

@@ -12,8 +12,8 @@ sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule require
 `;
 const logger = silentLogger;
 
-describe("the properties file of a Java client", () => {
-  test("becomes the options of Kafka, with defaults for producers and consumers", () => {
+describe("a Java client's properties file", () => {
+  test("is converted to Kafka options, with defaults for producers and consumers", () => {
     const keys = "client.id=me\ngroup.id=g\nacks=1\nretry.backoff.ms=9";
     const text = `bootstrap.servers=a:1,b:2\n${keys}${login}`;
     const { ssl, ...options } = fromProperties(text, { logger });
@@ -30,7 +30,7 @@ describe("the properties file of a Java client", () => {
     assert.doesNotThrow(() => new Kafka(fromProperties(text, { logger })).producer());
   });
 
-  test("may have a login that is Java code when another stands in for it", () => {
+  test("may use a Java SASL handler or a JKS store if the sasl or ssl option replaces it", () => {
     const msk = `
 security.protocol=SASL_SSL
 sasl.mechanism=AWS_MSK_IAM
@@ -48,7 +48,7 @@ sasl.client.callback.handler.class=com.example.Handler
     assert.equal(plain.sasl?.mechanism, "PLAIN");
   });
 
-  test("is refused with all that is wrong, by line", () => {
+  test("is rejected with all problems listed by line", () => {
     const text = "\nlinger.msec=5\nsecurity.protocol=SSL\nssl.truststore.location=/none/at/all";
     assert.throws(
       () => fromProperties(text),

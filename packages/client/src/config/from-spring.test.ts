@@ -4,7 +4,7 @@ import fc from "fast-check";
 import type { KafkaOptions } from "../kafka-options.ts";
 import { fromSpring, type SpringOptions } from "./from-spring.ts";
 
-/** What a file comes to, and what its reader has to say. */
+/** Returns the options parsed from a file, and the logged warnings. */
 function read(
   text: string | Uint8Array,
   options: SpringOptions = {},
@@ -33,7 +33,7 @@ spring:
 `;
 
 describe("an application.yml", () => {
-  test("as tutorials have it is read as it stands", () => {
+  test("is read unmodified from a typical tutorial", () => {
     const partitionerClass = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
     const [options, notes] = read(fromTutorials);
     assert.deepEqual(options, {
@@ -46,7 +46,7 @@ describe("an application.yml", () => {
     assert.deepEqual(elsewhere.bootstrapServers, ["a:1", "b:2"]);
   });
 
-  test("may write names, durations and sizes in each of Spring's ways", () => {
+  test("may use any of Spring's formats for names, durations and sizes", () => {
     const [{ producer, consumer }] = read(`
 spring.kafka:
   producer: { batchSize: 32KB, buffer_memory: 64MB, acks: 1, retries: 3 }
@@ -76,7 +76,7 @@ spring.kafka:
     });
   });
 
-  test("gives properties precedence over Spring's keys, and a side over both", () => {
+  test("gives properties precedence over Spring's keys, and per-client settings over common ones", () => {
     const [{ producer, consumer, requestTimeoutMs }] = read(`
 spring:
   kafka:
@@ -95,7 +95,7 @@ spring:
     assert.deepEqual(consumer, { retryBackoffMs: 5 });
   });
 
-  test("holds for the profiles that are active, later documents first", () => {
+  test("applies the documents of active profiles, and later documents take precedence", () => {
     const text = `
 spring.kafka.client-id: all
 ---
@@ -114,7 +114,7 @@ spring:
     assert.equal(read(text, { env: { SPRING_PROFILES_ACTIVE: "us" } })[0].clientId, "west");
   });
 
-  test("knows the profiles that others bring along, through groups and includes", () => {
+  test("activates profiles through groups and includes", () => {
     const text = `
 spring.profiles:
   include: west
@@ -128,7 +128,7 @@ spring:
     assert.equal(read(text, { profiles: ["prod"] })[0].clientId, "safe");
   });
 
-  test("gives way to the environment, as in a container", () => {
+  test("is overridden by environment variables", () => {
     const env = {
       SPRING_KAFKA_BOOTSTRAP_SERVERS: "kafka:9092",
       SPRING_KAFKA_CONSUMER_GROUPID: "g",
@@ -140,7 +140,7 @@ spring:
     assert.equal(producer?.lingerMs, 9);
   });
 
-  test("hands on what is for listeners and templates", () => {
+  test("passes listener and template settings through in the spring option", () => {
     const [{ spring }, notes] = read(`
 spring:
   kafka:
@@ -155,7 +155,7 @@ spring:
     assert.deepEqual(notes, []);
   });
 
-  test("says in the log what changes nothing here", () => {
+  test("logs a warning for each setting that has no effect", () => {
     const [, notes] = read(`
 spring:
   kafka:
@@ -173,8 +173,8 @@ spring:
   });
 });
 
-describe("an application.yml is refused", () => {
-  test("with all that is wrong, each with its place", () => {
+describe("an application.yml is rejected", () => {
+  test("with all problems listed, each with its line and key", () => {
     const text = `
 spring:
   kafka:
@@ -197,7 +197,7 @@ spring:
     });
   });
 
-  test("by line where it is no YAML, without a word of what it says", () => {
+  test("for invalid YAML with the line number, without quoting the content", () => {
     assert.throws(
       () => read("a: 1\nb: {password: hunter2"),
       (error: Error) => {
@@ -208,7 +208,7 @@ spring:
     );
   });
 
-  test("when its placeholders go round in a circle", () => {
+  test("if its placeholders are circular", () => {
     assert.throws(() => read("a: ${b}\nb: ${a}\nspring.kafka.client-id: ${a}"), /circular/);
   });
 });
@@ -220,7 +220,7 @@ spring.kafka:
   consumer: { bootstrap-servers: "b:1", client-id: c }
 `;
 
-  test("are refused together, and read one by one", () => {
+  test("are rejected together, but can be read separately with the side option", () => {
     assert.throws(() => read(text), /differ in bootstrapServers.*Create two/);
     assert.deepEqual(read(text, { side: "consumer" })[0].bootstrapServers, ["b:1"]);
     assert.deepEqual(read(text, { side: "producer" })[0].clientId, "p");
@@ -231,7 +231,7 @@ spring.kafka:
     assert.deepEqual(fromSpring(streams, { side: "streams" }).bootstrapServers, ["c:1"]);
   });
 
-  test("may differ in client.id, which is noted", () => {
+  test("may differ in client.id, with a warning", () => {
     const [{ clientId }, notes] = read(text.replace("b:1", "a:1"));
     assert.equal(clientId, "p");
     assert.match(notes.join(), /differ in clientId/);
@@ -265,12 +265,12 @@ describe("Spring Boot's rules", () => {
     assert.throws(() => read(bytes.toString()), { name: "ConfigError", message: /NUL.*UTF-16/ });
   });
 
-  test("accept settings that are switched off", () => {
+  test("accept disabled and empty security settings", () => {
     const text = "spring.kafka: { jaas.enabled: off, properties.sasl.mechanism: '${MECHANISM:}' }";
     assert.deepEqual(read(text), [{ producer: {}, consumer: {} }, []]);
   });
 
-  test("hand on each key once, under its canonical name", () => {
+  test("pass each key through once, under its canonical name", () => {
     const text = `
 spring.application.name: app
 spring.kafka:

@@ -1,7 +1,7 @@
 import type { ConfigEntry } from "@naru/config";
 import type { FileOptions } from "./file-options.ts";
 
-/** Takes out what the options replace, so that it need not be something that can be served. */
+/** Removes the entries that the `sasl` and `ssl` options replace, so they need not be supported. */
 export function inPlaceOfFile(
   entries: readonly ConfigEntry[],
   { sasl, ssl }: Pick<FileOptions, "sasl" | "ssl">,

@@ -32,13 +32,13 @@ export interface FileSettings {
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** Text and bytes go in and come out without a serde. */
+/** Java's string and byte serializers, which match the default handling and need no serde. */
 const PLAIN_SERDE = /^org\.apache\.kafka\.common\.serialization\.(String|Byte\w*)(Des|S)erializer$/;
 
 const allConfigs: ConfigTable = { ...commonConfigs, ...producerConfigs, ...consumerConfigs };
 const sideConfigs = { producer: producerConfigs, consumer: consumerConfigs };
 
-/** The options of `Kafka` that say the same. Throws a ConfigError that names all that is wrong. */
+/** Converts settings to the options of `Kafka`. Throws a ConfigError that lists all problems. */
 export function kafkaOptionsOf(
   settings: FileSettings,
   options: WithStreamsSide<FileOptions>,
@@ -64,7 +64,7 @@ export function kafkaOptionsOf(
     const own = read({ ...commonConfigs, ...table }, settings[name]);
     return {
       options: within(table, { ...common, ...own }),
-      // What only one side says of its calls does not hold for the other.
+      // A setting made for only the producer or the consumer must not apply to the other.
       shared: { ...common, ...(side === name ? own : without(table, own)) },
     };
   };
@@ -99,9 +99,9 @@ function clientEntries(
 }
 
 interface Side {
-  /** Defaults for what is made on this side. */
+  /** Default options for this client type. */
   readonly options: Options;
-  /** What a `Kafka` object has once for both sides. */
+  /** Options that a `Kafka` object shares between producers and consumers. */
   readonly shared: Options;
 }
 
@@ -117,13 +117,13 @@ function isNoPlainSerde({ key, value }: ConfigEntry): boolean {
   return !/^(key|value)\.(de)?serializer$/.test(key) || !PLAIN_SERDE.test(value.trim());
 }
 
-/** The options that a table has. */
+/** Returns the options that are defined in `table`. */
 function within(table: ConfigTable, options: Options): Options {
   const names = new Set(Object.keys(table).map(camelCase));
   return Object.fromEntries(Object.entries(options).filter(([name]) => names.has(name)));
 }
 
-/** The options that a table does not have. */
+/** Returns the options that are not defined in `table`. */
 function without(table: ConfigTable, options: Options): Options {
   const names = new Set(Object.keys(table).map(camelCase));
   return Object.fromEntries(Object.entries(options).filter(([name]) => !names.has(name)));

@@ -9,7 +9,7 @@ const REGISTRY_KEYS = [
   /^(?:avro\.fail\.on|json\.fail\.invalid|protobuf\.max|specific\.avro|specific\.protobuf)\./,
   /\.(?:name\.strategy|schema\.id\.(?:de)?serializer|compatibility\.strict)$/,
 ];
-/** Without a registry, these are more likely to be mistakes for Kafka's keys. */
+/** Treated as registry keys only if a registry is configured. Otherwise they are likely typos. */
 const HTTP_KEYS =
   /^(?:proxy\.(?:host|port)|http\.\w+\.timeout\.ms|max\.retries|retries\.(?:max\.)?wait\.ms)$/;
 

@@ -4,55 +4,57 @@ import type { RecordView } from "./fetch/record-view.ts";
 import { ofPartition } from "./partition-error.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
-/** Fetches of one partition that wait to be read, at most: one is read while the next comes. */
+/** Maximum buffered fetches per partition: one being consumed, and one prefetched. */
 const BUFFERED_COUNT_MAX = 2;
 
 /**
- * One partition that a consumer reads.
+ * The consumer's state for one assigned partition.
  *
  *   committed <= done <= position <= fetchOffset <= highWatermark
- *              ^ all before it are done: the user asked for more, or committed
- *                       ^ the next record that is handed out
- *                                   ^ the next record that is asked of the broker
+ *                ^ earlier records are processed: the application asked for more, or committed
+ *                        ^ the next record to deliver
+ *                                    ^ the next record to fetch
  */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
   /** The id of the topic that the offsets belong to; undefined before the first fetch. */
   topicId: string | undefined;
-  /** -1 until a committed offset, a reset or a seek has said where to begin. */
+  /** -1 until a committed offset, an offset reset or a seek sets the starting position. */
   position = -1;
   done = -1;
   fetchOffset = -1;
   /** The leader epoch of the last record before `fetchOffset`; -1 when it is not known. */
   fetchEpoch = -1;
-  /** What was committed last, so that nothing is committed twice. */
+  /** The last committed offset, used to skip redundant commits. */
   committed = -1;
-  /** What the group wrote beside the offset that reading began at; undefined without a commit. */
+  /** The metadata of the committed offset at which consumption started. Undefined without one. */
   metadata: string | null | undefined;
   /** -1 until the first response. */
   highWatermark = -1;
   lastStableOffset = -1;
   logStartOffset = -1;
-  /** Records from here on are not handed out: the end that a loop stops at. */
+  /** Records at or after this offset are not delivered. Set by a loop with `until: "end"`. */
   stopOffset = Number.POSITIVE_INFINITY;
   isPaused = false;
-  /** It is being given back: no more records are handed out. */
+  /** Whether revocation has begun, after which no more records are delivered. */
   isRevoked = false;
-  /** It was given back or lost. */
+  /** Whether the partition has been removed from the assignment, by revocation or loss. */
   isGone = false;
   isInFlight = false;
-  /** A reader of whole fetches is working on `firstChunk`. */
+  /** Whether a caller that consumes whole chunks is processing `firstChunk`. */
   isChunkInProcess = false;
-  /** When a fetch of it was answered last, in monotonic milliseconds. */
+  /** Monotonic time at which the last fetch of this partition ended. */
   fetchedMs = 0;
-  /** Not fetched again before this, after an error; Infinity: until somebody asks for records. */
+  /**
+   * Earliest time of the next fetch after an error. Infinity waits for the application's next read.
+   */
   retryAtMs = 0;
-  /** Errors in a row. */
+  /** Number of consecutive errors. */
   attempts = 0;
-  /** The replica to fetch from instead of the leader (KIP-392), until so long. */
+  /** The preferred read replica (KIP-392), and when the preference expires. */
   nearest: { readonly nodeId: number; readonly untilMs: number } | undefined;
-  /** What was fetched from `done` on, by leader epoch. */
+  /** The leader epochs of the records fetched from `done` onwards. */
   #epochs: readonly EpochSpan[] = [];
   readonly #buffered: FetchedChunk[] = [];
 
@@ -82,12 +84,12 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffered.reduce((sum, chunk) => sum + chunk.sizeBytes, 0);
   }
 
-  /** Whether its records may be handed out now. */
+  /** Whether records may be delivered now. */
   get isReadable(): boolean {
     return !this.isPaused && !this.isRevoked && this.position < this.stopOffset;
   }
 
-  /** Whether more of it may be fetched now. */
+  /** Whether the partition may be included in a fetch request now. */
   get isFetchable(): boolean {
     return (
       this.hasPosition &&
@@ -98,7 +100,7 @@ export class AssignedPartition implements TopicPartition {
     );
   }
 
-  /** Begins at another offset, and forgets what was fetched. */
+  /** Sets the position and discards buffered records. */
   seek(offset: number, leaderEpoch = -1): void {
     this.position = offset;
     this.done = offset;
@@ -110,14 +112,18 @@ export class AssignedPartition implements TopicPartition {
     this.retryAtMs = 0;
   }
 
-  /** Begins at another offset because the log demands it: what is in hand is still not done. */
+  /**
+   * Repositions for an internal reason, such as truncation. Unprocessed records stay unprocessed.
+   */
   move(offset: number, leaderEpoch = -1): void {
     const done = this.done === this.position ? offset : Math.min(this.done, offset);
     this.seek(offset, leaderEpoch);
     this.done = done;
   }
 
-  /** The topic was deleted and made anew: all of it is unread, and its commits are gone. */
+  /**
+   * Restarts at offset 0 after the topic was deleted and recreated, which also deletes its commits.
+   */
   beginAnew(topicId: string): void {
     this.topicId = topicId;
     this.seek(0);
@@ -128,12 +134,12 @@ export class AssignedPartition implements TopicPartition {
     this.nearest = undefined;
   }
 
-  /** What was handed out before this offset is done. */
+  /** Marks the delivered records before this offset as processed. */
   doneUpTo(offset: number): void {
     this.done = Math.max(this.done, Math.min(offset, this.position));
   }
 
-  /** Goes back to the first record that is not done. */
+  /** Seeks back to the first unprocessed record. */
   rewind(): void {
     if (this.done === this.position) return;
     const epochs = this.#epochs;
@@ -150,7 +156,7 @@ export class AssignedPartition implements TopicPartition {
     for (const span of this.#epochs) span.to = Math.min(span.to, this.position);
   }
 
-  /** Stops the buffered records from retaining those of other partitions. */
+  /** Copies buffered records out of their fetch responses, which other partitions share. */
   detachBuffered(): void {
     for (const chunk of this.#buffered) chunk.detach();
   }
@@ -165,12 +171,12 @@ export class AssignedPartition implements TopicPartition {
     this.#buffered.push(chunk);
   }
 
-  /** The oldest fetch that is here, for a reader of whole fetches in place of `next`. */
+  /** The oldest buffered chunk, for callers that consume whole chunks instead of calling `next`. */
   get firstChunk(): FetchedChunk | undefined {
     return this.#buffered[0];
   }
 
-  /** The first chunk was read up to its end, which is `offset`. */
+  /** Marks the first chunk as processed. `offset` is its end offset. */
   chunkDone(offset: number): void {
     this.#buffered.shift();
     this.position = offset;
@@ -178,8 +184,8 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * The next record; undefined when none is here, or none may be handed out. With "this fetch" it
-   * is undefined at the end of each fetch, too, where other partitions have their turn.
+   * Returns the next record, or undefined if none is buffered or deliverable. With "this fetch",
+   * also returns undefined at the end of each chunk, so that other partitions are not starved.
    */
   next(of: "this fetch" | "any fetch"): RecordView | undefined {
     if (!this.isReadable) return undefined;
@@ -187,11 +193,12 @@ export class AssignedPartition implements TopicPartition {
       const isDone = this.done === this.position;
       try {
         const record = chunk.next();
-        // What is passed over needs nobody to be done with it.
+        // Skipped offsets count as processed, unless an earlier record is still unprocessed.
         this.position = record?.offset ?? chunk.nextOffset;
         if (isDone) this.done = this.position;
         if (record !== undefined && record.offset >= this.stopOffset) {
-          // Cleaning took the records before the end: this one is fetched again, for the next loop.
+          // Compaction removed the records up to the stop offset. Refetch this one for the next
+          // loop.
           this.move(record.offset);
           return undefined;
         }
@@ -200,7 +207,7 @@ export class AssignedPartition implements TopicPartition {
           return record;
         }
       } catch (error) {
-        // Whoever goes on after this meets the same batch again, and may seek past it.
+        // The next read fails on the same batch, unless the application seeks past it.
         this.move(chunk.nextOffset);
         throw ofPartition(toError(error), this);
       }

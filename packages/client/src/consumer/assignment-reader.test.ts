@@ -1,5 +1,5 @@
-// Goal: whatever a broker answers, no record is passed over, and none is fetched in vain.
-// Method: a broker that answers fetches by script, in virtual time.
+// Goal: no broker response causes a skipped record or a busy fetch loop.
+// Method: a broker with scripted fetch responses, in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis, codeOf } from "@naru/protocol";
@@ -13,7 +13,7 @@ function damaged(bytes: Uint8Array): Uint8Array {
   return bytes.with(bytes.length - 1, bytes.at(-1)! ^ 1);
 }
 
-test("records before a damaged batch are handed out, and then the error again and again", async () => {
+test("records before a corrupt batch are delivered, and then every poll throws", async () => {
   const broker = await Broker.start();
   const bytes = Buffer.concat([batch(0, 3), damaged(batch(3, 2))]);
   broker.answer = (offset) => ({
@@ -27,7 +27,7 @@ test("records before a damaged batch are handed out, and then the error again an
   await broker.cluster.run(consumer.close());
 });
 
-test("a batch of an old format is an error, not a log without records", async () => {
+test("a batch in an old message format throws instead of being skipped", async () => {
   const broker = await Broker.start();
   const old = batch(0, 3);
   old[16] = 1;
@@ -37,7 +37,7 @@ test("a batch of an old format is an error, not a log without records", async ()
   await broker.cluster.run(consumer.close());
 });
 
-test("a loop that has thrown makes way for the next one", async () => {
+test("a new loop can start after a loop has thrown", async () => {
   const broker = await Broker.start();
   broker.answer = () => ({ records: damaged(batch(0, 3)) });
   const consumer = broker.consumer();
@@ -50,7 +50,7 @@ test("a loop that has thrown makes way for the next one", async () => {
   await broker.cluster.run(consumer.close());
 });
 
-test("a record whose asynchronous serde fails comes again", async () => {
+test("a record is redelivered after its asynchronous serde fails", async () => {
   const broker = await Broker.start();
   broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   let failures = 2;
@@ -81,7 +81,7 @@ test("a record whose asynchronous serde fails comes again", async () => {
   await broker.cluster.run(consumer.close());
 });
 
-test("a partition that may not be read is asked for with pauses, and one error waits", async () => {
+test("an unauthorized partition is retried with backoff, and only one error is queued", async () => {
   const broker = await Broker.start();
   broker.answer = () => ({ errorCode: codeOf("TOPIC_AUTHORIZATION_FAILED") });
   const consumer = broker.consumer();
@@ -95,7 +95,7 @@ test("a partition that may not be read is asked for with pauses, and one error w
   await broker.cluster.run(consumer.close());
 });
 
-test("a loop up to the end throws what the lookup of the end was refused with", async () => {
+test("a loop with until: \"end\" throws the error of the end offset lookup", async () => {
   const broker = await Broker.start();
   const consumer = broker.consumer();
   await broker.cluster.run(consumer.poll({ timeoutMs: 100 }));
@@ -109,7 +109,7 @@ test("a loop up to the end throws what the lookup of the end was refused with", 
   await broker.cluster.run(consumer.close());
 });
 
-test("a record in hand stays undone when the log is truncated behind it", async () => {
+test("an unprocessed record is redelivered after the log is truncated at a later offset", async () => {
   const broker = await Broker.start();
   broker.answer = (offset) =>
     offset < 4
@@ -133,7 +133,7 @@ test("a record in hand stays undone when the log is truncated behind it", async 
   await broker.cluster.run(consumer.close());
 });
 
-test("an epoch that left no records is no truncation", async () => {
+test("a diverging epoch that ends at the fetch offset is not treated as truncation", async () => {
   const broker = await Broker.start();
   const consumer = broker.consumer({ autoOffsetReset: "none" });
   await assert.rejects(broker.cluster.run(consumer.poll()), /has no committed offset/);
@@ -149,7 +149,7 @@ test("an epoch that left no records is no truncation", async () => {
   await broker.cluster.run(consumer.close());
 });
 
-test("records that were fetched are handed out, though the log has ended before them", async () => {
+test("buffered records are still delivered after a prefetch fails with OFFSET_OUT_OF_RANGE", async () => {
   const broker = await Broker.start();
   broker.answer = (offset) =>
     offset === 0 ? { records: batch(0, 5) } : { errorCode: codeOf("OFFSET_OUT_OF_RANGE") };
@@ -168,7 +168,7 @@ test("records that were fetched are handed out, though the log has ended before 
   await broker.cluster.run(consumer.close());
 });
 
-test("an open transaction is waited for, not asked about all the time", async () => {
+test("an open transaction does not cause a busy fetch loop", async () => {
   const broker = await Broker.start(2);
   const consumer = broker.consumer({ isolationLevel: "read_committed" });
   broker.answer = () => ({ lastStableOffset: 0 });
@@ -182,7 +182,7 @@ test("an open transaction is waited for, not asked about all the time", async ()
   await broker.cluster.run(consumer.close());
 });
 
-test("whoever asks again after an error for want of an offset gets it again", async () => {
+test("with autoOffsetReset none, every poll throws for a missing or out-of-range offset", async () => {
   const broker = await Broker.start();
   const consumer = broker.consumer({ autoOffsetReset: "none" });
   const poll = (): Promise<unknown> => broker.cluster.run(consumer.poll());
@@ -195,7 +195,7 @@ test("whoever asks again after an error for want of an offset gets it again", as
   await broker.cluster.run(consumer.close());
 });
 
-test("what is done is committed before other partitions are assigned by hand", async () => {
+test("processed offsets are committed before assign() replaces the partitions", async () => {
   const broker = await Broker.start(2);
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
@@ -208,7 +208,7 @@ test("what is done is committed before other partitions are assigned by hand", a
   await broker.cluster.run(consumer.close());
 });
 
-test("what is done of partitions assigned by hand is committed when they are unsubscribed", async () => {
+test("processed offsets of manually assigned partitions are committed on unsubscribe", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
@@ -221,7 +221,7 @@ test("what is done of partitions assigned by hand is committed when they are uns
   await broker.cluster.run(consumer.close());
 });
 
-test("partitions of a deleted topic are given back without a commit that cannot succeed", async () => {
+test("partitions of a deleted topic are revoked even though their offsets cannot be committed", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
@@ -237,7 +237,7 @@ test("partitions of a deleted topic are given back without a commit that cannot 
   await broker.cluster.run(consumer.close());
 });
 
-test("a commit that waited for another one is refused when its partition has gone meanwhile", async () => {
+test("a queued commit is rejected if its partition is lost while it waits", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
@@ -252,7 +252,7 @@ test("a commit that waited for another one is refused when its partition has gon
   await broker.cluster.run(consumer.close());
 });
 
-test("a record whose offset was committed by hand does not come again after a break", async () => {
+test("a manually committed record is not redelivered after a break", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
@@ -271,7 +271,7 @@ test("a record whose offset was committed by hand does not come again after a br
   await broker.cluster.run(consumer.close());
 });
 
-test("offsets are committed with the leader epoch of the last record that is done", async () => {
+test("offsets are committed with the leader epoch of the last processed record", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   const log = Buffer.concat([batch(0, 3, 1), batch(3, 3, 4)]);
@@ -288,7 +288,7 @@ test("offsets are committed with the leader epoch of the last record that is don
   assert.deepEqual(coordinator.committedEpochs, [1, 4]);
 });
 
-test("a loop up to the end reads the topic that was subscribed to last", async () => {
+test("a loop with until: \"end\" uses the latest subscription", async () => {
   const broker = await Broker.start();
   broker.end = 0;
   broker.cluster.topics.set("u", { leaders: [1] });
@@ -302,7 +302,7 @@ test("a loop up to the end reads the topic that was subscribed to last", async (
   await broker.cluster.run(consumer.close());
 });
 
-test("a loop up to the end waits for a topic that a cooperative member subscribes to", async () => {
+test("a loop with until: \"end\" waits for the cooperative rebalance that adds a new topic", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   const partitionAssignmentStrategy = "cooperative-sticky";
@@ -317,7 +317,7 @@ test("a loop up to the end waits for a topic that a cooperative member subscribe
   await broker.cluster.run(consumer.close());
 });
 
-test("a loop up to the end waits for its group after partitions were assigned by hand", async () => {
+test("a loop with until: \"end\" waits to join the group after an earlier manual assignment", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.end = 3;
@@ -332,7 +332,7 @@ test("a loop up to the end waits for its group after partitions were assigned by
 });
 
 for (const topics of [["t"], /^t$/]) {
-  test(`a loop up to the end of ${String(topics)} waits for brokers that are away at first`, async () => {
+  test(`a loop to the end of ${String(topics)} waits for brokers that are initially unreachable`, async () => {
     const broker = await Broker.start();
     broker.end = 3;
     broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
@@ -348,7 +348,7 @@ for (const topics of [["t"], /^t$/]) {
   });
 }
 
-test("a loop up to the end hands out no record behind it, though those before it are gone", async () => {
+test("a loop with until: \"end\" stops at the end offset even if compaction left a gap there", async () => {
   const broker = await Broker.start();
   broker.end = 5;
   const bytes = Buffer.concat([batch(0, 3), batch(6, 3)]);
@@ -361,7 +361,7 @@ test("a loop up to the end hands out no record behind it, though those before it
   await broker.cluster.run(consumer.close());
 });
 
-test("unsubscribe after a poll does not wait for the next one", async () => {
+test("unsubscribe after a poll does not wait for the next poll", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);

@@ -123,7 +123,7 @@ export class Reading implements MetadataFollower {
   /** Stores an error that the next read throws. */
   fail(error: unknown): void {
     const failure = toError(error);
-    // What is tried again fails in the same way: one error of a kind waits.
+    // Retries fail in the same way, so queue each distinct error only once.
     if (!this.#errors.some(({ message }) => message === failure.message)) {
       this.#errors.push(failure);
     }

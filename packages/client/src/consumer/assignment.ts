@@ -5,7 +5,7 @@ import { RecordView } from "./fetch/record-view.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { UnprocessedRecords } from "./unprocessed-records.ts";
 
-/** Records of one partition that are handed out together. */
+/** Records of one partition that are delivered together. */
 export interface PartitionRecords {
   readonly partition: AssignedPartition;
   readonly records: readonly RecordView[];
@@ -13,17 +13,17 @@ export interface PartitionRecords {
 
 type PauseState = Pick<AssignedPartition, "topic" | "partition" | "isPaused">;
 
-/** The partitions that a consumer reads now, and whose turn it is. */
+/** The partitions assigned to a consumer, in the round-robin order in which they are read. */
 export class Assignment {
   readonly unprocessed = new UnprocessedRecords();
-  /** Records that were handed out. */
+  /** Total number of delivered records. */
   takenCount = 0;
   readonly #partitions = new Map<string, AssignedPartition>();
-  /** Names of partitions that were here and are gone. */
+  /** Names of partitions that were previously assigned. */
   readonly #moved = new Set<string>();
   /** Partitions that were removed since the last assignment, which may return them. */
   readonly #revoked = new Map<string, PauseState>();
-  /** The partition that records came from last: it is read on to the end of one fetch. */
+  /** The partition of the last delivered record. It is read to the end of its current chunk. */
   #current: AssignedPartition | undefined;
 
   get partitions(): Iterable<AssignedPartition> {
@@ -52,7 +52,7 @@ export class Assignment {
     this.#revoked.clear();
   }
 
-  /** Whether it was read here, and is not any more. */
+  /** Returns whether the partition was previously assigned, but no longer is. */
   hasMoved({ topic, partition }: TopicPartition): boolean {
     return this.#moved.has(`${topic}-${partition}`);
   }
@@ -85,13 +85,13 @@ export class Assignment {
     }
   }
 
-  /** Puts a partition last for reads and fetches, so that a busy one starves no other. */
+  /** Moves a partition to the end of the order, so that a busy partition cannot starve others. */
   served(partition: AssignedPartition): void {
     this.#partitions.delete(partition.name);
     this.#partitions.set(partition.name, partition);
   }
 
-  /** The next record of whichever partition has one, in hand from now on. */
+  /** Returns the next record of any partition, and tracks it as unprocessed. */
   next(): RecordView | undefined {
     const record = this.#next();
     if (record !== undefined) this.takenCount += 1;
@@ -107,7 +107,7 @@ export class Assignment {
     return this.#nextOfOthers();
   }
 
-  /** The next records of one partition, at most `countMax`. */
+  /** Returns up to `countMax` records of one partition. */
   nextBatch(countMax: number, flowControl?: FlowControl): PartitionRecords | undefined {
     const first = this.next();
     const partition = this.#current;
@@ -128,7 +128,7 @@ export class Assignment {
         leftBytes -= record.sizeBytes + overheadBytes;
       }
     } catch {
-      // What cannot be read is thrown when the next batch is asked for: it begins there.
+      // The next call starts at the unreadable batch and throws the error then.
     }
     if (flowControl !== undefined) RecordView.detach(records);
     return { partition, records };

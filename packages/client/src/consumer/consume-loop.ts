@@ -44,7 +44,7 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
     source.asked?.();
     source.assignment.unprocessed.finish();
     const isOver = source.isOver();
-    // What is here already costs no waiting, and no more than one promise.
+    // Fast path: a buffered item is returned with a single resolved promise.
     if (source.prepare === undefined && isOver === false && !this.#isAborted) {
       try {
         const taken = source.take();
@@ -78,7 +78,7 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
           return { value: source.deliver(taken), done: false };
         }
         source.check();
-        // `take` passes over markers and aborted records, and may have reached the end by that.
+        // `take` skips control batches and aborted records, so it may have reached the end.
         const isOverNow = source.isOver();
         await (isOverNow === false ? source.wait(this.#signal) : isOverNow);
       }

@@ -12,9 +12,9 @@ export interface BatchOrigin {
   giveBack(): void;
 }
 
-/** An origin as consumers make it. */
+/** The internal form of `BatchOrigin`, which consumers create. */
 export interface ConsumerOrigin extends BatchOrigin {
-  /** A transaction has committed the batch: it does not come again. */
+  /** Marks the batch as processed after a transaction has committed its offsets. */
   committed(): void;
 }
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { FetchCounts } from "./consumer-metrics.ts";
 
-test("a consumer's fetches are summed under Java's names", () => {
+test("fetch counts and latencies are reported under the Java metric names", () => {
   const counts = new FetchCounts();
   const now = { "records-consumed-total": 7, "assigned-partitions": 2, "records-lag-max": 5 };
   assert.equal(counts.metrics(now)["fetch-latency-avg"], 0);

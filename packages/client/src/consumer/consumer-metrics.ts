@@ -12,7 +12,7 @@ export interface ConsumerMetrics {
   readonly "records-lag-max": number;
 }
 
-/** Sums over the fetches of a consumer's life. */
+/** Accumulates fetch statistics over the lifetime of a consumer. */
 export class FetchCounts {
   #fetches = 0;
   #bytes = 0;

@@ -28,7 +28,7 @@ export interface ConsumerOptions<T extends string | Topic = string> extends Cons
   readonly onPartitionsLost?: RebalanceCallback | undefined;
 }
 
-/** The subscription that a choice of topics comes to. */
+/** Converts the `topics` option to a subscription. */
 export function subscriptionOf(topics: Topics<string | Topic>): Subscription {
   if (typeof topics !== "object" || "name" in topics) {
     throw new TypeError(
@@ -41,7 +41,7 @@ export function subscriptionOf(topics: Topics<string | Topic>): Subscription {
   return { kind: "topics", topics: [...new Set(names)] };
 }
 
-/** The serdes of a choice of topics, by name. */
+/** Returns the topics that have serdes, keyed by name. */
 export function serdesOf(topics: Topics<string | Topic>): ReadonlyMap<string, Topic> {
   const given = Array.isArray(topics) ? (topics as readonly (string | Topic)[]) : [];
   return new Map(given.flatMap((each) => (typeof each === "string" ? [] : [[each.name, each]])));

@@ -43,7 +43,7 @@ export interface ConsumerKeys extends Omit<
     | undefined;
 }
 
-/** What the options of a consumer come to. */
+/** Validated consumer options, with defaults applied. */
 export interface ConsumerSettings extends Omit<
   Values,
   "autoOffsetReset" | "partitionAssignmentStrategy"
@@ -51,18 +51,18 @@ export interface ConsumerSettings extends Omit<
   readonly autoOffsetReset: OffsetReset;
   readonly outOfRange: "reset" | "nearest";
   readonly maxDecompressedBatchBytes: number;
-  /** Those of the classic protocol, best first. */
+  /** Assignors for the classic protocol, in order of preference. */
   readonly assignors: readonly (PartitionAssignor | OpaqueAssignor)[];
-  /** Topics that are reset to their earliest offset, whatever `autoOffsetReset` says. */
+  /** Topics that are reset to their earliest offset, regardless of `autoOffsetReset`. */
   readonly earliestTopics?: ReadonlySet<string>;
-  /** false: a partition is fetched again only when all of its last fetch was read. */
+  /** If false, a partition is not fetched again until its buffered records are consumed. */
   readonly fetchesAhead?: boolean;
-  /** false: a classic member never beats early to share a wake-up with other members. */
+  /** If false, a classic member never heartbeats early to share a timer with other members. */
   readonly alignsHeartbeats?: boolean;
   readonly flowControl?: FlowControl | undefined;
 }
 
-/** Fills in the defaults; throws a ConfigError that names every wrong option. */
+/** Applies defaults. Throws a ConfigError that lists every invalid option. */
 export function consumerSettings(
   options: ConsumerKeys & Pick<ConsumerSettings, "flowControl">,
 ): ConsumerSettings {
@@ -154,7 +154,7 @@ function assignorCheck(
   };
 }
 
-/** With the consumer protocol the broker decides what these say: it has them by group. */
+/** Rejects the options that the broker controls when the group protocol is `consumer`. */
 function ofCoordinator(options: ConsumerKeys): ConfigCheck<Values>[] {
   const names = ["sessionTimeoutMs", "heartbeatIntervalMs", "partitionAssignmentStrategy"] as const;
   return names

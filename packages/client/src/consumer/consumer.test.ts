@@ -34,7 +34,7 @@ test("stop() before a loop ends that loop at once, and not the one after it", as
   assert.deepEqual(await broker.cluster.run(offsetsOf(consumer)), [0, 1]);
 });
 
-test("reading a missing topic to its end throws, also beside a topic that exists", async () => {
+test("reading a missing topic to its end throws, even if another subscribed topic exists", async () => {
   const broker = await start();
   for (const topics of [["typo"], ["t", "typo"]]) {
     await assert.rejects(broker.cluster.run(offsetsOf(broker.consumer({ topics }))), {
@@ -59,7 +59,7 @@ test("a topic that the first metadata response lacks is still read to its end", 
 });
 
 for (const when of ["never", "during the rebalance", "after the rebalance"]) {
-  test(`a pause outlasts a rebalance until it is resumed: ${when}`, async () => {
+  test(`a partition stays paused across a rebalance until it is resumed: ${when}`, async () => {
     const broker = await start();
     const coordinator = new ScriptedCoordinator(broker.cluster);
     let joinCount = 0;

@@ -373,7 +373,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return [...this.#serdes.values()].some(({ key, value }) => key.async || value.async);
   }
 
-  /** Half the poll interval at most, so that an outage does not cost the group membership. */
+  /** Retries for at most half the poll interval, so that an outage does not evict the member. */
   #serdeRetries({ signal }: CallOptions): SerdeRetries {
     const { runtime, logger } = this.#cluster;
     const wasStopped = this.#isStopped;
@@ -428,7 +428,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     );
   }
 
-  /** Nobody will say that a poll is done: what was not committed by hand comes again. */
+  /** No further poll will mark the last result as processed, so uncommitted records are rewound. */
   #giveBackPoll(): void {
     if (!this.#isLooping) this.#membership.reading.assignment.unprocessed.giveBack();
   }
@@ -460,7 +460,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     }
   }
 
-  /** A rebalance may come at any moment, also between a record and what is done about it. */
+  /** Returns undefined for a reassigned partition, because a rebalance can happen at any time. */
   #unlessMoved(place: TopicPartition): AssignedPartition | undefined {
     const hasMoved = this.#membership.reading.assignment.hasMoved(place);
     return hasMoved ? undefined : this.#assigned(place);

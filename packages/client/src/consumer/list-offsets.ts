@@ -15,7 +15,7 @@ const listOffsetsCall = apiCall(
   decodeListOffsetsResponse,
 );
 
-/** The timestamps that mean an end of the log. */
+/** The special timestamps for the start and the end of the log. */
 export const EARLIEST = -2;
 export const LATEST = -1;
 
@@ -37,7 +37,7 @@ export interface LookupOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Asks the leaders of partitions for offsets, and again those that have moved. */
+/** Looks up offsets on the partition leaders, and retries the partitions that failed. */
 export async function offsetsFor(
   cluster: Cluster,
   queries: readonly OffsetQuery[],

@@ -13,7 +13,7 @@ async function start(): Promise<[ScriptedCluster, ScriptedCoordinator, Consumer]
   return [brokers, coordinator, new Consumer(brokers.client(), { groupId: "g", topics: ["t"] })];
 }
 
-test("a consumer reads what it subscribed to or what was assigned by hand, not both", async () => {
+test("subscribe and assign are mutually exclusive", async () => {
   const [brokers, , consumer] = await start();
   const partition = { topic: "t", partition: 0 };
   await assert.rejects(consumer.assign([partition]), { name: "TypeError" });
@@ -25,7 +25,7 @@ test("a consumer reads what it subscribed to or what was assigned by hand, not b
   await brokers.run(consumer.close());
 });
 
-test("pause, resume and seek pass over a partition that has moved, and its commit is refused", async () => {
+test("pause, resume and seek ignore a reassigned partition, and its commit is rejected", async () => {
   const [brokers, , consumer] = await start();
   const [moved, foreign] = [0, 1].map((partition) => ({ topic: "t", partition, offset: 3 }));
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
@@ -43,7 +43,7 @@ test("pause, resume and seek pass over a partition that has moved, and its commi
   await brokers.run(consumer.close());
 });
 
-test("a member that nobody asks for records leaves its group, and joins again when somebody does", async () => {
+test("a member leaves after maxPollIntervalMs without a poll, and rejoins on the next poll", async () => {
   const [brokers, coordinator, consumer] = await start();
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
   assert.equal(consumer.assignment().length, 1);
@@ -55,7 +55,7 @@ test("a member that nobody asks for records leaves its group, and joins again wh
   await brokers.run(consumer.close());
 });
 
-test("a member that is asked for records while it leaves joins again, and follows its topics", async () => {
+test("a member that is polled while leaving rejoins and still picks up new partitions", async () => {
   const [brokers, coordinator, consumer] = await start();
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
   coordinator.fail(apis.LeaveGroup, "silent");
@@ -68,7 +68,7 @@ test("a member that is asked for records while it leaves joins again, and follow
   await brokers.run(consumer.close());
 });
 
-test("a member whose partitions are paused leaves its group, too, when nobody asks", async () => {
+test("a member with paused partitions also leaves after maxPollIntervalMs without a poll", async () => {
   const [brokers, , consumer] = await start();
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
   consumer.pause(...consumer.assignment());
@@ -79,7 +79,7 @@ test("a member whose partitions are paused leaves its group, too, when nobody as
   await brokers.run(consumer.close());
 });
 
-test("partitions that were assigned by hand stay, whatever was subscribed to before", async () => {
+test("a manual assignment is not subject to the poll interval of an earlier subscription", async () => {
   const [brokers, , consumer] = await start();
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
   await brokers.run(consumer.unsubscribe());
@@ -89,7 +89,7 @@ test("partitions that were assigned by hand stay, whatever was subscribed to bef
   await brokers.run(consumer.close());
 });
 
-test("a consumer that is closed joins its group no more", async () => {
+test("a closed consumer does not join its group", async () => {
   const [brokers, coordinator, consumer] = await start();
   await brokers.run(consumer.close());
   await assert.rejects(brokers.run(consumer.poll()), { name: "ClosedError" });
@@ -97,7 +97,7 @@ test("a consumer that is closed joins its group no more", async () => {
   assert.equal(coordinator.joins.length, 0);
 });
 
-test("a consumer that is closed twice has left its group when the second call ends", async () => {
+test("a second close() resolves only after the consumer has left its group", async () => {
   const [brokers, coordinator, consumer] = await start();
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
   const first = consumer.close();
@@ -106,7 +106,7 @@ test("a consumer that is closed twice has left its group when the second call en
   await brokers.run(first);
 });
 
-test("a consumer has a session only while its heartbeats are answered", async () => {
+test("a consumer has a session only while its heartbeats succeed", async () => {
   const [brokers, , consumer] = await start();
   const hasSessionAfter = async (ms: number): Promise<boolean> => {
     await brokers.run(brokers.sim.clock.after(ms));

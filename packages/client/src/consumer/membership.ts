@@ -38,8 +38,8 @@ export interface MembershipOptions {
 }
 
 /**
- * Stands between the group and the user's loop: partitions come and go; those that go wait until
- * nothing of them is in hand and their offsets are committed.
+ * Applies rebalances to the consume loop. A revocation waits until the partitions' delivered
+ * records are processed and their offsets are committed.
  */
 export class Membership implements PartitionOwner {
   readonly reading: Reading;
@@ -49,15 +49,15 @@ export class Membership implements PartitionOwner {
   #isAssigned = false;
   #isStarted = false;
   #topicNames: readonly string[] = [];
-  /** What decides what is read: the group by a subscription, or `assign`. */
+  /** Whether partitions come from a subscription or from a manual assignment. */
   #choice: "subscribe" | "assign" | undefined;
-  /** When the last request left that the coordinator took as this member's. */
+  /** The send time of the last request by which the coordinator confirmed the membership. */
   #confirmedMs = Number.NEGATIVE_INFINITY;
   #polledMs = 0;
   #pollTimer: Timer | undefined;
-  /** The member leaves because nobody polled. It joins again when that is over. */
+  /** Whether the member is leaving after a poll timeout. It can rejoin once it has left. */
   #isLeavingLate = false;
-  /** Resolves when the group was left for good. */
+  /** Set by `close`. Resolves when the member has left the group. */
   #left: Promise<void> | undefined;
 
   constructor(options: MembershipOptions) {
@@ -82,7 +82,7 @@ export class Membership implements PartitionOwner {
     return this.#member.metadata;
   }
 
-  /** Whether an assignment stands, be it empty: none does while the group rebalances. */
+  /** Whether there is a current assignment, which may be empty. False during a rebalance. */
   get isAssigned(): boolean {
     return this.#isAssigned;
   }
@@ -134,7 +134,7 @@ export class Membership implements PartitionOwner {
   async unsubscribe(): Promise<void> {
     await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "the consumer unsubscribed" });
     const partitions = [...this.reading.assignment.partitions];
-    // Those of a group were committed when they were given back.
+    // Partitions assigned by the group were already committed when they were revoked.
     if (this.#choice === "assign") await this.commits.beforeLeaving(partitions);
     this.reading.assignment.remove(partitions);
     this.reading.assignment.forgetRevoked();
@@ -145,12 +145,12 @@ export class Membership implements PartitionOwner {
     this.#choice = undefined;
   }
 
-  /** The user asks for records: joins the group the first time, and again after it was left. */
+  /** Called on each poll. Joins the group on the first poll, and rejoins after leaving. */
   polled(): void {
     if (this.#left !== undefined) return;
     this.#polledMs = this.#clock.monotonicMs();
     const { updates } = this.#options.cluster;
-    // Who asks again after a refusal wants to know whether it still stands.
+    // Refresh the metadata, so that a poll after a fatal error shows whether the error persists.
     if (updates.refusal !== undefined) void updates.update();
     if (this.#isStarted || this.#isLeavingLate) return;
     if (this.#choice === undefined) {
@@ -178,7 +178,7 @@ export class Membership implements PartitionOwner {
   async partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
     this.#isAssigned = true;
     const added = this.reading.add(partitions);
-    // Whatever the callback seeks or pauses has effect before the first record.
+    // Hold back records, so that a seek or pause in the callback applies from the first record.
     for (const partition of added) partition.isRevoked = true;
     await this.#call("onPartitionsAssigned", partitions);
     for (const partition of added) partition.isRevoked = false;
@@ -191,7 +191,7 @@ export class Membership implements PartitionOwner {
     const revoked = partitions.flatMap((each) => assignment.find(each) ?? []);
     for (const partition of revoked) partition.isRevoked = true;
     await assignment.unprocessed.released(revoked);
-    // The member was away for so long that the group went on without it.
+    // The partitions were lost while waiting, because the poll interval expired.
     if (revoked.every((partition) => assignment.find(partition) === undefined)) return;
     await this.#call("onPartitionsRevoked", partitions);
     await this.commits.beforeLeaving(revoked);
@@ -199,7 +199,7 @@ export class Membership implements PartitionOwner {
   }
 
   async partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
-    // Without a group, a topic was deleted, and nothing comes in its place.
+    // Without a group, partitions are lost only by topic deletion, and no assignment follows.
     if (this.#options.settings.groupId !== null) this.#isAssigned = false;
     this.reading.assignment.remove(partitions);
     await this.#call("onPartitionsLost", partitions);
@@ -214,7 +214,7 @@ export class Membership implements PartitionOwner {
   }
 
   membershipFailed(error: Error): void {
-    // A loop that begins after this one has thrown joins again.
+    // The next poll or loop rejoins the group.
     this.#isStarted = false;
     this.reading.fail(error);
   }
@@ -256,22 +256,24 @@ export class Membership implements PartitionOwner {
     return this.#options.cluster.runtime.clock;
   }
 
-  /** Looks again when `max.poll.interval.ms` may be over. */
+  /** Schedules a check for when `max.poll.interval.ms` would expire. */
   #watchPolls(): void {
     const { maxPollIntervalMs } = this.#options.settings;
-    // Compared with the sum itself: what is left of it may be less than the clock can count.
+    // Compare against the deadline itself, because the remaining time may be lost to rounding.
     const isOver = (): boolean => this.#clock.monotonicMs() >= this.#polledMs + maxPollIntervalMs;
     const leftMs = this.#polledMs + maxPollIntervalMs - this.#clock.monotonicMs();
     this.#pollTimer?.cancel();
     this.#pollTimer = this.#clock.schedule(leftMs, () => {
-      // Whoever waits for records has asked for them.
+      // A caller that is waiting for records counts as polling.
       if (this.reading.isAwaited) this.#polledMs = this.#clock.monotonicMs();
       if (isOver()) void this.#pollIsLate();
       else this.#watchPolls();
     });
   }
 
-  /** Leaves, so that others go on with what hangs here; the next poll joins again. */
+  /**
+   * Leaves the group, so that other members can take over the partitions. The next poll rejoins.
+   */
   async #pollIsLate(): Promise<void> {
     const { cluster, settings } = this.#options;
     cluster.logger.warn(
@@ -293,14 +295,14 @@ export class Membership implements PartitionOwner {
 
   async #leave(options: Omit<LeaveOptions, "reason">): Promise<void> {
     await this.#member.leave({ ...options, reason: "the consumer is being closed" });
-    // These were not the group's to give: `assign` chose them.
+    // Any remaining partitions were assigned manually, so the group did not revoke them.
     const partitions = [...this.reading.assignment.partitions];
     await this.reading.assignment.unprocessed.released(partitions);
     await this.commits.beforeLeaving(partitions);
   }
 
   async #call(name: keyof Callbacks, partitions: readonly TopicPartition[]): Promise<void> {
-    // As in Java, a member learns that it has joined also where nothing was left for it.
+    // As in Java, onPartitionsAssigned is called even for an empty assignment.
     if (partitions.length === 0 && name !== "onPartitionsAssigned") return;
     if (rebalances.hasSubscribers) {
       const { groupId } = this.#options.settings;
@@ -309,11 +311,11 @@ export class Membership implements PartitionOwner {
     try {
       await this.#options.callbacks[name]?.(partitions);
     } catch (error) {
-      // The group goes on; the loop throws what its own callback threw.
+      // The rebalance continues, and the consume loop throws the callback's error.
       this.reading.fail(toError(error));
     }
   }
 }
 
-/** How long a member tries to leave its group while the consumer lives on. */
+/** Timeout for leaving the group when the consumer is not being closed. */
 const LEAVE_MS = 30_000;

@@ -17,7 +17,7 @@ export interface OffsetCommitsOptions {
   readonly partitions: () => Iterable<AssignedPartition>;
 }
 
-/** Commits what is done: by itself every `auto.commit.interval.ms`, and when it is told to. */
+/** Commits processed offsets, on request and every `auto.commit.interval.ms`. */
 export class OffsetCommits {
   readonly #options: OffsetCommitsOptions;
   #timer: Timer | undefined;
@@ -31,7 +31,7 @@ export class OffsetCommits {
     options.cluster.testHooks.committers.add(this.#commitEarly);
   }
 
-  /** Commits what is done of these partitions and was not committed yet. */
+  /** Commits the processed offsets of these partitions, skipping any that are already committed. */
   async commitDone(
     partitions: Iterable<AssignedPartition>,
     options: { readonly signal?: AbortSignal | undefined } = {},
@@ -48,12 +48,12 @@ export class OffsetCommits {
     );
   }
 
-  /** One after the other: an older offset that is tried again must not follow a newer one. */
+  /** Commits are serialized, so that the retry of an older offset cannot overwrite a newer one. */
   commit(
     offsets: readonly OffsetToCommit[],
     options: {
       readonly signal?: AbortSignal | undefined;
-      /** Partitions that must still be this member's when the commit's turn comes. */
+      /** Partitions that the member must still own when the commit is sent. */
       readonly of?: readonly AssignedPartition[];
     } = {},
   ): Promise<void> {
@@ -86,7 +86,7 @@ export class OffsetCommits {
     }
   }
 
-  /** Tells tracers that listen what became of a commit. */
+  /** Awaits a commit and publishes its result on the diagnostics channel. */
   async #told(offsets: readonly OffsetToCommit[], commit: Promise<void>): Promise<void> {
     const { clock } = this.#options.cluster.runtime;
     const { groupId } = this.#options.settings;
@@ -104,7 +104,7 @@ export class OffsetCommits {
     tell(undefined);
   }
 
-  /** Commits before partitions are given back, or the consumer closes, if that is its business. */
+  /** With auto-commit, commits before partitions are revoked or the consumer closes. */
   async beforeLeaving(partitions: Iterable<AssignedPartition>): Promise<void> {
     if (!this.#isByItself) return;
     try {
@@ -130,7 +130,7 @@ export class OffsetCommits {
     void this.#commitByItself();
   };
 
-  /** Without a group there is nothing to commit to. */
+  /** Whether auto-commit is enabled. It requires a group. */
   get #isByItself(): boolean {
     const { enableAutoCommit, groupId } = this.#options.settings;
     return enableAutoCommit && groupId !== null;
@@ -140,7 +140,7 @@ export class OffsetCommits {
     return [...partitions].filter(({ topic, topicId }) => !this.#isDeleted(topic, topicId));
   }
 
-  /** Whether the topic that was read is gone; another of its name may have come since. */
+  /** Returns whether the consumed topic was deleted, even if it has been recreated since. */
   #isDeleted(topic: string, readId: string | undefined): boolean {
     const { metadata } = this.#options.cluster;
     if (metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION") return true;
@@ -160,7 +160,7 @@ export class OffsetCommits {
     try {
       await this.commitDone(this.#ofTopics(partitions()));
     } catch (error) {
-      // A rebalance is under way, or the coordinator moves: the next time takes these along.
+      // Typically a rebalance or a coordinator change. The next auto-commit includes these offsets.
       cluster.logger.debug(`consumer: offsets were not committed. ${toError(error).message}`);
     }
     if (!this.#isStopped) this.#arm();
@@ -175,7 +175,7 @@ function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolErro
   );
 }
 
-/** As the coordinator would answer a member that commits for another one. */
+/** Returns the error that the coordinator would return for a commit to a reassigned partition. */
 export function movedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {
   return new ProtocolError(
     "ILLEGAL_GENERATION",

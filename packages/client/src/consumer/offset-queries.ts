@@ -16,7 +16,7 @@ export interface PartitionOffset extends TopicPartition {
   readonly offset: number;
 }
 
-/** What a consumer can ask of any topic, assigned or not. */
+/** Offset and metadata queries for any topic, assigned or not. */
 export class OffsetQueries {
   readonly #cluster: Cluster;
   readonly #settings: ConsumerSettings;

@@ -5,7 +5,7 @@ export interface PartitionError extends Error, TopicPartition {
   readonly topicPartition: TopicPartition;
 }
 
-/** Says on an error which partition it is about. */
+/** Adds the topic and partition to an error. */
 export function ofPartition(error: Error, { topic, partition }: TopicPartition): PartitionError {
   return Object.assign(error, { topic, partition, topicPartition: { topic, partition } });
 }

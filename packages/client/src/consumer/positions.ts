@@ -12,16 +12,16 @@ import { indexByPartition } from "./topic-partition.ts";
 export interface PositionsOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
-  /** What the group has committed; nothing without a group. */
+  /** Returns the group's committed offsets, or an empty list without a group. */
   readonly committed: (
     partitions: readonly AssignedPartition[],
   ) => Promise<readonly CommittedOffset[]>;
-  /** Positions are known, or were looked for in vain. */
+  /** Called after a position lookup has succeeded or failed. */
   readonly onNews: () => void;
   readonly onError: (error: Error) => void;
 }
 
-/** Finds out where reading begins: at the committed offset, else where `auto.offset.reset` says. */
+/** Determines starting positions from the committed offsets, or else from `auto.offset.reset`. */
 export class Positions {
   readonly #options: PositionsOptions;
   /** Partitions that are being looked up. */
@@ -31,7 +31,7 @@ export class Positions {
     this.#options = options;
   }
 
-  /** Looks up partitions without a position; a seek meanwhile wins. */
+  /** Looks up the partitions that have no position. A concurrent seek takes precedence. */
   async find(partitions: readonly AssignedPartition[]): Promise<void> {
     const unknown = this.#begin(partitions.filter(({ hasPosition }) => !hasPosition));
     if (unknown.length === 0) return;
@@ -52,7 +52,7 @@ export class Positions {
     });
   }
 
-  /** The log does not have the position any more, or not yet. */
+  /** Resets a partition whose position is before the log start or after the log end. */
   outOfRange(partition: AssignedPartition): void {
     if (this.#begin([partition]).length === 0) return;
     const { position } = partition;
@@ -100,7 +100,7 @@ export class Positions {
     });
   }
 
-  /** To the first record that is left, or to the end of a log that is shorter than it was. */
+  /** Moves to the log start offset if the position is below it, and otherwise to the log end. */
   async #moveToNearest(partition: AssignedPartition): Promise<boolean> {
     const { cluster, settings } = this.#options;
     const { topic, partition: index, position } = partition;
@@ -112,7 +112,7 @@ export class Positions {
       const [found] = await offsetsFor(cluster, [{ topic, partition: index, timestamp }], how);
       const isNearest = found !== undefined && (timestamp === LATEST || found.offset > position);
       if (!isNearest) continue;
-      // Whoever has sought meanwhile wins.
+      // A concurrent seek takes precedence.
       if (partition.position !== position) return false;
       partition.move(found.offset, found.leaderEpoch);
       return true;
@@ -120,7 +120,7 @@ export class Positions {
     return false;
   }
 
-  /** Whether the partitions have a position now. */
+  /** Applies `auto.offset.reset`. Returns whether a reset took place. */
   async #reset(partitions: readonly AssignedPartition[], why: string): Promise<boolean> {
     const { cluster, settings, onError } = this.#options;
     const { autoOffsetReset: reset, defaultApiTimeoutMs: timeoutMs } = settings;
@@ -151,13 +151,13 @@ export class Positions {
       const findAsked = indexByPartition(asked);
       for (const found of await offsetsFor(cluster, queries, { isCommittedOnly, timeoutMs })) {
         const partition = findAsked(found);
-        // Whoever has sought meanwhile wins.
+        // A concurrent seek takes precedence.
         const isWanted = partition !== undefined && partition.position === before.get(partition);
         if (found.offset >= 0 && isWanted) partition.move(found.offset, found.leaderEpoch);
       }
     };
     await look(timestamp, partitions);
-    // No record is as new as the time that was asked for: reading begins at the end.
+    // If no record is at or after the requested time, start at the log end.
     const atEnd = partitions.filter((each) => each.position === before.get(each));
     if (typeof reset === "object" && atEnd.length > 0) await look(LATEST, atEnd);
     return true;

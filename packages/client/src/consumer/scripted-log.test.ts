@@ -15,10 +15,10 @@ import type { ConsumerOptions } from "./consumer-options.ts";
 
 type Answer = (fetchOffset: number, partition: number) => Partial<PartitionDraft> | undefined;
 
-/** A broker of topic "t", whose log begins at 0. */
+/** A broker with one topic, "t", whose log starts at offset 0. */
 export class Broker {
   readonly cluster: ScriptedCluster;
-  /** What a fetch brings; undefined where there is no news. */
+  /** Returns the fetch response for a partition, or undefined if there is no new data. */
   answer: Answer = () => undefined;
   end = 10;
   lookup: ErrorName = "NONE";

@@ -192,7 +192,7 @@ type FirstAdmin = AdaptedMethods & Pick<ToolAdmin, (typeof unchangedMethods)[num
  */
 export interface Admin extends KafkaAdmin {}
 
-// The tag is on the signature. On the constant, editors would also show it for the interface.
+// `@deprecated` is on the constructor signature. On the constant, it would mark the interface too.
 export const Admin = class extends AdaptedMethods {
   constructor(cluster: Cluster) {
     super(cluster);

@@ -196,14 +196,14 @@ export class GroupMembership {
         `group ${this.#options.groupId}: the coordinator returned ${error}.`,
       );
     }
-    // The generation stays: its offsets may be committed until this member joins the next one.
+    // Keep the generation id, because commits with it are accepted until this member rejoins.
     return false;
   }
 }
 
 const NO_RACKS: ReadonlySet<string> = new Set();
 const CONSUMERS = "consumer";
-/** Kafka's defaults: `session.timeout.ms`; and `max.poll.interval.ms` cut to a minute. */
+/** Kafka's default `session.timeout.ms`, and a `max.poll.interval.ms` reduced to one minute. */
 const SESSION_TIMEOUT_MS = 45_000;
 const REBALANCE_TIMEOUT_MS = 60_000;
 

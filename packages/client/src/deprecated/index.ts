@@ -1,4 +1,4 @@
-// The client interface of the first release, as adapters over today's client.
+// The deprecated API of the first release, implemented as adapters over the current client.
 export { Admin, scramMechanisms } from "./admin.ts";
 export type * from "./admin-types.ts";
 export { Cluster, type ClusterOptions } from "./cluster.ts";

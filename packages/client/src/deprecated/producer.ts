@@ -71,7 +71,7 @@ class FirstProducer extends KafkaProducer {
  */
 export interface Producer extends KafkaProducer {}
 
-// The tag is on the signature. On the constant, editors would also show it for the interface.
+// `@deprecated` is on the constructor signature. On the constant, it would mark the interface too.
 export const Producer: {
   /**
    * Creates a producer with the options and the record format of the first release.
@@ -83,7 +83,7 @@ export const Producer: {
 
 function currentOptions(options: FirstOptions): ProducerOptions {
   const { acks = "all", retries, compressionType, compressionLevel, lingerMs = 5 } = options;
-  // Retries must not reorder a partition. Without idempotence that takes one request at a time.
+  // Retries must not reorder records. Without idempotence, that allows only one request in flight.
   const inFlightMax = acks === "all" && retries !== 0 ? 5 : 1;
   return {
     ...Object.fromEntries(unchangedOptions.map((name) => [name, options[name]])),

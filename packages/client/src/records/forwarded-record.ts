@@ -15,7 +15,7 @@ type MaybeCopy = ProducerRecord<string | Topic> & {
   readonly [HAS_LAZY_FIELDS]?: boolean;
 };
 
-/** Stores on `raw` what its key deserialized to. `key` is undefined if the serde failed. */
+/** Stores the deserialized key on `raw`. `key` is undefined if the serde failed. */
 export function withDeserializedKey(raw: RawParts, key: unknown): RawParts {
   if (raw.key === null) return raw;
   return Object.defineProperty(raw, DESERIALIZED_KEY, { value: { key } });

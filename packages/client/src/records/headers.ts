@@ -18,7 +18,7 @@ export interface RecordHeaders extends ReadonlyArray<HeaderPair> {
 }
 
 class HeaderPairs extends Array<HeaderPair> implements RecordHeaders {
-  /** `map` and `filter` give plain arrays. */
+  /** Makes `map` and `filter` return plain arrays. */
   static override get [Symbol.species](): ArrayConstructor {
     return Array;
   }
@@ -28,7 +28,7 @@ class HeaderPairs extends Array<HeaderPair> implements RecordHeaders {
   }
 }
 
-/** What records without headers share. */
+/** Shared by all records without headers. */
 export const NO_HEADERS: RecordHeaders = Object.freeze(new HeaderPairs());
 
 /** Creates consumer-style headers from the headers of a batch or a producer record. */

@@ -7,7 +7,7 @@ import { serdes } from "./serdes.ts";
 
 const context: SerdeContext = { topic: "orders", isKey: false, headers: NO_HEADERS };
 
-/** What a value is on the wire, in hexadecimal, once it was seen to come back as `out`. */
+/** Asserts that a value deserializes to `out`, and returns its serialized bytes in hexadecimal. */
 async function written<In, Out>(serde: Serde<In, Out>, value: In, out: unknown): Promise<string> {
   const payload = await serde.serialize(value, context);
   assert.ok(payload !== null);
@@ -17,7 +17,7 @@ async function written<In, Out>(serde: Serde<In, Out>, value: In, out: unknown):
 }
 
 describe("serdes", () => {
-  test("write what Java's serializers of the same names write", async () => {
+  test("produce the same bytes as Java's serializers of the same names", async () => {
     assert.equal(await written(serdes.string, "é", "é"), "c3a9");
     assert.equal(await written(serdes.short, -2, -2), "fffe");
     assert.equal(await written(serdes.integer, 258, 258), "00000102");
@@ -29,7 +29,7 @@ describe("serdes", () => {
     assert.equal(await written(serdes.bytes, Buffer.of(255, 0), Buffer.of(255, 0)), "ff00");
   });
 
-  test("refuse bytes of another length than theirs", () => {
+  test("reject bytes of the wrong length", () => {
     const deserialize = (): unknown => serdes.long.deserialize(Buffer.alloc(4), context);
     assert.throws(deserialize, { message: /^found 4 bytes, expected 8/ });
   });
@@ -48,7 +48,7 @@ describe("serdes", () => {
     );
   });
 
-  test("hold JSON to a schema on both sides", async () => {
+  test("validate JSON against a schema when serializing and deserializing", async () => {
     const positive: StandardSchema<number> = {
       "~standard": {
         version: 1,

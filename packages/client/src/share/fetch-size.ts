@@ -1,6 +1,6 @@
-/** The processing time to acquire with one fetch. It is long compared to a round trip. */
+/** Each fetch acquires about this much work, which is long compared to a round trip. */
 const TARGET_MS = 100;
-/** A few fast records say little about the next ones. */
+/** Limits growth, because a few fast records do not predict the next ones. */
 const GROWTH_MAX = 2;
 
 /**

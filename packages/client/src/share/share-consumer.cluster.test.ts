@@ -1,4 +1,4 @@
-// Responses that a healthy broker does not give. It subscribes to a process-wide channel.
+// Tests responses that a healthy broker does not send. Subscribes to a process-wide channel.
 import assert from "node:assert/strict";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { test } from "node:test";

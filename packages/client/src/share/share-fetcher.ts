@@ -45,7 +45,7 @@ const BUSY_WAIT_MS = 50;
 /** Interval between checks of the locks. The shortest lock that a broker allows is 1,000 ms. */
 const LOCK_CHECK_MS = 100;
 
-/** The broker no longer has the partition's locks. */
+/** Errors that mean that the broker no longer holds the partition's locks. */
 const LEADER_ERRORS: ReadonlySet<ErrorName> = new Set([
   "NOT_LEADER_OR_FOLLOWER",
   "FENCED_LEADER_EPOCH",
@@ -53,7 +53,7 @@ const LEADER_ERRORS: ReadonlySet<ErrorName> = new Set([
   "UNKNOWN_TOPIC_OR_PARTITION",
   "UNKNOWN_TOPIC_ID",
 ]);
-/** The share coordinator's write failed, and the records are still acquired. */
+/** Errors that mean that the share coordinator's write failed. The records are still acquired. */
 const WRITE_ERRORS: ReadonlySet<ErrorName> = new Set([
   "COORDINATOR_NOT_AVAILABLE",
   "COORDINATOR_LOAD_IN_PROGRESS",
@@ -276,7 +276,7 @@ export class ShareFetcher implements LockSession {
     const term = this.#termOf(response);
     for (const { partition, locks } of parts) {
       const error = this.#handleError(partition, results.get(keyOf(partition.place)));
-      // A lock that the group does not allow to renew stays valid for the rest of its term.
+      // If renewal is not allowed, the lock stays valid for the rest of its term.
       for (const lock of locks) lock.term = error ? { ...lock.term, renewAtMs: Infinity } : term;
       if (error === undefined) monitor.renewedCount += locks.length;
       else

@@ -103,7 +103,7 @@ export class ShareReader {
     void this.#left.then(() => member.start());
   }
 
-  /** Leaves the partitions to the other members. Locks stay valid, since sessions hold them. */
+  /** Leaves the group. Locks stay valid, because they belong to the share sessions. */
   leave(): void {
     const member = this.#member;
     if (member === undefined) return;

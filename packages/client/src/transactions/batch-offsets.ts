@@ -2,7 +2,9 @@ import type { ConsumerBatch } from "../consumer/consumer-batch.ts";
 import type { OffsetToCommit } from "../consumer/group/group-member.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
 
-/** What is committed when all records of a batch are done. Refuses one that others commit. */
+/**
+ * Returns the offset to commit for a batch. Throws if its consumer auto-commits or has no group.
+ */
 export function batchOffsets({
   topic,
   partition,

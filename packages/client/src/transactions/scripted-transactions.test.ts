@@ -1,4 +1,4 @@
-// What the tests of transactions share: a coordinator that answers by script.
+// A fixture for transaction tests: a coordinator with scripted responses.
 import { apis, codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeAddOffsetsToTxnRequest,
@@ -24,16 +24,16 @@ import {
 import { startLeaders, type ScriptedLeaders } from "../producer/scripted-leaders.test.ts";
 import { script, type ScriptedCluster } from "../scripted-broker.test.ts";
 
-/** An error; "hang-up" before anything is done, "lost" after it. */
+/** The fault to inject. "hang-up" disconnects before the request is applied, and "lost" after. */
 type Fault = ErrorName | "hang-up" | "lost" | "silent";
 
 const PRODUCER_ID = 7;
 
-/** Coordinates transactional ids and groups, and notes what it is asked. */
+/** A transaction and group coordinator that records its requests. */
 export class ScriptedCoordinator {
-  /** Such as "EndTxn 5 commit 7/0": the version, and as whom. */
+  /** The requests, as in "EndTxn 5 commit 7/0": API, version, arguments and producer id/epoch. */
   readonly heard: string[] = [];
-  /** What happens to the next requests, by API. */
+  /** The faults to inject into the next requests, by API name. */
   readonly faults = new Map<string, Fault[]>();
   #epoch = -1;
 
@@ -144,7 +144,7 @@ function nameOf({
   return `${producerId}/${producerEpoch}`;
 }
 
-/** Leaders of a topic "t", and a coordinator, at a level of transaction.version. */
+/** Starts a coordinator and the leaders of topic "t", at the given transaction.version. */
 export async function startCoordinator(
   level: number,
 ): Promise<[ScriptedCluster, ScriptedCoordinator, ScriptedLeaders]> {

@@ -1,7 +1,7 @@
 import { NaruError } from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
 
-/** What stands still after an error, and what to do about it. */
+/** The advice to append to an error message, by the phase of the transaction. */
 const situations = {
   beginning: "A transaction cannot be started now.",
   open: "The transaction must be aborted.",
@@ -31,7 +31,9 @@ export class TransactionError extends NaruError {
   }
 }
 
-/** Another producer has the transactional id, or this one may not have it. */
+/**
+ * Errors after which the producer is unusable, for example because it is fenced or unauthorized.
+ */
 const fatalCodes: ReadonlySet<string> = new Set([
   "PRODUCER_FENCED",
   "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
@@ -42,8 +44,9 @@ const fatalCodes: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Not retriable by themselves, but gone with the next transaction: the coordinator has aborted this
- * one, numbers of batches are missing, or the partition of the offsets has another owner.
+ * Errors that are not retriable within the transaction, but that a new transaction can avoid: the
+ * coordinator aborted it, the sequence numbers have a gap, or the consumed partition was
+ * reassigned.
  */
 const passingCodes: ReadonlySet<string> = new Set([
   "TRANSACTION_ABORTABLE",

@@ -1,6 +1,6 @@
-// Goal: the rules of a transactional producer, as conversations that can be read.
-// Method: what the user, the sender and the coordinators say stands above "----"; below it, what is
-// asked of coordinators and the states. UPDATE_GOLDEN=1 writes the results again.
+// Goal: specify the transactional producer's state machine as readable scripts.
+// Method: the lines above "----" are inputs from the application, the sender and the coordinators.
+// The lines below are the resulting requests and states. UPDATE_GOLDEN=1 rewrites the results.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
@@ -10,14 +10,16 @@ import { TransactionMachine, type TransactionRequest } from "./transaction-machi
 const folder = new URL("./testdata/", import.meta.url);
 const group = { groupId: "g", memberId: "m", generationId: 3, groupInstanceId: null };
 
-/** One producer, of which each request is under way until the script answers it. */
+/** Drives one producer's state machine. Each request stays in flight until the script responds. */
 class Conversation {
   readonly heard: string[] = [];
   readonly #machine = new TransactionMachine("t");
   #asked: TransactionRequest | undefined;
   #last = "";
 
-  /** `answer 7/0`, `answer 7/0 version=2`, `answer PRODUCER_FENCED`, `write orders-0` ... */
+  /**
+   * Runs a command such as `answer 7/0 version=2`, `answer PRODUCER_FENCED` or `write orders-0`.
+   */
   perform(line: string): void {
     const [name = "", word = "", more = ""] = line.split(" ");
     const act = this.#actions[name];

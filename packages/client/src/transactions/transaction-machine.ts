@@ -1,12 +1,11 @@
 /**
- * The rules of a transactional producer: what may happen when, and what its coordinators are asked.
- * It sends nothing: `next` says which request is due, one at a time, and `answered` takes what came
- * of it.
+ * The state machine of a transactional producer. It performs no I/O: `next` returns the request to
+ * send, one at a time, and `answered` takes its result.
  *
- *   transaction.version 0, 1   partitions and groups are added by requests of their own, and then
- *                              written to; the epoch stays, unless numbers of batches are missing
- *   transaction.version 2      brokers add them with the first write, and each end brings a new
- *                              epoch (KIP-890)
+ *   transaction.version 0, 1   Partitions and groups are added by separate requests before the first
+ *                              write. The epoch changes only after a sequence number gap.
+ *   transaction.version 2      Brokers add them on the first write, and every EndTxn bumps the
+ *                              epoch (KIP-890).
  */
 import { assert } from "@naru/runtime";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
@@ -18,7 +17,7 @@ import { enteredFrom, type TransactionState } from "./transaction-state.ts";
 /** Offsets that a transaction commits for a consumer's group. */
 export interface GroupOffsets {
   readonly group: GroupMetadata;
-  /** Gives the member's newest generation, for another try after ILLEGAL_GENERATION. */
+  /** Returns the member's current generation, for a retry after ILLEGAL_GENERATION. */
   readonly currentGroup?: () => GroupMetadata;
   readonly offsets: readonly OffsetToCommit[];
 }
@@ -47,7 +46,7 @@ export class TransactionMachine {
   /** The coordinator has an open transaction, or may have one. */
   #isOpen = false;
   #isCommit = false;
-  /** Numbers of batches are missing at a leader: the identity needs a successor. */
+  /** Whether a leader has a sequence number gap, which requires a new epoch. */
   #hasGap = false;
   /** Partitions and groups that are part of the transaction. */
   readonly #added = new Set<string>();
@@ -70,17 +69,17 @@ export class TransactionMachine {
     return this.#isVersion2;
   }
 
-  /** Why the last thing that was asked for did not come about. */
+  /** The error of the last failed operation. */
   get error(): Error | undefined {
     return this.#error;
   }
 
-  /** Why nothing may be written now; undefined while it may. */
+  /** The error that prevents writes, or undefined if writes are allowed. */
   get refusal(): Error | undefined {
     return REFUSING.has(this.#state) ? this.#error : undefined;
   }
 
-  /** Asks for an identity, unless there is one or it is asked for already. */
+  /** Requests a producer id and epoch, unless the producer has them or a request is pending. */
   initialize(): void {
     if (this.#state === "Uninitialized" || this.#state === "Unresolved") this.#initialize();
   }
@@ -94,7 +93,9 @@ export class TransactionMachine {
     this.#enter("InTransaction");
   }
 
-  /** Whether the partition may be written to; if not, it is added to the transaction first. */
+  /**
+   * Returns whether the partition is writable. If not, queues it to be added to the transaction.
+   */
   mayWrite({ topic, partition }: TopicPartition): boolean {
     const name = `${topic}-${partition}`;
     if (this.#isVersion2) this.#isOpen = true;
@@ -107,39 +108,39 @@ export class TransactionMachine {
     this.#offsets.push(commit);
   }
 
-  /** Whether these offsets still wait for an answer. */
+  /** Returns whether this offset commit is still pending. */
   isCommitting(commit: GroupOffsets): boolean {
     return this.#offsets.includes(commit);
   }
 
-  /** Something that belongs to the transaction has failed: all that is left is to abort it. */
+  /** Fails the transaction. It must then be aborted, unless the error is fatal. */
   fail(error: Error): void {
     const failure = new TransactionError("open", error);
     if (failure.fatal) this.#end(failure);
     else if (this.#state === "InTransaction") this.#mustAbort(failure);
   }
 
-  /** A batch has failed that had a number. */
+  /** Fails the transaction after the failure of a batch that had a sequence number. */
   failNumbered(error: Error): void {
     this.#hasGap = true;
     this.fail(error);
   }
 
-  /** Commits; again, when no answer came the last time. All that was sent must have arrived. */
+  /** Starts a commit, or retries one that timed out. All sends must have completed. */
   commit(): void {
     const isRefused = this.#state === "Unresolved" ? !this.#isCommit : this.#error !== undefined;
     if (isRefused) throw this.#error!;
     this.#finish({ isCommit: true });
   }
 
-  /** Aborts after `fail`; again, when no answer came the last time. */
+  /** Starts an abort after `fail`, or retries one that timed out. */
   abort(): void {
     const mayBeCommitted = this.#state === "Unresolved" && this.#isCommit;
     if (mayBeCommitted || this.#state === "FatalError") throw this.#error!;
     this.#finish({ isCommit: false });
   }
 
-  /** The request that is due; undefined when there is none. */
+  /** Returns the next request to send, if any. */
   next(): TransactionRequest | undefined {
     switch (this.#state) {
       case "Initializing":
@@ -171,7 +172,7 @@ export class TransactionMachine {
   #nextAddition(): TransactionRequest | undefined {
     const [commit] = this.#offsets;
     if (this.#toAdd.size === 0 && commit === undefined) return undefined;
-    // The coordinator may hear of it, whether an answer comes or not.
+    // The coordinator may open the transaction even if no response arrives.
     this.#isOpen = true;
     if (this.#toAdd.size > 0 || commit === undefined) {
       return { api: "AddPartitionsToTxn", partitions: [...this.#toAdd.values()] };
@@ -225,7 +226,7 @@ export class TransactionMachine {
   #finish({ isCommit }: { readonly isCommit: boolean }): void {
     this.#isCommit = isCommit;
     this.#enter(isCommit ? "Committing" : "Aborting");
-    // Nothing was written: the coordinator knows of no transaction.
+    // Nothing was written, so the coordinator has no transaction to end.
     if (!this.#isOpen) this.#over();
   }
 
@@ -233,7 +234,7 @@ export class TransactionMachine {
     const { error, identity } = answer;
     if (error === undefined) {
       this.#identity = identity ?? this.#identity;
-      // A new epoch has numbers of its own.
+      // Sequence numbers restart with a new epoch.
       if (identity !== undefined) this.#hasGap = false;
       this.#over();
       return;
@@ -245,10 +246,10 @@ export class TransactionMachine {
       this.#error = failure;
       this.#enter("Unresolved");
     } else if (isCommit) {
-      // The coordinator has aborted it, mostly because transaction.timeout.ms was over.
+      // The coordinator aborted the transaction, usually because transaction.timeout.ms expired.
       this.#mustAbort(new TransactionError("open", error));
     } else {
-      // There is nothing to abort, and a new identity ends whatever there is.
+      // The abort was rejected. InitProducerId ends any transaction that is still open.
       this.#initialize();
     }
   }
@@ -296,7 +297,7 @@ const REFUSING: ReadonlySet<TransactionState> = new Set([
   "FatalError",
 ]);
 
-/** No partition is called so. */
+/** Returns a key that cannot collide with a partition name, because it contains a space. */
 function groupName(groupId: string): string {
   return `group ${groupId}`;
 }

@@ -22,11 +22,11 @@ import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import { identityIn, initProducerIdCall } from "../producer/producer-identity.ts";
 import type { GroupOffsets, TransactionAnswer, TransactionRequest } from "./transaction-machine.ts";
 
-/** The newest versions that mean transactions before transaction.version 2 (KIP-890). */
+/** The last request versions with the semantics of transaction.version 0 and 1 (KIP-890). */
 const OLDER_END_TXN = 4;
 const OLDER_TXN_OFFSET_COMMIT = 4;
 
-// Later versions of AddPartitionsToTxn are spoken between brokers.
+// Later versions of AddPartitionsToTxn are only used between brokers.
 const addPartitionsCall = apiCall(
   { ...apis.AddPartitionsToTxn, maxStableVersion: 3 },
   encodeAddPartitionsToTxnRequest,
@@ -38,40 +38,40 @@ const addOffsetsCall = apiCall(
   decodeAddOffsetsToTxnResponse,
 );
 const endCall = apiCall(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
-// With generation and member id since version 3 (KIP-447). Version 6 requires topic ids.
+// Version 3 added the generation and member id (KIP-447). Version 6 requires topic ids.
 const commitOffsetsCall = apiCall(
   { ...apis.TxnOffsetCommit, minVersion: 3, maxStableVersion: 5 },
   encodeTxnOffsetCommitRequest,
   decodeTxnOffsetCommitResponse,
 );
 
-/** How soon to ask again while the transaction before is being completed, as Kafka's producer. */
+/** Retry backoff while the previous transaction is completing, as in the Java producer. */
 const CONCURRENT_BACKOFF_MS = 20;
-/** Waits for the JoinGroup response with the next generation, which is on its way already. */
+/** Backoffs while the JoinGroup response with the next generation is in flight. */
 const GENERATION_BACKOFFS_MS = [10, 100, 500];
 
 export interface TransactionRequestsOptions {
   readonly cluster: Cluster;
   readonly transactionalId: string;
   readonly transactionTimeoutMs: number;
-  /** How long a request is tried again. */
+  /** How long a request is retried. */
   readonly maxBlockMs: number;
-  /** Ends what is tried again. */
+  /** Aborts the retries. */
   readonly signal: AbortSignal;
 }
 
-/** Who asks, and at which transaction.version. */
+/** The producer's id and epoch, and the cluster's transaction.version. */
 interface Asker {
   readonly identity: ProducerIdentity | undefined;
   readonly isVersion2: boolean;
 }
 
-/** The fields by which every request of a transaction says who asks. */
+/** The fields that identify the producer in every transaction request. */
 interface Signature extends ProducerIdentity {
   readonly transactionalId: string;
 }
 
-/** Asks the coordinators of the transactional id and of consumer groups, until they answer. */
+/** Sends requests to the transaction and group coordinators, with retries. */
 export class TransactionRequests {
   readonly #options: TransactionRequestsOptions;
   readonly #key: CoordinatorKey;
@@ -190,7 +190,7 @@ export class TransactionRequests {
     return response.producerId === NO_IDENTITY.producerId ? {} : { identity: identityIn(response) };
   }
 
-  /** Asks a coordinator until it has done what it was asked, or says no for good. */
+  /** Sends a request, and retries it until it succeeds, fails permanently or times out. */
   #ask<Draft, Response>(
     key: CoordinatorKey,
     call: ApiCall<Draft, Response>,
@@ -227,15 +227,15 @@ function upTo<Draft, Response>(
   return { ...call, api: { ...call.api, maxStableVersion } };
 }
 
-/** The error that counts: where one partition is refused, nothing is done for the others. */
+/** Returns the root error. If one partition fails, the others report OPERATION_NOT_ATTEMPTED. */
 function decisive(errorCodes: readonly number[]): ErrorName {
   const errors = errorCodes.map(errorByCode).filter((error) => error !== "NONE");
   return errors.find((error) => error !== "OPERATION_NOT_ATTEMPTED") ?? errors[0] ?? "NONE";
 }
 
 function refusalOf({ type, id }: CoordinatorKey, api: string, error: ErrorName): ProtocolError {
-  // Only the transaction's coordinator can tell a newer producer from a transaction that has timed
-  // out. When a group's coordinator finds an old epoch, the abort that follows asks there.
+  // Only the transaction coordinator can distinguish a newer producer from a timed-out transaction.
+  // An old epoch at a group coordinator is therefore not fatal, and the abort that follows decides.
   const isFenced =
     error === "PRODUCER_FENCED" || (error === "INVALID_PRODUCER_EPOCH" && type !== "group");
   if (!isFenced) return new ProtocolError(error, `${type} ${id}: ${api} failed with ${error}.`);

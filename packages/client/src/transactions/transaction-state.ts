@@ -1,14 +1,14 @@
 /**
- * The states of a transactional producer, each with the states it may be entered from.
+ * The states of a transactional producer, each with its valid previous states.
  *
  *   Uninitialized ──> Initializing ──> Ready ──> InTransaction ──> Committing ──> Ready
  *                                                      │               │
  *                                                      v               │
  *         Ready or Initializing <── Aborting <── AbortableError <──────┘
  *
- * Initializing asks for a producer id and epoch, which ends whatever was left open under the
- * transactional id. AbortableError is left by an abort alone. Unresolved: the coordinator has not
- * said in time how the transaction ended. Nothing leads out of FatalError.
+ * Initializing requests a producer id and epoch, which ends any open transaction of the
+ * transactional id. AbortableError requires an abort. Unresolved means that EndTxn timed out, so
+ * the outcome is unknown. FatalError is terminal.
  */
 export const enteredFrom = {
   Uninitialized: ["Initializing"],

@@ -6,10 +6,10 @@ import type { AnyRecords, SendOptions, SendRecords } from "../producer/send-reco
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
 import type { TransactionalIdentity } from "./transactional-identity.ts";
 
-/** What a transaction needs of its producer. */
+/** The producer operations that a transaction uses. */
 export interface TransactionRecords {
   send(given: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords>;
-  /** Resolves when all that was sent has arrived or failed. */
+  /** Resolves when all sent records are acknowledged or have failed. */
   flush(): Promise<void>;
 }
 
@@ -30,10 +30,10 @@ export interface TransactionOptions {
 export class Transaction implements AsyncDisposable {
   readonly #options: TransactionOptions;
   readonly #offsets: Promise<unknown>[] = [];
-  /** Nothing more may be added. */
+  /** Whether a commit or abort has begun, after which nothing can be added. */
   #isClosed = false;
   #hasEnded = false;
-  /** Resolves when no commit or abort is under way. */
+  /** Resolves when no commit or abort is in progress. */
   #ending: Promise<unknown> = Promise.resolve();
 
   constructor(options: TransactionOptions) {
@@ -71,7 +71,7 @@ export class Transaction implements AsyncDisposable {
     if (this.#isClosed) return Promise.reject(this.#closedError());
     if (offsets.length === 0) return Promise.resolve();
     const sent = this.#options.identity.commitOffsets({ ...options, offsets, group });
-    // The commit fails with it.
+    // Only awaited here. A failure is recorded in the transaction state and fails the commit.
     this.#offsets.push(sent.catch(() => undefined));
     return sent;
   }
@@ -111,7 +111,7 @@ export class Transaction implements AsyncDisposable {
     }
   }
 
-  /** Lets nothing more in. An abort waits for a commit that is under way, and the reverse. */
+  /** Closes the transaction to new writes, and runs commits and aborts one at a time. */
   async #end(options: CallOptions, how: () => Promise<void>): Promise<void> {
     options.signal?.throwIfAborted();
     this.#isClosed = true;

@@ -13,13 +13,13 @@ export interface TransactionalIdentityOptions {
   readonly transactionalId: string;
   readonly transactionTimeoutMs: number;
   readonly maxBlockMs: number;
-  /** Called when batches may leave that could not before, or must fail. */
+  /** Called when waiting batches may have become sendable, or must be failed. */
   readonly onChange: () => void;
 }
 
 /**
- * Under which identity a transactional producer writes, and when it may. It sends what a
- * `TransactionMachine` asks for, one request after another.
+ * Provides a transactional producer's id and epoch, and decides when it may write. Sends the
+ * requests of a `TransactionMachine`, one at a time.
  */
 export class TransactionalIdentity implements IdentitySource {
   readonly isTransactional = true;
@@ -48,10 +48,10 @@ export class TransactionalIdentity implements IdentitySource {
     return this.#machine.refusal;
   }
 
-  /** There is an identity before there is a transaction. */
+  /** Does nothing, because the producer id is acquired before a transaction begins. */
   acquire(): void {}
 
-  /** A transaction with a gap was aborted, and the next one has a new identity. */
+  /** Returns the current identity. A sequence gap aborts the transaction, which bumps the epoch. */
   next(): ProducerIdentity | undefined {
     return this.#machine.identity;
   }
@@ -67,7 +67,7 @@ export class TransactionalIdentity implements IdentitySource {
     this.#changed();
   }
 
-  /** Has an identity, and has ended what an earlier producer left open. */
+  /** Acquires a producer id and epoch, which ends any transaction left by an earlier producer. */
   async initialize(signal?: AbortSignal): Promise<void> {
     this.#machine.initialize();
     void this.#run();
@@ -81,7 +81,7 @@ export class TransactionalIdentity implements IdentitySource {
     this.#machine.begin();
   }
 
-  /** Something of the transaction has failed: it can only be aborted. */
+  /** Fails the transaction, so that it can only be aborted. */
   fail(error: Error): void {
     this.#machine.fail(error);
     this.#changed();
@@ -94,19 +94,19 @@ export class TransactionalIdentity implements IdentitySource {
     if (this.#machine.refusal !== undefined) throw this.#machine.refusal;
   }
 
-  /** Resolves when the outcome stands; all that was sent must have arrived. */
+  /** Resolves when the commit is confirmed. All sends must have completed. */
   async commit(): Promise<void> {
     this.#machine.commit();
     await this.#ended("Committing");
   }
 
-  /** After `fail`, and when no batch is on its way any more. */
+  /** Aborts the transaction. Call it after `fail`, once no batch is in flight. */
   async abort(): Promise<void> {
     this.#machine.abort();
     await this.#ended("Aborting");
   }
 
-  /** Gives up whatever is still asked for. */
+  /** Fails the transaction and cancels pending requests. */
   close(): void {
     this.fail(new ClosedError("the producer is closed."));
     this.#closing.abort(new ClosedError("the producer is closed."));
@@ -119,11 +119,11 @@ export class TransactionalIdentity implements IdentitySource {
     if (FAILED.has(state)) throw error!;
   }
 
-  /** Sends what the machine asks for until it asks for nothing. */
+  /** Sends the state machine's requests until none is left. */
   async #run(): Promise<void> {
     if (this.#isRunning) return;
     this.#isRunning = true;
-    // Partitions that are written to together are added together.
+    // Wait a microtask, so that partitions written together are added in one request.
     await Promise.resolve();
     for (let due = this.#machine.next(); due !== undefined; due = this.#machine.next()) {
       const { identity, isVersion2 } = this.#machine;
@@ -156,7 +156,7 @@ export class TransactionalIdentity implements IdentitySource {
   }
 }
 
-/** After a commit or an abort: it did not come about, or nobody knows. */
+/** The states in which a commit or abort has failed or has an unknown outcome. */
 const FAILED: ReadonlySet<TransactionState> = new Set([
   "AbortableError",
   "Unresolved",

@@ -1,6 +1,5 @@
-// Goal: what a transactional producer asks of its coordinators, and what its users see, whatever
-// brokers answer.
-// Method: scripted brokers on a simulated network; no time passes but that of the simulated clock.
+// Goal: check a transactional producer's requests and results for each kind of broker response.
+// Method: scripted brokers on a simulated network, in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ConsumerBatch } from "../consumer/consumer-batch.ts";
@@ -13,7 +12,7 @@ const record = { topic: "t", partition: 0, value: "v" };
 const group = { groupId: "g", memberId: "m", generationId: 3, groupInstanceId: null };
 const offsets = [{ topic: "orders", partition: 0, offset: 5 }];
 
-test("before transaction.version 2 partitions and groups are added first, in older versions", async () => {
+test("with transaction.version 1, partitions and groups are added first, using older request versions", async () => {
   const [cluster, coordinator] = await startCoordinator(1);
   const producer = new Producer(cluster.client(), options);
   const work = (): Promise<void> =>
@@ -33,7 +32,7 @@ test("before transaction.version 2 partitions and groups are added first, in old
   assert.ok(produced > cluster.asked.indexOf("AddPartitionsToTxn@1"));
 });
 
-test("with transaction.version 2 the end of one transaction names the epoch of the next", async () => {
+test("with transaction.version 2, each EndTxn response gives the epoch for the next transaction", async () => {
   const [cluster, coordinator, leaders] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   await cluster.run(producer.transaction((tx) => tx.sendOffsets(offsets, group)));
@@ -50,7 +49,7 @@ test("with transaction.version 2 the end of one transaction names the epoch of t
   assert.deepEqual(leaders.written.get(0), ["a", "b"]);
 });
 
-test("a batch that has failed is the end of its epoch, and of nothing else", async () => {
+test("a failed batch aborts its transaction and bumps the epoch, and the next transaction succeeds", async () => {
   const [cluster, coordinator, leaders] = await startCoordinator(1);
   const producer = new Producer(cluster.client(), options);
   leaders.errors.push("NONE", "INVALID_RECORD");
@@ -69,7 +68,7 @@ test("a batch that has failed is the end of its epoch, and of nothing else", asy
   assert.deepEqual(leaders.written.get(0), ["v", "next"]);
 });
 
-test("a transaction that has failed waits for nothing", async () => {
+test("a failed transaction does not wait for its pending sends", async () => {
   const [cluster] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   const failing = producer.transaction((tx) => {
@@ -80,7 +79,7 @@ test("a transaction that has failed waits for nothing", async () => {
   assert.ok(cluster.sim.clock.monotonicMs() < 1_000);
 });
 
-test("requests whose answers are lost are sent again", async () => {
+test("requests are retried after disconnects and transient coordinator errors", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   coordinator.fail("InitProducerId", "hang-up", "CONCURRENT_TRANSACTIONS");
   coordinator.fail("TxnOffsetCommit", "COORDINATOR_LOAD_IN_PROGRESS");
@@ -94,7 +93,7 @@ test("requests whose answers are lost are sent again", async () => {
   }
 });
 
-test("a producer that is closed aborts its open transaction, and ends in time without a coordinator", async () => {
+test("close() aborts the open transaction, and keeps its timeout if the coordinator is silent", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   for (const fault of ["NONE", "silent"] as const) {
     coordinator.fail("EndTxn", fault);
@@ -109,7 +108,7 @@ test("a producer that is closed aborts its open transaction, and ends in time wi
   }
 });
 
-test("records are sent within a transaction alone, and one is open at a time", async () => {
+test("sends require an open transaction, and only one can be open at a time", async () => {
   const [cluster] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   await assert.rejects(producer.send(record), /Begin a transaction and call its `send`/);
@@ -126,7 +125,7 @@ test("records are sent within a transaction alone, and one is open at a time", a
   await assert.rejects(plain.beginTransaction(), /a producer with a transactionalId/);
 });
 
-test("a transaction that is closed with its producer while it commits is committed", async () => {
+test("a commit in progress succeeds despite a concurrent abort and close", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   const tx = await cluster.run(producer.beginTransaction());
@@ -137,7 +136,7 @@ test("a transaction that is closed with its producer while it commits is committ
   assert.deepEqual(coordinator.heard.slice(1), ["EndTxn 5 commit 7/0"]);
 });
 
-/** A batch of two records, and how often it was given back. */
+/** Creates a batch of two records, and a counter of its redeliveries. */
 function batchOf(origin: Partial<ConsumerBatch<ConsumerRecord>["origin"]> = {}): {
   readonly batch: ConsumerBatch<ConsumerRecord>;
   readonly givenBack: () => number;
@@ -167,7 +166,7 @@ function batchOf(origin: Partial<ConsumerBatch<ConsumerRecord>["origin"]> = {}):
   return { batch, givenBack: () => count };
 }
 
-test("a batch's offsets are committed with what was made of it", async () => {
+test("a batch's offsets are committed in the same transaction as its output", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   const { batch, givenBack } = batchOf();
@@ -179,7 +178,7 @@ test("a batch's offsets are committed with what was made of it", async () => {
   ]);
 });
 
-test("a batch comes again when its partition has moved or time has run out, and is thrown otherwise", async () => {
+test("a batch is redelivered after a rebalance or a transaction timeout, and other errors are thrown", async () => {
   const [cluster, coordinator, leaders] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   const { batch, givenBack } = batchOf();
@@ -204,7 +203,7 @@ test("a batch comes again when its partition has moved or time has run out, and 
   assert.equal(await work(), true);
 });
 
-test("a batch's commit is repeated until its outcome is known", async () => {
+test("a batch's commit is retried until its outcome is known", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), { ...options, maxBlockMs: 1_000 });
   const { batch } = batchOf();
@@ -213,7 +212,7 @@ test("a batch's commit is repeated until its outcome is known", async () => {
   assert.ok(cluster.sim.clock.monotonicMs() > 2_000);
 });
 
-test("a batch is refused whose consumer commits by itself, or has no group", async () => {
+test("a batch is rejected if its consumer auto-commits or has no group", async () => {
   const [cluster] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   for (const [origin, expected] of [

@@ -21,11 +21,11 @@ export interface TransactionsOptions {
   readonly retryBackoffMaxMs: number;
 }
 
-/** The transactions of one producer: one at a time. */
+/** Runs the transactions of one producer, one at a time. */
 export class Transactions {
   readonly #options: TransactionsOptions;
   #open: Transaction | undefined;
-  /** Batches in a row that come again. */
+  /** Number of consecutive batch transactions that failed, for the backoff. */
   #failedCount = 0;
 
   constructor(options: TransactionsOptions) {
@@ -39,7 +39,7 @@ export class Transactions {
     return this.#open;
   }
 
-  /** Commits when `work` is done; what it throws comes out after the abort. */
+  /** Commits when `work` returns. If it throws, aborts and rethrows. */
   async run<T>(work: Work<T>): Promise<T> {
     await using tx = await this.begin();
     const result = await work(tx);
@@ -47,7 +47,9 @@ export class Transactions {
     return result;
   }
 
-  /** As `run`, with the offsets of the batch; false when the batch comes again. */
+  /**
+   * Like `run`, and also commits the batch's offsets. Returns false if the batch is redelivered.
+   */
   async runWith(batch: AnyBatch, work: Work<unknown>): Promise<boolean> {
     const { origin } = batch;
     const offsets = batchOffsets(batch);
@@ -56,7 +58,7 @@ export class Transactions {
       tx = await this.begin();
       await work(tx);
       if (origin.isOwned()) {
-        // The generation in which the partition is still this member's.
+        // Use the current generation, in which this member still owns the partition.
         await tx.sendOffsets(offsets, origin.groupMetadata());
         await this.#commit(tx);
         if ("committed" in origin) (origin as ConsumerOrigin).committed();
@@ -65,7 +67,7 @@ export class Transactions {
       }
       await tx[Symbol.asyncDispose]();
     } catch (error) {
-      // What has failed the transaction counts, not what the work made of it.
+      // Classify the error that failed the transaction, because `work` may have thrown another one.
       const reason = tx === undefined ? error : tx.error;
       await tx?.[Symbol.asyncDispose]();
       if (!isRetriable(reason)) throw error;
@@ -80,12 +82,14 @@ export class Transactions {
     await this.#open?.[Symbol.asyncDispose]();
   }
 
-  /** Gives up whatever is still asked of coordinators. */
+  /** Cancels the pending coordinator requests. */
   stop(): void {
     this.#options.identity.close();
   }
 
-  /** Commits until it is known how that went: only then may the batch be read again, or not. */
+  /**
+   * Retries the commit until its outcome is known, which decides whether to redeliver the batch.
+   */
   async #commit(tx: Transaction): Promise<void> {
     for (;;) {
       try {
@@ -98,7 +102,7 @@ export class Transactions {
     }
   }
 
-  /** Whatever ended the transaction needs time to pass. */
+  /** Backs off before the batch is redelivered, so that the cause of the failure can clear. */
   async #rest(reason: Error): Promise<void> {
     const { cluster, retryBackoffMs, retryBackoffMaxMs } = this.#options;
     cluster.logger.warn(`producer: ${reason.message} The batch will be redelivered.`);

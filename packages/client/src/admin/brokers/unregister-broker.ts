@@ -14,7 +14,7 @@ const unregisterBrokerCall = apiCall(
   decodeUnregisterBrokerResponse,
 );
 
-/** Forgets a broker that was stopped for good; one that lives comes back by itself. */
+/** Unregisters a permanently stopped broker. A broker that is still running registers again. */
 export function unregisterBroker(
   cluster: Cluster,
   brokerId: number,

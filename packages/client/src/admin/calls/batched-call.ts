@@ -64,7 +64,8 @@ async function settleEach<Item, Value>(
     attempts += 1;
     const indexes = [...open];
     const asked = indexes.map((index) => items[index]!);
-    // Each counts when it comes: the time may be over before the next broker answers.
+    // Record each outcome as it arrives, because the call may time out before other brokers
+    // respond.
     const answered = (at: number, outcome: Value | Error): void => {
       const index = indexes[at]!;
       outcomes[index] = outcome;

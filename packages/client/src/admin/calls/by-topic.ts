@@ -1,7 +1,7 @@
 import { groupBy } from "@naru/runtime";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 
-/** Partitions as requests have them: a list for each topic. */
+/** Groups partitions by topic, as requests require. */
 export function byTopic<Asked extends TopicPartition, Entry>(
   asked: readonly Asked[],
   entryOf: (each: Asked) => Entry,
@@ -10,12 +10,12 @@ export function byTopic<Asked extends TopicPartition, Entry>(
   return Array.from(topics, ([name, each]) => ({ name, partitions: each.map(entryOf) }));
 }
 
-/** `orders-3` */
+/** Formats a partition as in `orders-3`. */
 export function nameOfPartition({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** Looks partitions up in a response that has them by topic. */
+/** Returns a function that looks up partitions in a response that is grouped by topic. */
 export function partitionsIn<Found extends { readonly partitionIndex: number }>(
   topics: readonly { readonly name: string; readonly partitions: readonly Found[] }[],
 ): (where: TopicPartition) => Found | undefined {

@@ -12,18 +12,20 @@ export interface AdminCallOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** `request.timeout.ms`: how long the cluster may work on a request that waits for its end. */
+/** The default `request.timeout.ms`, which caps the timeout sent in a request. */
 const REQUEST_TIMEOUT_MS = 30_000;
 
-/** How long the cluster may work on one request of a call. */
+/**
+ * Returns the timeout to send in a request, which limits how long the broker waits for completion.
+ */
 export function requestTimeoutMs({ timeoutMs }: AdminCallOptions): number {
-  // What is left until a deadline may have a fraction.
+  // A timeout derived from a deadline may be fractional.
   return Math.ceil(Math.min(timeoutMs ?? REQUEST_TIMEOUT_MS, REQUEST_TIMEOUT_MS));
 }
 
 /**
- * Runs `attempt` again while its error may pass, and ends when the options say so, whatever a
- * broker does. `what` begins the sentence of a time-out.
+ * Runs `attempt` and retries it after retriable errors. Rejects on timeout or abort, even while a
+ * request is in flight. `what` is the prefix of the timeout error's message.
  */
 export async function withOptions<T>(
   cluster: Cluster,

@@ -16,9 +16,11 @@ export interface Route<Item> {
   ) => Promise<readonly (number | Error)[]>;
   /** Errors that are transient, or that another broker would not return. */
   readonly retriableErrors: ReadonlySet<ErrorName>;
-  /** Whether the broker learns of a new topic only after the controller has acknowledged it. */
+  /**
+   * Whether the broker's metadata may lag behind the controller's, so a new topic can be unknown.
+   */
   readonly isFollower?: boolean;
-  /** Whether another broker has the item in its metadata, so that this one soon will. */
+  /** Returns whether the client's metadata has the item, in which case the broker will catch up. */
   readonly isKnown?: (cluster: Cluster, item: Item) => boolean;
 }
 
@@ -123,7 +125,7 @@ export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Rout
       "COORDINATOR_LOAD_IN_PROGRESS",
       "COORDINATOR_NOT_AVAILABLE",
       "NOT_COORDINATOR",
-      // A transaction of the same id still ends.
+      // The previous transaction of this transactional id is still completing.
       "CONCURRENT_TRANSACTIONS",
     ]),
   };

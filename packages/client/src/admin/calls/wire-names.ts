@@ -1,7 +1,7 @@
-/** Kafka's numbers on the wire by their names, which are those of its Java enums in camel case. */
+/** Maps the names of a Java enum, in camel case, to their wire values. */
 export type WireNames = Readonly<Record<string, number>>;
 
-/** The name of a number; a newer cluster may send some that this client does not know. */
+/** Returns the name of a wire value, or "unknown" for a value added by a newer Kafka version. */
 export function nameOf<Names extends WireNames>(
   names: Names,
   number: number,

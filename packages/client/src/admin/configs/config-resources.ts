@@ -1,7 +1,7 @@
 import type { ErrorName } from "@naru/protocol";
 import { ANY_BROKER, type Route } from "../calls/routing.ts";
 
-/** Kafka's numbers for what a configuration belongs to. */
+/** The wire values of configuration resource types. */
 export const resourceTypes = {
   topic: 2,
   broker: 4,
@@ -16,12 +16,12 @@ export interface ConfigResource {
   readonly name: string;
 }
 
-/** `topic orders`, as sentences begin. */
+/** Formats a resource for an error message, as in `topic orders`. */
 export function nameOfResource({ type, name }: ConfigResource): string {
   return type === "broker" && name === "" ? "all brokers" : `${type} ${name}`;
 }
 
-/** Only the broker itself knows, and may change, what is set on it alone; any knows the rest. */
+/** Routes per-broker resources to that broker, and all other resources to any broker. */
 export const configOwner: Route<ConfigResource> = {
   find: (_, resources) =>
     Promise.resolve(

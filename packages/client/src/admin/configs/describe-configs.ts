@@ -24,7 +24,7 @@ export const describeConfigsCall = apiCall(
   decodeDescribeConfigsResponse,
 );
 
-/** Where a value comes from. */
+/** The wire values of configuration sources. */
 const sources = {
   topicConfig: 1,
   dynamicBrokerConfig: 2,

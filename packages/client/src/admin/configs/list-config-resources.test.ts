@@ -8,8 +8,8 @@ import {
 import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
 import { listConfigResources } from "./list-config-resources.ts";
 
-// Version 0 has no types in its request: Kafka before 4.1 lists resources of client metrics.
-test("a broker that knows client metrics alone is asked for nothing else", async () => {
+// Version 0 of the request has no resource types. Kafka before 4.1 lists only client metrics.
+test("a version 0 broker lists client metrics, and other types fail with UNSUPPORTED_VERSION", async () => {
   const brokers = await ScriptedCluster.start();
   brokers.versions.set(apis.ListConfigResources.key, { min: 0, max: 0 });
   brokers.on(

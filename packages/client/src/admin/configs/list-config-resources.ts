@@ -10,8 +10,8 @@ import { nameOf } from "../calls/wire-names.ts";
 import { resourceTypes, type ConfigResource } from "./config-resources.ts";
 
 /**
- * What has a configuration, of these types or of all. A broker older than Kafka 4.1 knows
- * `clientMetrics` only, and anything else rejects with UNSUPPORTED_VERSION.
+ * Lists the configuration resources of the given types, or of all types. Brokers before Kafka 4.1
+ * support only `clientMetrics`, and any other query rejects with UNSUPPORTED_VERSION.
  */
 export async function listConfigResources(
   cluster: Cluster,

@@ -40,7 +40,7 @@ export function listConsumerGroupOffsetsOf(
   const place = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
   return {
     failed: "groups did not return their offsets",
-    // An offset is unstable while a transaction that commits it still ends.
+    // An offset is unstable until the transaction that commits it has completed.
     place: {
       ...place,
       retriableErrors: new Set([...place.retriableErrors, "UNSTABLE_OFFSET_COMMIT"]),
@@ -75,7 +75,7 @@ type FetchedTopics = Parameters<
   }>
 >[0];
 
-/** In the order asked, with -1 where none is committed; else all that are. */
+/** Returns the requested offsets in order (-1 if not committed), or all committed offsets. */
 function offsetsIn(topics: FetchedTopics, asked?: readonly TopicPartition[]): GroupOffset[] {
   const find = partitionsIn(topics);
   const all = topics.flatMap(({ name, partitions }) =>
@@ -118,7 +118,7 @@ function inGroup(groupId: string): Route<TopicPartition> {
   return coordinatorOf(() => groupKey(groupId));
 }
 
-/** The last versions in which a commit says how long it is kept. */
+/** OffsetCommit limited to version 4, the last one with a retention time. */
 const keptCommitCall = {
   ...offsetCommitCall,
   api: { ...offsetCommitCall.api, maxStableVersion: 4 },
@@ -137,10 +137,10 @@ export function alterConsumerGroupOffsetsOf(
     async ask(nodeId, offsets) {
       const response = await cluster.requestNode(nodeId, commitCall, {
         groupId,
-        // Nobody's member: possible only while the group has none.
+        // A commit without a member id is accepted only while the group is empty.
         memberId: member?.memberId ?? "",
         generationIdOrMemberEpoch: member?.generationId ?? -1,
-        // Versions with a retention are older than static members.
+        // The versions with a retention time predate static membership.
         groupInstanceId: isKept ? null : member?.groupInstanceId,
         retentionTimeMs: retentionMs,
         topics: byTopic(offsets, ({ partition, offset, leaderEpoch = -1, metadata = "" }) => ({
@@ -153,7 +153,7 @@ export function alterConsumerGroupOffsetsOf(
       const unknown = response.topics.filter(({ partitions }) =>
         partitions.some(({ errorCode }) => errorCode === codeOf("UNKNOWN_TOPIC_OR_PARTITION")),
       );
-      // Fresh metadata tells a missing topic from one that the coordinator has not heard of yet.
+      // Fresh metadata distinguishes a missing topic from one that the coordinator has yet to load.
       if (unknown.length > 0) await cluster.refresh(unknown.map(({ name }) => name));
       return valuesOrErrors(offsets, {
         what: (where) => `group ${groupId}, ${nameOfPartition(where)}`,

@@ -43,7 +43,7 @@ export function groupKey(id: string): CoordinatorKey {
   return { type: "group", id };
 }
 
-/** Each group is looked after by its own coordinator. */
+/** Routes to the coordinator of each group. */
 export const groupCoordinator: Route<string> = coordinatorOf(groupKey);
 
 export function describeConsumerGroupsOf(

@@ -2,12 +2,12 @@ import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Coordinator } from "../../cluster/coordinators.ts";
 
-/** The coordinator of a group; waits for it when there is none at the moment. */
+/** Returns the coordinator of a group, waiting until one is available. */
 export function findCoordinator(cluster: Cluster, groupId: string): Promise<Coordinator> {
   return withCoordinator(cluster, groupId, (coordinator) => Promise.resolve(coordinator));
 }
 
-/** Runs `attempt` with the coordinator of the group, and again with the next one when it moves. */
+/** Runs `attempt` against the group's coordinator, and retries if the coordinator moves. */
 export function withCoordinator<T>(
   cluster: Cluster,
   groupId: string,
@@ -16,7 +16,7 @@ export function withCoordinator<T>(
   return cluster.coordinators.with({ type: "group", id: groupId }, attempt);
 }
 
-/** Throws what a coordinator answered about a group, in its own words where it gave some. */
+/** Throws a group's error, if any, using the coordinator's message when there is one. */
 export function throwGroupError(
   groupId: string,
   errorCode: number,
@@ -28,7 +28,7 @@ export function throwGroupError(
   throw new ProtocolError(error, words ?? `group ${groupId}: the coordinator returned ${error}.`);
 }
 
-/** A response that says nothing of the group that was asked for. */
+/** Returns the error for a requested group that is missing from the response. */
 export function leftOut(groupId: string): ProtocolError {
   return new ProtocolError(
     "UNKNOWN_SERVER_ERROR",

@@ -17,7 +17,7 @@ const deleteGroupsCall = apiCall(
   decodeDeleteGroupsResponse,
 );
 
-/** Deletes groups without members, with their offsets; an outcome for each, in their order. */
+/** Deletes empty groups and their offsets. Returns an outcome for each group, in order. */
 export async function deleteGroups(
   cluster: Cluster,
   groupIds: readonly string[],

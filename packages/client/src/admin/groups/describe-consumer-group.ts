@@ -22,10 +22,10 @@ export const consumerGroupDescribeCall = apiCall(
   decodeConsumerGroupDescribeResponse,
 );
 
-/** In the answer, of a member that speaks the classic protocol. */
+/** The `memberType` of a member that uses the classic protocol. */
 const CLASSIC_MEMBER = 0;
 
-/** A group of the consumer protocol (KIP-848); undefined when it is none, as far as is known. */
+/** Describes a KIP-848 group. Returns undefined if there is none or the API is not supported. */
 export async function describeConsumerGroup(
   cluster: Cluster,
   { groupId, coordinator, includeAuthorizedOperations = false }: GroupQuestion,

@@ -25,7 +25,7 @@ export const describeGroupsCall = apiCall(
   decodeDescribeGroupsResponse,
 );
 
-/** State and members of groups of both protocols, in their order; throws where there is none. */
+/** Describes groups of either protocol, in order. Throws if a group does not exist. */
 export async function describeGroups(
   cluster: Cluster,
   groupIds: readonly string[],
@@ -41,7 +41,7 @@ function describeOne(cluster: Cluster, groupId: string): Promise<GroupDescriptio
   );
 }
 
-/** A group of the consumer protocol, or else a classic one. */
+/** Describes a group with ConsumerGroupDescribe, falling back to DescribeGroups. */
 export async function describeEither(
   cluster: Cluster,
   question: GroupQuestion,
@@ -61,7 +61,7 @@ export async function describeClassicGroup(
   const group = response.groups.find((each) => each.groupId === groupId);
   if (group === undefined) throw leftOut(groupId);
   throwGroupError(groupId, group.errorCode, group.errorMessage);
-  // Before version 6 a group that is not there has no error but this state.
+  // Before version 6, a missing group is reported with the state Dead and no error.
   if (group.groupState === "Dead") {
     throw new ProtocolError("GROUP_ID_NOT_FOUND", `Group ${groupId} not found.`);
   }
@@ -83,7 +83,7 @@ function descriptionOf(group: DescribedGroup, coordinator: Coordinator): GroupDe
   };
 }
 
-/** Throws a DecodeError where a consumer's assignment cannot be read. */
+/** Converts the members of a classic group. Throws a DecodeError for a malformed assignment. */
 export function classicMembersOf({ protocolType, members }: DescribedGroup): GroupMember[] {
   return members.map((member) => ({
     memberId: member.memberId,
@@ -97,10 +97,10 @@ export function classicMembersOf({ protocolType, members }: DescribedGroup): Gro
   }));
 }
 
-/** Members of other kinds (Kafka Connect) have assignments of their own format. */
+/** Other protocol types, such as Kafka Connect, have their own assignment formats. */
 const CONSUMERS = "consumer";
 
-/** Before the first rebalance has ended there is none. */
+/** Decodes a member's assignment, which is empty until the first rebalance completes. */
 function assignmentOf({ memberAssignment }: DescribedMember): AssignedTopic[] {
   if (memberAssignment.length === 0) return [];
   const reader = new Reader(memberAssignment);

@@ -46,7 +46,7 @@ export interface GroupDescription {
   readonly members: readonly GroupMember[];
 }
 
-/** A group and the broker to ask for it. */
+/** A group to describe, and its coordinator. */
 export interface GroupQuestion {
   readonly groupId: string;
   readonly coordinator: Coordinator;

@@ -4,9 +4,9 @@ import { listGroups } from "./list-groups.ts";
 
 /** Filters, using Kafka's names for states and types. Without filters, all groups are listed. */
 export interface GroupListingOptions extends AdminCallOptions {
-  /** Empty, Stable, Dead ... */
+  /** States such as Empty, Stable or Dead. */
   readonly groupStates?: readonly string[] | undefined;
-  /** classic, consumer, share, streams. */
+  /** Any of classic, consumer, share and streams. */
   readonly types?: readonly string[] | undefined;
   /** Such as consumer or connect. The empty string matches groups that no member has joined. */
   readonly protocolTypes?: readonly string[] | undefined;

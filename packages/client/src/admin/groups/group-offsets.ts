@@ -17,7 +17,7 @@ import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { byTopic } from "../calls/by-topic.ts";
 import { leftOut, throwGroupError, withCoordinator } from "./coordinator.ts";
 
-// Version 10 of both has topic ids in place of names, and no way to name a topic that is gone.
+// Version 10 of both APIs uses topic ids instead of names, so it cannot refer to a deleted topic.
 export const offsetFetchCall = apiCall(
   { ...apis.OffsetFetch, minVersion: 8, maxStableVersion: 9 },
   encodeOffsetFetchRequest,
@@ -47,7 +47,7 @@ export interface PartitionOutcome extends TopicPartition {
   readonly error: ErrorName;
 }
 
-/** All that a group has committed; nothing for a group that does not exist. */
+/** Returns all committed offsets of a group, or an empty list if the group does not exist. */
 export function listGroupOffsets(cluster: Cluster, groupId: string): Promise<GroupOffset[]> {
   return withCoordinator(cluster, groupId, async ({ nodeId }) => {
     const response = await cluster.requestNode(nodeId, offsetFetchCall, {
@@ -72,11 +72,11 @@ export function listGroupOffsets(cluster: Cluster, groupId: string): Promise<Gro
   });
 }
 
-/** Who commits; without it one from outside, which is possible only while there are no members. */
+/** The member to commit as. A commit without a member is accepted only while the group is empty. */
 export interface Committer {
   readonly memberId: string;
   readonly generationId: number;
-  /** Of a static member. */
+  /** Set for a static member. */
   readonly groupInstanceId?: string | null;
 }
 
@@ -103,7 +103,7 @@ export function alterGroupOffsets(
   });
 }
 
-/** Forgets offsets of topics that no member reads; the group itself stays. */
+/** Deletes a group's offsets for topics that no member subscribes to. The group is not deleted. */
 export function deleteGroupOffsets(
   cluster: Cluster,
   groupId: string,
@@ -124,7 +124,7 @@ interface AnsweredTopic {
   readonly partitions: readonly { readonly partitionIndex: number; readonly errorCode: number }[];
 }
 
-/** What may pass is thrown, so that all is tried again: both requests may be repeated. */
+/** Throws on a transient coordinator error, so that the whole idempotent request is retried. */
 function outcomesOf(groupId: string, topics: readonly AnsweredTopic[]): PartitionOutcome[] {
   const outcomes = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex, errorCode }) => {

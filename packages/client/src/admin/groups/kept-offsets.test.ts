@@ -42,7 +42,7 @@ async function start(): Promise<Commits> {
   return { cluster, admin: new Admin(cluster.client()), asked };
 }
 
-test("offsets are kept for as long as a commit says, in the last version that can say it", async () => {
+test("retentionMs is sent with OffsetCommit version 4, the last version that has the field", async () => {
   const { cluster, admin, asked } = await start();
   const options = { member, retentionMs: 1_000 };
   await cluster.run(admin.alterConsumerGroupOffsets("g", offsets, options));
@@ -57,7 +57,7 @@ test("offsets are kept for as long as a commit says, in the last version that ca
   ]);
 });
 
-test("a broker that no longer takes those versions is not asked", async () => {
+test("retentionMs fails with UNSUPPORTED_VERSION if the broker does not support version 4", async () => {
   const { cluster, admin, asked } = await start();
   cluster.versions.set(apis.OffsetCommit.key, { min: 5, max: 10 });
   const commit = admin.alterConsumerGroupOffsets("g", offsets, { retentionMs: 1_000 });

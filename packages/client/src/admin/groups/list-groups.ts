@@ -22,7 +22,7 @@ export interface ListGroupsOptions extends AdminCallOptions {
 
 export type { ListedGroup };
 
-/** The groups of all brokers, as each of them answers. */
+/** Lists the groups of all brokers, querying one broker at a time. */
 export function listGroups(cluster: Cluster, options: ListGroupsOptions): Promise<ListedGroup[]> {
   const request = { statesFilter: options.states ?? [], typesFilter: options.types ?? [] };
   return withOptions(cluster, "list of groups", options, async () => {

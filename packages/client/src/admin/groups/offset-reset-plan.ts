@@ -32,7 +32,7 @@ export interface ResetRequest {
 
 /** A partition's offsets before the reset. */
 interface PartitionOffsets extends TopicPartition {
-  /** In the plan for a share group, the end offset minus the lag, as in the monitor. */
+  /** The committed offset. For a share group, the end offset minus the lag, as in the monitor. */
   readonly committed: number | null;
   readonly startOffset: number;
   readonly endOffset: number;
@@ -101,7 +101,7 @@ async function currentOffsets(
     .filter(({ offset }) => offset >= 0);
 }
 
-/** A request for the offsets of a missing partition would be retried before it fails. */
+/** Throws for missing partitions up front, because ListOffsets would retry before failing. */
 async function rejectMissing(cluster: Cluster, named: readonly TopicPartition[]): Promise<void> {
   const { topics } = await cluster.refresh([...new Set(named.map(({ topic }) => topic))]);
   const missing = named.filter(({ topic, partition }) => {

@@ -11,7 +11,7 @@ import type { AdminCallOptions } from "../calls/call-options.ts";
 import { coordinatorOf } from "../calls/routing.ts";
 import { describeConsumerGroupsOf, groupKey } from "./consumer-groups.ts";
 
-/** Several members at once since version 3 (KIP-345). */
+/** Version 3 is the first that can remove several members in one request (KIP-345). */
 const leaveGroupCall = apiCall(
   { ...apis.LeaveGroup, minVersion: 3 },
   encodeLeaveGroupRequest,
@@ -30,7 +30,7 @@ interface MemberToRemove {
   readonly groupInstanceId: string | null;
 }
 
-/** Members that live join again; their partitions go to others until then. */
+/** Removes members and so triggers a rebalance. Members that are still running will rejoin. */
 export async function removeMembersFromConsumerGroup(
   cluster: Cluster,
   groupId: string,
@@ -55,7 +55,7 @@ function leaveGroupOf(
       const response = await cluster.requestNode(nodeId, leaveGroupCall, {
         groupId,
         members: members.map(({ memberId, groupInstanceId }) => ({
-          // A static member is known by its instance id, whatever its member id is now.
+          // A static member is identified by its instance id, because its member id can change.
           memberId: groupInstanceId === null ? memberId : "",
           groupInstanceId,
           reason,

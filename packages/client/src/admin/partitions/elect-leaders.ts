@@ -12,7 +12,7 @@ import { byTopic, nameOfPartition } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 
-/** Unclean elections (version 1) came with KIP-460. */
+/** Version 1 added unclean elections (KIP-460). */
 const electLeadersCall = apiCall(
   apis.ElectLeaders,
   encodeElectLeadersRequest,
@@ -33,11 +33,13 @@ export interface ElectedLeader extends TopicPartition {
 
 export interface ElectionRequest {
   readonly type: ElectionType;
-  /** undefined for all that need it. */
+  /** Undefined selects all partitions that need an election. */
   readonly partitions: readonly TopicPartition[] | undefined;
 }
 
-/** Without partitions for all that need it; then failures have the index of the answer. */
+/**
+ * Elects leaders. If no partitions are given, failures are indexed by their order in the response.
+ */
 export async function electLeaders(
   cluster: Cluster,
   asked: ElectionRequest,
@@ -56,7 +58,7 @@ export async function electLeaders(
   return valuesOf(failed, inOrder);
 }
 
-/** What became of each partition in the answer, by names such as `orders-0`. */
+/** Sends ElectLeaders and returns the results, keyed by partition names such as `orders-0`. */
 export async function askForElections(
   cluster: Cluster,
   nodeId: number,
@@ -88,7 +90,7 @@ export async function askForElections(
   return answers;
 }
 
-/** What needs no election may be left out of the answer. */
+/** The broker may omit partitions that need no election. */
 function leftOut({ topic, partition }: TopicPartition): ElectedLeader {
   return { topic, partition, isElected: false };
 }

@@ -14,11 +14,11 @@ import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { byTopic } from "../calls/by-topic.ts";
 
 export interface BatchesRequest {
-  /** Each partition once. Only the first with data may answer beyond the limits (KIP-74). */
+  /** At most one entry per partition. Only the first with data may exceed the limits (KIP-74). */
   readonly places: readonly (TopicPartition & { readonly offset: number })[];
   readonly maxBytes: number;
   readonly partitionMaxBytes: number;
-  /** `read_committed`: nothing of open transactions comes, and `aborted` is filled. */
+  /** Fetches with `read_committed`, which excludes open transactions and populates `aborted`. */
   readonly isCommitted?: boolean;
 }
 
@@ -26,17 +26,15 @@ export interface FetchedBatches extends TopicPartition {
   readonly error: ErrorName;
   readonly highWatermark: number;
   readonly lastStableOffset: number;
-  /** Whole and unopened, markers among them. The first may begin before the offset asked for. */
+  /** Undecoded batches, including control batches. The first may start before the fetch offset. */
   readonly batches: readonly RecordBatch[];
-  /** Those of `batches` that belong to aborted transactions. */
+  /** The subset of `batches` that belongs to aborted transactions. */
   readonly aborted: ReadonlySet<RecordBatch>;
 }
 
-/**
- * One Fetch without a session that does not wait: for tools that look into a log here and there.
- */
+/** A single sessionless Fetch with no wait time, for tools that read a log at arbitrary offsets. */
 export const fetchBatchesCall: ApiCall<BatchesRequest, FetchedBatches[]> = {
-  // Later versions have topic ids in place of names.
+  // Later versions use topic ids instead of names.
   api: { ...apis.Fetch, maxStableVersion: 12 },
   encode(writer, { places, maxBytes, partitionMaxBytes, isCommitted = false }, version) {
     const topics = byTopic(places, ({ partition, offset }) => ({
@@ -68,7 +66,7 @@ export const fetchBatchesCall: ApiCall<BatchesRequest, FetchedBatches[]> = {
     ),
 };
 
-/** An aborted transaction goes from its first offset to its producer's next marker. */
+/** Returns the aborted batches. An aborted transaction ends at its producer's next marker. */
 function abortedAmong(
   batches: readonly RecordBatch[],
   transactions: readonly { producerId: number; exactProducerId?: bigint; firstOffset: number }[],

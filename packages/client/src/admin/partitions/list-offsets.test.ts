@@ -8,7 +8,7 @@ import {
 import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
 import { Admin } from "../admin.ts";
 
-test("beginning and end of a partition are listed by one call", async () => {
+test("one call can list both the earliest and the latest offset of a partition", async () => {
   const cluster = await ScriptedCluster.start();
   cluster.topics.set("t", { leaders: [1, 1] });
   cluster.on(

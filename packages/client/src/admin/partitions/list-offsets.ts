@@ -13,21 +13,21 @@ import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
 
-/** What may stand in place of a timestamp. */
+/** The special timestamp values of ListOffsets. */
 const specs = {
   latest: { timestamp: -1, minVersion: 1 },
   earliest: { timestamp: -2, minVersion: 1 },
-  /** The record with the newest timestamp (KIP-734). */
+  /** The record with the highest timestamp (KIP-734). */
   maxTimestamp: { timestamp: -3, minVersion: 7 },
-  /** The first one that this broker has on its own disk (KIP-405). */
+  /** The first offset on the broker's local disk (KIP-405). */
   earliestLocal: { timestamp: -4, minVersion: 8 },
-  /** The last one on remote storage (KIP-1005). */
+  /** The last offset in remote storage (KIP-1005). */
   latestTiered: { timestamp: -5, minVersion: 9 },
-  /** The first one that is still to be copied to remote storage (KIP-1023). */
+  /** The first offset that is not yet uploaded to remote storage (KIP-1023). */
   earliestPendingUpload: { timestamp: -6, minVersion: 11 },
 } as const;
 
-/** A spec as it is asked for, with the first version of ListOffsets that has it. */
+/** Returns the wire timestamp of a query, and the minimum ListOffsets version that supports it. */
 function specOf({ spec = "latest" }: OffsetQuery): { timestamp: number; minVersion: number } {
   return typeof spec === "string" ? specs[spec] : { timestamp: spec.timestamp, minVersion: 1 };
 }
@@ -47,7 +47,7 @@ export interface ListedOffset extends TopicPartition {
   readonly offset: number;
   /** The record's timestamp, or -1 for the earliest and latest offsets. */
   readonly timestamp: number;
-  /** undefined when it is not known. */
+  /** Undefined if the leader epoch is unknown. */
   readonly leaderEpoch: number | undefined;
 }
 
@@ -71,8 +71,8 @@ export function listOffsetsOf(
 }
 
 /**
- * The indexes of queries that may go in one request, for each request: brokers refuse one that
- * names a partition twice, as for its beginning and its end.
+ * Splits queries into requests and returns the query indexes of each. Brokers reject a request that
+ * names a partition twice, for example for both its earliest and its latest offset.
  */
 function eachPartitionOnce(queries: readonly OffsetQuery[]): Iterable<readonly number[]> {
   const counts = new Map<string, number>();

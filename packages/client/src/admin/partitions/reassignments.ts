@@ -71,7 +71,7 @@ export function alterReassignmentsOf(
   };
 }
 
-/** Reassignments that go on: of these partitions, or of all. */
+/** Lists the reassignments in progress for the given partitions, or for all partitions. */
 export function listPartitionReassignments(
   cluster: Cluster,
   partitions: readonly TopicPartition[] | undefined,

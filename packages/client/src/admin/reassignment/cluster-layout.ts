@@ -4,12 +4,12 @@ import type { ClusterNode } from "../brokers/describe-cluster.ts";
 import type { BrokerLogDirs } from "../brokers/log-dirs.ts";
 import { nameOfPartition } from "../calls/by-topic.ts";
 
-/** A broker that was just killed still counts as running, and must not delay the others. */
+/** Short, because a broker that just crashed is not fenced yet and must not delay the command. */
 const LOG_DIRS_TIMEOUT_MS = 3_000;
 
 export interface PlacedBroker extends ClusterNode {
   readonly isCordoned: boolean;
-  /** The size of each replica, by names such as orders-3. undefined if it did not respond. */
+  /** Replica sizes, keyed by names such as orders-3. Undefined if the broker did not respond. */
   readonly sizes: ReadonlyMap<string, number> | undefined;
 }
 
@@ -86,7 +86,7 @@ export async function readPartitions(
   );
 }
 
-/** A topic may be deleted at any time during a long reassignment. */
+/** Describes topics, skipping any that were deleted during a long reassignment. */
 async function describeExisting(
   admin: Admin,
   names: readonly string[],

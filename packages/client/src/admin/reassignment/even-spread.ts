@@ -70,7 +70,7 @@ class Spread {
   }
 
   run(): void {
-    // An overall step can open a chain that an earlier search did not have.
+    // Balancing the totals can enable a chain that the per-topic pass could not find, so repeat.
     for (let before = -1; before !== this.#shiftCount;) {
       before = this.#shiftCount;
       for (const topic of this.#topics) {
@@ -148,7 +148,7 @@ class ShiftFinder {
       const index = (this.#lastIndex + count) % this.#topics.length;
       const topic = this.#topics[index]!;
       if (!this.#allows(topic, from, to)) continue;
-      // The last entries have just arrived. Passing one of them on adds no move to the plan.
+      // Prefer the most recently moved unit, because moving it again adds no move to the plan.
       const placement = topic.get(from)?.findLast(canShift);
       if (placement === undefined) continue;
       this.#lastIndex = index;

@@ -36,7 +36,7 @@ export function planReassignment(
   return { moves: "count" in goal ? withEvenLeaders(layout, moves) : moves, unplaced };
 }
 
-/** Reorders the new targets, so that their leaders are even also if the command is interrupted. */
+/** Reorders the new targets, so that leaders are balanced even if the command is interrupted. */
 function withEvenLeaders(layout: ClusterLayout, moves: readonly Move[]): Move[] {
   const changed = new Map(
     moves

@@ -66,7 +66,7 @@ function layouts(rackNames: readonly string[]): fc.Arbitrary<ClusterLayout> {
   });
 }
 
-test("without racks, replicas and each topic's leaders become even, and stay in place", () => {
+test("without racks, replicas and each topic's leaders become even, and a second plan is empty", () => {
   fc.assert(
     fc.property(layouts(["a"]), (before) => {
       const after = applied(before, planRebalance(before, everything).moves);
@@ -99,7 +99,7 @@ test("each partition keeps its replica count and uses as many racks as possible"
   );
 });
 
-test("a broker that joins a balanced cluster receives all copies, but for one per further topic", () => {
+test("a broker added to a balanced cluster is the target of all moves, except at most one per additional topic", () => {
   fc.assert(
     fc.property(layouts(["a"]), (random) => {
       const balanced = applied(random, planRebalance(random, everything).moves);

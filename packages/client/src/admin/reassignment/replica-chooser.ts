@@ -49,7 +49,7 @@ export class ReplicaChooser {
       chosen.push(lowest(open, (id) => [inRack(id), ...loads(id)]));
     }
     this.#count(topic, target, -1);
-    // A drained leader hands over at once, which takes a first replica that is in sync.
+    // Draining a broker moves leadership immediately, so the first replica must be in sync.
     const cannotLead = (id: number): boolean => without !== undefined && !isr.includes(id);
     const first = lowest(chosen, (id) => [cannotLead(id), ...this.#leaderCounts.of(topic, id)]);
     chosen = [first, ...chosen.filter((id) => id !== first)];

@@ -14,7 +14,7 @@ const FOLLOWER_RATE = "follower.replication.throttled.rate";
 const LEADER_REPLICAS = "leader.replication.throttled.replicas";
 const FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
 
-/** Returns the copy that gives a partition these replicas. */
+/** Returns the source and destination brokers for moving a partition to the `target` replicas. */
 export function copyOf(
   {
     topic,

@@ -1,6 +1,6 @@
 import { nameOf } from "../calls/wire-names.ts";
 
-/** What may be allowed or denied. */
+/** The wire values of ACL operations. */
 export const aclOperations = {
   any: 1,
   all: 2,
@@ -20,11 +20,11 @@ export const aclOperations = {
 } as const;
 export type AclOperation = keyof typeof aclOperations;
 
-/** In place of a bit field: nobody asked for the operations. */
+/** The value of the bit field when authorized operations were not requested. */
 const NOT_ASKED = -2_147_483_648;
 const BIT_COUNT = 31;
 
-/** The operations of a bit field: bit 3 is `read`. undefined when they were not asked for. */
+/** Decodes an operations bit field, in which bit 3 is `read`. Undefined if it was not requested. */
 export function authorizedOperationsOf(bits: number): (AclOperation | "unknown")[] | undefined {
   if (bits === NOT_ASKED) return undefined;
   const set = Array.from({ length: BIT_COUNT }, (_, bit) => bit).filter((bit) => (bits >> bit) & 1);

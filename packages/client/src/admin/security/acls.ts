@@ -98,7 +98,7 @@ export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
   };
 }
 
-/** The bindings that each filter has deleted. */
+/** Returns the call that deletes ACLs. Its result for each filter is the deleted bindings. */
 export function deleteAclsOf(cluster: Cluster): BatchedCall<AclBindingFilter, AclBinding[]> {
   return {
     failed: "filters did not delete their ACLs",
@@ -149,7 +149,7 @@ interface DescribedAcl {
   readonly permissionType: number;
 }
 
-/** A broker stores no binding for `any`, and none that it does not know itself. */
+/** The casts are safe because a broker never stores a binding with `any` or an unknown value. */
 function bindingOf({ resourceName, principal, host, ...acl }: DescribedAcl): AclBinding {
   return {
     resourceType: nameOf(resourceTypes, acl.resourceType) as AclBinding["resourceType"],

@@ -58,7 +58,7 @@ export interface ClientQuotaFilterComponent {
   readonly match?: string | null | undefined;
 }
 
-/** DescribeClientQuotas' numbers for how a part is matched. */
+/** The wire values of DescribeClientQuotas match types. */
 const matchTypes = { exact: 0, default: 1, any: 2 } as const;
 
 export async function describeClientQuotas(
@@ -118,7 +118,7 @@ function partsOf(entity: ClientQuotaEntity): EntityPart[] {
   return Object.entries(entity).map(([entityType, entityName]) => ({ entityType, entityName }));
 }
 
-/** The parts of an entity have no order. */
+/** Returns a map key for an entity that is independent of the order of its components. */
 function keyOf(parts: readonly EntityPart[]): string {
   const pairs = parts.map(({ entityType, entityName }) => JSON.stringify([entityType, entityName]));
   return pairs.toSorted().join();

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { ScriptedCluster } from "../../scripted-broker.test.ts";
 import { Admin } from "../admin.ts";
 
-test("a user gets no empty password, as from a variable that is not set", async () => {
+test("an empty or undefined password is rejected", async () => {
   const cluster = await ScriptedCluster.start();
   const admin = new Admin(cluster.client());
   for (const password of ["", undefined as unknown as string]) {

@@ -31,7 +31,7 @@ export const alterCredentialsCall = apiCall(
 export const scramMechanisms = { "SCRAM-SHA-256": 1, "SCRAM-SHA-512": 2 } as const;
 const digests = { "SCRAM-SHA-256": "sha256", "SCRAM-SHA-512": "sha512" } as const;
 
-/** Kafka takes 4,096 to 16,384. */
+/** Kafka accepts 4,096 to 16,384 iterations. */
 const DEFAULT_ITERATIONS = 4_096;
 const SALT_BYTES = 24;
 
@@ -58,7 +58,7 @@ export interface UserScramCredentialAlteration {
   readonly salt?: Uint8Array | undefined;
 }
 
-/** Of these users, or of all that have any. */
+/** Describes the credentials of the given users, or of all users that have credentials. */
 export async function describeUserScramCredentials(
   cluster: Cluster,
   users: readonly string[] | undefined,
@@ -125,13 +125,13 @@ interface HashedCredential {
   readonly saltedPassword: Uint8Array;
 }
 
-/** None where it is deleted. */
+/** Returns the salted credential to upsert, or an empty list for a deletion. */
 async function credentialOf(
   { runtime }: Cluster,
   { user, mechanism, password, ...given }: UserScramCredentialAlteration,
 ): Promise<HashedCredential[]> {
   if (password === null) return [];
-  // Of undefined, as from a variable that is not set, the hash would be that of an empty password.
+  // An undefined password, for example from an unset variable, would be hashed as an empty one.
   if (typeof password !== "string" || password === "") {
     throw new TypeError(
       `user ${user}: the password is missing. Pass a string, or null to delete the credential.`,

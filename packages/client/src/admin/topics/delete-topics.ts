@@ -31,7 +31,7 @@ export function deleteTopicsOf(
             ? { name: topic, topicId: ZERO_UUID }
             : { name: null, ...topic },
         ),
-        // Before version 6 there are names only.
+        // Versions before 6 identify topics only by name.
         topicNames: topics.filter((topic) => typeof topic === "string"),
         timeoutMs: requestTimeoutMs(options),
       });

@@ -12,7 +12,7 @@ export interface TopicListing {
   readonly isInternal: boolean;
 }
 
-/** The topics that this client may see, by name. */
+/** Lists the topics that this client is authorized to describe, sorted by name. */
 export async function listTopics(
   cluster: Cluster,
   options: ListTopicsOptions,

@@ -28,8 +28,8 @@ export interface AbortTransactionSpec extends TopicPartition {
 }
 
 /**
- * Ends what is open in one partition with an ABORT marker, past the coordinator: for a transaction
- * that hangs, of which the coordinator knows no more.
+ * Writes an ABORT marker to one partition, bypassing the coordinator. Intended for a hanging
+ * transaction that the coordinator no longer tracks.
  */
 export function abortTransaction(
   cluster: Cluster,

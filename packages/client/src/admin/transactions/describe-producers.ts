@@ -74,7 +74,7 @@ export function describeProducersOf(
   };
 }
 
-/** Throws the first error of a partition. */
+/** Describes the producers of partitions. Throws the error of the first partition that fails. */
 export async function describeProducers(
   cluster: Cluster,
   partitions: readonly TopicPartition[],

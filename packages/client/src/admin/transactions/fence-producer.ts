@@ -16,7 +16,7 @@ const initProducerIdCall = apiCall(
   decodeInitProducerIdResponse,
 );
 
-/** `request.timeout.ms` of Kafka's admin client: from now on the id's transaction time-out. */
+/** Becomes the id's transaction timeout. The Java admin client sends its `request.timeout.ms`. */
 const TRANSACTION_TIMEOUT_MS = 30_000;
 
 /** The producer id and epoch after fencing. No producer holds them. */
@@ -29,8 +29,8 @@ export interface FencedProducer {
 }
 
 /**
- * Shuts out the producer that has a transactional id, and ends its open transaction with an abort,
- * as a new producer of that id would. An id that nobody has used exists afterwards.
+ * Returns the call that fences the producer of a transactional id and aborts its open transaction,
+ * as a new producer with that id would. An unknown id is created as a side effect.
  */
 export function fenceProducersOf(cluster: Cluster): BatchedCall<string, FencedProducer> {
   return {

@@ -6,14 +6,14 @@ import { describeProducers, type ProducerState } from "./describe-producers.ts";
 import { describeTransaction } from "./describe-transaction.ts";
 import { listTransactions } from "./list-transactions.ts";
 
-/** Where to look, and how old a transaction must be. */
+/** The partitions to search for hanging transactions, and the minimum transaction age. */
 export interface HangingSearch {
-  /** All but Kafka's own without it. */
+  /** Default: all topics except internal ones. */
   readonly topic?: string | undefined;
   readonly partition?: number | undefined;
-  /** Its replicas are asked, not the leaders. */
+  /** Queries the replicas on this broker instead of the partition leaders. */
   readonly brokerId?: number | undefined;
-  /** No transaction that its coordinator still minds is older. */
+  /** The maximum transaction timeout. Only transactions idle for longer can be hanging. */
   readonly maxTimeoutMs: number;
 }
 
@@ -22,12 +22,13 @@ export interface OpenTransaction extends TopicPartition {
   readonly producer: ProducerState;
 }
 
-/** Partitions asked for at once, as Kafka's tool does. */
+/** Maximum number of partitions per request, as in kafka-transactions.sh. */
 const PARTITION_COUNT_MAX = 500;
 
 /**
- * Transactions that no coordinator will end: open for longer than any may be, and of an id that is
- * not known, or whose coordinator does not count the partition among its own.
+ * Finds transactions that no coordinator will complete. Such a transaction has been idle for longer
+ * than the maximum timeout, and either has no known transactional id or is in a partition that its
+ * coordinator does not track.
  */
 export async function findHangingTransactions(
   cluster: Cluster,
@@ -82,7 +83,7 @@ async function openAndOld(
   );
 }
 
-/** Where the coordinator still has a marker to write. */
+/** Returns the partitions in which the coordinator still has to write a marker. */
 async function partitionsMinded(
   cluster: Cluster,
   transactionalId: string,

@@ -34,7 +34,7 @@ export interface ListTransactionsOptions extends AdminCallOptions {
   readonly transactionalIdPattern?: string;
 }
 
-/** The transactional ids of all brokers, as each of them answers. */
+/** Lists the transactional ids of all brokers, querying one broker at a time. */
 export function listTransactions(
   cluster: Cluster,
   options: ListTransactionsOptions,

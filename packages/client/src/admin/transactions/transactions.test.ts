@@ -1,4 +1,4 @@
-// Method: scripted brokers; broker 2 looks after the transactional ids and leads t-1.
+// Method: scripted brokers. Broker 2 is the transaction coordinator and the leader of t-1.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis, codeOf, type ErrorName } from "@naru/protocol";
@@ -13,11 +13,11 @@ import { ToolAdmin as Admin } from "../tool-admin.ts";
 
 const NO_ERROR = codeOf("NONE");
 
-/** What the producers of t-1 have open, and what the coordinator says of their ids. */
+/** The open transactions in t-1, and the coordinator's state for their ids. */
 interface World {
-  /** By producer id: where its transaction begins. */
+  /** The transaction start offset, by producer id. */
   readonly open: ReadonlyMap<number, number>;
-  /** By producer id: its transactional id. */
+  /** The transactional id, by producer id. */
   readonly ids: ReadonlyMap<number, string>;
   /** Ids whose coordinator still has a marker to write in t-1. */
   readonly minded: ReadonlySet<string>;
@@ -79,7 +79,7 @@ function findCoordinator(): ReturnType<typeof script> {
     ({ coordinatorKeys, keyType }) => ({
       coordinators: coordinatorKeys.map((key) => ({
         key,
-        // Groups are looked after elsewhere.
+        // Broker 1 is the group coordinator.
         nodeId: keyType === 1 ? 2 : 1,
         host: "broker2",
         port: 9092,
@@ -178,7 +178,7 @@ test("a transactional id is described by its own coordinator", async () => {
   });
 });
 
-test("every broker lists its transactional ids", async () => {
+test("listTransactions collects the transactional ids of every broker", async () => {
   const [cluster, admin] = await start({ ids: new Map([[7, "a"]]) });
   const listed = await cluster.run(admin.listTransactions());
   assert.deepEqual(
@@ -190,7 +190,7 @@ test("every broker lists its transactional ids", async () => {
   );
 });
 
-test("leaders are asked for their producers, or the broker that is named", async () => {
+test("describeProducers queries the partition leaders, or the given broker", async () => {
   const [cluster, admin] = await start({ open: new Map([[7, 14]]) });
   const where = [0, 1].map((partition) => ({ topic: "t", partition }));
   const found = await cluster.run(admin.describeProducers(where));
@@ -206,7 +206,7 @@ test("leaders are asked for their producers, or the broker that is named", async
   assert.deepEqual(cluster.asked.at(-1), "DescribeProducers@1");
 });
 
-test("the leader writes the marker that aborts; what may pass is tried again", async () => {
+test("abortTransaction writes an ABORT marker on the leader and retries transient errors", async () => {
   const errors: ErrorName[] = ["NOT_LEADER_OR_FOLLOWER"];
   const [cluster, admin, world] = await start({ errors });
   const spec = { topic: "t", partition: 1, producerId: 7, producerEpoch: 2, coordinatorEpoch: 0 };
@@ -223,7 +223,7 @@ test("the leader writes the marker that aborts; what may pass is tried again", a
   });
 });
 
-test("a producer is fenced once what its id had open has ended", async () => {
+test("fenceProducer retries after CONCURRENT_TRANSACTIONS", async () => {
   const [cluster, admin, world] = await start({ errors: ["CONCURRENT_TRANSACTIONS"] });
   await cluster.run(admin.fenceProducer("a"));
   assert.deepEqual(
@@ -234,8 +234,8 @@ test("a producer is fenced once what its id had open has ended", async () => {
 
 const HOUR_MS = 3_600_000;
 
-test("a transaction hangs when it is old and no coordinator minds it", async () => {
-  // 1: no id. 2: its coordinator has a marker to write. 3: its coordinator has forgotten it.
+test("a transaction is hanging if it is old and no coordinator tracks it", async () => {
+  // Producer 1 has no transactional id. The coordinator tracks t-1 for producer 2, but not for 3.
   const [cluster, admin] = await start({
     open: new Map([
       [1, 10],

@@ -167,7 +167,7 @@ function overridesOf({ env = {}, path }: LoadOptions, warn: Warn): Sources {
     if (property === undefined || ["", path, `file:${path}`].includes(property.value)) continue;
     const problem =
       "this variable makes Spring Boot read other files. Pass that file to fromSpring, and omit the variable from env.";
-    // Without a path, the content may well be that file's.
+    // Without a path, the caller may already be passing the content of that file, so only warn.
     if (path === undefined) warn(property, problem);
     else throw invalidProperty(property, problem);
   }

@@ -14,7 +14,7 @@ export interface ImportLocation {
 interface Origin {
   readonly property: SpringProperty;
   readonly importer: string | undefined;
-  /** The main file. Its directory stands for the classpath. */
+  /** The main file. Its directory is treated as the classpath root. */
   readonly main: string | undefined;
   readonly warn: Warn;
 }
@@ -40,7 +40,7 @@ export function importLocations(location: string, origin: Origin): ImportLocatio
   }
   const path = pathOf(scheme, rest, origin);
   if (path === undefined) {
-    // Not an error, because programs written before the path option existed must keep working.
+    // Only a warning, for compatibility with callers that do not set the path option.
     origin.warn(
       origin.property,
       `${rest} was not imported: the directory of the importing file is unknown. Set the path option.`,

@@ -26,7 +26,7 @@ export interface KafkaSettings extends Required<FileSettings> {
 interface Reading {
   readonly part?: Part;
   readonly entry?: ConfigEntry;
-  /** It is below `properties`, which overrides Spring's own keys. */
+  /** Whether the key is under `properties`, which overrides Spring's own keys. */
   readonly isRaw?: boolean;
   readonly handedOn?: readonly [path: string, value: string];
   readonly problem?: ConfigProblem;
@@ -139,7 +139,7 @@ function readUnknown(path: string, { source }: SpringProperty, { settings }: Con
     .filter((each) => each.startsWith(part))
     .map((each) => each.slice(part.length));
   const key = path.slice(part.length);
-  // Only a misspelled client setting is an error. Other keys have always loaded with a warning.
+  // Only a misspelled client setting is an error. Other unknown keys cause a warning.
   const nearest = nearestKey(key, Object.keys(springKeys[side ?? "common"]));
   if (nearest === undefined || settings.has(part + nearest)) {
     const related = suggestKey(key, siblings);
@@ -172,7 +172,7 @@ function cloudStreamSettings(sources: Sources): ConfigProblem[] {
     });
 }
 
-/** Applications often keep the brokers under a key of their own, which only their code reads. */
+/** Warns if the brokers are set only under an application-specific key, which is not read. */
 function misplacedServers(sources: Sources, settings: Context["settings"]): Reading {
   if ([...settings.keys()].some((path) => /bootstrap.servers$/.test(path))) return {};
   const found = sources

@@ -40,7 +40,7 @@ function readPropertiesDocuments(text: string, path: string | undefined): Proper
   return documents.map((properties) => new PropertySource(properties));
 }
 
-/** Spring silently joins the documents around these separators, with their profile conditions. */
+/** Rejects separators that Spring silently ignores, which would merge two profiles' documents. */
 function checkSeparators(lines: readonly string[], path: string | undefined): void {
   const problems = lines.flatMap((line, index) => {
     if (!/^\s*[#!]?---\s*$/.test(line)) return [];

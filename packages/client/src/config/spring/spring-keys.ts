@@ -1,7 +1,7 @@
-/** Keys of Spring Boot's `KafkaProperties` (4.x), below `spring.kafka`, and Kafka's for them. */
+/** Maps keys of Spring Boot's `KafkaProperties` (4.x), under `spring.kafka`, to Kafka's keys. */
 type SpringKeys = Readonly<Record<string, string>>;
 
-/** Also below `producer`, `consumer` and `admin`, where they win. */
+/** These keys can also be set under `producer`, `consumer` and `admin`, which take precedence. */
 const commonKeys: SpringKeys = {
   "bootstrap-servers": "bootstrap.servers",
   "client-id": "client.id",
@@ -19,7 +19,7 @@ const commonKeys: SpringKeys = {
   "ssl.protocol": "ssl.protocol",
 };
 
-/** The keys of each part. */
+/** The supported keys of each section under `spring.kafka`. */
 export const springKeys = {
   common: commonKeys,
   producer: {

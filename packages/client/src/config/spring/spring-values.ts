@@ -6,8 +6,8 @@ const sizeUnits = ["B", "KB", "MB", "GB", "TB"];
 
 /**
  * Converts the value of one of Spring's typed keys to Kafka's form: durations (`5s`), sizes
- * (`16KB`), booleans (`off`) and resources (`file:ca.pem`). Other text is returned unchanged and is
- * validated as Kafka's. `mainFile` is in the directory that stands for the classpath.
+ * (`16KB`), booleans (`off`) and resources (`file:ca.pem`). Other text is returned unchanged, to be
+ * validated as a Kafka value. The directory of `mainFile` is treated as the classpath root.
  */
 export function kafkaValue(key: string, value: string, mainFile: string | undefined): string {
   const text = value.trim();

@@ -7,7 +7,7 @@ import { PropertySource, type SpringProperty } from "./property-source.ts";
 /** These bound the expansion of aliases, which can refer to themselves. */
 const DEPTH_MAX = 100;
 const NODES_MAX = 200_000;
-/** Text copied from a web page has these around keys, where YAML takes them for letters. */
+/** Text copied from a web page can contain no-break spaces, which YAML does not treat as spaces. */
 const NO_BREAK_SPACE = /^ *(?:\u00a0+[ \u00a0]*[\w.-]+:|[\w.-]+:\u00a0)/m;
 
 /** Reads the documents of a YAML file. Throws a ConfigError with the line of each syntax error. */

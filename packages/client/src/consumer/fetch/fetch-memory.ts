@@ -35,7 +35,7 @@ export class FetchMemory {
         return freeBytes;
       let pausedBytes = paused.reduce((sum, each) => sum + each.bufferedBytes, 0);
       for (const partition of paused) {
-        // The application frees the other half by reading.
+        // Paused partitions may keep half of the memory. Consumption frees the rest.
         if (pausedBytes <= fetchMaxBytes / 2 || !isFull()) break;
         pausedBytes -= partition.bufferedBytes;
         freeBytes += partition.bufferedBytes;
@@ -58,7 +58,8 @@ export class FetchMemory {
     let backlogCount = 0;
     for (const { position, highWatermark } of this.#partitions())
       if (highWatermark === -1 || position < highWatermark) backlogCount += 1;
-    // Two fetches of each fill two thirds. A power of two rarely changes the fetch session.
+    // Two fetches per partition then use two thirds of the memory. Rounding to a power of two keeps
+    // the size stable, which avoids fetch session updates.
     const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / (3 * Math.max(1, backlogCount))));
     // Below the batch size, a response would have records of only one partition.
     return Math.min(maxPartitionFetchBytes, Math.max(shareBytes, this.#largestBatchBytes));

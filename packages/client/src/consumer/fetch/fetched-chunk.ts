@@ -18,7 +18,7 @@ import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView, type RecordSource } from "./record-view.ts";
 
 export interface ChunkOptions {
-  /** Records before it are in the first batch, but were not asked for. */
+  /** The requested offset. The first batch may contain earlier records, which are skipped. */
   readonly fetchOffset: number;
   readonly isCommittedOnly: boolean;
   readonly checkCrcs: boolean;
@@ -26,7 +26,7 @@ export interface ChunkOptions {
   readonly serdes: Topic | undefined;
 }
 
-/** Batches in a row that one leader has written: offsets in [from, to). */
+/** Consecutive batches with the same leader epoch, covering the offsets [from, to). */
 export interface EpochSpan {
   readonly leaderEpoch: number;
   readonly from: number;
@@ -34,12 +34,11 @@ export interface EpochSpan {
 }
 
 /**
- * What a fetch brought for one partition: batches that are opened one after the other, when their
- * records are asked for.
+ * The record batches that one fetch returned for one partition. Each batch is decoded on demand.
  *
- * With `isCommittedOnly` the broker names the aborted transactions that overlap, each with its
- * producer and first offset. From there on that producer's batches are passed over, until the
- * marker that says ABORT. Control batches are never seen.
+ * With `isCommittedOnly`, the broker lists the overlapping aborted transactions by producer id and
+ * first offset. That producer's batches are skipped from the first offset to its ABORT marker.
+ * Control batches are never delivered.
  */
 export class FetchedChunk {
   readonly #where: TopicPartition;
@@ -47,12 +46,12 @@ export class FetchedChunk {
   #bytes: Uint8Array;
   /** Records before this offset are skipped. */
   #firstOffset: number;
-  /** By first offset, the next one last. */
+  /** Aborted transactions, sorted by descending first offset. */
   readonly #aborted: NonNullable<PartitionData["abortedTransactions"]>;
   readonly #abortedProducers = new Set<ProducerId>();
   #at = 0;
   #batch: OpenBatch | undefined;
-  /** The offset after all that was taken or passed over. */
+  /** The offset after the last record that was returned or skipped. */
   nextOffset: number;
 
   constructor(
@@ -105,8 +104,8 @@ export class FetchedChunk {
   }
 
   /**
-   * Where the next fetch begins, the leader epochs of the batches, and whether something follows
-   * that is no batch. Opens nothing.
+   * Scans the batch headers. Returns the next fetch offset, the leader epochs, and whether the
+   * complete batches are followed by corrupt data.
    */
   end(): { offset: number; epochs: readonly EpochSpan[]; isDamaged: boolean } {
     let offset = this.nextOffset;
@@ -124,7 +123,7 @@ export class FetchedChunk {
     return { offset, epochs, isDamaged: batchFrameAt(this.#bytes, at) !== "truncated" };
   }
 
-  /** The next record; undefined when there are no more. */
+  /** Returns the next record, or undefined at the end of the chunk. */
   next(): RecordView | undefined {
     for (;;) {
       const batch = this.#batch ?? this.#open();
@@ -132,7 +131,7 @@ export class FetchedChunk {
       const record = batch.next();
       if (record === undefined) {
         this.#batch = undefined;
-        // Cleaning may have taken the last records away: their offsets are passed over.
+        // Compaction may have removed the batch's last records, so skip their offsets.
         this.nextOffset = batch.nextOffset;
       } else if (record.offset >= this.#firstOffset) {
         this.nextOffset = record.offset + 1;
@@ -166,7 +165,7 @@ export class FetchedChunk {
     }
   }
 
-  /** The next batch whose records are for users, checked and unopened; in place of `next`. */
+  /** Returns the next deliverable batch, validated but not decoded. An alternative to `next`. */
   nextBatch(): RecordBatch | undefined {
     for (;;) {
       const frame = batchFrameAt(this.#bytes, this.#at);
@@ -210,7 +209,7 @@ export class FetchedChunk {
   }
 }
 
-/** A batch whose records are being handed out. */
+/** A batch whose records are being delivered. */
 class OpenBatch {
   readonly nextOffset: number;
   readonly lengthBytes: number;
@@ -221,7 +220,7 @@ class OpenBatch {
   readonly #source: RecordSource;
   readonly #baseOffset: number;
   readonly #baseTimestamp: number;
-  /** With log append time all records have the batch's largest timestamp. */
+  /** With LogAppendTime, every record has the batch's maximum timestamp. */
   readonly #appendTime: number | undefined;
   #left: number;
 

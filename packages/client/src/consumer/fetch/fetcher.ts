@@ -20,10 +20,10 @@ import { FetchMemory } from "./fetch-memory.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
 
-/** Is told of each fetch. */
+/** Observes the start and end of each fetch request. */
 export interface FetchWatch {
   started(nodeId: number): void;
-  /** It was answered, or has failed. */
+  /** Called when the request has succeeded or failed. */
   ended(nodeId: number, durationMs: number): void;
 }
 
@@ -31,22 +31,22 @@ export interface FetcherOptions {
   readonly watch?: FetchWatch;
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
-  /** What is read now. */
+  /** Returns the currently assigned partitions. */
   readonly partitions: () => Iterable<AssignedPartition>;
   readonly serdesOf: (topic: string) => Topic | undefined;
-  /** Connections of their own for fetches: they wait at the broker, and others shall not. */
+  /** Names dedicated connections, so that long-polling fetches do not block other requests. */
   readonly lane: string;
-  /** Something came, or failed for good. */
+  /** Called after a fetch that may have buffered records or failed. */
   readonly onNews: () => void;
-  /** The log does not have the position any more. */
+  /** Called when the fetch offset is out of range. */
   readonly onOutOfRange: (partition: AssignedPartition) => void;
-  /** An error that no waiting will mend. */
+  /** Called with a non-retriable error. */
   readonly onError: (error: Error) => void;
 }
 
 export const fetchCall = apiCall(apis.Fetch, encodeFetchRequest, decodeFetchResponse);
 
-/** One broker that is fetched from. */
+/** The fetch state for one broker. */
 interface Source {
   readonly session: FetchSession;
   isWaiting: boolean;
@@ -54,9 +54,9 @@ interface Source {
 }
 
 /**
- * Keeps the buffers of partitions filled. Each broker has one fetch that waits for news of all
- * partitions with room. One that gets room meanwhile, and has more to give, is fetched by
- * itself on a second connection, which never waits: so none holds up another.
+ * Keeps the partition buffers filled. Each broker has one long-polling fetch for all partitions
+ * with buffer space. A partition that frees space during that fetch and still has lag is fetched on
+ * a second connection with no wait time, so that idle partitions do not delay busy ones.
  */
 export class Fetcher {
   readonly #options: FetcherOptions;
@@ -77,7 +77,7 @@ export class Fetcher {
     this.#errors = new PartitionErrors(options);
   }
 
-  /** Sends what may be sent, at the end of this turn. */
+  /** Schedules fetches for the end of this event-loop iteration. */
   wake(): void {
     if (this.#isWoken || this.#isClosed) return;
     this.#isWoken = true;
@@ -148,8 +148,8 @@ export class Fetcher {
   }
 
   /**
-   * Whether a fetch may wait at this broker now. Without `fetchesAhead` it would lack the
-   * partitions that are being read, which are the most likely to get more records.
+   * Returns whether a long poll may be sent to this broker now. Without `fetchesAhead`, it would
+   * omit the partitions being consumed, which are the most likely to receive more records.
    */
   #mayWait(nodeId: number, source: Source, nowMs: number): boolean {
     if (source.isWaiting) return false;
@@ -159,7 +159,7 @@ export class Fetcher {
     return !source.isInHurry && ![...this.#options.partitions()].some(isBeingRead);
   }
 
-  /** The nearest replica where the leader named one, else the leader; -1 while there is none. */
+  /** Returns the preferred read replica if there is one, otherwise the leader, or -1. */
   #sourceOf({ topic, partition, nearest }: AssignedPartition, nowMs: number): number {
     const { metadata } = this.#options.cluster;
     const isNear = nearest !== undefined && nearest.untilMs > nowMs;
@@ -167,7 +167,9 @@ export class Fetcher {
     return metadata.leaderOf(topic, partition) ?? -1;
   }
 
-  /** Returns when to look again at those that have to wait. */
+  /**
+   * Sends a long poll or an immediate fetch. Returns the time at which the next partition is due.
+   */
   #fetchFrom(nodeId: number, partitions: readonly AssignedPartition[], nowMs: number): number {
     const source = this.#sources.get(nodeId) ?? {
       session: new FetchSession(),
@@ -186,14 +188,14 @@ export class Fetcher {
     return Math.min(...partitions.map(dueMs).filter((atMs) => atMs > nowMs));
   }
 
-  /** How often a partition is asked for that the waiting fetch does not have. */
+  /** The fetch interval for a caught-up partition that is not part of the current long poll. */
   get #lookMs(): number {
     const { fetchMaxWaitMs, fetchMinBytes, fetchesAhead } = this.#options.settings;
     if (fetchesAhead === false) return fetchMinBytes > 1 ? fetchMaxWaitMs : QUICK_LOOK_MS;
     return fetchMaxWaitMs > LOOK_MS ? LOOK_MS : Number.POSITIVE_INFINITY;
   }
 
-  /** Whether there may be more to read than was fetched: nobody knows where it ends, or it is. */
+  /** Returns whether the partition has lag, or its end offset is unknown. */
   #hasMore({ fetchOffset, highWatermark, lastStableOffset }: AssignedPartition): boolean {
     const isCommittedOnly = this.#options.settings.isolationLevel === "read_committed";
     const end = isCommittedOnly ? lastStableOffset : highWatermark;
@@ -235,7 +237,7 @@ export class Fetcher {
     this.wake();
   }
 
-  /** Sends a fetch and takes its response in; undefined when there was none. */
+  /** Sends a fetch and buffers its records. Returns undefined if the request failed. */
   async #ask(
     nodeId: number,
     partitions: readonly AssignedPartition[],
@@ -275,7 +277,7 @@ export class Fetcher {
       const name = topic === "" ? names.get(topicId) : topic;
       for (const data of partitions) {
         const partition = byName.get(`${name}-${data.partitionIndex}`);
-        // Whoever seeks meanwhile wants nothing of this.
+        // Discard the data if the fetch offset changed while the request was in flight.
         if (partition === undefined || sent.get(partition) !== partition.fetchOffset) continue;
         this.#takePartition(partition, data);
       }
@@ -304,7 +306,7 @@ export class Fetcher {
     if (data.preferredReadReplica >= 0) {
       const untilMs = this.#clock.monotonicMs() + settings.metadataMaxAgeMs;
       partition.nearest = { nodeId: data.preferredReadReplica, untilMs };
-      // The leader would name it again and again, and never send records.
+      // Without a metadata refresh, the leader would keep redirecting to this unknown broker.
       if (!cluster.metadata.brokers.has(data.preferredReadReplica))
         this.#errors.failed(partition, "REPLICA_NOT_AVAILABLE");
     }
@@ -361,7 +363,7 @@ export class Fetcher {
       ...part,
       maxWaitMs,
       minBytes: maxWaitMs === 0 ? 0 : settings.fetchMinBytes,
-      // A broker gives one batch in any case, so that nobody is stuck.
+      // The broker returns at least one batch even if it is larger, so the consumer cannot stall.
       maxBytes: this.#freeBytes,
       isolationLevel: settings.isolationLevel === "read_committed" ? 1 : 0,
       rackId: settings.clientRack,
@@ -369,12 +371,12 @@ export class Fetcher {
   }
 }
 
-/** A fetch that waits for longer must not hide news of partitions that came after it. */
+/** Bounds the latency of partitions that became fetchable after a longer long poll was sent. */
 const LOOK_MS = 500;
-/** Without `fetchesAhead` no fetch waits while a slow reader has one partition in hand. */
+/** Without `fetchesAhead`, there is no long poll while a slow reader has buffered records. */
 const QUICK_LOOK_MS = 100;
 
-/** The broker has forgotten the session, or never had it: the next request is a full one. */
+/** The fetch session was evicted or is invalid, so the next request is a full fetch. */
 const SESSION_ERRORS: ReadonlySet<ErrorName> = new Set([
   "FETCH_SESSION_ID_NOT_FOUND",
   "INVALID_FETCH_SESSION_EPOCH",

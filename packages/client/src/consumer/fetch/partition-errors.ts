@@ -12,7 +12,7 @@ export interface PartitionErrorsOptions {
   readonly onError: (error: Error) => void;
 }
 
-/** What a consumer does when a partition cannot be fetched. */
+/** Handles per-partition fetch errors. */
 export class PartitionErrors {
   readonly #options: PartitionErrorsOptions;
 
@@ -22,12 +22,12 @@ export class PartitionErrors {
 
   failed(partition: AssignedPartition, error: ErrorName): void {
     const { cluster, onError, onOutOfRange } = this.#options;
-    // A follower may lag behind, or have let go of the log's start earlier: the leader knows.
+    // A follower may lag or have a later log start offset, so retry on the leader before a reset.
     const wasNear = partition.nearest !== undefined;
     partition.nearest = undefined;
     this.later(partition);
     if (error === "OFFSET_OUT_OF_RANGE" && !wasNear) {
-      // What was fetched before is read first.
+      // Deliver the buffered records before resetting.
       if (partition.position === partition.fetchOffset) onOutOfRange(partition);
       return;
     }
@@ -38,11 +38,11 @@ export class PartitionErrors {
       );
       return;
     }
-    // Whatever went wrong, the leader may be another now.
+    // Any other error may indicate a leader change.
     void cluster.updates.update();
   }
 
-  /** Has the partition fetched again after a while, a longer one each time. */
+  /** Delays the next fetch of the partition with exponential backoff. */
   later(partition: AssignedPartition): void {
     const { cluster, settings } = this.#options;
     const { retryBackoffMs, retryBackoffMaxMs } = settings;
@@ -53,13 +53,13 @@ export class PartitionErrors {
   }
 
   /**
-   * The log was cut below what was read from it (KIP-320): a leader lacked records. Reading goes
-   * on where the logs part, unless `auto.offset.reset` is "none".
+   * Handles log truncation below the fetch offset (KIP-320), which means that a new leader lacks
+   * fetched records. Resumes at the divergence point, unless `auto.offset.reset` is "none".
    */
   truncated(partition: AssignedPartition, endOffset: number): void {
     const { cluster, settings, onError } = this.#options;
     if (endOffset >= partition.fetchOffset) {
-      // The log has forgotten an epoch without records: all that was read is still there.
+      // Only an epoch without records was removed, so every fetched record is still in the log.
       partition.fetchEpoch = -1;
       return;
     }

@@ -5,7 +5,7 @@ import { PayloadCopies } from "./payload-copies.ts";
 
 const BATCH_BYTES = 10_000;
 
-test("a copy has the bytes of its part, in any order of reading, and keeps them", () => {
+test("copies have the right bytes in any read order, and survive changes to the batch", () => {
   const parts = fc.array(fc.tuple(fc.nat(BATCH_BYTES), fc.nat(600)), { minLength: 30 });
   const original = Buffer.from(Array.from({ length: BATCH_BYTES }, (_, at) => at % 251));
   fc.assert(
@@ -20,7 +20,7 @@ test("a copy has the bytes of its part, in any order of reading, and keeps them"
   );
 });
 
-test("a small copy keeps no more memory alive than Node's pool has", () => {
+test("a small copy retains no more memory than Node's buffer pool", () => {
   const copy = new PayloadCopies(Buffer.alloc(1_000_000)).copy(500, 100);
   assert.ok(copy.buffer.byteLength <= Buffer.from("pooled").buffer.byteLength);
 });

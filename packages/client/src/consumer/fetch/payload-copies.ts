@@ -1,17 +1,17 @@
-// Copies of small keys and values, made some thousand bytes at a time: a call of `Buffer.copy` for
-// each costs more than reading its record. It serves the row "client, consume" of the bench.
+// Copies small keys and values a few kilobytes at a time, because one `Buffer.copy` per record
+// costs more than decoding the record. Measured by the "client, consume" benchmark.
 
-/** Less than half of Node's pool, so that it comes from there, as a small copy of its own would. */
+/** Less than half of Node's buffer pool, so that it is pooled like any other small buffer. */
 const STRETCH_BYTES = 4_000;
 const SMALL_BYTES_MAX = 500;
 
 /** Copies parts of one batch. Two copies of the same part may share their memory. */
 export class PayloadCopies {
   readonly #batch: Buffer;
-  /** The stretch of the batch that was copied last. */
+  /** The range of the batch that was copied last. */
   #from = 0;
   #to = 0;
-  /** Where the copy is, and by how much its positions lie behind those of the batch. */
+  /** The memory of that copy, and the difference between its positions and those of the batch. */
   #memory: ArrayBufferLike | undefined;
   #shift = 0;
 
@@ -32,7 +32,7 @@ export class PayloadCopies {
   }
 }
 
-/** A copy that shares its bytes with no other. */
+/** Returns a copy whose bytes are not shared with any other copy. */
 export function copyOf(bytes: Buffer, at: number, length: number): Buffer {
   const copy = Buffer.allocUnsafe(length);
   bytes.copy(copy, 0, at, at + length);

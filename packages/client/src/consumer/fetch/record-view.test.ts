@@ -6,7 +6,7 @@ import { topic } from "../../serdes/topic.ts";
 import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView } from "./record-view.ts";
 
-test("a record that its serde refuses can be logged, with its bytes", () => {
+test("a record that fails to deserialize can be logged, with its raw bytes", () => {
   const bytes = Buffer.from("{no");
   const source = {
     topic: "orders",

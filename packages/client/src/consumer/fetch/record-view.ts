@@ -9,7 +9,7 @@ import type { SerdeRetries } from "../../serdes/serde-retries.ts";
 import type { Topic } from "../../serdes/topic.ts";
 import { copyOf, PayloadCopies } from "./payload-copies.ts";
 
-/** What the records of one batch have in common. */
+/** The fields shared by all records of one batch. */
 export interface RecordSource {
   readonly topic: string;
   readonly partition: number;
@@ -18,14 +18,14 @@ export interface RecordSource {
   /** The uncompressed records of the batch. */
   readonly bytes: Buffer;
   readonly copies: PayloadCopies;
-  /** undefined for a topic that is known by its name alone. */
+  /** Undefined for a topic that was subscribed to by name, without serdes. */
   readonly serdes: Topic | undefined;
 }
 
-/** Nothing was decoded yet. */
+/** Marks a key or value that has not been deserialized yet. */
 const UNREAD = Symbol("unread");
 
-/** Stands in place of a key or value that an asynchronous serde has refused. */
+/** Holds the error of an asynchronous serde in place of the key or value. */
 class Refused {
   readonly error: unknown;
 

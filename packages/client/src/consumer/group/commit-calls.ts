@@ -12,7 +12,7 @@ import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupCoordinator } from "./group-coordinator.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group-member.ts";
 
-// Version 10 has topic ids in place of names: an offset cannot land in a topic that was made anew.
+// Version 10 uses topic ids, so an offset cannot be committed to a recreated topic by mistake.
 const commitCall = apiCall(
   apis.OffsetCommit,
   encodeOffsetCommitRequest,
@@ -24,7 +24,7 @@ const commitByNameCall = apiCall(
   decodeOffsetCommitResponse,
 );
 
-/** The ids that topics had when their commit began, by name. */
+/** The topic ids at the start of a commit, by topic name. */
 type TopicIds = ReadonlyMap<string, string | undefined>;
 
 export interface CommitCallsOptions {
@@ -35,15 +35,15 @@ export interface CommitCallsOptions {
 
 export interface CommitOptions {
   readonly signal?: AbortSignal | undefined;
-  /** Who commits: asked again for each try, for the generation may change meanwhile. */
+  /** Returns the committing member. Called for each attempt, because the generation may change. */
   readonly member: () => GroupMetadata;
-  /** Whether an error that was answered to this member will pass by itself. */
+  /** Returns whether an error is transient for this member. */
   readonly mayPass: (error: ErrorName, member: GroupMetadata) => boolean;
-  /** Whether the partitions are this member's: what has gone to another one is not tried again. */
+  /** Returns whether the member still owns the partitions. If not, the commit is not retried. */
   readonly owns: () => boolean;
 }
 
-/** Commits offsets for a member, and again while the group is busy with a rebalance. */
+/** Commits offsets for a member, and retries while the group is rebalancing. */
 export class CommitCalls {
   readonly #options: CommitCallsOptions;
 
@@ -66,12 +66,12 @@ export class CommitCalls {
         throw new TimeoutError(`${text} Last error: ${refusal.message}`, { cause: refusal });
       }
       await clock.after(settings.retryBackoffMs, options.signal);
-      // A consumer that has assigned its partitions itself is no member, and cannot lose them.
+      // A consumer with a manual assignment is not a member, so it cannot lose its partitions.
       if (isMember && !options.owns()) throw refusal;
     }
   }
 
-  /** Returns an error that will pass; throws any other. */
+  /** Sends one commit. Returns a retriable error, and throws any other error. */
   async #commitOnce(
     offsets: readonly OffsetToCommit[],
     options: CommitOptions & { readonly timeoutMs: number; readonly topicIds: TopicIds },
@@ -115,7 +115,7 @@ export class CommitCalls {
       failed,
     );
     if (error === "UNKNOWN_TOPIC_ID") {
-      // The topic is gone, or so new that the coordinator has not heard of it.
+      // The topic was deleted, or is too new to be in the coordinator's metadata.
       await this.#options.cluster.updates.update([failed.topic]);
       if (this.#idOf(failed.topic) === topicIds.get(failed.topic)) return refusal;
     }

@@ -13,9 +13,9 @@ import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
 
-// librdkafka's mock broker is one of them, and so is Apache Kafka before 3.0.
+// These versions are used by librdkafka's mock broker and by Apache Kafka before 3.0.
 for (const offsetFetchMax of [5, 7]) {
-  test(`offsets are read from a broker that takes one group a request, in version ${offsetFetchMax}`, async () => {
+  test(`committed offsets are read with the single-group OffsetFetch version ${offsetFetchMax}`, async () => {
     const cluster = await ScriptedCluster.start();
     cluster.versions.set(apis.FindCoordinator.key, { min: 0, max: 3 });
     cluster.versions.set(apis.OffsetFetch.key, { min: 1, max: offsetFetchMax });

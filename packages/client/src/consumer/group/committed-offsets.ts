@@ -5,17 +5,17 @@ import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { TopicPartition } from "../topic-partition.ts";
 import { offsetFetchCall } from "./offset-fetch-call.ts";
 
-/** How far a group has come in a partition. */
+/** A group's committed offset in a partition. */
 export interface CommittedOffset extends TopicPartition {
   readonly offset: number;
-  /** -1 when it was not committed with one. */
+  /** -1 if the offset was committed without a leader epoch. */
   readonly leaderEpoch: number;
   readonly metadata: string | null;
 }
 
 /**
- * What the group has committed of these partitions; those without a commit are left out. Waits for
- * transactions that are about to commit offsets (KIP-447).
+ * Returns the group's committed offsets, omitting partitions without one. Waits for pending
+ * transactional offset commits (KIP-447).
  */
 export async function fetchCommitted(
   cluster: Cluster,

@@ -5,19 +5,21 @@ import { isRetriable } from "../../retry.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
 
 interface AskOptions {
-  /** How long it is tried again; for ever unless it is said. */
+  /** How long the request is retried. Default: indefinitely. */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal | undefined;
-  /** The coordinator answers when other members have done their part, so long at most. */
+  /**
+   * Maximum time for which the coordinator may hold the request while it waits for other members.
+   */
   readonly waitsMs?: number;
 }
 
-/** Gives each member connections of its own. */
+/** A counter that gives each member its own connections. */
 let memberCount = 0;
 
 /**
- * Asks the coordinator of a group, wherever it moves. Requests that wait for other members have a
- * connection of their own: a heartbeat must not wait behind them.
+ * Sends requests to a group's coordinator, and rediscovers it when it moves. Requests that wait for
+ * other members use a separate connection, so that they do not block heartbeats.
  */
 export class GroupCoordinator {
   readonly #cluster: Cluster;
@@ -36,7 +38,7 @@ export class GroupCoordinator {
     this.#lane = `member-${memberCount}`;
   }
 
-  /** The response, whatever error it names, but for those that mean that another try may help. */
+  /** Sends a request and retries transient errors. Any other error is returned in the response. */
   ask<Draft, Response extends { readonly errorCode: number }>(
     call: ApiCall<Draft, Response>,
     request: Draft,
@@ -48,7 +50,7 @@ export class GroupCoordinator {
     });
   }
 
-  /** The same for responses that have errors elsewhere. */
+  /** Like `ask`, for responses whose error codes are not at the top level. */
   async askFor<Draft, Response>(
     call: ApiCall<Draft, Response>,
     request: Draft,
@@ -70,13 +72,13 @@ export class GroupCoordinator {
     return this.#cluster.coordinators.with(key, this.#telling(attempt), { timeoutMs, signal });
   }
 
-  /** Ends the connections; what still waits there for an answer fails. */
+  /** Closes the connections. Requests in flight fail. */
   close(): void {
     this.#cluster.closeLane(this.#lane);
     this.stopWaiting();
   }
 
-  /** Ends requests that wait for other members. */
+  /** Cancels the requests that wait for other members. */
   stopWaiting(): void {
     this.#cluster.closeLane(`${this.#lane} joining`);
   }
@@ -95,5 +97,5 @@ export class GroupCoordinator {
   }
 }
 
-/** A response may take so much longer than the coordinator waits for the other members. */
+/** Added to `waitsMs` to get the request timeout. */
 const MARGIN_MS = 5_000;

@@ -1,12 +1,12 @@
 import type { ErrorName } from "@naru/protocol";
 import type { TopicPartition } from "../topic-partition.ts";
 
-/** What a consumer reads. */
+/** The topics that a consumer subscribes to. */
 export type Subscription =
   | { readonly kind: "topics"; readonly topics: readonly string[] }
-  /** Matched here, against the names of all topics that the cluster tells. */
+  /** Matched by the client, against all topic names in the cluster metadata. */
   | { readonly kind: "regexp"; readonly pattern: RegExp }
-  /** Matched by the broker, in the syntax of RE2: with the consumer protocol alone. */
+  /** Matched by the broker, in RE2 syntax. Requires the consumer protocol. */
   | { readonly kind: "pattern"; readonly pattern: string };
 
 /** An offset to commit: that of the next record to be read. */
@@ -28,63 +28,63 @@ export interface GroupMetadata {
   readonly groupInstanceId: string | null;
 }
 
-/** Whoever reads the partitions that a membership brings. Calls never overlap. */
+/** Receives a member's rebalance events. Calls never overlap. */
 export interface PartitionOwner {
-  /** These are the member's from now on. The membership goes on when the promise resolves. */
+  /** Called with newly assigned partitions. The member continues when the promise resolves. */
   partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void>;
   /**
-   * These must be given back. Resolves when nothing of them is in hand any more and their offsets
-   * are committed: only then may another member have them.
+   * Called with partitions to revoke. Resolves when their delivered records are processed and their
+   * offsets are committed. Only then may another member own them.
    */
   partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void>;
-  /** These belong to others already: the group went on without this member. */
+  /** Called with partitions that may already have new owners, because the member was removed. */
   partitionsLost(partitions: readonly TopicPartition[]): Promise<void>;
   /**
-   * What no retry mends: a fenced member, missing rights, protocols that do not fit. The member has
-   * no partitions any more.
+   * Called after a fatal error, such as fencing, an authorization failure or incompatible
+   * protocols. The member no longer owns any partition.
    */
   membershipFailed(error: Error): void;
-  /** JoinGroup is sent. This call and those below may come during one of those above. */
+  /** Called when JoinGroup is sent. This call and the ones below may overlap the ones above. */
   joining?(): void;
-  /** JoinGroup was answered with a generation. */
+  /** Called after a successful JoinGroup. */
   joined?(group: { readonly leader: string; readonly protocolName: string | null }): void;
-  /** SyncGroup, which left at `sentMs` on the monotonic clock, was answered with an assignment. */
+  /** Called after a successful SyncGroup. `sentMs` is the monotonic time of the request. */
   synced?(sentMs: number): void;
-  /** The coordinator answered the heartbeat that left at `sentMs`, on the monotonic clock. */
+  /** Called for each heartbeat response. `sentMs` is the monotonic time of the request. */
   heartbeatAnswered?(error: ErrorName, sentMs: number): void;
-  /** A heartbeat did not reach the coordinator. The member goes on trying. */
+  /** Called when a heartbeat got no response. The member keeps retrying. */
   heartbeatFailed?(error: Error): void;
 }
 
 export interface LeaveOptions {
-  /** When it is over, however far user code and brokers are. */
+  /** Maximum time to spend leaving, even if a callback or the broker hangs. */
   readonly timeoutMs: number;
-  /** For the broker's log (KIP-800). */
+  /** The reason to record in the broker's log (KIP-800). */
   readonly reason: string;
   /**
-   * Whether a static member gives up its place. Else it goes without a word, for it may be back
-   * before its session is over.
+   * Whether a static member leaves permanently. Otherwise it keeps its membership, because it may
+   * restart before its session expires.
    */
   readonly isForGood?: boolean;
 }
 
-/** A member of a group, whatever its protocol. Heartbeats have timers of their own. */
+/** A group member of either protocol. Heartbeats run on their own timer. */
 export interface GroupMember {
   /**
-   * Joins in the background, and again whenever that is needed. Does nothing when it has started; a
-   * member that has left or failed begins anew.
+   * Joins in the background, and rejoins whenever necessary. Does nothing if already started.
+   * Restarts a member that has left or failed.
    */
   start(): void;
-  /** Says what is read from now on. Returns whether that is news: then an assignment follows. */
+  /** Sets the subscription. Returns whether it changed, in which case an assignment follows. */
   subscribe(subscription: Subscription): boolean;
-  /** Rejects with what the coordinator answered, once trying again does not help. */
+  /** Commits offsets. Rejects with the coordinator's error if it is not retriable. */
   commit(
     offsets: readonly OffsetToCommit[],
     options?: { readonly signal?: AbortSignal | undefined },
   ): Promise<void>;
-  /** What the next records are committed with. */
+  /** The member's current identity, for offset commits. */
   readonly metadata: GroupMetadata;
-  /** Gives all partitions back and leaves; never rejects. */
+  /** Revokes all partitions and leaves the group. Never rejects. */
   leave(options: LeaveOptions): Promise<void>;
   /** Requests a rebalance. */
   enforceRebalance(reason?: string): void;

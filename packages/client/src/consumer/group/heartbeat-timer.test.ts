@@ -4,11 +4,11 @@ import { silentLogger, type Clock } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { HeartbeatTimer } from "./heartbeat-timer.ts";
 
-test("blocked time is told once, and again when it was twice as long", async () => {
+test("a blocked event loop is logged once, and again only if it blocks twice as long", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const { clock } = sim;
   let blockedMs = 0;
-  // User code holds the event loop: all that is due comes later.
+  // Simulates user code that blocks the event loop, so that every timer fires late.
   const late: Clock = {
     nowMs: () => clock.nowMs() + blockedMs,
     monotonicMs: () => clock.monotonicMs() + blockedMs,
@@ -35,7 +35,7 @@ test("blocked time is told once, and again when it was twice as long", async () 
   assert.deepEqual(told, ["5000", "11000"]);
 });
 
-test("members that joined at different times come to beat together, and never late", async () => {
+test("heartbeats of members that joined at different times become aligned and are never late", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const { clock } = sim;
   const beats: number[][] = [[], []];

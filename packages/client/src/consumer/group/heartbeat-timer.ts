@@ -3,23 +3,23 @@ import type { Clock, Logger, Timer } from "@naru/runtime";
 export interface HeartbeatTimerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** false: a heartbeat never comes early. Default: true. */
+  /** Whether heartbeats may be sent early to align them with other members. Default: true. */
   readonly isAligned?: boolean | undefined;
   /** Sends one heartbeat. It never rejects. */
   readonly beat: () => Promise<void>;
 }
 
 /**
- * Sends heartbeats, one at a time, whatever the loop over records does. When user code has blocked
- * the event loop for so long that a heartbeat was missed, a warning says so: once, and again only
- * when it was twice as long.
+ * Sends heartbeats one at a time, independently of the consume loop. Logs a warning if user code
+ * blocks the event loop long enough to miss a heartbeat, and again only if a later block is at
+ * least twice as long.
  */
 export class HeartbeatTimer {
   readonly #options: HeartbeatTimerOptions;
   #timer: Timer | undefined;
   #isRunning = false;
   #isBeating = false;
-  /** The next one is due as soon as the one on its way was answered. */
+  /** Whether to send the next heartbeat as soon as the one in flight completes. */
   #isHurried = false;
   #intervalMs = 0;
   #blockedMsMax = 0;
@@ -28,12 +28,12 @@ export class HeartbeatTimer {
     this.#options = options;
   }
 
-  /** A heartbeat is on its way. */
+  /** Whether a heartbeat is in flight. */
   get isBeating(): boolean {
     return this.#isBeating;
   }
 
-  /** The first heartbeat comes after one interval; while it runs, only the interval changes. */
+  /** Schedules the first heartbeat after one interval. If running, only updates the interval. */
   start(intervalMs: number): void {
     this.#intervalMs = intervalMs;
     if (this.#isRunning) return;
@@ -47,7 +47,7 @@ export class HeartbeatTimer {
     this.#timer?.cancel();
   }
 
-  /** Sends the next one now, or right after the one that is on its way. */
+  /** Sends a heartbeat now, or right after the one in flight. */
   hurry(): void {
     if (!this.#isRunning) return;
     if (this.#isBeating) this.#isHurried = true;
@@ -75,8 +75,8 @@ export class HeartbeatTimer {
   }
 
   /**
-   * One interval, or up to half of one less: the members of a process then beat in the same turn of
-   * the event loop. Waking up costs an idle process more than a heartbeat does.
+   * Returns the interval, shortened by up to half so that all members in the process heartbeat in
+   * the same event-loop iteration. For an idle process, a wakeup costs more than a heartbeat.
    */
   #untilNextMs(): number {
     if (this.#options.isAligned === false) return this.#intervalMs;
@@ -96,5 +96,5 @@ export class HeartbeatTimer {
   }
 }
 
-/** Less is no matter for any session. */
+/** Shorter delays do not endanger a session, so they are not logged. */
 const BLOCKED_MS_MIN = 1_000;

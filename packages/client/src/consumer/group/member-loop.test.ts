@@ -4,8 +4,8 @@ import { deferred } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
 import { MemberLoop } from "./member-loop.ts";
 
-// The time for leaving runs out during a JoinGroup, and its response comes after the goodbye.
-test("a loop that has been ended takes no step towards a new membership", async () => {
+// The leave timeout expires during a JoinGroup, whose response arrives after LeaveGroup.
+test("a loop that has ended runs no further join or sync step", async () => {
   const clock = new SimulatedClock();
   const joined = deferred<void>();
   const steps = ["join", "revoke", "sync", "sync", "leave"];

@@ -1,6 +1,6 @@
 import { toError, waitAtMost, type Clock } from "@naru/runtime";
 
-/** What a loop has to know of a step of a member's rules. */
+/** The part of a state machine step that the loop needs. */
 interface Step {
   readonly kind: string;
 }
@@ -8,18 +8,18 @@ interface Step {
 export interface MemberLoopOptions<Taken extends Step> {
   /** Schedules the timeouts of `end`. */
   readonly clock: Pick<Clock, "schedule">;
-  /** "wait" waits for `wake`; "leave" and "fail" end the loop. */
+  /** Returns the next step. "wait" blocks until `wake`. "leave" and "fail" end the loop. */
   readonly next: () => Taken;
-  /** The signal aborts when the member is to leave. */
+  /** Runs a step. The signal aborts when the member starts to leave. */
   readonly take: (step: Taken, signal: AbortSignal) => Promise<void>;
-  /** A step could not be taken, and no retry helps. The rules say what comes next. */
+  /** Called when a step fails with a fatal error. The state machine decides the next step. */
   readonly failed: (error: Error) => void;
 }
 
-/** What a member still does when it is to leave. */
+/** The steps that still run while the member is leaving. */
 const stepsOfLeaving = new Set(["revoke", "lose", "fail"]);
 
-/** Takes the steps of a member's rules, one after the other. */
+/** Runs the steps of a member's state machine, one at a time. */
 export class MemberLoop<Taken extends Step> {
   readonly #options: MemberLoopOptions<Taken>;
   #running: Promise<void> = Promise.resolve();
@@ -35,12 +35,12 @@ export class MemberLoop<Taken extends Step> {
     return this.#leaving !== undefined;
   }
 
-  /** Does nothing when the loop runs. `prepare` comes before the first step. */
+  /** Starts the loop unless it is running. `prepare` is called before the first step. */
   start(prepare: () => void): void {
     if (this.#leaving !== undefined) return;
     const leaving = new AbortController();
     this.#leaving = leaving;
-    // An earlier loop may still hang in user code: calls to the owner never overlap.
+    // An earlier loop may still be blocked in user code, and calls to the owner must not overlap.
     this.#running = this.#running.then(async () => {
       prepare();
       await this.#run(leaving.signal);
@@ -48,15 +48,15 @@ export class MemberLoop<Taken extends Step> {
     });
   }
 
-  /** Something may have changed what comes next. */
+  /** Makes the loop check for a new step. */
   wake(): void {
     this.#isWoken = true;
     this.#resolve?.();
   }
 
   /**
-   * Ends the loop once its rules say "leave", then says goodbye. Both end in time: a member whose
-   * user code hangs says goodbye, too, so that others can go on.
+   * Waits for the loop to reach its "leave" step, then sends the leave request. Both have timeouts,
+   * so a member whose callback hangs still leaves and does not block the group.
    */
   async end(goodbye: () => Promise<void>, timeoutMs: number): Promise<void> {
     if (this.#leaving === undefined) return;
@@ -72,8 +72,8 @@ export class MemberLoop<Taken extends Step> {
     for (;;) {
       this.#isWoken = false;
       const step = this.#options.next();
-      // After its goodbye the rules may ask a member to go on: a late response has reached them, or
-      // it was started again. Such a step would be broken off at once, and be asked for for ever.
+      // After the member has left, a late response or a restart can produce a join or sync step.
+      // With an aborted signal, that step would fail immediately and repeat forever.
       if (step.kind === "leave" || (signal.aborted && !stepsOfLeaving.has(step.kind))) return;
       if (step.kind === "wait") await this.#news();
       else await this.#take(step, signal);
@@ -82,12 +82,12 @@ export class MemberLoop<Taken extends Step> {
   }
 
   async #take(step: Taken, signal: AbortSignal): Promise<void> {
-    // Whoever hears of the failure may start the member again.
+    // The failure handler may restart the member.
     if (step.kind === "fail" && !signal.aborted) this.#leaving = undefined;
     try {
       await this.#options.take(step, signal);
     } catch (error) {
-      // What was broken off because the member leaves has not failed.
+      // A step that was aborted because the member is leaving is not a failure.
       if (!signal.aborted) this.#options.failed(toError(error));
     }
   }
@@ -101,5 +101,5 @@ export class MemberLoop<Taken extends Step> {
   }
 }
 
-/** How much of the time is left for the goodbye, at most. */
+/** Maximum part of the leave timeout that is reserved for the leave request. */
 const GOODBYE_MS = 5_000;

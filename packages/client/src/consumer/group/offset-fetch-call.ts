@@ -5,9 +5,9 @@ import {
   encodeOffsetFetchRequest,
 } from "@naru/protocol/messages/offset-fetch";
 
-/** From this version on the coordinator waits for transactions that commit offsets (KIP-447). */
+/** The first version with `requireStable`, which waits for transactional commits (KIP-447). */
 const STABLE_VERSION = 7;
-/** Requests have a list of groups from this version on (KIP-709, Kafka 3.0). */
+/** The first version with a list of groups (KIP-709, Kafka 3.0). */
 const BATCHED_VERSION = 8;
 
 interface AskedOffsets {
@@ -15,9 +15,9 @@ interface AskedOffsets {
   readonly topics: readonly { readonly name: string; readonly partitionIndexes: number[] }[];
 }
 
-/** OffsetFetch for one group, in the form of either kind of version. */
+/** OffsetFetch for one group, in either the single-group or the batched format. */
 export const offsetFetchCall = apiCall(
-  // Version 10 has topic ids in place of names, and no way to name a topic that is gone.
+  // Version 10 uses topic ids instead of names, so it cannot refer to a deleted topic.
   { ...apis.OffsetFetch, minVersion: 2, maxStableVersion: 9 },
   (writer, group: AskedOffsets, version) => {
     const asked = version < BATCHED_VERSION ? group : { groups: [group] };

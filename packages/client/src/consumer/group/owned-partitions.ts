@@ -1,8 +1,8 @@
 import type { TopicPartition } from "../topic-partition.ts";
 
-/** A partition as the consumer protocol names it, too. */
+/** A partition with the topic id that the consumer protocol uses. */
 export interface IdentifiedPartition extends TopicPartition {
-  /** Another one when the topic was deleted and made anew. */
+  /** Changes when the topic is deleted and recreated. */
   readonly topicId?: string;
 }
 
@@ -30,7 +30,7 @@ export class OwnedPartitions<Partition extends IdentifiedPartition = TopicPartit
     for (const each of partitions) this.#partitions.delete(nameOf(each));
   }
 
-  /** Those that are not among `others`. */
+  /** Returns the partitions that are not in `others`. */
   without(others: readonly Partition[]): Partition[] {
     const names = new Set(others.map(nameOf));
     return this.all.filter((each) => !names.has(nameOf(each)));

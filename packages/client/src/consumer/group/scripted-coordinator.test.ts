@@ -1,5 +1,5 @@
-// What the tests of members share: a coordinator that answers by script, and an owner that tells
-// what happens to its partitions.
+// Fixtures for group member tests: a scripted coordinator, and an owner that records rebalance
+// events.
 import {
   decodeConsumerGroupHeartbeatRequest,
   encodeConsumerGroupHeartbeatResponse,
@@ -40,21 +40,21 @@ import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupMember, PartitionOwner } from "./group-member.ts";
 import { memberFor } from "./create-member.ts";
 
-/** What happens to a request: an error, or no answer ever. */
+/** The fault to inject into a request: an error, no response, or a disconnect. */
 type Fault = ErrorName | "silent" | "hang-up";
 
 /** The coordinator of a group with one member, of either protocol, on broker 1 or on `nodeId`. */
 export class ScriptedCoordinator {
   readonly cluster: ScriptedCluster;
   nodeId = 1;
-  /** The member that leads the group; undefined for the one that joins. */
+  /** The group leader's member id. If undefined, the joining member is the leader. */
   leader: string | undefined;
   readonly joins: JoinGroupRequest[] = [];
-  /** Those of the consumer protocol. */
+  /** The heartbeats of the consumer protocol. */
   readonly heartbeats: ConsumerGroupHeartbeatRequest[] = [];
-  /** Of the members that left, with their reasons. */
+  /** The members that left, with their reasons. */
   readonly left: string[] = [];
-  /** "t-0: 5", in their order. */
+  /** The commits in order, formatted as "t-0: 5". */
   readonly commits: string[] = [];
   readonly committedEpochs: number[] = [];
   readonly #faults = new Map<number, Fault[]>();
@@ -95,7 +95,7 @@ export class ScriptedCoordinator {
     );
     this.#answerMembers();
     this.#answerHeartbeats();
-    // Topics are named, as before Kafka 4.2.
+    // Limit OffsetCommit to the versions with topic names, as before Kafka 4.2.
     cluster.versions.set(apis.OffsetCommit.key, { min: 2, max: 9 });
     cluster.on(
       apis.OffsetCommit,
@@ -121,7 +121,7 @@ export class ScriptedCoordinator {
     );
   }
 
-  /** The next requests to this API fail so, one after the other. */
+  /** Queues faults for the next requests to this API. */
   fail(api: ApiDefinition, ...faults: readonly Fault[]): void {
     this.#faults.set(api.key, [...(this.#faults.get(api.key) ?? []), ...faults]);
   }
@@ -210,10 +210,10 @@ export class ScriptedCoordinator {
   }
 }
 
-/** Takes whatever comes, and writes it down. */
+/** A partition owner that records every event. */
 export class TellingOwner implements PartitionOwner {
   readonly told: string[] = [];
-  /** What a revocation waits for, as for a record in hand. */
+  /** Delays revocation, to simulate a record that is still being processed. */
   hold: Promise<void> = Promise.resolve();
 
   partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
@@ -246,7 +246,7 @@ export interface MemberRig {
   readonly cluster: Cluster;
   readonly owner: TellingOwner;
   readonly member: GroupMember;
-  /** Lets this much time pass. */
+  /** Advances virtual time. */
   readonly pass: (ms: number) => Promise<void>;
 }
 

@@ -11,14 +11,14 @@ export interface TopicWatchOptions {
   readonly settings: Pick<ConsumerSettings, "allowAutoCreateTopics" | "excludeInternalTopics">;
   /** Called after each update of the metadata. */
   readonly onUpdate: () => void;
-  /** A topic that was named may not be read, or cannot exist. */
+  /** Called if a topic that was subscribed to by name is unauthorized or invalid. */
   readonly onError: (error: ProtocolError) => void;
 }
 
-/** How soon a topic that does not exist is looked for again. */
+/** Metadata refresh interval while a subscribed topic is missing. */
 const MISSING_TOPIC_MS = 1_000;
 
-/** A topic that was just created takes a moment to be known everywhere. */
+/** Number of lookups before a warning, because a new topic takes time to reach every broker. */
 const LOOKS_BEFORE_TOLD = 3;
 
 /** Follows the topics of a subscription in the cluster's metadata. */
@@ -29,7 +29,7 @@ export class TopicWatch implements MetadataFollower {
   #missing: Timer | undefined;
   #isWatching = false;
   readonly #refused = new Set<string>();
-  /** How often topics were looked for that are not there. */
+  /** Number of consecutive lookups that did not find a topic, by topic name. */
   readonly #missed = new Map<string, number>();
 
   constructor(options: TopicWatchOptions) {
@@ -44,7 +44,7 @@ export class TopicWatch implements MetadataFollower {
       : this.#others;
   }
 
-  /** Those of the subscription that exist, as far as names or a RegExp say it. */
+  /** The existing topics that match the subscription. Empty for a broker-side pattern. */
   get topics(): TopicView[] {
     const { metadata } = this.#options.cluster;
     const subscription = this.#subscription;
@@ -59,7 +59,7 @@ export class TopicWatch implements MetadataFollower {
     );
   }
 
-  /** Whether the cluster has said which topics of the subscription exist. */
+  /** Whether the metadata shows which of the subscribed topics exist. */
   get isAnswered(): boolean {
     const { metadata } = this.#options.cluster;
     if (this.#subscription.kind !== "topics") return metadata.brokers.size > 0;
@@ -72,26 +72,26 @@ export class TopicWatch implements MetadataFollower {
     return this.#subscription.kind !== "regexp";
   }
 
-  /** What the group is told: topics that were named, also those that do not exist yet. */
+  /** The topic names to send to the coordinator, including named topics that do not exist yet. */
   get names(): readonly string[] {
     return this.#subscription.kind === "topics"
       ? this.#subscription.topics
       : this.topics.map(({ name }) => name);
   }
 
-  /** Resolves when the cluster has been asked, if that is to be done now. */
+  /** Sets the subscription. If the watch is running, resolves after a metadata refresh. */
   async subscribe(subscription: Subscription): Promise<void> {
     this.#subscription = subscription;
     this.#refused.clear();
     if (this.#isWatching) await this.#look();
   }
 
-  /** Follows topics of other members, too. */
+  /** Sets additional topics to follow, such as those of other members. */
   follow(topics: readonly string[]): void {
     this.#others = topics;
   }
 
-  /** Resolves when the cluster has been asked once. */
+  /** Starts watching, and resolves after the first metadata refresh. */
   start(): Promise<void> {
     this.#isWatching = true;
     this.#options.cluster.updates.follow(this);
@@ -122,7 +122,7 @@ export class TopicWatch implements MetadataFollower {
     return this.#options.cluster.metadata.topic(name) !== undefined;
   }
 
-  /** What no later try mends is told once. */
+  /** Reports a non-retriable topic error, once per topic. */
   #judge(name: string): void {
     const error = this.#options.cluster.metadata.errorOf(name);
     if (error === undefined || isRetriable(error) || this.#refused.has(name)) return;
@@ -138,7 +138,7 @@ export class TopicWatch implements MetadataFollower {
     );
   }
 
-  /** One line for each: somebody may wait for records of a topic whose name is misspelt. */
+  /** Warns once for each missing topic, because its name may be misspelled. */
   #tellOf(missing: ReadonlySet<string>): void {
     for (const name of this.#missed.keys()) if (!missing.has(name)) this.#missed.delete(name);
     for (const name of missing) {
@@ -159,7 +159,7 @@ export class TopicWatch implements MetadataFollower {
   }
 }
 
-/** A RegExp with the flag g or y remembers where it ended, and would miss every other topic. */
+/** Resets `lastIndex`, because a RegExp with the g or y flag would skip every other topic. */
 function matches(pattern: RegExp, name: string): boolean {
   pattern.lastIndex = 0;
   return pattern.test(name);

@@ -59,7 +59,7 @@ describe("dates", () => {
     );
   });
 
-  test("take two validations, however many there are", () => {
+  test("are revived with two validations, regardless of their number", () => {
     let count = 0;
     const schema = z.preprocess((value) => (count++, value), z.array(z.date()));
     read(json(schema), JSON.stringify(Array.from({ length: 1_000 }, () => at)));

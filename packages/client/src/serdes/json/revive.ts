@@ -12,7 +12,7 @@ import { pathOf, type SchemaResult } from "./standard-schema.ts";
 const ATTEMPTS_MAX = 64;
 const ISO_DATE = /^(?:\d{4}|[+-]\d{6})-\d\d-\d\dT[\d:.]{12}Z$/;
 
-/** Returns the value that a JSON string or number may stand for, or undefined. */
+/** Returns the value that a JSON string or number may represent, or undefined. */
 export type Reviver = (json: unknown) => unknown;
 
 type Parent = Record<string, unknown>;

@@ -20,7 +20,7 @@ export interface JsonFormat {
   readonly revive: Reviver;
 }
 
-/** The JSON of a schema. It holds the schema's input, and is written only if it reads back. */
+/** Converts between JSON and a schema's input. A value is written only if it can be read back. */
 export class SchemaJson {
   readonly #schema: StandardSchema;
   readonly #format: JsonFormat;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { assignorNamed } from "./assignors.ts";
 import type { GroupAssignment, GroupToAssign, SubscribedMember } from "./partition-assignor.ts";
 
-/** Topics "t:3 u:3" and members "a:tu b:t"; both may have racks: "t:x,y,xy", "a:t@x". */
+/** Parses topics as "t:3 u:3" and members as "a:tu b:t", or with racks "t:x,y,xy" and "a:t@x". */
 function group(topics: string, members: string, owned: GroupAssignment = new Map()): GroupToAssign {
   return {
     topics: new Map(
@@ -42,23 +42,23 @@ function textOf(assigned: GroupAssignment, memberId: string): string {
   return names.toSorted().join(" ");
 }
 
-test("range gives the first members one more of each topic", () => {
+test("range gives the first members one extra partition of each topic", () => {
   assert.equal(assign("range", group("t:3 u:3", "b:tu a:tu")), "b: t2 u2; a: t0 t1 u0 u1");
   assert.equal(assign("range", group("t:3", "a:t b:u c:t")), "a: t0 t1; b: ; c: t2");
 });
 
-test("range gives partitions nearby first, the same numbers of topics that are joined", () => {
+test("range prefers same-rack partitions and keeps co-partitioned topics together", () => {
   assert.equal(assign("range", group("t:y,x", "a:t@x b:t@y")), "a: t1; b: t0");
   const joined = group("t:y,x,z u:y,x,z", "a:tu@x b:tu@y c:tu@z");
   assert.equal(assign("range", joined), "a: t1 u1; b: t0 u0; c: t2 u2");
 });
 
-test("roundrobin deals out all topics in one row", () => {
+test("roundrobin continues its rotation across topics", () => {
   assert.equal(assign("roundrobin", group("t:3 u:3", "a:tu b:tu")), "a: t0 t2 u1; b: t1 u0 u2");
   assert.equal(assign("roundrobin", group("t:1 u:2", "a:tu b:u")), "a: t0 u1; b: u0");
 });
 
-test("cooperative-sticky leaves out what its owner has yet to give back", () => {
+test("cooperative-sticky does not reassign a partition until its owner has revoked it", () => {
   const first = assignorNamed("cooperative-sticky")!.assign(group("t:4", "a:t"));
   const second = group("t:4", "a:t b:t", first);
   assert.equal(assign("cooperative-sticky", second), "a: t0 t1; b: ");
@@ -67,14 +67,14 @@ test("cooperative-sticky leaves out what its owner has yet to give back", () => 
   assert.equal(assign("cooperative-sticky", third), "a: t0 t1; b: t2 t3");
 });
 
-test("members with different topics get as many partitions as can be", () => {
+test("members with different subscriptions get partition counts that are as even as possible", () => {
   assert.equal(
     assign("cooperative-sticky", group("t:2 u:4", "a:tu b:u")),
     "a: t0 t1 u2; b: u0 u1 u3",
   );
 });
 
-test("an assignor is known by its name and by Java's class", () => {
+test("an assignor is found by its name or its Java class name", () => {
   const { name } = assignorNamed("org.apache.kafka.clients.consumer.StickyAssignor")!;
   assert.equal(name, "sticky");
   assert.equal(assignorNamed("CooperativeStickyAssignor")?.name, "cooperative-sticky");

@@ -3,7 +3,7 @@ import { rangeAssignor } from "./range-assignor.ts";
 import { roundRobinAssignor } from "./round-robin-assignor.ts";
 import { cooperativeStickyAssignor, stickyAssignor } from "./sticky/sticky-assignors.ts";
 
-/** Kafka's assignors by their names, and as Java's classes. */
+/** The built-in assignors, with their Java class names. */
 const assignors: readonly (readonly [string, PartitionAssignor])[] = [
   ["RangeAssignor", rangeAssignor],
   ["RoundRobinAssignor", roundRobinAssignor],
@@ -13,7 +13,7 @@ const assignors: readonly (readonly [string, PartitionAssignor])[] = [
 
 export const assignorNames: readonly string[] = assignors.map(([, { name }]) => name);
 
-/** By name or by Java's class name, with or without its package; undefined when there is none. */
+/** Finds an assignor by name or by Java class name, with or without the package. */
 export function assignorNamed(text: string): PartitionAssignor | undefined {
   const className = text.replace(/^org\.apache\.kafka\.clients\.consumer\./, "");
   return assignors.find(([java, { name }]) => name === text || java === className)?.[1];

@@ -51,7 +51,7 @@ export interface PartitionAssignor {
   }): void;
 }
 
-/** An assignor that writes and reads subscriptions itself: they need not have Java's format. */
+/** An assignor that encodes and decodes its own subscriptions, which need not use Java's format. */
 export interface OpaqueAssignor {
   readonly name: string;
   readonly isCooperative?: false;
@@ -59,13 +59,15 @@ export interface OpaqueAssignor {
   protocol(): { readonly name: string; readonly metadata: Uint8Array };
   /** The topics that the leader assigns in this group. Default: the leader's own. */
   topicsOf?(members: readonly { readonly metadata: Uint8Array }[]): readonly string[];
-  /** Called on the leader, with fresh metadata of those topics. Gives the list of SyncGroup. */
+  /**
+   * Called on the leader after those topics' metadata is refreshed. Returns SyncGroup assignments.
+   */
   assignBytes(
     members: readonly { readonly memberId: string; readonly metadata: Uint8Array }[],
   ): Promise<{ memberId: string; assignment: Uint8Array }[]>;
 }
 
-/** Java's order of members: static ones by their instance ids, then the others by member id. */
+/** Orders members as Java does: static members by instance id, then the others by member id. */
 export function compareMembers(
   a: Pick<SubscribedMember, "memberId" | "groupInstanceId">,
   b: Pick<SubscribedMember, "memberId" | "groupInstanceId">,
@@ -78,7 +80,7 @@ export function compareMembers(
   return compareText(a.memberId, b.memberId);
 }
 
-/** By UTF-16 code units, as Java compares. */
+/** Compares by UTF-16 code units, as Java does. */
 export function compareText(a: string, b: string): number {
   if (a === b) return 0;
   return a < b ? -1 : 1;

@@ -1,8 +1,8 @@
 import type { SubscribedMember } from "./partition-assignor.ts";
 
 /**
- * Whether racks can make a difference (KIP-881): some member stands where some replica is, and not
- * every partition has replicas in all of the racks.
+ * Returns whether rack-aware assignment (KIP-881) can help: some member shares a rack with some
+ * replica, and not every partition has a replica in every rack.
  */
 export function needsRacks(
   members: readonly Pick<SubscribedMember, "rackId">[],

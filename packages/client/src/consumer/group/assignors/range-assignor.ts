@@ -11,11 +11,12 @@ import {
 import { needsRacks } from "./racks.ts";
 
 /**
- * Java's `RangeAssignor`: of each topic every member gets a run of neighbouring partitions, the
- * first members one more where it does not come out even. Topics with the same number of partitions
- * and the same members are divided alike, so that joins find their partners.
+ * Java's `RangeAssignor`. Each member gets a contiguous range of each topic's partitions, and the
+ * first members get one extra if the division is uneven. Topics with the same partition count and
+ * subscribers are divided identically, which keeps them co-partitioned for joins.
  *
- * With racks (KIP-881) members first get partitions that have a replica nearby, in the same sizes.
+ * With racks (KIP-881), members first get partitions with a replica in their own rack. The
+ * partition counts stay the same.
  */
 export const rangeAssignor: PartitionAssignor = {
   name: "range",
@@ -36,7 +37,7 @@ export const rangeAssignor: PartitionAssignor = {
   },
 };
 
-/** Topics that are joined with each other get the same member for each partition number. */
+/** Assigns same-rack partitions. Co-partitioned topics get the same member for each partition. */
 function assignNearby(divisions: readonly TopicDivision[]): void {
   const alike = groupBy(divisions, ({ likeness }) => likeness);
   for (const together of alike.values()) {
@@ -57,7 +58,7 @@ function assignTogether(together: readonly TopicDivision[], first: TopicDivision
   }
 }
 
-/** The partitions of one topic, while they are divided among its readers. */
+/** The assignment in progress of one topic's partitions to its subscribers. */
 class TopicDivision {
   readonly topic: string;
   readonly readers: readonly SubscribedMember[];
@@ -66,7 +67,7 @@ class TopicDivision {
   readonly #free: Set<number>;
   readonly #given = new Map<string, number[]>();
   readonly #least: number;
-  /** Members that may still get one more than the least. */
+  /** Number of members that may still get one more partition than the minimum. */
   #larger: number;
 
   constructor(
@@ -87,7 +88,7 @@ class TopicDivision {
     return this.#racks.length;
   }
 
-  /** The same for topics that are divided alike: readers, their racks and the partition count. */
+  /** A key that is equal for co-partitioned topics: same subscribers, racks and partition count. */
   get likeness(): string {
     const readers = this.readers.map(({ memberId, rackId }) => [memberId, rackId]);
     return JSON.stringify([this.partitionCount, readers]);
@@ -110,7 +111,7 @@ class TopicDivision {
     for (const partition of partitions) this.#free.delete(partition);
   }
 
-  /** Gives each reader in turn as many free partitions as it has room for. */
+  /** Assigns unassigned partitions to each subscriber in order, up to its quota. */
   fill(isAllowed: (member: SubscribedMember, partition: number) => boolean): void {
     for (const reader of this.readers) {
       const allowed = [...this.#free].filter((partition) => isAllowed(reader, partition));

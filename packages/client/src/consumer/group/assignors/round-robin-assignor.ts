@@ -8,7 +8,9 @@ import {
   type PartitionAssignor,
 } from "./partition-assignor.ts";
 
-/** Java's `RoundRobinAssignor`: all partitions in a row go to the members in turn. */
+/**
+ * Java's `RoundRobinAssignor`: assigns the sorted partitions of all topics to members in rotation.
+ */
 export const roundRobinAssignor: PartitionAssignor = {
   name: "roundrobin",
   assign({ members, topics }: GroupToAssign): GroupAssignment {

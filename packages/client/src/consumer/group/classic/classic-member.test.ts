@@ -4,7 +4,7 @@ import { apis } from "@naru/protocol";
 import { deferred } from "@naru/runtime";
 import { startMember } from "../scripted-coordinator.test.ts";
 
-test("a member joins with the id that it is given, and says goodbye", async () => {
+test("a member rejoins with its assigned member id, and sends LeaveGroup when it leaves", async () => {
   const { brokers, coordinator, owner, member } = await startMember();
   assert.deepEqual(
     coordinator.joins.map(({ memberId }) => memberId),
@@ -15,7 +15,7 @@ test("a member joins with the id that it is given, and says goodbye", async () =
   assert.deepEqual(coordinator.left, ["m-1: a test"]);
 });
 
-test("a member that has left stays away when a JoinGroup of it is answered later", async () => {
+test("a JoinGroup response that arrives after the member has left does not start heartbeats", async () => {
   const { brokers, coordinator, member, pass } = await startMember();
   const found = deferred<void>();
   const find = brokers.scripts.get(apis.FindCoordinator.key)!;
@@ -31,7 +31,7 @@ test("a member that has left stays away when a JoinGroup of it is answered later
   assert.ok(!brokers.asked.includes("Heartbeat@1"));
 });
 
-test("a static member goes without a word, unless it goes for good", async () => {
+test("a static member sends LeaveGroup only when it leaves permanently", async () => {
   const { brokers, coordinator, member, pass } = await startMember({ groupInstanceId: "one" });
   await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test" }));
   assert.deepEqual(coordinator.left, []);
@@ -41,7 +41,7 @@ test("a static member goes without a word, unless it goes for good", async () =>
   assert.equal(coordinator.left.length, 1);
 });
 
-test("heartbeats go on while a revocation waits for a record in hand", async () => {
+test("heartbeats continue while a revocation waits for a record to be processed", async () => {
   const { brokers, coordinator, owner, member, pass } = await startMember();
   let release = (): void => {};
   owner.hold = new Promise((resolve) => {
@@ -57,7 +57,7 @@ test("heartbeats go on while a revocation waits for a record in hand", async () 
   assert.equal(coordinator.joins.at(-1)?.reason, "the application requested a rebalance");
 });
 
-test("a member finds its coordinator again when that has moved", async () => {
+test("a member rediscovers its coordinator after NOT_COORDINATOR", async () => {
   const { brokers, coordinator, owner, pass } = await startMember({}, 2);
   coordinator.nodeId = 2;
   coordinator.fail(apis.Heartbeat, "NOT_COORDINATOR");
@@ -73,7 +73,7 @@ test("a member that was removed from its group loses its partitions and joins ag
   assert.deepEqual(owner.told, ["lost t-0 t-1", "assigned t-0 t-1"]);
 });
 
-test("a refusal that no retry mends ends the membership; it may start again", async () => {
+test("a fatal error ends the membership, and the member can be restarted", async () => {
   const { coordinator, owner, member, pass } = await startMember();
   coordinator.fail(apis.Heartbeat, "GROUP_AUTHORIZATION_FAILED");
   await pass(5_000);
@@ -86,7 +86,7 @@ test("a refusal that no retry mends ends the membership; it may start again", as
   assert.deepEqual(owner.told, ["assigned t-0 t-1"]);
 });
 
-test("a commit during a rebalance is tried again, unless its partition went away", async () => {
+test("a commit during a rebalance is retried only if the member owns the partition", async () => {
   const { brokers, coordinator, member } = await startMember();
   coordinator.fail(apis.OffsetCommit, "REBALANCE_IN_PROGRESS");
   await brokers.run(member.commit([{ topic: "t", partition: 0, offset: 5 }]));
@@ -97,7 +97,7 @@ test("a commit during a rebalance is tried again, unless its partition went away
   });
 });
 
-test("the leader asks for a rebalance when a topic gets more partitions", async () => {
+test("the leader triggers a rebalance when partitions are added to a topic", async () => {
   const { brokers, cluster, owner, pass } = await startMember();
   brokers.topics.set("t", { leaders: [1, 1, 1] });
   void cluster.updates.update();
@@ -105,7 +105,7 @@ test("the leader asks for a rebalance when a topic gets more partitions", async 
   assert.deepEqual(owner.told, ["revoked t-0 t-1", "assigned t-0 t-1 t-2"]);
 });
 
-test("a member that leads its group no more leaves the topics to the one that does", async () => {
+test("a former group leader does not trigger a rebalance when partitions are added", async () => {
   const { brokers, cluster, coordinator, member, pass } = await startMember();
   coordinator.leader = "another";
   member.enforceRebalance();
@@ -117,7 +117,7 @@ test("a member that leads its group no more leaves the topics to the one that do
   assert.equal(coordinator.joins.length, joinCount);
 });
 
-test("a member leaves in time, whatever brokers and user code do", async () => {
+test("leave() finishes within its timeout even if a callback or the broker hangs", async () => {
   for (const isHanging of [true, false]) {
     const { brokers, coordinator, owner, member } = await startMember();
     if (isHanging) owner.hold = new Promise(() => {});
@@ -130,7 +130,7 @@ test("a member leaves in time, whatever brokers and user code do", async () => {
   }
 });
 
-test("a commit that waits for a rebalance is not tried again for partitions that have gone", async () => {
+test("a commit that waits for a rebalance is not retried after its partition is revoked", async () => {
   const { brokers, coordinator, member, pass } = await startMember();
   coordinator.fail(apis.OffsetCommit, "REBALANCE_IN_PROGRESS");
   const commit = member.commit([{ topic: "t", partition: 0, offset: 5 }]);

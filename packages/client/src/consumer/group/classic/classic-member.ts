@@ -46,7 +46,7 @@ export interface ClassicMemberOptions {
   readonly owner: PartitionOwner;
 }
 
-/** A member of a classic group: its members agree on who reads what, by JoinGroup and SyncGroup. */
+/** A member of a classic group, in which the leader assigns partitions through SyncGroup. */
 export class ClassicMember implements GroupMember {
   readonly #options: ClassicMemberOptions;
   readonly #rules: ClassicRules;
@@ -57,7 +57,7 @@ export class ClassicMember implements GroupMember {
   readonly #leader: GroupLeader;
   readonly #loop: MemberLoop<ClassicStep>;
   #joined: JoinGroupResponse | undefined;
-  /** Ends a SyncGroup that goes on while this member leaves. */
+  /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
   #owedSync: AbortController | undefined;
   #goodbyeCount = 0;
 
@@ -124,7 +124,7 @@ export class ClassicMember implements GroupMember {
       mayPass: (error, { generationId, memberId }) => {
         this.#rules.commitRefused(error, generationId);
         this.#loop.wake();
-        // The commit crossed the JoinGroup response that brings this member its next generation.
+        // The commit raced with the JoinGroup response that carries the member's next generation.
         const isStillMember = this.#rules.generationId >= 0 && this.#rules.memberId === memberId;
         return (
           error === "REBALANCE_IN_PROGRESS" || (error === "ILLEGAL_GENERATION" && isStillMember)
@@ -213,7 +213,7 @@ export class ClassicMember implements GroupMember {
       },
       { waitsMs: maxPollIntervalMs, signal },
     );
-    // The member has left meanwhile. Its heartbeats would keep it in the group for ever.
+    // The member left while the request was in flight. Heartbeats would keep it in the group.
     if (goodbyeCount !== this.#goodbyeCount) return;
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
@@ -227,8 +227,8 @@ export class ClassicMember implements GroupMember {
   }
 
   /**
-   * A leader with partitions finishes its SyncGroup even when it leaves: the coordinator refuses
-   * every commit until it has the assignment, this member's last commit among them.
+   * A leader that owns partitions completes its SyncGroup even while leaving. The coordinator
+   * rejects all commits until it has the assignment, including this member's final commit.
    */
   async #syncUnlessLeaving(joined: JoinGroupResponse, leaving: AbortSignal): Promise<void> {
     const isOwed = joined.leader === joined.memberId && this.#rules.owned.length > 0;
@@ -285,8 +285,7 @@ export class ClassicMember implements GroupMember {
       if (error !== "NONE") this.#rules.heartbeatRefused(error, generationId);
       owner.heartbeatAnswered?.(error, sentMs);
     } catch (error) {
-      // The coordinator cannot be reached. Whether the group went on without this member is heard
-      // when it can.
+      // The coordinator is unreachable. A later response will show whether the member was removed.
       owner.heartbeatFailed?.(toError(error));
     }
     this.#loop.wake();
@@ -304,7 +303,7 @@ export class ClassicMember implements GroupMember {
     this.#loop.wake();
   }
 
-  /** A static member goes without a word, unless it goes for good: it may be back soon. */
+  /** Sends LeaveGroup. A static member skips it unless leaving permanently, as it may restart. */
   async #sayGoodbye(reason: string, isForGood: boolean): Promise<void> {
     const { settings } = this.#options;
     const { memberId } = this.#rules;
@@ -319,5 +318,5 @@ export class ClassicMember implements GroupMember {
   }
 }
 
-/** Kafka's clients cut the reason for joining (KIP-800). */
+/** Kafka's clients truncate the join and leave reason to this length (KIP-800). */
 const REASON_LENGTH_MAX = 255;

@@ -11,7 +11,7 @@ function partitions(text: string): TopicPartition[] {
   });
 }
 
-/** Members of a group, and the steps that they take. */
+/** Drives the state machine of one member. */
 class Talk {
   readonly rules: ClassicRules;
   #generationId = 0;
@@ -22,7 +22,7 @@ class Talk {
     this.rules.start();
   }
 
-  /** Takes all steps that need no coordinator, and names them. */
+  /** Runs all steps that need no coordinator, and returns their descriptions. */
   steps(): string {
     const taken: string[] = [];
     for (;;) {
@@ -44,7 +44,7 @@ class Talk {
   }
 }
 
-test("with the eager protocol everything is given back before the member joins again", () => {
+test("with the eager protocol, all partitions are revoked before the member rejoins", () => {
   const talk = new Talk();
   assert.equal(talk.steps(), "join");
   assert.equal(talk.join("t-0 t-1"), "assign t-0 t-1, wait");
@@ -53,7 +53,7 @@ test("with the eager protocol everything is given back before the member joins a
   assert.equal(talk.join("t-1"), "assign t-1, wait");
 });
 
-test("with the cooperative protocol only what goes is given back, and the member joins again", () => {
+test("with the cooperative protocol, only moving partitions are revoked, and then the member rejoins", () => {
   const talk = new Talk({ isCooperative: true });
   talk.join("t-0 t-1 t-2");
   talk.rules.heartbeatRefused("REBALANCE_IN_PROGRESS", 1);
@@ -62,7 +62,7 @@ test("with the cooperative protocol only what goes is given back, and the member
   assert.equal(talk.join("t-0 t-1"), "assign, wait");
 });
 
-test("a cooperative member gives back topics that it reads no more before it joins", () => {
+test("a cooperative member revokes unsubscribed topics before it rejoins", () => {
   const talk = new Talk({ isCooperative: true });
   talk.rules.subscribe(["t", "u"]);
   talk.join("t-0 u-0");
@@ -70,7 +70,7 @@ test("a cooperative member gives back topics that it reads no more before it joi
   assert.equal(talk.steps(), "revoke t-0, join");
 });
 
-test("partitions are lost when the group went on without the member", () => {
+test("partitions are lost after UNKNOWN_MEMBER_ID or ILLEGAL_GENERATION", () => {
   for (const error of ["UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION"] as const) {
     const talk = new Talk();
     talk.join("t-0");
@@ -81,7 +81,7 @@ test("partitions are lost when the group went on without the member", () => {
   }
 });
 
-test("the answer to a heartbeat of an earlier generation changes nothing", () => {
+test("heartbeat and commit errors from an earlier generation are ignored", () => {
   const talk = new Talk();
   talk.join("t-0");
   talk.rules.rejoin("a test");
@@ -92,7 +92,7 @@ test("the answer to a heartbeat of an earlier generation changes nothing", () =>
   assert.equal(talk.steps(), "wait");
 });
 
-test("a member that needs an id joins again with the one it got", () => {
+test("after MEMBER_ID_REQUIRED, the member rejoins with the assigned id", () => {
   const talk = new Talk();
   talk.rules.joining();
   talk.rules.joinRefused("MEMBER_ID_REQUIRED", "m-1");
@@ -100,7 +100,7 @@ test("a member that needs an id joins again with the one it got", () => {
   assert.equal(talk.rules.memberId, "m-1");
 });
 
-test("a rebalance that begins while the member waits for SyncGroup keeps its partitions", () => {
+test("a cooperative member keeps its partitions when SyncGroup returns REBALANCE_IN_PROGRESS", () => {
   const talk = new Talk({ isCooperative: true });
   talk.join("t-0");
   talk.rules.rejoin("a test");
@@ -112,7 +112,7 @@ test("a rebalance that begins while the member waits for SyncGroup keeps its par
   assert.equal(talk.rules.lastAssignment.generationId, 1);
 });
 
-test("an error that no retry mends takes the partitions, and ends the membership", () => {
+test("a fatal error loses the partitions and ends the membership", () => {
   const talk = new Talk();
   talk.join("t-0");
   talk.rules.heartbeatRefused("FENCED_INSTANCE_ID", 1);
@@ -123,7 +123,7 @@ test("an error that no retry mends takes the partitions, and ends the membership
   assert.equal(talk.steps(), "join");
 });
 
-test("a static member that is fenced before its first assignment joins anew, once", () => {
+test("a static member that is fenced before its first assignment rejoins once, then fails", () => {
   const talk = new Talk();
   for (const next of ["join", "fail"]) {
     talk.rules.joining();
@@ -134,7 +134,7 @@ test("a static member that is fenced before its first assignment joins anew, onc
   }
 });
 
-test("a member that leaves gives back what it has, also in the middle of a rebalance", () => {
+test("a leaving member revokes its partitions, even during a rebalance", () => {
   const talk = new Talk({ isCooperative: true });
   talk.join("t-0");
   talk.rules.rejoin("a test");

@@ -1,18 +1,18 @@
 /**
- * What a member of a classic group does next. No I/O: whoever holds these rules takes one step
- * after the other, and says how it went.
+ * The state machine of a classic group member. It performs no I/O: the caller runs each step and
+ * reports the result.
  *
- *              .------------------ refused, or the group rebalances ------------------.
- *              v                                                                      |
- *   start --> revoke (eager: all; cooperative: topics no longer read)                 |
- *              |                                                                      |
- *              '--> join --> sync --> revoke what went to others --> assign what is new --> wait
+ *              .---------------- error response, or the group rebalances --------------.
+ *              v                                                                       |
+ *   start --> revoke (eager: all; cooperative: unsubscribed topics)                    |
+ *              |                                                                       |
+ *              '--> join --> sync --> revoke moved partitions --> assign new ones --> wait
  *                                            |                                         ^
- *                                            '-- cooperative: join again, for others --'
- *                                                may have what was revoked
+ *                                            '-- cooperative: rejoin, so that others --'
+ *                                                can get the revoked partitions
  *
  * Partitions are lost, not revoked, when the coordinator no longer knows the member or its
- * generation: others may have them already, and offsets cannot be committed.
+ * generation. Other members may already own them, so their offsets cannot be committed.
  */
 import type { ErrorName } from "@naru/protocol";
 import type { TopicPartition } from "../../topic-partition.ts";
@@ -33,7 +33,7 @@ export interface ClassicRulesOptions {
   readonly isCooperative: boolean;
 }
 
-/** The last assignment that was taken over. */
+/** The last assignment that was applied. */
 export interface LastAssignment {
   readonly partitions: readonly TopicPartition[];
   readonly generationId: number;
@@ -47,13 +47,13 @@ export class ClassicRules {
   #memberId = "";
   #generationId = -1;
   #phase: "apart" | "joining" | "joined" | "synced" = "apart";
-  /** Why the member has to join, or to join again. */
+  /** The reason for a pending join or rejoin. */
   #joinReason: string | undefined;
   #target: readonly TopicPartition[] | undefined;
   #last: LastAssignment = { partitions: [], generationId: -1 };
   /**
-   * A static member's new id is in the coordinator's log only when it has an assignment. Until then
-   * the next coordinator knows the old id, and fences the new one although nobody else is there.
+   * The coordinator persists a static member's new id only with its first assignment. If the
+   * coordinator fails over before that, it has the old id and wrongly fences the new one.
    */
   #mayBeFencedByItself = true;
   #hasRevoked = false;
@@ -95,17 +95,17 @@ export class ClassicRules {
     return this.#joinReason ?? "";
   }
 
-  /** The coordinator waits for heartbeats. While a JoinGroup is open that one counts. */
+  /** Whether heartbeats are required. A pending JoinGroup keeps the session alive without them. */
   get needsHeartbeats(): boolean {
     return this.#generationId >= 0 && this.#phase !== "joining";
   }
 
-  /** The topics are known: the member may join. */
+  /** Allows the member to join, once its topics are known. */
   start(): void {
     if (this.#phase === "apart" && !this.#isLeaving) this.#joinReason ??= "";
   }
 
-  /** Returns whether the topics are others than before. */
+  /** Returns whether the topics changed. */
   subscribe(topics: readonly string[]): boolean {
     const isSame = topics.length === this.#topics.size && topics.every((t) => this.#topics.has(t));
     this.#topics = new Set(topics);
@@ -136,7 +136,7 @@ export class ClassicRules {
     return going.length > 0 ? this.#revoke(going) : { kind: "join" };
   }
 
-  /** JoinGroup is sent: whatever asks for a rebalance from now on needs another one. */
+  /** Records that JoinGroup is being sent. Any later reason to rejoin requires another one. */
   joining(): void {
     this.#phase = "joining";
     this.#joinReason = undefined;
@@ -149,9 +149,9 @@ export class ClassicRules {
     this.#phase = "joined";
   }
 
-  /** SyncGroup brought what the member is to read. */
+  /** Records the assignment from a SyncGroup response. */
   synced(assignment: readonly TopicPartition[]): void {
-    // A heartbeat has said meanwhile that the membership is over.
+    // A heartbeat error ended the membership while SyncGroup was in flight.
     if (this.#phase !== "joined") return;
     this.#phase = "synced";
     this.#mayBeFencedByItself = false;
@@ -159,7 +159,7 @@ export class ClassicRules {
     this.#hasRevoked = false;
   }
 
-  /** The owner has handled a step of this kind. */
+  /** Records that the owner has handled a step. */
   done({ kind, partitions }: Extract<ClassicStep, { readonly partitions: unknown }>): void {
     if (kind !== "assign") {
       this.#owned.remove(partitions);
@@ -172,14 +172,14 @@ export class ClassicRules {
     if (this.#hasRevoked) this.rejoin("partitions were revoked for reassignment to other members");
   }
 
-  /** No retry mends this. */
+  /** Records a fatal error. */
   failed(error: Error): void {
     this.#error = error;
     this.#isLost = true;
     this.#forgetGeneration();
   }
 
-  /** The member has left, or failed: it is as before the start. */
+  /** Resets the state after the member has left or failed. */
   ended(): void {
     this.#memberId = "";
     this.#mayBeFencedByItself = true;
@@ -191,27 +191,27 @@ export class ClassicRules {
     this.#forgetGeneration();
   }
 
-  /** JoinGroup was refused; `memberId` is what the member got with MEMBER_ID_REQUIRED. */
+  /** Handles a JoinGroup error. `memberId` is the id assigned with MEMBER_ID_REQUIRED. */
   joinRefused(error: ErrorName, memberId: string): void {
     this.#phase = "apart";
     if (error === "MEMBER_ID_REQUIRED") this.#memberId = memberId;
     this.#refused(error);
   }
 
-  /** The partitions stay: nobody has got others in this generation. */
+  /** Handles a SyncGroup error. A failed sync does not itself revoke the owned partitions. */
   syncRefused(error: ErrorName): void {
     if (this.#phase === "joined") this.#phase = "apart";
     this.#refused(error);
   }
 
-  /** What the coordinator answered to a heartbeat of `generationId`. */
+  /** Handles the error of a heartbeat that was sent in `generationId`. */
   heartbeatRefused(error: ErrorName, generationId: number): void {
-    // An open JoinGroup will say the same; an earlier generation says nothing of this one.
+    // A pending JoinGroup will return the same error, and errors of older generations are stale.
     if (this.#phase === "joining" || generationId !== this.#generationId) return;
     this.#refused(error);
   }
 
-  /** A commit tells of the membership, too, when that has ended. */
+  /** Handles a commit error, which can also show that the membership has ended. */
   commitRefused(error: ErrorName, generationId: number): void {
     if (MEMBERSHIP_ENDED.has(error)) this.heartbeatRefused(error, generationId);
   }

@@ -16,28 +16,30 @@ export interface GroupLeaderOptions {
   readonly watch: TopicWatch;
 }
 
-/** What one member of a classic group does for all: it divides the partitions. */
+/** The leader's role in a classic group: computes the assignment for all members. */
 export class GroupLeader {
   readonly #options: GroupLeaderOptions;
-  /** The topics that were divided last, as they were; undefined while another member leads. */
+  /**
+   * A snapshot of the topics at the last assignment. Undefined while another member is the leader.
+   */
   #divided: { readonly names: readonly string[]; readonly picture: string } | undefined;
 
   constructor(options: GroupLeaderOptions) {
     this.#options = options;
   }
 
-  /** Whether the topics have other partitions now than those that were divided. */
+  /** Whether the topics' partitions or replica racks have changed since the last assignment. */
   get isOutdated(): boolean {
     return this.#divided !== undefined && this.#divided.picture !== this.#picture();
   }
 
-  /** Another member leads the group now. */
+  /** Clears the leader state, because another member is now the leader. */
   resign(): void {
     this.#divided = undefined;
     this.#options.watch.follow([]);
   }
 
-  /** What SyncGroup hands out. Throws what an assignor of the user throws. */
+  /** Returns the assignments for SyncGroup. Errors of a custom assignor are propagated. */
   async assign({
     members: joined,
     protocolName,
@@ -52,7 +54,7 @@ export class GroupLeader {
     await this.#look(names);
     this.#divided = { names, picture: "" };
     this.#divided = { names, picture: this.#picture() };
-    // A static leader that came back: the coordinator still has the assignment (KIP-814).
+    // A static leader has rejoined, and the coordinator still has the assignment (KIP-814).
     if (skipAssignment) return [];
     if (isOpaque) return assignor.assignBytes(joined);
     const assignment = assignor.assign({ members, topics: this.#racks(names) });
@@ -99,7 +101,7 @@ export class GroupLeader {
   }
 }
 
-/** KIP-429: a partition must be given back before another member may have it. */
+/** Throws if a partition is assigned to a new member before its owner revoked it (KIP-429). */
 function checkCooperation(
   name: string,
   members: readonly SubscribedMember[],

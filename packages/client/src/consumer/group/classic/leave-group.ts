@@ -6,14 +6,14 @@ import {
 } from "@naru/protocol/messages/leave-group";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 
-// Version 3 has a list of members: brokers older than Kafka 2.4 do not have it.
+// Version 3 added the member list. Brokers older than Kafka 2.4 do not support it.
 export const leaveCall = apiCall(
   { ...apis.LeaveGroup, minVersion: 3 },
   encodeLeaveGroupRequest,
   decodeLeaveGroupResponse,
 );
 
-/** Says goodbye, so that the others need not wait for the end of the session. */
+/** Sends LeaveGroup, so that the group can rebalance without waiting for the session timeout. */
 export async function leaveGroup(
   coordinator: GroupCoordinator,
   group: { readonly groupId: string; readonly groupInstanceId: string | null },
@@ -24,9 +24,9 @@ export async function leaveGroup(
   try {
     await coordinator.ask(leaveCall, request, { timeoutMs: LEAVE_MS });
   } catch {
-    // The group finds out by itself when the session is over.
+    // The coordinator removes the member when its session expires.
   }
 }
 
-/** How long it is tried. */
+/** How long LeaveGroup is retried. */
 const LEAVE_MS = 5_000;

@@ -5,7 +5,7 @@ import { startMember } from "../scripted-coordinator.test.ts";
 
 const consumer = { groupProtocol: "consumer" } as const;
 
-test("a member tells what it owns at once, and leaves with an epoch of its own", async () => {
+test("a member acknowledges its assignment immediately, and leaves with epoch -1, or -2 if static", async () => {
   for (const [options, epoch] of [
     [{}, -1],
     [{ groupInstanceId: "one" }, -2],
@@ -27,7 +27,7 @@ test("a fenced member loses its partitions and joins again", async () => {
   assert.deepEqual(owner.told, ["lost t-0 t-1", "assigned t-0 t-1"]);
 });
 
-test("a static member waits for its place while another one has it", async () => {
+test("a static member retries while another member still holds its instance id", async () => {
   const { brokers, coordinator, owner, member, pass } = await startMember(consumer);
   await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test" }));
   const held = Array.from({ length: 5 }, () => "UNRELEASED_INSTANCE_ID" as const);
@@ -39,7 +39,7 @@ test("a static member waits for its place while another one has it", async () =>
   assert.deepEqual(owner.told, ["revoked t-0 t-1", "assigned t-0 t-1"]);
 });
 
-test("a commit with an old epoch asks for the new one, and is tried again", async () => {
+test("a commit with a stale epoch triggers a heartbeat and is retried", async () => {
   const { brokers, coordinator, member } = await startMember(consumer);
   coordinator.fail(apis.OffsetCommit, "STALE_MEMBER_EPOCH");
   const heartbeatCount = coordinator.heartbeats.length;
@@ -48,7 +48,7 @@ test("a commit with an old epoch asks for the new one, and is tried again", asyn
   assert.equal(coordinator.heartbeats.length, heartbeatCount + 1);
 });
 
-test("a heartbeat that is lost with its connection is repeated in full", async () => {
+test("a heartbeat that is lost in a disconnect is retried without losing partitions", async () => {
   const { coordinator, owner, pass } = await startMember(consumer);
   coordinator.fail(apis.ConsumerGroupHeartbeat, "hang-up");
   await pass(6_000);
@@ -56,7 +56,7 @@ test("a heartbeat that is lost with its connection is repeated in full", async (
   assert.equal(coordinator.heartbeats.at(-1)?.memberEpoch, 1);
 });
 
-test("a member that leaves before the answer to its first heartbeat says goodbye, too", async () => {
+test("a member that leaves before its first heartbeat response still sends a leave heartbeat", async () => {
   const { brokers, coordinator, member, pass } = await startMember(consumer);
   await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test" }));
   coordinator.fail(apis.ConsumerGroupHeartbeat, "silent");
@@ -67,7 +67,7 @@ test("a member that leaves before the answer to its first heartbeat says goodbye
   assert.equal(coordinator.heartbeats.at(-1)?.memberEpoch, -1);
 });
 
-test("an answer that comes after the member has left makes it no member again", async () => {
+test("a heartbeat response that arrives after the member has left is ignored", async () => {
   const { brokers, coordinator, member, pass } = await startMember(consumer);
   await pass(3_990);
   const heartbeatCount = coordinator.heartbeats.length;

@@ -128,7 +128,7 @@ export class ConsumerProtocolMember implements GroupMember {
       ...options,
       member: () => this.metadata,
       mayPass: (error) => {
-        // A heartbeat brings the new epoch, or says that the membership is over.
+        // A heartbeat returns the new epoch, or shows that the membership has ended.
         if (MEMBERSHIP_ERRORS.has(error)) this.#heartbeats.hurry();
         return error === "STALE_MEMBER_EPOCH";
       },
@@ -185,7 +185,7 @@ export class ConsumerProtocolMember implements GroupMember {
       const response = await this.#coordinator.ask(heartbeatCall, request, {
         timeoutMs: HEARTBEAT_TIMEOUT_MS,
       });
-      // The member has left meanwhile.
+      // The member left while the request was in flight.
       if (!this.#rules.needsHeartbeats) return;
       const error = errorByCode(response.errorCode);
       owner.heartbeatAnswered?.(error, sentMs);
@@ -215,7 +215,7 @@ export class ConsumerProtocolMember implements GroupMember {
       await clock.after(settings.retryBackoffMs);
       return;
     }
-    // It passes when the one before has left, or its session is over.
+    // The error clears when the previous instance leaves or its session expires.
     this.#rules.unanswered();
     this.#errorReporter.failed(
       `another member still has groupInstanceId ${settings.groupInstanceId}.`,
@@ -233,7 +233,7 @@ export class ConsumerProtocolMember implements GroupMember {
   async #sayGoodbye(isForGood: boolean): Promise<void> {
     const { groupId, groupInstanceId: instanceId } = this.#options.settings;
     const { memberEpoch: epoch, needsHeartbeats } = this.#rules;
-    // The coordinator may have let it in already, though the answer is still on its way.
+    // The coordinator may have added the member already, with the response still in flight.
     const isMember = epoch > 0 || (needsHeartbeats && this.#heartbeats.isBeating);
     this.#heartbeats.stop();
     this.#rules.ended();
@@ -244,7 +244,7 @@ export class ConsumerProtocolMember implements GroupMember {
     try {
       await this.#coordinator.ask(heartbeatCall, request, { timeoutMs: HEARTBEAT_TIMEOUT_MS });
     } catch {
-      // The group finds out by itself when the session is over.
+      // The coordinator removes the member when its session expires.
     }
   }
 }

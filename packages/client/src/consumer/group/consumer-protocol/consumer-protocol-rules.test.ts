@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ConsumerProtocolRules } from "./consumer-protocol-rules.ts";
 
-/** A member, and what its coordinator hears and says. Topic ids are names in capitals. */
+/** Drives the state machine of one member. A topic's id is its name in upper case. */
 class Talk {
   readonly known = new Set(["T", "U"]);
   nowMs = 0;
@@ -21,7 +21,7 @@ class Talk {
     this.rules.start();
   }
 
-  /** Takes all steps that need no coordinator, and names them. */
+  /** Runs all steps that need no coordinator, and returns their descriptions. */
   steps(): string {
     const taken: string[] = [];
     for (;;) {
@@ -33,7 +33,9 @@ class Talk {
     }
   }
 
-  /** Sends a heartbeat; the answer has an assignment like "T:0,1 U:0". Returns what was said. */
+  /**
+   * Exchanges a heartbeat, with an assignment such as "T:0,1 U:0". Returns the request's fields.
+   */
   beat(memberEpoch: number, assignment?: string): object {
     const { request, picture } = this.rules.heartbeat();
     const given = assignment?.split(" ").filter((text) => text !== "");
@@ -72,7 +74,7 @@ const joining = {
   topicPartitions: [],
 };
 
-test("the first heartbeat says everything, later ones what is new", () => {
+test("the first heartbeat has all fields, and later ones only the changed fields", () => {
   const talk = new Talk();
   assert.deepEqual(talk.beat(1, "T:0,1"), joining);
   assert.equal(talk.steps(), "assign t-0 t-1, wait");
@@ -83,8 +85,8 @@ test("the first heartbeat says everything, later ones what is new", () => {
   assert.deepEqual(talk.beat(1), { memberEpoch: 1 });
 });
 
-test("a new member that is given nothing waits for a while before it says so", () => {
-  // A coordinator may not know a topic yet that was just created.
+test("a new member with an empty assignment waits before it reports the assignment", () => {
+  // The coordinator may not know a newly created topic yet.
   const talk = new Talk();
   talk.beat(1, "");
   assert.equal(talk.steps(), "wait");
@@ -101,7 +103,7 @@ test("a new member that is given nothing waits for a while before it says so", (
   assert.ok(!surplus.rules.isAwaitingAssignment);
 });
 
-test("a revocation is acknowledged when it is over, not before", () => {
+test("a revocation is acknowledged only after it has completed", () => {
   const talk = new Talk();
   talk.beat(1, "T:0,1");
   talk.steps();
@@ -116,7 +118,7 @@ test("a revocation is acknowledged when it is over, not before", () => {
   assert.deepEqual(talk.beat(2), { memberEpoch: 1, topicPartitions: owned });
 });
 
-test("a fenced member is silent until its partitions are lost, then joins again", () => {
+test("a fenced member sends no heartbeat until its lost partitions are handled, then rejoins", () => {
   for (const error of ["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID", "GROUP_ID_NOT_FOUND"] as const) {
     const talk = new Talk();
     talk.beat(1, "T:0");
@@ -128,7 +130,7 @@ test("a fenced member is silent until its partitions are lost, then joins again"
   }
 });
 
-test("a member that is fenced while its owner is busy loses all partitions before it joins", () => {
+test("a member that is fenced during a callback loses all partitions before it rejoins", () => {
   for (const [assignment, lost] of [
     ["T:0", "lose t-0, wait"],
     ["T:0,1,2", "lose t-0 t-1 t-2, wait"],
@@ -147,7 +149,7 @@ test("a member that is fenced while its owner is busy loses all partitions befor
   }
 });
 
-test("after a heartbeat without an answer everything is said again", () => {
+test("after a heartbeat without a response, all fields are sent again", () => {
   const talk = new Talk();
   talk.beat(1, "T:0");
   talk.steps();
@@ -156,7 +158,7 @@ test("after a heartbeat without an answer everything is said again", () => {
   assert.deepEqual(talk.beat(1), { ...joining, memberEpoch: 1, topicPartitions });
 });
 
-test("a new subscription is followed by an assignment, be it the same", () => {
+test("a subscription change is followed by an assign step, even if the assignment is unchanged", () => {
   const talk = new Talk();
   talk.beat(1, "T:0");
   talk.steps();
@@ -164,7 +166,7 @@ test("a new subscription is followed by an assignment, be it the same", () => {
   talk.beat(1);
   assert.equal(talk.steps(), "wait");
   assert.ok(talk.rules.subscribe({ names: ["t", "u"], pattern: null }));
-  // The coordinator puts the assignment off.
+  // The coordinator delays the assignment.
   talk.beat(1);
   assert.equal(talk.steps(), "wait");
   talk.beat(2, "T:0 U:0");
@@ -176,7 +178,7 @@ test("a new subscription is followed by an assignment, be it the same", () => {
   assert.equal(talk.steps(), "assign, wait");
 });
 
-test("topics whose names are not known yet are assigned when they are", () => {
+test("a topic with an unknown id is assigned once its name is resolved", () => {
   const talk = new Talk();
   talk.beat(1, "T:0 V:0");
   assert.equal(talk.steps(), "assign t-0, wait");
@@ -188,7 +190,7 @@ test("topics whose names are not known yet are assigned when they are", () => {
   assert.equal(other.steps(), "wait");
 });
 
-test("names in place of an expression take it back with an empty one", () => {
+test("switching from a pattern to topic names sends an empty regex to clear the pattern", () => {
   const talk = new Talk();
   talk.rules.subscribe({ names: [], pattern: "t.*" });
   talk.beat(1);
@@ -197,7 +199,7 @@ test("names in place of an expression take it back with an empty one", () => {
   assert.deepEqual(talk.beat(1), { memberEpoch: 1, ...subscription });
 });
 
-test("an error that no retry mends takes the partitions, and ends the membership", () => {
+test("a fatal error loses the partitions and ends the membership", () => {
   const talk = new Talk();
   talk.beat(1, "T:0");
   talk.steps();
@@ -205,7 +207,7 @@ test("an error that no retry mends takes the partitions, and ends the membership
   assert.equal(talk.steps(), "lose t-0, fail");
 });
 
-test("a cluster without the consumer protocol is named, with what to set", () => {
+test("the error for a cluster without the consumer protocol names the option to change", () => {
   const talk = new Talk();
   talk.rules.refused("UNSUPPORTED_VERSION", 0);
   const step = talk.rules.next();

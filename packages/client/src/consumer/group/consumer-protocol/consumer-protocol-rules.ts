@@ -133,7 +133,7 @@ export class ConsumerProtocolRules {
       this.#isUnsettled = true;
       this.#firstAnswerMs = undefined;
     }
-    // An empty expression takes an earlier one back.
+    // An empty regex clears an earlier pattern subscription.
     this.#noPattern = this.#subscription.pattern === null ? this.#noPattern : "";
     this.#subscription = subscription;
     return isNews;
@@ -236,7 +236,7 @@ export class ConsumerProtocolRules {
   }
 
   refused(error: ErrorName, memberEpoch: number): void {
-    // The answer to a request of an earlier epoch says nothing of this one.
+    // Ignore an error for a request that was sent in an earlier epoch.
     if (memberEpoch !== this.#memberEpoch) return;
     // The group may have been deleted or converted while this member was unreachable.
     const isGroupGone = error === "GROUP_ID_NOT_FOUND" && memberEpoch > 0;
@@ -262,7 +262,7 @@ export class ConsumerProtocolRules {
   }
 
   #forget(): void {
-    // The owner may be busy with an assignment: that is lost, too, when it is done.
+    // An assignment that the owner is still applying is also lost, once it has been applied.
     this.#isLost ||= this.#memberEpoch > 0;
     this.#memberEpoch = 0;
     this.#target = null;

@@ -5,16 +5,16 @@ import type { StickyGroup, StickyMember } from "./sticky-member.ts";
 
 export type Shares = Map<string, Set<DividedPartition>>;
 
-/** A division, and whose partitions go to which other member. */
+/** An assignment, and the partitions that change owner. */
 export interface StickyDivision {
   readonly shares: Shares;
-  /** Partitions that another member had, with the member that is to have them now. */
+  /** Partitions that another member owned, mapped to their new owner. */
   readonly moving: ReadonlyMap<DividedPartition, string>;
 }
 
 /**
- * Divides partitions among members that all read the same topics. Each gets `least` partitions, and
- * `largerCount` of them one more; everybody keeps as much of its own as fits into that.
+ * Assigns partitions to members with identical subscriptions. Each member gets `least` partitions,
+ * and `largerCount` members get one more. Members keep as many owned partitions as this allows.
  */
 export function divideEqually(group: StickyGroup, table: PartitionTable): StickyDivision {
   return new EqualDivision(group, table).divide();
@@ -26,12 +26,12 @@ class EqualDivision {
   readonly #racks: RackAwareness;
   readonly #shares: Shares;
   readonly #moving = new Map<DividedPartition, string>();
-  /** What members had to give up, with those members. */
+  /** Partitions taken from their owners, mapped to the previous owner. */
   readonly #givenUp = new Map<DividedPartition, string>();
   readonly #least: number;
   readonly #largerCount: number;
   #largerSoFar = 0;
-  /** Members with fewer than the least, and those with exactly that which may get one more. */
+  /** Members below the minimum quota, and members at the minimum that may get one more. */
   #short: StickyMember[] = [];
   #even: StickyMember[] = [];
 
@@ -59,7 +59,7 @@ class EqualDivision {
     return { shares: this.#shares, moving: this.#moving };
   }
 
-  /** What a member keeps of its own. */
+  /** Returns the owned partitions that a member keeps. */
   #keep(member: StickyMember): DividedPartition[] {
     const { disputed } = this.#group;
     const own: DividedPartition[] = [];
@@ -87,13 +87,15 @@ class EqualDivision {
     return this.#least;
   }
 
-  /** One more member has more than the least; when all those are found, the others are full. */
+  /**
+   * Counts a member above the minimum quota. Once all extras are used, no other member may grow.
+   */
   #grown(): void {
     this.#largerSoFar += 1;
     if (!this.#mayGrow) this.#even = [];
   }
 
-  /** Gives partitions to members nearby, in turn; returns those that found none. */
+  /** Assigns partitions round-robin to same-rack members. Returns the partitions that are left. */
   #fillNearby(open: readonly DividedPartition[]): DividedPartition[] {
     let turn = 0;
     return open.filter((partition) => {
@@ -119,7 +121,7 @@ class EqualDivision {
     });
   }
 
-  /** -1 when none of them stands near the partition. */
+  /** Returns the index of the next member in a rack of the partition, or -1 if there is none. */
   #nearest(members: readonly StickyMember[], partition: DividedPartition, from: number): number {
     for (let step = 0; step < members.length; step += 1) {
       const index = (from + step) % members.length;
@@ -128,7 +130,7 @@ class EqualDivision {
     return -1;
   }
 
-  /** Gives the rest in turn to members that are short, then one each to the even ones. */
+  /** Assigns the rest round-robin to members below the minimum, then one each to the others. */
   #fill(open: readonly DividedPartition[]): void {
     let turn = 0;
     for (const partition of open) {
@@ -142,7 +144,7 @@ class EqualDivision {
     }
   }
 
-  /** Returns how many the member has now. */
+  /** Assigns a partition, and returns the member's new partition count. */
   #give(partition: DividedPartition, { memberId }: StickyMember): number {
     const share = this.#shares.get(memberId)!;
     share.add(partition);

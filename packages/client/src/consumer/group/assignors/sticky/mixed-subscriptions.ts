@@ -6,9 +6,9 @@ import { RackAwareness } from "./rack-awareness.ts";
 import type { StickyGroup, StickyMember } from "./sticky-member.ts";
 
 /**
- * Divides partitions among members that read different topics, as evenly as that allows. Everybody
- * keeps its own; what is free goes to whoever has least; then partitions move from members with
- * many to members with few, until no movement makes it more even.
+ * Assigns partitions to members with different subscriptions, as evenly as possible. Members keep
+ * their owned partitions, and unowned ones go to the least loaded subscriber. Partitions then move
+ * from more loaded to less loaded members until no move improves the balance.
  */
 export function divideMixed(group: StickyGroup, table: PartitionTable): Shares {
   return new MixedDivision(group, table).divide();
@@ -19,7 +19,7 @@ class MixedDivision {
   readonly #racks: RackAwareness;
   readonly #members: readonly StickyMember[];
   readonly #readers = new Map<string, StickyMember[]>();
-  /** Partitions of topics with few readers first. */
+  /** All partitions, starting with the topics that have the fewest subscribers. */
   readonly #partitions: readonly DividedPartition[];
   readonly #movements = new Movements();
   readonly #before: ReadonlyMap<DividedPartition, StickyMember>;
@@ -58,7 +58,7 @@ class MixedDivision {
     return shares;
   }
 
-  /** Returns whether some member has to give up a partition of its own. */
+  /** Lets members keep their owned partitions. Returns whether any had to be revoked. */
   #keepOwn(): boolean {
     let hasGivenUp = false;
     for (const member of this.#members) {
@@ -82,7 +82,7 @@ class MixedDivision {
     return this.#counts.get(member)!;
   }
 
-  /** Each partition that is free goes to the reader with the fewest. */
+  /** Assigns each unassigned partition to the subscriber with the fewest partitions. */
   #giveOut(
     partitions: readonly DividedPartition[],
     isAllowed: (member: StickyMember, partition: DividedPartition) => boolean,
@@ -109,7 +109,9 @@ class MixedDivision {
     return least;
   }
 
-  /** Moves partitions, first those that nobody had; takes it back when it was of no use. */
+  /**
+   * Rebalances, moving previously unowned partitions first. Reverts if the balance is no better.
+   */
   #even(isNew: boolean, open: readonly DividedPartition[]): void {
     const isShared = (partition: DividedPartition): boolean =>
       this.#readersOf(partition).length > 1;
@@ -128,12 +130,12 @@ class MixedDivision {
     return [...member.topics].some((topic) => this.#readers.get(topic)!.length > 1);
   }
 
-  /** How many partitions its topics have together. */
+  /** Returns the total partition count of the member's topics. */
   #countMaxOf({ topics }: StickyMember): number {
     return [...topics].reduce((sum, topic) => sum + this.#table.of(topic).length, 0);
   }
 
-  /** Goes over the partitions until nothing moves any more; returns whether anything did. */
+  /** Moves partitions until a full pass changes nothing. Returns whether any partition moved. */
   #move(partitions: readonly DividedPartition[], movable: readonly StickyMember[]): boolean {
     let hasMoved = false;
     for (let isMoving = true; isMoving;) {
@@ -150,7 +152,7 @@ class MixedDivision {
     return hasMoved;
   }
 
-  /** Whoever had it before, else the reader with the fewest; undefined when it is well placed. */
+  /** Returns the previous owner or the least loaded subscriber, if a move improves the balance. */
   #betterOwner(partition: DividedPartition): StickyMember | undefined {
     const count = this.#countOf(this.#owners.get(partition)!);
     const hasRoom = (member: StickyMember): boolean => count > this.#countOf(member) + 1;
@@ -167,7 +169,7 @@ class MixedDivision {
     this.#give(best, target);
   }
 
-  /** Whether no member could have a partition of another one that has two more. */
+  /** Returns whether no member can take a partition from one with at least two more partitions. */
   #isEven(movable: readonly StickyMember[]): boolean {
     const counts = movable.map((member) => this.#countOf(member));
     if (Math.min(...counts) >= Math.max(...counts) - 1) return true;
@@ -184,7 +186,7 @@ class MixedDivision {
   }
 }
 
-/** Who had what in earlier generations than the newest: members that were away for a while. */
+/** Returns the owners from older generations, which are members that missed a rebalance. */
 function ownersBefore(
   members: readonly StickyMember[],
   table: PartitionTable,
@@ -205,7 +207,7 @@ function ownersBefore(
   return owners;
 }
 
-/** The differences between all pairs of members, summed up. */
+/** Returns the sum of the partition count differences over all pairs of members. */
 function unevenness(
   members: readonly StickyMember[],
   counts: ReadonlyMap<StickyMember, number>,

@@ -7,9 +7,9 @@ interface Movement {
 }
 
 /**
- * Partitions that went from one member to another while a division was made even. Where one of the
- * same topic went the opposite way, that one is taken back instead, so that members do not exchange
- * partitions for nothing.
+ * Tracks the partitions moved during balancing. If a partition of the same topic moved in the
+ * opposite direction, that move is undone instead, so that members do not swap partitions
+ * needlessly.
  */
 export class Movements {
   readonly #moved = new Map<DividedPartition, Movement>();
@@ -20,7 +20,7 @@ export class Movements {
     if (origin !== to) this.#moved.set(partition, { from: origin, to });
   }
 
-  /** What is best moved, when `partition` is to go from one member to the other. */
+  /** Returns the partition to move instead of `partition`, or `partition` itself. */
   bestFor(partition: DividedPartition, { from, to }: Movement): DividedPartition {
     const origin = this.#moved.get(partition)?.from ?? from;
     const opposite = [...this.#moved]
@@ -32,7 +32,7 @@ export class Movements {
   }
 }
 
-/** Java's hash of a `TopicPartition`: where several partitions would do, its order decides. */
+/** Java's `TopicPartition.hashCode`, so that ties are broken in Java's HashMap order. */
 function hashOf({ topic, partition }: DividedPartition): number {
   return (Math.imul(31, 31 + partition) + javaStringHash(topic)) | 0;
 }

@@ -1,13 +1,13 @@
 import type { TopicPartition } from "../../../topic-partition.ts";
 import { compareText, type GroupToAssign } from "../partition-assignor.ts";
 
-/** A partition that is divided. There is one object of each, so that sets tell them apart. */
+/** A partition to assign. Each has exactly one object, so sets can compare by identity. */
 export interface DividedPartition extends TopicPartition {
-  /** Where its replicas stand. */
+  /** The racks of the partition's replicas. */
   readonly racks: ReadonlySet<string>;
 }
 
-/** All partitions that are divided. */
+/** All partitions to assign, by topic. */
 export class PartitionTable {
   readonly #topics: ReadonlyMap<string, readonly DividedPartition[]>;
 
@@ -20,7 +20,7 @@ export class PartitionTable {
     );
   }
 
-  /** By topic and number. */
+  /** All partitions, sorted by topic and partition number. */
   get all(): DividedPartition[] {
     return [...this.#topics]
       .toSorted(([a], [b]) => compareText(a, b))
@@ -31,7 +31,7 @@ export class PartitionTable {
     return this.#topics.get(topic) ?? [];
   }
 
-  /** Those that still exist. */
+  /** Looks up partitions, omitting any that no longer exist. */
   findAll(partitions: readonly TopicPartition[]): DividedPartition[] {
     return partitions.flatMap(({ topic, partition }) => this.of(topic)[partition] ?? []);
   }

@@ -6,7 +6,7 @@ import { PartitionTable, type DividedPartition } from "./partition-table.ts";
 import { decodeStickyUserData, encodeStickyUserData } from "./sticky-user-data.ts";
 import { stickyGroupOf, type Claim, type StickyGroup } from "./sticky-member.ts";
 
-/** Java's `StickyAssignor`: even, and members get again what they had, as far as possible. */
+/** Java's `StickyAssignor`: a balanced assignment that preserves ownership where possible. */
 export const stickyAssignor: PartitionAssignor = {
   name: "sticky",
   userData: encodeStickyUserData,
@@ -14,9 +14,9 @@ export const stickyAssignor: PartitionAssignor = {
 };
 
 /**
- * Java's `CooperativeStickyAssignor`: the same, for members that read on while the group
- * rebalances. What moves is left out at first: its owner gives it back and joins again, and then it
- * is assigned.
+ * Java's `CooperativeStickyAssignor`: the sticky assignment, for members that keep consuming during
+ * a rebalance. A partition that changes owner is left unassigned at first. Its owner revokes it and
+ * rejoins, and the next rebalance assigns it.
  */
 export const cooperativeStickyAssignor: PartitionAssignor = {
   name: "cooperative-sticky",
@@ -37,7 +37,7 @@ export const cooperativeStickyAssignor: PartitionAssignor = {
   },
 };
 
-/** Members older than Kafka 3.2 tell their generation in the user data. */
+/** Members older than Kafka 3.2 send their generation in the user data. */
 function cooperativeClaim({ ownedPartitions, generationId, userData }: SubscribedMember): Claim {
   const isTold = generationId >= 0 || userData === null || userData.length < 4;
   return {
@@ -46,7 +46,7 @@ function cooperativeClaim({ ownedPartitions, generationId, userData }: Subscribe
   };
 }
 
-/** Partitions that their owners have to give back first. */
+/** Partitions that their current owners must revoke first. */
 type Moving = Pick<ReadonlySet<DividedPartition>, "has">;
 
 interface Division {
@@ -80,7 +80,7 @@ function readTheSame(members: readonly SubscribedMember[]): boolean {
   });
 }
 
-/** What other members claim than the one that is to have it. */
+/** Returns the partitions that are claimed, but not by their new owner. */
 function movingIn({ members }: StickyGroup, table: PartitionTable, shares: Shares): Moving {
   const moving = new Set<DividedPartition>();
   for (const { claim } of members) {

@@ -3,29 +3,31 @@ import type { TopicPartition } from "../../../topic-partition.ts";
 import type { SubscribedMember } from "../partition-assignor.ts";
 import type { DividedPartition, PartitionTable } from "./partition-table.ts";
 
-/** What a member had before, by its own words. */
+/** The previous assignment that a member reports. */
 export interface Claim {
   readonly partitions: readonly TopicPartition[];
-  /** The generation that gave it those; -1 when it is not known. */
+  /** The generation of that assignment, or -1 if it is unknown. */
   readonly generationId: number;
 }
 
-/** A member while partitions are divided. */
+/** A member's state during sticky assignment. */
 export interface StickyMember {
   readonly memberId: string;
   readonly rackId: string | null;
-  /** Those of its topics that exist. */
+  /** The subscribed topics that exist. */
   readonly topics: ReadonlySet<string>;
   readonly claim: Claim;
-  /** What it had before and no other member claims with more right. */
+  /**
+   * The claimed partitions for which no other member has a claim of the same or a newer generation.
+   */
   readonly owned: Set<DividedPartition>;
 }
 
-/** The members, and what they had before. */
+/** The members and their resolved claims. */
 export interface StickyGroup {
-  /** In the order of a Java map, which decides who keeps one more than others. */
+  /** In Java's HashMap order, which decides which members keep an extra partition. */
   readonly members: readonly StickyMember[];
-  /** Claimed by two members of one generation: neither can be trusted. */
+  /** Partitions claimed by two members of the same generation. Neither claim is trusted. */
   readonly disputed: ReadonlySet<DividedPartition>;
 }
 
@@ -48,7 +50,7 @@ export function stickyGroupOf(
   return { members, disputed: settleClaims(members, table) };
 }
 
-/** The newer generation wins; returns what two members of the same one claim. */
+/** Resolves claims in favour of the newer generation. Returns the partitions with tied claims. */
 function settleClaims(
   members: readonly StickyMember[],
   table: PartitionTable,
