@@ -1,4 +1,4 @@
-/** The same memory as a Buffer, which KafkaJS's interface has everywhere. */
+/** Wraps bytes in a Buffer without copying, because KafkaJS's API uses Buffers throughout. */
 export function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

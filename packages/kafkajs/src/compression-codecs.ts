@@ -23,12 +23,12 @@ const builtIn: Readonly<Record<number, () => Codec>> = Object.fromEntries(
   ]),
 );
 
-/** By the numbers of `CompressionTypes`. Programs put codecs of their own here. */
+/** Codecs, keyed by `CompressionTypes`. Applications register their own codecs here. */
 export const CompressionCodecs: Record<number, () => Codec> = { ...builtIn };
 
 /**
- * The entry that a program has put in place of the built-in codec; undefined when there is none.
- * Throws KafkaJSNotImplemented for zstd on a Node without it.
+ * Returns the codec that the application registered instead of the built-in one, if any. Throws
+ * KafkaJSNotImplemented for zstd on a Node.js version that lacks it.
  */
 export function customCodec(codec: number): (() => Codec) | undefined {
   const entry = CompressionCodecs[codec];

@@ -1,4 +1,4 @@
-// Plain objects, as in KafkaJS: unlike those of TypeScript, they do not map numbers back to names.
+// Plain objects, as in KafkaJS. Unlike TypeScript enums, they do not map numbers back to names.
 import type * as Declared from "../types/index.js";
 
 type Members<Enum> = { readonly [Name in keyof Enum & string]: Enum[Name] };

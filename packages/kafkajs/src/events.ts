@@ -39,7 +39,7 @@ export class Events {
   readonly #keys: readonly EventKey[];
   readonly #clock: Clock;
   readonly #logger: Logger;
-  /** A list is replaced and never changed, so that a listener may remove itself. */
+  /** The lists are copy-on-write, so that a listener can remove itself during an emit. */
   readonly #listeners = new Map<EventKey, readonly { readonly listener: Listener }[]>();
 
   constructor(kind: ClientKind, clock: Clock, logger: Logger) {
@@ -49,7 +49,7 @@ export class Events {
     this.#logger = logger;
   }
 
-  /** The client's `events`. */
+  /** Returns the value of the client's `events` property. */
   names<Kind extends ClientKind>(): EventNames<
     Kind,
     Kind extends "consumer" ? ConsumerPayloads : ClientPayloads
@@ -57,7 +57,7 @@ export class Events {
     return Object.fromEntries(this.#keys.map((key) => [key, this.#nameOf(key)])) as never;
   }
 
-  /** The client's `on`. */
+  /** Implements the client's `on` method. */
   readonly on = (name: string, listener: Listener): (() => void) => {
     const key = this.#keys.find((each) => this.#nameOf(each) === name);
     const known = this.#keys.map((each) => `${this.#kind}.events.${each}`);
@@ -77,7 +77,7 @@ export class Events {
     return (this.#listeners.get(key)?.length ?? 0) > 0;
   }
 
-  /** Calls the listeners now, and does not wait for them. */
+  /** Calls the listeners synchronously, without awaiting them. */
   emit<Key extends EventKey>(key: Key, payload?: ConsumerPayloads[Key]): void {
     if (!this.hasListeners(key)) return;
     const event = {

@@ -1,4 +1,4 @@
-// The 44 values of KafkaJS. Their types are in ../types.
+// The 44 runtime exports of KafkaJS. Their types are in ../types.
 export { AssignerProtocol } from "./assigners/assigner-protocol.ts";
 export { PartitionAssigners } from "./assigners/partition-assigners.ts";
 export { CompressionCodecs } from "./compression-codecs.ts";

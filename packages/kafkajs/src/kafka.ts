@@ -6,15 +6,15 @@ import { runtimeOf } from "./node/process.ts";
 import { createProducer } from "./producer/create-producer.ts";
 import { rootLogger } from "./root-logger.ts";
 
-/** Not a private field: tracers and containers of dependencies call methods through a Proxy. */
+/** Not a private field, because tracers and dependency injection call methods through a Proxy. */
 const CONTEXT = Symbol("context");
 
 /**
- * A Kafka cluster. Tracers replace these methods on the prototype, and then the functions of the
- * plain objects that they return.
+ * The entry point for a Kafka cluster. Tracers patch these methods on the prototype, and then patch
+ * the plain objects that they return.
  */
 export class Kafka implements Declared.Kafka {
-  /** A function, so that logging a `Kafka` shows no password. */
+  /** A function, so that logging a `Kafka` does not reveal passwords. */
   readonly [CONTEXT]: () => KafkaContext;
 
   constructor(config: Declared.KafkaConfig) {

@@ -11,7 +11,7 @@ const defaults = {
   maxRetryTime: 30_000,
   factor: 0.2,
 };
-/** KafkaJS has these under NODE_ENV=test, and the timeouts of its users' tests count on them. */
+/** KafkaJS's defaults under NODE_ENV=test. The timeouts of application tests depend on them. */
 const defaultsInTests = {
   retries: 15,
   initialRetryTime: 50,
@@ -21,18 +21,18 @@ const defaultsInTests = {
 };
 
 export interface AttemptOptions {
-  /** Whether a translated error is worth a retry. Others are thrown as they are. */
+  /** Returns whether to retry a translated error. Other errors are thrown unwrapped. */
   readonly mayPass: (error: Error) => boolean;
-  /** Ends the wait between two attempts, with the signal's reason. */
+  /** Aborts the backoff between attempts, with the signal's reason. */
   readonly signal: AbortSignal;
 }
 
-/** KafkaJS's `retry` option: a number of retries, with waits that grow. */
+/** Implements KafkaJS's `retry` option: a limited number of retries with exponential backoff. */
 export class RetryPolicy {
   readonly options: typeof defaults & RetryOptions;
   readonly #runtime: Pick<Runtime, "clock" | "random">;
 
-  /** Later layers win. A field that is undefined counts as left out. */
+  /** Later layers override earlier ones. An undefined field is treated as omitted. */
   constructor(
     runtime: Pick<Runtime, "clock" | "random">,
     ...layers: readonly (RetryOptions | undefined)[]
@@ -47,7 +47,7 @@ export class RetryPolicy {
     };
   }
 
-  /** The wait after a failed attempt; the first one is 0. */
+  /** Returns the backoff after a failed attempt. Attempts are numbered from 0. */
   readonly backoffMsAfter = (attempt: number): number => {
     const { initialRetryTime, multiplier, maxRetryTime, factor } = this.options;
     const jitter = 1 + factor * (2 * this.#runtime.random.next() - 1);
@@ -56,7 +56,7 @@ export class RetryPolicy {
     return Math.min(maxRetryTime, Math.ceil(exponentialBackoffMs(attempt, backoff) * jitter));
   };
 
-  /** The error after the last attempt. */
+  /** Returns the error to throw after the last attempt. */
   exceeded(cause: Error): KafkaJSNumberOfRetriesExceeded {
     const retryCount = this.options.retries;
     return new KafkaJSNumberOfRetriesExceeded(cause, {
@@ -77,7 +77,7 @@ export class RetryPolicy {
         if (!mayPass(error)) throw error;
         if (retryCount >= this.options.retries) throw this.exceeded(error);
       }
-      // A signal of its own: Node warns of more than ten listeners on one.
+      // Use a derived signal, because Node warns about more than ten listeners on one signal.
       await this.#runtime.clock.after(this.backoffMsAfter(retryCount), AbortSignal.any([signal]));
     }
   }

@@ -3,7 +3,7 @@ import type { KafkaConfig, Logger, logLevel as Level } from "../types/index.js";
 import { logLevel } from "./enums.ts";
 import { environment, printEntry } from "./node/process.ts";
 
-/** The logger of one `Kafka`, from which those of its parts are made. */
+/** Creates the root logger of a `Kafka`, from which namespaced loggers are derived. */
 export function rootLogger(
   config: Pick<KafkaConfig, "logLevel" | "logCreator">,
   clock: Pick<Clock, "nowMs">,

@@ -1,6 +1,6 @@
 import type { Clock } from "@naru/runtime";
 
-/** Waits until `work` has settled, however it did, and for `timeoutMs` at most. */
+/** Waits until `work` resolves or rejects, for at most `timeoutMs`. Never rejects. */
 export async function within(
   clock: Clock,
   timeoutMs: number,

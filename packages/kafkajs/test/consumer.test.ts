@@ -4,7 +4,7 @@ import { PartitionAssigners, type EachBatchPayload } from "@naru/kafkajs";
 import { payloads } from "./observations.ts";
 import { groupId, into, inWorld, topic } from "./test-cluster.ts";
 
-test("a handler that takes longer than session and rebalanceTimeout stays in its group", () =>
+test("a handler that outlasts sessionTimeout and rebalanceTimeout keeps its group membership", () =>
   inWorld(async (world) => {
     let calls = 0;
     const consumer = await world.member(
@@ -18,7 +18,7 @@ test("a handler that takes longer than session and rebalanceTimeout stays in its
     assert.deepEqual([calls, joins, (await world.committed())[0]], [1, [], "1"]);
   }));
 
-test("a handler that a rebalance has given up on is stale, and commits nothing", () =>
+test("a handler that outlasts a rebalance is stale and cannot commit", () =>
   inWorld(async (world) => {
     const config = { rebalanceTimeout: 10_000 };
     let stuck: EachBatchPayload | undefined;
@@ -36,7 +36,7 @@ test("a handler that a rebalance has given up on is stale, and commits nothing",
     assert.equal((await world.committed())[0], "1");
   }));
 
-test("a member that is cut off hands out nothing after its session, and goes on later", () =>
+test("a disconnected member stops delivering when its session expires, and resumes after reconnecting", () =>
   inWorld(async (world) => {
     await world.send("x".repeat(20));
     const offsets = new Set<string>();
@@ -52,7 +52,7 @@ test("a member that is cut off hands out nothing after its session, and goes on 
     await world.until(() => offsets.size === 20);
   }));
 
-test("a consumer whose cluster is gone crashes with restart, and reads on when it is back", () =>
+test("a consumer emits CRASH with restart while the cluster is down, and resumes when it is back", () =>
   inWorld(async (world) => {
     const values: string[] = [];
     const crashes = payloads(await world.member(into(values), { sessionTimeout: 6_000 }), "CRASH");
@@ -65,7 +65,7 @@ test("a consumer whose cluster is gone crashes with restart, and reads on when i
     await world.until(() => values.length);
   }));
 
-test("a consumer disconnects within seconds while its broker is silent", () =>
+test("a consumer disconnects within seconds while its broker is unreachable", () =>
   inWorld(async (world) => {
     let isCut = false;
     await world.send("a");
@@ -82,7 +82,7 @@ test("a consumer disconnects within seconds while its broker is silent", () =>
     assert.ok((await world.timeOf(() => consumer.disconnect())) < 9_000);
   }));
 
-test("a consumer that is disconnected during its crash does not start anew", () =>
+test("a consumer that is disconnected during a crash does not restart", () =>
   inWorld(async (world) => {
     const restartOnFailure = (): Promise<boolean> => consumer.disconnect().then(() => true);
     const consumer = await world.member(
@@ -95,7 +95,7 @@ test("a consumer that is disconnected during its crash does not start anew", () 
     assert.deepEqual([crashes.map(({ restart }) => restart), joins], [[false], []]);
   }));
 
-test("a partition that is busy, or was paused, does not wait for the fetch of idle ones", () =>
+test("a busy or resumed partition is not delayed by the long poll of idle partitions", () =>
   inWorld(async (world) => {
     let count = 0;
     const consumer = await world.member({
@@ -112,7 +112,7 @@ test("a partition that is busy, or was paused, does not wait for the fetch of id
     assert.ok((await world.timeOf(sendAndRead)) < 250);
   }));
 
-test("a seek to -1 goes to the end, whatever fromBeginning says", () =>
+test("a seek to -1 goes to the log end, regardless of fromBeginning", () =>
   inWorld(async (world) => {
     const values: string[] = [];
     await world.send("ab");
@@ -123,7 +123,7 @@ test("a seek to -1 goes to the end, whatever fromBeginning says", () =>
     assert.deepEqual(values, ["c"]);
   }));
 
-test("a topic that is made anew while a handler runs is read from its beginning", () =>
+test("a topic that is recreated while a handler runs is read from its beginning", () =>
   inWorld(async (world) => {
     const values: string[] = [];
     await world.send("a");
@@ -143,7 +143,7 @@ test("a topic that is made anew while a handler runs is read from its beginning"
     assert.deepEqual(values, ["a", "x", "y"]);
   }));
 
-test("subscribe waits for the topic that it creates, also without retries", () =>
+test("subscribe waits for an auto-created topic, even with retries: 0", () =>
   inWorld(async (world) => {
     const subscribe = (allowAutoTopicCreation: boolean) =>
       world.kafka
@@ -153,7 +153,7 @@ test("subscribe waits for the topic that it creates, also without retries", () =
     await subscribe(true);
   }));
 
-test("a static member comes back without a rebalance", () =>
+test("a static member rejoins without a rebalance", () =>
   inWorld(async (world) => {
     const first = await world.member({}, { groupInstanceId: "one" });
     const second = await world.member({}, { groupInstanceId: "two" });
@@ -199,7 +199,7 @@ for (const [protocol, config, interrupted] of [
     }));
 }
 
-test("a new group's first record is not passed over by the restart that its failures cause", () =>
+test("a new group's first record is redelivered after its handler crashes the consumer", () =>
   inWorld(async (world) => {
     let calls = 0;
     const consumer = world.kafka.consumer({ groupId, retry: { retries: 0 } });
@@ -209,7 +209,7 @@ test("a new group's first record is not passed over by the restart that its fail
     await world.until(() => calls === 2);
   }));
 
-test("batches that handlers have do not keep other partitions from being fetched", () =>
+test("batches being processed do not count against maxBytes for other partitions", () =>
   inWorld(async (world) => {
     const running = new Set<number>();
     for (const partition of [0, 1, 2, 3]) await world.send("abcdefgh", partition);
@@ -223,7 +223,7 @@ test("batches that handlers have do not keep other partitions from being fetched
     await world.until(() => running.size === 4);
   }));
 
-test("partitions with a backlog take turns when two of them fill maxBytes", () =>
+test("partitions with a backlog are fetched round-robin when two of them fill maxBytes", () =>
   inWorld(async (world) => {
     const order: number[] = [];
     for (let index = 0; index < 20; index += 1) await world.send("abcdefgh", index % 4);
@@ -238,7 +238,7 @@ test("partitions with a backlog take turns when two of them fill maxBytes", () =
     assert.equal(new Set(order).size, 4, order.join());
   }));
 
-test("a topic that is deleted under its handler holds up no other topic", () =>
+test("a topic that is deleted while its handler runs does not block other topics", () =>
   inWorld(async (world) => {
     const topics: string[] = [];
     await world.cluster.createTopic("other", { numPartitions: 1 });
@@ -258,7 +258,7 @@ test("a topic that is deleted under its handler holds up no other topic", () =>
     assert.ok((await world.timeOf(() => world.until(() => topics.includes("other")))) < 3_000);
   }));
 
-test("no heartbeat follows another sooner than heartbeatInterval", () =>
+test("heartbeats are at least heartbeatInterval apart", () =>
   inWorld(async (world) => {
     const times: number[] = [];
     const consumer = await world.member({}, { heartbeatInterval: 1_000 });

@@ -1,7 +1,7 @@
-// Goal: under faults an idempotent producer writes each record once and in order, every record is
-// handled, and neither a handler nor a commit passes one that is not.
-// Method: three brokers and three members in virtual time. The seed chooses the group's protocol,
-// the handlers' failures and pauses, and which broker dies or which member restarts when.
+// Goal: under faults, an idempotent producer writes each record once and in order, every record is
+// processed, and neither a handler nor a commit skips an unprocessed record.
+// Method: three brokers and three members in virtual time. The seed selects the group protocol,
+// handler failures and pauses, broker crashes and member restarts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
@@ -23,7 +23,7 @@ const protocols: Partial<ConsumerConfig>[] = [
 ];
 
 for (const seed of seedsOfTest({ first: 1, count: 3 })) {
-  test(`no record is lost or passed over under faults, seed ${seed}`, () =>
+  test(`no record is lost or skipped under faults, seed ${seed}`, () =>
     inWorld((world) => live(world, seed), { seed, brokers: 3 }));
 }
 
@@ -107,7 +107,7 @@ async function live(world: World, seed: number): Promise<void> {
   await Promise.all(members.map((member) => member.disconnect()));
 }
 
-/** Each record's value is the offset that it must get. No send waits for the one before. */
+/** Sends records without awaiting earlier sends. Each value is the record's expected offset. */
 async function write(world: World): Promise<void> {
   const producer = world.kafka.producer({ idempotent: true });
   await producer.connect();

@@ -10,7 +10,7 @@ import { into, inWorld, topic, type World } from "./test-cluster.ts";
 
 const one = (value: string) => ({ topic, messages: [{ value, partition: 0 }] });
 
-/** It has sent "first". */
+/** Returns a connected producer that has sent the value "first". */
 async function producerOf(world: World, config?: ProducerConfig): Promise<Producer> {
   const producer = world.kafka.producer(config);
   await producer.connect();
@@ -37,7 +37,7 @@ test("a send fails after its retries while the broker is down, and the next one 
     assert.deepEqual(await world.cluster.values(topic), ["first", "last"]);
   }));
 
-test("disconnect delivers open sends, and rejects those that would be retried without end", () =>
+test("disconnect delivers pending sends, and rejects those that would be retried forever", () =>
   inWorld(async (world) => {
     const producer = await producerOf(world, { idempotent: true });
     await Promise.all([producer.send(one("open")), producer.disconnect()]);
@@ -50,7 +50,7 @@ test("disconnect delivers open sends, and rejects those that would be retried wi
     await sent;
   }));
 
-test("a send that the broker refuses fails none that shared its batch", () =>
+test("a send that the broker rejects does not fail the other sends in its batch", () =>
   inWorld(async (world) => {
     await world.cluster.createTopic("latest", {
       numPartitions: 1,
@@ -69,7 +69,7 @@ test("a send that the broker refuses fails none that shared its batch", () =>
     assert.equal((await world.cluster.values("latest")).join(""), "acdacd");
   }));
 
-test("sends keep their order behind a slow codec, and a codec that throws fails its send alone", (context) =>
+test("sends keep their order behind a slow codec, and a codec error fails only its own send", (context) =>
   inWorld(async (world) => {
     const builtIn = CompressionCodecs[CompressionTypes.LZ4]();
     context.mock.method(CompressionCodecs, String(CompressionTypes.LZ4) as never, () => ({
@@ -91,7 +91,7 @@ test("sends keep their order behind a slow codec, and a codec that throws fails 
     assert.deepEqual(await world.cluster.values(topic), ["first", "a", "b", "c"]);
   }));
 
-test("the timeout of a send ends the leader's wait for its followers", () =>
+test("the timeout of a send limits the leader's wait for its followers", () =>
   inWorld(
     async (world) => {
       const producer = await producerOf(world, { retry: { retries: 0 } });
@@ -107,7 +107,7 @@ test("the timeout of a send ends the leader's wait for its followers", () =>
     { brokers: 2 },
   ));
 
-test("a transaction whose commit has failed does not keep the next one from beginning", () =>
+test("a new transaction can begin after a commit has failed", () =>
   inWorld(async (world) => {
     const producer = await producerOf(world, { transactionalId: "t" });
     const failed = await producer.transaction();
@@ -122,7 +122,7 @@ test("a transaction whose commit has failed does not keep the next one from begi
     assert.deepEqual(values, ["first", "committed"]);
   }));
 
-test("a producer learns of new partitions after metadataMaxAge, and creates a deleted topic again", () =>
+test("a producer discovers new partitions after metadataMaxAge, and auto-creates a deleted topic", () =>
   inWorld(async (world) => {
     const producer = await producerOf(world, { idempotent: true, metadataMaxAge: 2_000 });
     const admin = world.kafka.admin();
@@ -134,7 +134,7 @@ test("a producer learns of new partitions after metadataMaxAge, and creates a de
     assert.deepEqual(await world.cluster.values(topic), ["again"]);
   }));
 
-test("sends to a partition that was just added arrive, in their order", () =>
+test("sends to a newly added partition are delivered in order", () =>
   inWorld(async (world) => {
     const producer = await producerOf(world);
     await world.clock.after(1_000);

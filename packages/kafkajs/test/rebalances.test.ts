@@ -9,8 +9,8 @@ const config = { rebalanceTimeout: 10_000 };
 const at = (offset: string) => ({ topic, partition: 0, offset });
 
 /**
- * A member without autoCommit whose handler of "a" outlasts two rebalances, after which it has the
- * partition again. `release` lets that handler go on with `rest`.
+ * Starts a member without autoCommit whose handler for "a" outlasts two rebalances, after which the
+ * member owns the partition again. `release` resumes that handler, which then runs `rest`.
  */
 async function overtaken(world: World, rest: (consumer: Consumer) => unknown = () => {}) {
   const values: string[] = [];
@@ -40,7 +40,7 @@ async function overtaken(world: World, rest: (consumer: Consumer) => unknown = (
   return { consumer, release };
 }
 
-test("a handler that a rebalance has given up on can neither commit nor seek its partition", () =>
+test("a handler that outlasts a rebalance can neither commit nor seek its partition", () =>
   inWorld(async (world) => {
     let refusal: unknown;
     const { release } = await overtaken(world, async (consumer) => {
@@ -51,14 +51,14 @@ test("a handler that a rebalance has given up on can neither commit nor seek its
     assert.partialDeepStrictEqual({ ...(refusal as object) }, { type: "REBALANCE_IN_PROGRESS" });
   }));
 
-test("a seek after GROUP_JOIN holds while a handler of the former assignment still runs", () =>
+test("a seek after GROUP_JOIN takes effect even while a handler of the old assignment still runs", () =>
   inWorld(async (world) => {
     const { consumer, release } = await overtaken(world);
     consumer.seek(at("3"));
     assert.equal(await release(), "ad");
   }));
 
-test("heartbeat() throws once a member has been cut off for its whole session", () =>
+test("heartbeat() throws once a member has been disconnected for its whole session timeout", () =>
   inWorld(async (world) => {
     let thrown: unknown;
     await world.send("a");
@@ -76,7 +76,7 @@ test("heartbeat() throws once a member has been cut off for its whole session", 
     assert.match(String(thrown), /rebalancing/);
   }));
 
-test("a commit that has failed is made later, also when no further record comes", () =>
+test("a failed commit is retried later, even if no further record arrives", () =>
   inWorld(async (world) => {
     let killed: Promise<void> | undefined;
     await world.send("a");

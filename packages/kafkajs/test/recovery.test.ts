@@ -17,7 +17,7 @@ async function memberAtEnd(world: World, run: ConsumerRunConfig): Promise<Consum
   return consumer;
 }
 
-test("a record that arrives between two members is read, although no record was committed", () =>
+test("a record produced while the group is empty is delivered, although no record was ever processed", () =>
   inWorld(async (world) => {
     await world.send("a");
     await (await memberAtEnd(world, into([]))).disconnect();
@@ -113,7 +113,7 @@ test("a batch over 64 MiB is read by default, and a lower limit crashes with the
     { config: { "naru.decompressed.batch.max.bytes": 2 ** 27 } },
   ));
 
-// tulios/kafkajs 1582: Amazon MSK reports another principal after the keys of a role have rotated.
+// Amazon MSK reports a new principal after a role's keys rotate (tulios/kafkajs 1582).
 test("a consumer continues without a crash when its principal changes", () =>
   inWorld(
     async (world) => {
@@ -151,7 +151,7 @@ test("a consumer continues without a crash when its principal changes", () =>
     },
   ));
 
-// tulios/kafkajs 1122
+// Covers the scenario of tulios/kafkajs 1122.
 test("a member that a STOP listener runs again shares no partition with the other member", () =>
   inWorld(async (world) => {
     const values: string[] = [];

@@ -14,7 +14,7 @@ export const topic = "orders";
 export const groupId = "billing";
 const LIMIT_MS = 300_000;
 
-/** Runs a program beside a cluster in virtual time, which has the topic with four partitions. */
+/** Runs a test in virtual time, on a cluster that has `topic` with four partitions. */
 export async function inWorld(
   program: (world: World) => Promise<void>,
   options: ClusterOptions = {},
@@ -55,7 +55,7 @@ export class World {
     await producer.disconnect();
   }
 
-  /** Resolves when the member has joined. */
+  /** Starts a consumer, and resolves when it has joined the group. */
   async member(run: ConsumerRunConfig, config: Partial<ConsumerConfig> = {}): Promise<Consumer> {
     const consumer = this.kafka.consumer({ groupId, ...config });
     await consumer.subscribe({ topic, fromBeginning: true });
@@ -78,7 +78,7 @@ export class World {
     }
   }
 
-  /** The virtual milliseconds that a call takes. */
+  /** Returns the duration of a call, in virtual milliseconds. */
   async timeOf(call: () => Promise<unknown>): Promise<number> {
     const beganMs = this.clock.monotonicMs();
     await call();
@@ -86,7 +86,7 @@ export class World {
   }
 }
 
-/** A handler that adds each value to a list. */
+/** Returns a run config whose handler appends each value to a list. */
 export function into(values: string[]): ConsumerRunConfig {
   return { eachMessage: async ({ message }) => void values.push(String(message.value)) };
 }

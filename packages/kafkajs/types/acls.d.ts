@@ -1,4 +1,4 @@
-// The numbers of the enums are those on the wire.
+// Enum values are the protocol's wire values.
 
 export enum AclResourceTypes {
   UNKNOWN = 0,
@@ -58,7 +58,7 @@ export interface Acl {
 
 export type AclEntry = AclResource & Acl;
 
-/** A name, principal or host that is left out matches all. */
+/** An omitted name, principal or host matches any value. */
 export interface AclFilter extends Omit<AclEntry, "resourceName" | "principal" | "host"> {
   resourceName?: string;
   principal?: string;

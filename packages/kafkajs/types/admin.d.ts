@@ -21,7 +21,7 @@ export interface AdminConfig {
   retry?: RetryOptions;
 }
 
-/** A `timeout` is how many milliseconds the controller may take. Default: 5,000. */
+/** The admin client. Each `timeout` is the controller's time limit in ms. Default: 5,000. */
 export type Admin = EventSource<AdminEvents, ClientPayloads> & {
   connect(): Promise<void>;
   disconnect(): Promise<void>;
@@ -32,25 +32,25 @@ export type Admin = EventSource<AdminEvents, ClientPayloads> & {
     brokers: { nodeId: number; host: string; port: number }[];
   }>;
 
-  /** Internal topics included. */
+  /** Lists all topics, including internal ones. */
   listTopics(): Promise<string[]>;
-  /** Without topics, all of them. */
+  /** Returns the metadata of the given topics, or of all topics. */
   fetchTopicMetadata(options?: { topics: string[] }): Promise<{ topics: ITopicMetadata[] }>;
-  /** Resolves to false when a topic exists already. `waitForLeaders` is true by default. */
+  /** Resolves to false if a topic already exists. `waitForLeaders` defaults to true. */
   createTopics(options: {
     topics: ITopicConfig[];
     waitForLeaders?: boolean;
     validateOnly?: boolean;
     timeout?: number;
   }): Promise<boolean>;
-  /** As in KafkaJS, it resolves to undefined. */
+  /** As in KafkaJS, resolves to undefined despite the declared type. */
   createPartitions(options: {
     topicPartitions: ITopicPartitionConfig[];
     validateOnly?: boolean;
     timeout?: number;
   }): Promise<boolean>;
   deleteTopics(options: { topics: string[]; timeout?: number }): Promise<void>;
-  /** Deletes the records before each offset; with "-1" all of them. */
+  /** Deletes the records before each offset. An offset of "-1" deletes all records. */
   deleteTopicRecords(options: TopicOffsets): Promise<void>;
   alterPartitionReassignments(options: {
     topics: PartitionReassignment[];
@@ -63,17 +63,22 @@ export type Admin = EventSource<AdminEvents, ClientPayloads> & {
 
   /** `low` is the log start offset; `high` and `offset` are the last stable offset. */
   fetchTopicOffsets(topic: string): Promise<(PartitionOffset & { low: string; high: string })[]>;
-  /** The first offset at or after a time (milliseconds since 1970), else the partition's end. */
+  /** Returns the first offset at or after a time (ms since the epoch), or else the end offset. */
   fetchTopicOffsetsByTimestamp(topic: string, timestamp?: number): Promise<PartitionOffset[]>;
-  /** A group's offsets, "-1" for none. `resolveOffsets` commits real ones for "-1" and "-2". */
+  /**
+   * Returns a group's committed offsets, with "-1" for none. `resolveOffsets` replaces "-1" and
+   * "-2" with actual offsets, and commits them.
+   */
   fetchOffsets(options: {
     groupId: string;
     topics?: string[];
     resolveOffsets?: boolean;
   }): Promise<{ topic: string; partitions: FetchOffsetsPartition[] }[]>;
-  /** The group must have no members. */
+  /** Commits offsets for a group. The group must have no members. */
   setOffsets(options: TopicOffsets & { groupId: string }): Promise<void>;
-  /** Commits "-2" (earliest) or "-1". Consumers then begin as their `fromBeginning` says. */
+  /**
+   * Commits "-2" (earliest) or "-1" (latest). Consumers then start according to `fromBeginning`.
+   */
   resetOffsets(options: { groupId: string; topic: string; earliest: boolean }): Promise<void>;
 
   listGroups(): Promise<{ groups: GroupOverview[] }>;
@@ -86,7 +91,7 @@ export type Admin = EventSource<AdminEvents, ClientPayloads> & {
     resources: ResourceConfigQuery[];
     includeSynonyms: boolean;
   }): Promise<DescribeConfigResponse>;
-  /** Replaces the whole configuration: keys that are left out go back to their defaults. */
+  /** Replaces the whole configuration. Omitted keys revert to their defaults. */
   alterConfigs(options: { resources: IResourceConfig[]; validateOnly: boolean }): Promise<any>;
 
   createAcls(options: { acl: AclEntry[] }): Promise<boolean>;
@@ -100,14 +105,14 @@ export interface ITopicConfig {
   numPartitions?: number;
   /** Default: the broker's `default.replication.factor`. */
   replicationFactor?: number;
-  /** In place of the two above. */
+  /** Explicit replicas, instead of `numPartitions` and `replicationFactor`. */
   replicaAssignment?: ReplicaAssignment[];
   configEntries?: IResourceConfigEntry[];
 }
 
 export interface ITopicPartitionConfig {
   topic: string;
-  /** Partitions in all, the present ones included. */
+  /** The new total number of partitions. */
   count: number;
   /** The node ids of each new partition's replicas. */
   assignments?: number[][];
@@ -154,7 +159,7 @@ export type GroupDescription = GroupOverview & {
 };
 export type GroupDescriptions = { groups: GroupDescription[] };
 
-/** `AssignerProtocol` decodes the two buffers. */
+/** A group member. Decode its two buffers with `AssignerProtocol`. */
 export type MemberDescription = {
   memberId: string;
   clientId: string;

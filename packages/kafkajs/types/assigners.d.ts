@@ -5,15 +5,17 @@ import type { ProducerBatch } from "./producer";
 import type { Message } from "./records";
 
 export const PartitionAssigners: {
-  /** KafkaJS's own, named "RoundRobinAssigner". It deals out the topics of the group's leader. */
+  /**
+   * KafkaJS's default, "RoundRobinAssigner". Assigns partitions to their subscribers in rotation.
+   */
   roundRobin: PartitionAssigner;
-  /** Not in KafkaJS. Java's "range": a member gets the same partitions of each topic. */
+  /** Not in KafkaJS. Java's "range": a member gets the same partition numbers of each topic. */
   range: PartitionAssigner;
-  /** Not in KafkaJS. Java's "cooperative-sticky": only partitions that move stop (KIP-429). */
+  /** Not in KafkaJS. Java's "cooperative-sticky": only moving partitions are revoked (KIP-429). */
   cooperativeSticky: PartitionAssigner;
 };
 
-/** Called once for each consumer. */
+/** Creates an assigner. Called once for each consumer. */
 export type PartitionAssigner = (consumer: {
   groupId: string;
   logger: Logger;
@@ -23,7 +25,7 @@ export type PartitionAssigner = (consumer: {
 export type Assigner = {
   name: string;
   version: number;
-  /** This member's entry in JoinGroup. */
+  /** Returns this member's protocol entry for JoinGroup. */
   protocol(subscription: { topics: string[] }): GroupState;
   /** Called on the group's leader, with the leader's topics. */
   assign(group: { topics: string[]; members: GroupMember[] }): Promise<GroupMemberAssignment[]>;
@@ -42,7 +44,7 @@ export interface ISerializer<Value> {
   decode(bytes: Buffer): Value | null;
 }
 
-/** Version 0 of Kafka's consumer protocol, under any version number. */
+/** Encodes and decodes the version 0 consumer protocol format, with any version number. */
 export const AssignerProtocol: {
   MemberAssignment: ISerializer<MemberAssignment>;
   MemberMetadata: ISerializer<MemberMetadata>;
@@ -62,11 +64,11 @@ export interface CoordinatorMetadata {
   errorCode: number;
 }
 
-/** The cluster as the assigner's consumer knows it. */
+/** The consumer's view of the cluster, as passed to an assigner. */
 export type Cluster = Pick<Broker, "connect" | "disconnect" | "isConnected"> & {
-  /** Empty for a topic that is neither subscribed to nor a target. */
+  /** Returns an empty list unless the topic is subscribed to or was added as a target topic. */
   findTopicPartitionMetadata(topic: string): PartitionMetadata[];
-  /** These partitions by the node id of their leader. */
+  /** Groups partitions by the node id of their leader. */
   findLeaderForPartitions(topic: string, partitions: number[]): Record<string, number[]>;
   getNodeIds(): number[];
   /** Loads the metadata of a topic, and keeps it fresh. */
@@ -74,12 +76,12 @@ export type Cluster = Pick<Broker, "connect" | "disconnect" | "isConnected"> & {
   addMultipleTargetTopics(topics: string[]): Promise<void>;
   refreshMetadata(): Promise<void>;
   refreshMetadataIfNecessary(): Promise<void>;
-  /** Has the brokers looked up again. One that the cluster still names stays. */
+  /** Refreshes the metadata. The broker is kept if the cluster still lists it. */
   removeBroker(address: { host: string; port: number }): void;
-  /** Asks for all topics. */
+  /** Returns the metadata of all topics. */
   metadata(): Promise<BrokerMetadata>;
   findGroupCoordinatorMetadata(group: { groupId: string }): Promise<CoordinatorMetadata>;
-  /** -2 from the beginning, else -1. */
+  /** Returns -2 (earliest) with `fromBeginning`, otherwise -1 (latest). */
   defaultOffset(topic: { fromBeginning: boolean }): number;
   fetchTopicsOffset(
     topics: (XOR<{ fromBeginning: boolean }, { fromTimestamp: number }> & {
@@ -87,21 +89,21 @@ export type Cluster = Pick<Broker, "connect" | "disconnect" | "isConnected"> & {
       partitions: { partition: number }[];
     })[],
   ): Promise<TopicOffsets[]>;
-  /** These three reject with KafkaJSNotImplemented. */
+  /** This method and the next two reject with KafkaJSNotImplemented. */
   findBroker(node: { nodeId: string }): Promise<Broker>;
   findControllerBroker(): Promise<Broker>;
   findGroupCoordinator(group: { groupId: string }): Promise<Broker>;
 };
 
 export type Without<All, Kept> = Partial<Record<Exclude<keyof All, keyof Kept>, never>>;
-/** The fields of one of the two, and none of the other. */
+/** The fields of exactly one of two types. */
 export type XOR<One, Other> = (One & Without<Other, One>) | (Other & Without<One, Other>);
 
 export interface ApiVersions {
   [apiKey: number]: Record<"minVersion" | "maxVersion", number>;
 }
 
-/** An inner object of KafkaJS. The type is here for programs that name it; no call returns one. */
+/** A KafkaJS internal. The type exists for code that imports it, but no method returns one. */
 export type Broker = Pick<Admin, "connect" | "disconnect" | "listPartitionReassignments"> & {
   isConnected(): boolean;
   apiVersions(): Promise<ApiVersions>;
@@ -143,7 +145,7 @@ export type Broker = Pick<Admin, "connect" | "disconnect" | "listPartitionReassi
   ): Promise<any>;
 };
 
-/** An inner object of KafkaJS, like `Broker`. */
+/** A KafkaJS internal, like `Broker`. */
 export type ConsumerGroup = {
   coordinator: Broker;
   groupId: string;

@@ -1,4 +1,4 @@
-// The numbers of the enums are those on the wire.
+// Enum values are the protocol's wire values.
 
 export enum ConfigResourceTypes {
   UNKNOWN = 0,
@@ -19,9 +19,9 @@ export enum ConfigSource {
 
 export interface ResourceConfigQuery {
   type: ConfigResourceTypes;
-  /** A topic, or the node id of a broker. */
+  /** A topic name, or the node id of a broker. */
   name: string;
-  /** Default: all. */
+  /** The keys to describe. Default: all keys. */
   configNames?: string[];
 }
 
@@ -34,7 +34,7 @@ export interface IResourceConfig extends Omit<ResourceConfigQuery, "configNames"
   configEntries: IResourceConfigEntry[];
 }
 
-/** A value, and the place where it was set. */
+/** A configuration value and its source. */
 export interface ConfigSynonyms {
   configName: string;
   configValue: string;
@@ -42,7 +42,7 @@ export interface ConfigSynonyms {
 }
 
 export interface ConfigEntries extends ConfigSynonyms {
-  /** All places that set it, the winning one first. Empty without `includeSynonyms`. */
+  /** The values from all sources, in order of precedence. Empty without `includeSynonyms`. */
   configSynonyms: ConfigSynonyms[];
   readOnly: boolean;
   isDefault: boolean;

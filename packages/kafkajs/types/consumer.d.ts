@@ -16,59 +16,61 @@ import type { RetryOptions } from "./retry";
 /** Times are in milliseconds. */
 export interface ConsumerConfig {
   groupId: string;
-  /** Not in KafkaJS. A static member keeps its partitions over a restart (KIP-345). */
+  /** Not in KafkaJS. A static member keeps its partitions across a restart (KIP-345). */
   groupInstanceId?: string;
   /**
    * Not in KafkaJS. With "consumer" the coordinator assigns (KIP-848, Kafka 4), and
    * `partitionAssigners`, `sessionTimeout` and `heartbeatInterval` cannot be set.
    */
   groupProtocol?: "classic" | "consumer";
-  /** Best first. Default: `[PartitionAssigners.roundRobin]`. */
+  /** Assigners in order of preference. Default: `[PartitionAssigners.roundRobin]`. */
   partitionAssigners?: PartitionAssigner[];
-  /** The group removes a member that is silent for so long. Default: 30,000. */
+  /** The group removes a member that sends no heartbeat for this long. Default: 30,000. */
   sessionTimeout?: number;
-  /** Heartbeats go on while a handler runs. Default: 3,000. */
+  /** Interval between heartbeats, which continue while a handler runs. Default: 3,000. */
   heartbeatInterval?: number;
-  /** How long a rebalance waits for a running handler at most. Default: 60,000. */
+  /** Maximum time that a rebalance waits for a running handler. Default: 60,000. */
   rebalanceTimeout?: number;
-  /** A broker answers a fetch when it has so many bytes. Default: 1. */
+  /** Minimum bytes that a broker accumulates before it responds to a fetch. Default: 1. */
   minBytes?: number;
   /** How long a broker waits for `minBytes`. Default: 5,000. */
   maxWaitTimeInMs?: number;
-  /** The size of one fetch. Default: 10 MiB. */
+  /** Maximum bytes per fetch response. Default: 10 MiB. */
   maxBytes?: number;
-  /** The size of one batch. Default: 1 MiB. */
+  /** Maximum bytes per partition in a fetch response. Default: 1 MiB. */
   maxBytesPerPartition?: number;
-  /** Not in KafkaJS. Maximum size of a record batch after a built-in codec. Default: 2 GiB. */
+  /** Not in KafkaJS. Maximum decompressed batch size, for built-in codecs. Default: 2 GiB. */
   maxDecompressedBatchBytes?: number;
   /** Whether records of open and aborted transactions are read. Default: false. */
   readUncommitted?: boolean;
-  /** Lets brokers send this consumer to a replica in its rack (KIP-392). */
+  /** The consumer's rack, for fetching from a replica in the same rack (KIP-392). */
   rackId?: string;
-  /** Requests in flight on one connection. Default: no limit. */
+  /** Maximum requests in flight per connection. Default: no limit. */
   maxInFlightRequests?: number;
   /** Whether `subscribe` may create its topics, if the brokers allow it. Default: true. */
   allowAutoTopicCreation?: boolean;
-  /** Partitions and leaders are asked for anew after this. Default: 300,000. */
+  /** Interval between metadata refreshes. Default: 300,000. */
   metadataMaxAge?: number;
   retry?: RetryOptions;
 }
 
 export type Consumer = EventSource<ConsumerEvents, ConsumerPayloads> & {
   connect(): Promise<void>;
-  /** Adds topics, before `run`. A RegExp is matched against the topics of this moment. */
+  /**
+   * Adds topics. Call it before `run`. A RegExp matches only the topics that exist at this time.
+   */
   subscribe(subscription: ConsumerSubscribeTopic | ConsumerSubscribeTopics): Promise<void>;
-  /** Resolves when the group was joined, or the consumer has crashed. It runs on after that. */
+  /** Starts consuming in the background. Resolves after the first join, or after a crash. */
   run(config?: ConsumerRunConfig): Promise<void>;
-  /** Waits for running handlers, commits, and leaves the group. `run` may follow. */
+  /** Waits for running handlers, commits, and leaves the group. `run` can be called again. */
   stop(): Promise<void>;
-  /** Stops, and closes the connections. */
+  /** Stops the consumer and closes its connections. */
   disconnect(): Promise<void>;
-  /** Commits these offsets, and does not change where reading goes on. */
+  /** Commits these offsets without changing the consumer's position. */
   commitOffsets(offsets: TopicPartitionOffsetAndMetadata[]): Promise<void>;
-  /** Goes on at an offset; "-2" is the earliest, "-1" the end. Commits it with `autoCommit`. */
+  /** Seeks to an offset, or to "-2" (earliest) or "-1" (latest). With `autoCommit`, commits it. */
   seek(place: TopicPartitionOffset): void;
-  /** Without `partitions`, all of the topic. It lasts over rebalances, until `resume` or `stop`. */
+  /** Pauses partitions, or whole topics. The pause survives rebalances until `resume` or `stop`. */
   pause(topics: { topic: string; partitions?: number[] }[]): void;
   resume(topics: { topic: string; partitions?: number[] }[]): void;
   /** The assigned partitions that are paused. */
@@ -77,23 +79,23 @@ export type Consumer = EventSource<ConsumerEvents, ConsumerPayloads> & {
   logger(): Logger;
 };
 
-/** `fromBeginning` holds for partitions without a valid committed offset. Default: false. */
+/** `fromBeginning` applies to partitions without a valid committed offset. Default: false. */
 export type ConsumerSubscribeTopics = { fromBeginning?: boolean; topics: Array<RegExp | string> };
 export type ConsumerSubscribeTopic = { fromBeginning?: boolean; topic: RegExp | string };
 
 export type ConsumerRunConfig = {
-  /** Wins over `eachBatch`. */
+  /** Takes precedence over `eachBatch`. */
   eachMessage?: EachMessageHandler;
   eachBatch?: EachBatchHandler;
   /** Whether a batch is resolved when `eachBatch` returns. Default: true. */
   eachBatchAutoResolve?: boolean;
-  /** Handlers that run at once, each for another partition. Default: 1. */
+  /** Maximum number of concurrent handlers, each for a different partition. Default: 1. */
   partitionsConsumedConcurrently?: number;
   /** Whether resolved offsets are committed after each batch. Default: true. */
   autoCommit?: boolean;
-  /** Commits within a batch, too, after so many milliseconds. */
+  /** Also commits during a batch, after this many milliseconds. */
   autoCommitInterval?: number | null;
-  /** Commits within a batch, too, after so many records. */
+  /** Also commits during a batch, after this many records. */
   autoCommitThreshold?: number | null;
 };
 
@@ -104,36 +106,38 @@ export type ConsumerEachBatchPayload = EachBatchPayload;
 
 export interface EachMessagePayload extends TopicPartition {
   message: KafkaMessage;
-  /** Rejects with REBALANCE_IN_PROGRESS when the partition must be given back. Let that pass. */
+  /**
+   * Rejects with REBALANCE_IN_PROGRESS if the partition is being revoked. Do not catch that error.
+   */
   heartbeat(): Promise<void>;
-  /** Pauses this partition; returns the function that resumes it. */
+  /** Pauses this partition, and returns a function that resumes it. */
   pause(): () => void;
 }
 
 export interface EachBatchPayload extends Pick<EachMessagePayload, "heartbeat" | "pause"> {
   batch: Batch;
-  /** Marks this record and all before it as done. The others come again. */
+  /** Marks this record and all earlier ones as processed. Unresolved records are redelivered. */
   resolveOffset(offset: string): void;
-  /** Resolved offsets that are not committed yet, of all partitions. */
+  /** Returns the resolved but uncommitted offsets of all partitions. */
   uncommittedOffsets(): OffsetsByTopicPartition;
-  /** Commits `offsets`; without them the resolved ones, if interval or threshold is reached. */
+  /** Commits `offsets`. By default, commits the resolved offsets if an auto-commit is due. */
   commitOffsetsIfNecessary(offsets?: Offsets): Promise<void>;
-  /** false once the consumer is stopping. */
+  /** Returns false once the consumer is stopping. */
   isRunning(): boolean;
-  /** true after a `seek`, and when the partition has gone: leave the rest of the batch. */
+  /** Returns true after a `seek` or the loss of the partition. Skip the rest of the batch then. */
   isStale(): boolean;
 }
 
-/** The records that one fetch brought from one partition. */
+/** The records that one fetch returned for one partition. */
 export type Batch = TopicPartition & {
   messages: KafkaMessage[];
   highWatermark: string;
-  /** These two count transaction markers and aborted records, which `messages` leaves out. */
+  /** The first and last offsets include markers and aborted records, which `messages` omits. */
   firstOffset(): string | null;
   lastOffset(): string;
-  /** Offsets in the partition after the last one of the batch. */
+  /** The lag behind the high watermark after the batch's last offset. */
   offsetLag(): string;
-  /** Offsets in the partition after the first one of the batch. */
+  /** The lag behind the high watermark after the batch's first offset. */
   offsetLagLow(): string;
   isEmpty(): boolean;
 };

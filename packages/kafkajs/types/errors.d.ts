@@ -1,6 +1,8 @@
 import type { PartitionMetadata, PartitionOffset, TopicPartition } from "./partitions";
 
-/** Most errors extend this. A handler that throws one which is not retriable ends its consumer. */
+/**
+ * The base class of most errors. A handler that throws a non-retriable one crashes its consumer.
+ */
 export class KafkaJSError extends Error {
   constructor(reason: string | Error, options?: KafkaJSErrorMetadata);
   readonly name: string;
@@ -21,11 +23,11 @@ export class KafkaJSNonRetriableError extends KafkaJSError {
   constructor(reason: string | Error);
 }
 
-/** The retries are used up. `cause` is the error of the last attempt. */
+/** The retries are exhausted. `cause` is the error of the last attempt. */
 export class KafkaJSNumberOfRetriesExceeded extends KafkaJSNonRetriableError {
   constructor(reason: string | Error, options?: KafkaJSNumberOfRetriesExceededMetadata);
   readonly retryCount: number;
-  /** The wait that would have come next, in milliseconds. */
+  /** The backoff before the next attempt would have been made, in milliseconds. */
   readonly retryTime: number;
   readonly stack: string;
 }
@@ -34,14 +36,14 @@ export interface KafkaJSNumberOfRetriesExceededMetadata {
   retryTime: number;
 }
 
-/** A broker answered with an error: `code` is its number, `type` its name. */
+/** A broker returned an error. `code` is its numeric code and `type` is its name. */
 export class KafkaJSProtocolError extends KafkaJSError {
   constructor(reason: string | Error);
   readonly type: string;
   readonly code: number;
 }
 
-/** A connection could not be made, or broke. */
+/** A connection could not be established, or was lost. */
 export class KafkaJSConnectionError extends KafkaJSError {
   constructor(reason: string | Error, options?: KafkaJSConnectionErrorMetadata);
   /** host:port */
@@ -52,14 +54,14 @@ export interface KafkaJSConnectionErrorMetadata {
   broker?: string;
 }
 
-/** The broker ended the connection. */
+/** The broker closed the connection. */
 export class KafkaJSConnectionClosedError extends KafkaJSConnectionError {
   constructor(reason: string | Error, address?: { host: string; port: number });
   readonly host: string;
   readonly port: number;
 }
 
-/** No response came within `requestTimeout`. */
+/** No response arrived within `requestTimeout`. */
 export class KafkaJSRequestTimeoutError extends KafkaJSError {
   constructor(reason: string | Error, request?: KafkaJSRequestTimeoutErrorMetadata);
   readonly broker: string;
@@ -101,7 +103,7 @@ export type DeleteGroupsResult = {
 
 export class KafkaJSDeleteGroupsError extends KafkaJSError {
   constructor(reason: string | Error, groups?: KafkaJSDeleteGroupsErrorGroups[]);
-  /** Those that were not deleted. */
+  /** The groups that were not deleted. */
   readonly groups: DeleteGroupsResult[];
 }
 export interface KafkaJSDeleteGroupsErrorGroups {
@@ -145,7 +147,7 @@ export class KafkaJSTimeout extends KafkaJSError {
   constructor(reason?: string | Error);
 }
 
-// The classes below are never thrown here. Programs may still name them.
+// The classes below are never thrown. They exist because applications may import them.
 
 export class KafkaJSOffsetOutOfRange extends KafkaJSProtocolError {
   constructor(reason: string | Error, place?: KafkaJSOffsetOutOfRangeMetadata);

@@ -1,4 +1,4 @@
-// Times are in milliseconds; those whose names end in "At" count from 1970.
+// Times are in milliseconds. Fields whose names end in "At" are Unix timestamps.
 import type { Offsets, TopicPartition } from "./partitions";
 
 export type ValueOf<Table> = Table[keyof Table];
@@ -7,16 +7,16 @@ export interface InstrumentationEvent<Payload> {
   type: string;
   payload: Payload;
   timestamp: number;
-  /** Counts the events of the process. It is a number, though KafkaJS declares it as text. */
+  /** A process-wide event counter. It is a number, although KafkaJS declares a string. */
   id: string;
 }
 
 export type RemoveInstrumentationEventListener<_Name> = () => void;
 
-/** A client's events: `events` has their names, and `Payloads` their payloads by the same keys. */
+/** A client's events. `events` holds their names, and `Payloads` maps the same keys to payloads. */
 export type EventSource<Names, Payloads> = {
   readonly events: Names;
-  /** Returns the function that removes the listener. An error of a listener is logged. */
+  /** Adds a listener, and returns a function that removes it. Listener errors are logged. */
   on<Name extends ValueOf<Names>>(
     name: Name,
     listener: (event: InstrumentationEvent<PayloadOf<Name, Names, Payloads>>) => void,
@@ -24,7 +24,7 @@ export type EventSource<Names, Payloads> = {
   on(name: ValueOf<Names>, listener: (event: InstrumentationEvent<any>) => void): () => void;
 };
 
-/** The payload of the event with this name; `any` for a name that may be one of several. */
+/** The payload type of the named event, or `any` if the name is a union of several events. */
 export type PayloadOf<
   Name,
   Names,
@@ -34,7 +34,7 @@ export type PayloadOf<
   }>,
 > = [Key] extends [never] ? any : Payloads[Key];
 
-/** The names of events: "consumer.group_join" for GROUP_JOIN, "admin.network.request" ... */
+/** Event names, such as "consumer.group_join" for GROUP_JOIN, or "admin.network.request". */
 export type EventNames<Client extends string, Payloads> = {
   [
     Key in keyof Payloads & string
@@ -49,7 +49,7 @@ export type ConsumerEvents = EventNames<"consumer", ConsumerPayloads>;
 export interface ClientPayloads {
   CONNECT: null;
   DISCONNECT: null;
-  /** A response has come. `size` is its length in bytes. */
+  /** A response has arrived. `size` is its length in bytes. */
   REQUEST: ClientPayloads["REQUEST_TIMEOUT"] & { duration: number; size: number };
   REQUEST_TIMEOUT: {
     /** host:port */
@@ -61,10 +61,10 @@ export interface ClientPayloads {
     apiVersion: number;
     createdAt: number;
     sentAt: number;
-    /** How long it waited behind `maxInFlightRequests`. */
+    /** How long the request was queued because of `maxInFlightRequests`. */
     pendingDuration: number;
   };
-  /** The number of requests behind `maxInFlightRequests` has changed. */
+  /** The number of requests queued because of `maxInFlightRequests` has changed. */
   REQUEST_QUEUE_SIZE: { queueSize: number; broker: string; clientId: string };
 }
 
@@ -81,7 +81,7 @@ export interface ConsumerPayloads extends ClientPayloads {
     isLeader: boolean;
     duration: number;
   };
-  /** The leader reads other topics than this member, and has assigned some of them to it. */
+  /** The group leader assigned topics that this member does not subscribe to. */
   RECEIVED_UNSUBSCRIBED_TOPICS: ConsumerPayloads["REBALANCING"] & {
     generationId: number;
     topicsSubscribed: string[];
@@ -90,7 +90,7 @@ export interface ConsumerPayloads extends ClientPayloads {
   };
   HEARTBEAT: ConsumerPayloads["REBALANCING"] & { groupGenerationId: number };
   COMMIT_OFFSETS: ConsumerPayloads["HEARTBEAT"] & Offsets;
-  /** As in KafkaJS, `nodeId` is text when it arrives. */
+  /** As in KafkaJS, `nodeId` is a string at runtime. */
   FETCH_START: { nodeId: number };
   /** As in KafkaJS, `numberOfBatches` is always 0. */
   FETCH: { nodeId: number; duration: number; numberOfBatches: number };
@@ -103,7 +103,7 @@ export interface IMemberAssignment {
 }
 
 export interface IBatchProcessEvent extends TopicPartition {
-  /** Records for the handler. */
+  /** Number of records passed to the handler. */
   batchSize: number;
   firstOffset: string;
   lastOffset: string;
@@ -123,7 +123,7 @@ export type RequestQueueSizeEvent = EventOf<"REQUEST_QUEUE_SIZE">;
 export type ConsumerCrashEvent = EventOf<"CRASH">;
 export type ConsumerRebalancingEvent = EventOf<"REBALANCING">;
 export type ConsumerGroupJoinEvent = EventOf<"GROUP_JOIN">;
-/** Spelt as KafkaJS spells it. */
+/** The misspelling of this name matches KafkaJS. */
 export type ConsumerReceivedUnsubcribedTopicsEvent = EventOf<"RECEIVED_UNSUBSCRIBED_TOPICS">;
 export type ConsumerHeartbeatEvent = EventOf<"HEARTBEAT">;
 export type ConsumerCommitOffsetsEvent = EventOf<"COMMIT_OFFSETS">;

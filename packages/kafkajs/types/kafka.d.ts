@@ -7,7 +7,7 @@ import type { Producer, ProducerConfig } from "./producer";
 import type { RetryOptions } from "./retry";
 import type { Mechanism, SASLOptions } from "./sasl";
 
-/** A Kafka cluster. Each producer, consumer and admin client has connections of its own. */
+/** The entry point for a Kafka cluster. Each client that it creates has its own connections. */
 export class Kafka {
   constructor(config: KafkaConfig);
   admin(config?: AdminConfig): Admin;
@@ -18,42 +18,42 @@ export class Kafka {
 
 /** Times are in milliseconds. */
 export interface KafkaConfig {
-  /** `host:port` of the brokers to begin with. */
+  /** The bootstrap brokers, as `host:port`. */
   brokers: BrokersFunction | string[];
-  /** Names this program in the brokers' logs and quotas. Default: "kafkajs". */
+  /** Identifies this client in broker logs and quotas. Default: "kafkajs". */
   clientId?: string;
-  /** true, or the options of `tls.connect`. */
+  /** Enables TLS. Pass true, or the options of `tls.connect`. */
   ssl?: boolean | ConnectionOptions;
   sasl?: Mechanism | SASLOptions;
-  /** Makes the sockets, their TLS included. */
+  /** Creates the sockets. The factory is also responsible for TLS. */
   socketFactory?: ISocketFactory;
-  /** Until a socket is connected. Default: 1,000. */
+  /** Timeout for establishing a connection. Default: 1,000. */
   connectionTimeout?: number;
-  /** Until a SASL login has ended. Default: 10,000. */
+  /** Timeout for SASL authentication. Default: 10,000. */
   authenticationTimeout?: number;
-  /** How long before its end a SASL session is renewed (KIP-368). Default: 10,000. */
+  /** How long before its expiry a SASL session is reauthenticated (KIP-368). Default: 10,000. */
   reauthenticationThreshold?: number;
-  /** Until a response has come. Default: 30,000. */
+  /** Timeout for the response to a request. Default: 30,000. */
   requestTimeout?: number;
-  /** false switches `requestTimeout` off. */
+  /** Set to false to disable `requestTimeout`. */
   enforceRequestTimeout?: boolean;
   retry?: RetryOptions;
   /** Default: INFO. */
   logLevel?: logLevel;
   logCreator?: logCreator;
-  /** Not in KafkaJS. `cluster.runtime(name)` of `@naru/testing` gives a test virtual time. */
+  /** Not in KafkaJS. Pass `cluster.runtime(name)` of `@naru/testing` to test in virtual time. */
   runtime?: object;
 }
 
-/** Called at each `connect`, and whenever no broker answers. */
+/** Returns the bootstrap brokers. Called on each `connect`, and whenever no broker responds. */
 export type BrokersFunction = () => Promise<string[]> | string[];
 
 export type ISocketFactory = (target: ISocketFactoryArgs) => Socket;
 
 export interface ISocketFactoryArgs {
-  /** To be called when bytes can be sent. */
+  /** Call this when the socket is ready for writing. */
   onConnect: () => void;
-  /** The option of the same name; null without it. */
+  /** The client's `ssl` option, or null if it is not set. */
   ssl: ConnectionOptions;
   host: string;
   port: number;

@@ -1,4 +1,4 @@
-/** The least severe entries that are written. `KAFKAJS_LOG_LEVEL` in the environment wins. */
+/** The minimum level to log. The `KAFKAJS_LOG_LEVEL` environment variable takes precedence. */
 export enum logLevel {
   NOTHING = 0,
   ERROR = 1,
@@ -7,14 +7,14 @@ export enum logLevel {
   DEBUG = 5,
 }
 
-/** Makes the function that writes entries. The default prints one line of JSON for each. */
+/** Creates the function that writes log entries. The default prints one line of JSON per entry. */
 export type logCreator = (level: logLevel) => (entry: LogEntry) => void;
 
 export interface LogEntry {
   level: logLevel;
   /** The name of the level. */
   label: string;
-  /** The part that speaks, such as "Consumer". */
+  /** The component that logged the entry, such as "Consumer". */
   namespace: string;
   log: LoggerEntryContent;
 }
@@ -31,8 +31,8 @@ export type Logger = Record<
   "debug" | "info" | "warn" | "error",
   (message: string, extra?: object) => void
 > & {
-  /** A logger with another namespace, and with a level of its own if one is given. */
+  /** Returns a logger with another namespace and, optionally, its own level. */
   namespace: (name: string, level?: logLevel) => Logger;
-  /** Changes the level of all loggers of this `Kafka` that have none of their own. */
+  /** Sets the level of all loggers of this `Kafka` that do not have their own level. */
   setLogLevel: (level: logLevel) => void;
 };

@@ -1,4 +1,4 @@
-// Offsets are decimal numbers as text. A committed offset is that of the next record to read.
+// Offsets are decimal strings. A committed offset is that of the next record to read.
 
 export type TopicPartition = { topic: string; partition: number };
 export type TopicPartitions = { topic: string; partitions: number[] };
@@ -22,7 +22,7 @@ export type SeekEntry = PartitionOffset;
 /** A partition, and the node ids of its brokers. */
 export type PartitionMetadata = {
   partitionId: number;
-  /** -1 while there is none. */
+  /** The leader's node id, or -1 if there is no leader. */
   leader: number;
   replicas: number[];
   /** The in-sync replicas. */

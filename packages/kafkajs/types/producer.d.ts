@@ -8,17 +8,17 @@ import type { RetryOptions } from "./retry";
 export interface ProducerConfig {
   /** Default: `Partitioners.DefaultPartitioner`. */
   createPartitioner?: ICustomPartitioner;
-  /** Whether a retry writes nothing twice, and keeps the order. Needs acks -1. Default: false. */
+  /** Prevents duplicates and reordering on retries. Requires `acks: -1`. Default: false. */
   idempotent?: boolean;
-  /** Needed for `transaction`. A producer fences those that had its id before. */
+  /** Required for `transaction`. A new producer fences earlier producers with the same id. */
   transactionalId?: string;
-  /** The cluster aborts a transaction that is open for longer. Default: 60,000. */
+  /** The coordinator aborts a transaction that is open for longer than this. Default: 60,000. */
   transactionTimeout?: number;
-  /** Requests in flight to one broker; at most 5 with idempotence. Default: 5. */
+  /** Maximum requests in flight per broker. At most 5 with idempotence. Default: 5. */
   maxInFlightRequests?: number;
   /** Whether a send may create its topic, if the brokers allow it. Default: true. */
   allowAutoTopicCreation?: boolean;
-  /** Partitions and leaders are asked for anew after this. Default: 300,000. */
+  /** Interval between metadata refreshes. Default: 300,000. */
   metadataMaxAge?: number;
   retry?: RetryOptions;
 }
@@ -30,7 +30,9 @@ export interface TopicMessages {
 
 export interface ProducerBatch {
   topicMessages?: TopicMessages[];
-  /** -1: all in-sync replicas have the records (the default); 1: the leader; 0: no response. */
+  /**
+   * Required acknowledgements: -1 for all in-sync replicas (default), 1 for the leader, 0 for none.
+   */
   acks?: number;
   /** Milliseconds that the leader waits for its followers. Default: 30,000. */
   timeout?: number;
@@ -40,7 +42,7 @@ export interface ProducerBatch {
 
 export interface ProducerRecord extends TopicMessages, Omit<ProducerBatch, "topicMessages"> {}
 
-/** The place of one send's records in one partition. */
+/** The offsets at which one send's records were written in one partition. */
 export type RecordMetadata = {
   topicName: string;
   partition: number;
@@ -50,12 +52,12 @@ export type RecordMetadata = {
   logAppendTime?: string;
   logStartOffset?: string;
   errorCode: number;
-  /** Only brokers before Kafka 0.11 gave this and `timestamp`. */
+  /** Only brokers before Kafka 0.11 returned this field and `timestamp`. */
   offset?: string;
   timestamp?: string;
 };
 
-/** Both resolve to one entry for each partition, and to none with acks 0. */
+/** Both methods resolve to one entry per partition, or to an empty list with `acks: 0`. */
 export type Sender = {
   send(record: ProducerRecord): Promise<RecordMetadata[]>;
   sendBatch(batch: ProducerBatch): Promise<RecordMetadata[]>;
@@ -63,11 +65,11 @@ export type Sender = {
 
 export type Producer = Sender &
   EventSource<ProducerEvents, ClientPayloads> & {
-    /** Must come before the first send. */
+    /** Must be called before the first send. */
     connect(): Promise<void>;
-    /** Waits for open sends. Those that still need retries after 3 seconds are rejected. */
+    /** Waits for pending sends. Sends that still need retries after 3 seconds are rejected. */
     disconnect(): Promise<void>;
-    /** Begins a transaction. A producer has one at a time. */
+    /** Begins a transaction. A producer can have one open transaction at a time. */
     transaction(): Promise<Transaction>;
     isIdempotent(): boolean;
     logger(): Logger;
@@ -76,7 +78,7 @@ export type Producer = Sender &
 export type Transaction = Sender & {
   /** Commits a group's offsets with the transaction. */
   sendOffsets(offsets: { consumerGroupId: string } & Offsets): Promise<void>;
-  /** Waits for all sends. Rejects when a broker has refused one: abort then. */
+  /** Waits for all sends, then commits. Rejects if a send failed, in which case call `abort`. */
   commit(): Promise<void>;
   abort(): Promise<void>;
   isActive(): boolean;
@@ -88,17 +90,17 @@ export interface PartitionerArgs {
   partitionMetadata: PartitionMetadata[];
 }
 
-/** Called once for each producer. Its result is asked once for each record. */
+/** Called once for each producer. The returned function is called once for each record. */
 export type ICustomPartitioner = () => (record: PartitionerArgs) => number;
 export type DefaultPartitioner = ICustomPartitioner;
 export type LegacyPartitioner = ICustomPartitioner;
 
-/** All take `message.partition`, else a hash of the key, else the partitions in turn. */
+/** Each partitioner uses `message.partition` if set, else the key's hash, else round-robin. */
 export const Partitioners: {
-  /** Places keys as Java's client does. */
+  /** Hashes keys to the same partitions as the Java client. */
   DefaultPartitioner: ICustomPartitioner;
-  /** Another name of `DefaultPartitioner`. */
+  /** An alias of `DefaultPartitioner`. */
   JavaCompatiblePartitioner: ICustomPartitioner;
-  /** Places keys as KafkaJS 1 did. */
+  /** Hashes keys to the same partitions as KafkaJS 1. */
   LegacyPartitioner: ICustomPartitioner;
 };

@@ -1,25 +1,27 @@
-/** Headers by name. A name that occurs several times has an array. */
+/** Headers by name. A name that occurs several times has an array of values. */
 export interface IHeaders {
   [name: string]: string | Buffer | Array<string | Buffer> | undefined;
 }
 
-/** A record to send. Text goes out as UTF-8. */
+/** A record to send. Strings are encoded as UTF-8. */
 export interface Message {
   /** null is a tombstone. */
   value: string | Buffer | null;
   key?: string | Buffer | null;
   headers?: IHeaders;
-  /** Milliseconds since 1970. Default: now. */
+  /** Milliseconds since the epoch. Default: the current time. */
   timestamp?: string;
   partition?: number;
 }
 
-/** A record that was read. Its buffers are views of the whole fetch: copy those that you keep. */
+/**
+ * A consumed record. Its buffers are views into the fetch response, so copy any that you retain.
+ */
 export type KafkaMessage = RecordBatchEntry | MessageSetEntry;
 
 export interface RecordBatchEntry {
   offset: string;
-  /** Milliseconds since 1970. */
+  /** Milliseconds since the epoch. */
   timestamp: string;
   key: Buffer | null;
   value: Buffer | null;
@@ -28,13 +30,13 @@ export interface RecordBatchEntry {
   size?: never;
 }
 
-/** A record in the format before Kafka 0.11. It is never handed out here. */
+/** A record in the format before Kafka 0.11. This package never delivers one. */
 export interface MessageSetEntry extends Omit<RecordBatchEntry, "headers" | "size"> {
   size: number;
   headers?: never;
 }
 
-/** All are built in. ZSTD needs Node 22.15, or a codec in `CompressionCodecs`. */
+/** All codecs are built in. ZSTD needs Node 22.15, or a codec in `CompressionCodecs`. */
 export enum CompressionTypes {
   None = 0,
   GZIP = 1,
@@ -43,5 +45,7 @@ export enum CompressionTypes {
   ZSTD = 4,
 }
 
-/** Each returns `{ compress({ buffer }), decompress(buffer) }`. Replace one to use your own. */
+/**
+ * Factories of `{ compress({ buffer }), decompress(buffer) }`. Replace one to use a custom codec.
+ */
 export const CompressionCodecs: Record<Exclude<CompressionTypes, CompressionTypes.None>, () => any>;

@@ -1,15 +1,15 @@
-/** How often, and how soon, a failed call or handler is tried again. */
+/** The retry count and backoff for failed calls and handlers. */
 export interface RetryOptions {
-  /** Attempts after the first one. Default: 5; without end for an idempotent producer. */
+  /** Maximum number of retries. Default: 5, or unlimited for an idempotent producer. */
   retries?: number;
   /** Milliseconds before the first retry. Default: 300. */
   initialRetryTime?: number;
-  /** Each wait is so many times the one before. Default: 2. */
+  /** The factor by which the backoff grows after each retry. Default: 2. */
   multiplier?: number;
-  /** The longest wait, in milliseconds. Default: 30,000. */
+  /** Maximum backoff, in milliseconds. Default: 30,000. */
   maxRetryTime?: number;
-  /** The share by which a wait varies at random. Default: 0.2. */
+  /** Random jitter, as a fraction of the backoff. Default: 0.2. */
   factor?: number;
-  /** Asked when a consumer has used up its retries. With false it does not start anew. */
+  /** Called when a consumer has exhausted its retries. Return false to prevent the restart. */
   restartOnFailure?: (error: Error) => Promise<boolean>;
 }

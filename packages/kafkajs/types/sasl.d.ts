@@ -5,9 +5,9 @@ export type SASLMechanismOptionsMap = Record<
   "plain" | "scram-sha-256" | "scram-sha-512",
   { username: string; password: string }
 > & {
-  /** The provider is called for each connection, and before a session ends. */
+  /** The provider is called for each connection, and again before the SASL session expires. */
   oauthbearer: { oauthBearerProvider: () => Promise<OauthbearerProviderResponse> };
-  /** For brokers with the login module of that name. Amazon MSK takes `oauthbearer`. */
+  /** For brokers with a SASL mechanism named AWS. For Amazon MSK, use `oauthbearer`. */
   aws: {
     accessKeyId: string;
     secretAccessKey: string;
@@ -26,14 +26,14 @@ export interface OauthbearerProviderResponse {
   value: string;
 }
 
-/** A SASL mechanism of your own. */
+/** A custom SASL mechanism. */
 export type Mechanism = {
-  /** Its name at the broker, in any case. */
+  /** The mechanism's name on the broker. Case-insensitive. */
   mechanism: string;
   authenticationProvider: (login: AuthenticationProviderArgs) => Authenticator;
 };
 
-/** One login at one broker. A rejection fails the connection. */
+/** One authentication exchange with one broker. A rejection fails the connection. */
 export type Authenticator = { authenticate: () => Promise<void> };
 
 export type AuthenticationProviderArgs = {
@@ -44,7 +44,7 @@ export type AuthenticationProviderArgs = {
   port: number;
 };
 
-/** The bytes of both directions begin with their length, as a big-endian int32. */
+/** Requests and responses are prefixed with their length, as a big-endian int32. */
 export type SaslAuthenticateArgs<Parsed> = {
   request: SaslAuthenticationRequest;
   response?: SaslAuthenticationResponse<Parsed>;

@@ -39,7 +39,7 @@ const describeAclsCall = apiCall(
 const deleteAclsCall = apiCall(apis.DeleteAcls, encodeDeleteAclsRequest, decodeDeleteAclsResponse);
 
 const textFields = ["principal", "host", "resourceName"] as const;
-/** Each with its values, and its name in errors. */
+/** The enum fields of an ACL, each with its valid values and its name in error messages. */
 const enumFields = [
   ["operation", Object.values<number>(AclOperationTypes), "operation"],
   ["resourcePatternType", Object.values<number>(ResourcePatternTypes), "resource pattern"],
@@ -82,7 +82,7 @@ export async function describeAcls(
     ...resourceOf(each),
     acls: each.acls.map(aclOf),
   }));
-  // KafkaJS declares more fields than it gives, here and in `deleteAcls`.
+  // KafkaJS's types declare more fields than it returns, here and in `deleteAcls`.
   return { resources } as DescribeAclResponse;
 }
 

@@ -5,13 +5,13 @@ import type { Admin, CoordinatorMetadata } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { protocolError } from "../errors/translate.ts";
 
-/** The argument of a function of the admin client. */
+/** The argument type of an admin client method. */
 export type ArgumentOf<Name extends Exclude<keyof Admin, "events">> = Parameters<Admin[Name]>[0];
 
-/** KafkaJS's default for how long the controller may take. */
+/** KafkaJS's default timeout for controller requests. */
 export const CONTROLLER_MS = 5_000;
 
-/** How long brokers get to learn of a change, where KafkaJS has no option for it. */
+/** Maximum wait for a change to reach the brokers, for calls where KafkaJS has no such option. */
 export const SPREAD_MS = 2_000;
 const LOOK_MS = 25;
 
@@ -21,7 +21,7 @@ export const COORDINATOR_MOVES = [
   "NOT_COORDINATOR_FOR_GROUP",
 ];
 
-/** Asks the controller, and the next one when an entry of the response says that it has moved. */
+/** Sends a request to the controller, and retries if any response entry has NOT_CONTROLLER. */
 export function askController<Draft, Response, Entry extends { readonly errorCode: number }>(
   link: ClusterLink,
   call: ApiCall<Draft, Response>,
@@ -30,7 +30,7 @@ export function askController<Draft, Response, Entry extends { readonly errorCod
 ): Promise<readonly Entry[]> {
   return link.call(
     async (cluster, retryCount) => {
-      // The same broker as long as it answers: it knows soonest what was changed through it.
+      // Keep using the same broker while it responds, because it sees its own changes first.
       const { controllerId } = retryCount === 0 ? cluster.metadata : await cluster.refresh([]);
       if (controllerId < 0) throw protocolError("NOT_CONTROLLER");
       const entries = entriesOf(await cluster.requestNode(controllerId, call, request));
@@ -42,7 +42,7 @@ export function askController<Draft, Response, Entry extends { readonly errorCod
   );
 }
 
-/** Runs `attempt` with the coordinator of a group, and with the next one when it has moved. */
+/** Runs `attempt` against a group's coordinator, and retries if the coordinator moves. */
 export function atCoordinator<Result>(
   link: ClusterLink,
   groupId: string,
@@ -60,8 +60,9 @@ export function atCoordinator<Result>(
 }
 
 /**
- * Waits until a broker shows a change, or cannot be asked; false when the time is over first. With
- * KRaft brokers learn of it after its acknowledgement, and programs read what they have written.
+ * Polls until a broker reflects a change, or the check fails. Returns false on timeout. With KRaft,
+ * brokers apply a change after it is acknowledged, but applications expect to read their own
+ * writes.
  */
 export async function untilShown(
   { clock }: ClusterLink,

@@ -83,7 +83,7 @@ export async function describeConfigs(
       }),
     ),
   }));
-  // KafkaJS declares a `throttleTime`, and gives none.
+  // KafkaJS's types declare `throttleTime`, but it does not return one.
   return { resources: described } as DescribeConfigResponse;
 }
 
@@ -128,7 +128,7 @@ async function hasValues(link: ClusterLink, resource: IResourceConfig): Promise<
   );
 }
 
-/** A broker is asked about itself, and the controller about all else. */
+/** Sends broker resources to that broker, and all other resources to the controller. */
 async function askOwners<
   Draft extends { readonly resources: readonly Resource[] },
   Response,

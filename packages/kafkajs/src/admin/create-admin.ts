@@ -19,12 +19,12 @@ import {
   listTopics,
 } from "./topics.ts";
 
-/** How long `disconnect` waits for calls that are under way. */
+/** How long `disconnect` waits for calls in progress. */
 const CLOSING_MS = 5_000;
 
 /**
- * KafkaJS's admin client. Its results are Kafka's responses under other names, so it sends the
- * requests itself and does not go through the client's `Admin`, which has Java's results.
+ * Creates KafkaJS's admin client. It sends requests directly instead of using the client's `Admin`,
+ * because KafkaJS returns renamed protocol responses while `Admin` follows Java's result types.
  */
 export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
   const link = new ClusterLink(context, "admin", { ...config, allowAutoTopicCreation: false });
@@ -51,7 +51,7 @@ export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
     events: link.events.names<"admin">(),
     on: link.events.on,
     logger: () => link.logger,
-    // KafkaJS declares a boolean, and gives nothing.
+    // KafkaJS's types declare a boolean result, but it returns undefined.
     createPartitions: bound(createPartitions) as never,
     createTopics: bound(createTopics),
     deleteTopics: bound(deleteTopics),

@@ -18,7 +18,7 @@ import { atCoordinator, type ArgumentOf } from "./brokers.ts";
 import { describeGroup } from "./groups.ts";
 import { fetchTopicOffsets, partitionsOf } from "./topic-offsets.ts";
 
-// Later versions have a list of groups, and topic ids in place of names.
+// Later versions use a list of groups, and topic ids instead of names.
 const offsetFetchCall = apiCall(
   { ...apis.OffsetFetch, maxStableVersion: 7 },
   encodeOffsetFetchRequest,
@@ -104,7 +104,7 @@ export async function setOffsets(
   });
 }
 
-/** Puts real offsets in place of "-2" and "-1", in the list and in the group. */
+/** Replaces "-2" (earliest) and "-1" (latest) with actual offsets in the list, and commits them. */
 async function resolve(link: ClusterLink, groupId: string, list: OffsetList): Promise<void> {
   const ends = new Map(
     (await fetchTopicOffsets(link, list.topic)).map((each) => [each.partition, each]),

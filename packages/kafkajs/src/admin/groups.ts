@@ -34,14 +34,14 @@ const deleteGroupsCall = apiCall(
   encodeDeleteGroupsRequest,
   decodeDeleteGroupsResponse,
 );
-// From version 6 on an unknown group is an error, and not a group that is Dead.
+// From version 6, an unknown group is reported as an error instead of with the state Dead.
 const describeGroupsCall = apiCall(
   { ...apis.DescribeGroups, maxStableVersion: 5 },
   encodeDescribeGroupsRequest,
   decodeDescribeGroupsResponse,
 );
 
-/** The states of the consumer protocol that KafkaJS has no names for. */
+/** Maps the consumer protocol's states to the closest states that KafkaJS knows. */
 const classicStates: Readonly<Record<string, ConsumerGroupState>> = {
   Assigning: "PreparingRebalance",
   Reconciling: "CompletingRebalance",
@@ -101,7 +101,7 @@ export async function deleteGroups(
   groupIds: string[],
 ): Promise<DeleteGroupsResult[]> {
   checkArray(groupIds, "Invalid groupIds array");
-  // KafkaJS's text, which shows "true" in place of the id.
+  // Matches KafkaJS's message, which has "true" where the id should be.
   checkEach(groupIds, isText, "Invalid groupId name: true");
   const results = await Promise.all(
     groupIds.map((groupId) =>
@@ -124,7 +124,7 @@ export async function deleteGroups(
   );
 }
 
-/** DescribeGroups calls a group of the consumer protocol (KIP-848) dead. */
+/** Describes a KIP-848 group, which DescribeGroups reports as Dead. */
 async function ofConsumerProtocol(
   cluster: Cluster,
   groupId: string,

@@ -93,7 +93,8 @@ export async function listPartitionReassignments(
     (whole) => [whole],
   );
   throwFirstError(responses);
-  // KafkaJS gives `name` and `partition`, and declares `topic` and `partitionIndex`. Both work.
+  // KafkaJS returns `name` and `partition`, but declares `topic` and `partitionIndex`. Support
+  // both.
   return {
     topics: responses[0]!.topics.map(({ name, partitions }) =>
       withAlias(
@@ -120,7 +121,7 @@ export async function listPartitionReassignments(
   };
 }
 
-/** Adds a field that comparisons and JSON do not see. */
+/** Adds a non-enumerable field, which deep equality and JSON ignore. */
 function withAlias<Fields, Name extends string, Value>(
   fields: Fields,
   name: Name,

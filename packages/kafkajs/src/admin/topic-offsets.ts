@@ -26,7 +26,7 @@ const deleteRecordsCall = apiCall(
   decodeDeleteRecordsResponse,
 );
 
-/** Asks for a topic now, and gives the numbers of its partitions. */
+/** Refreshes a topic's metadata and returns its partition numbers. */
 export async function partitionsOf(cluster: Cluster, topic: string): Promise<number[]> {
   await refreshTopics(cluster, [topic]);
   return cluster.metadata.topic(topic)?.partitions.map(({ index }) => index) ?? [];
@@ -77,7 +77,7 @@ export async function deleteTopicRecords(
       { topic, partition, offset },
     );
   }
-  // A repetition of "-1" would also delete the records that have come since.
+  // Retry only the failed partitions, because repeating "-1" would also delete newer records.
   const open = new Map(partitions.map(({ partition, offset }) => [partition, offset]));
   await link.call(
     async (cluster, retryCount) => {
@@ -88,7 +88,7 @@ export async function deleteTopicRecords(
   );
 }
 
-/** Takes the partitions that are done out of `open`. */
+/** Sends DeleteRecords to each leader, and removes the successful partitions from `open`. */
 async function deleteAtLeaders(
   cluster: Cluster,
   topic: string,
@@ -120,7 +120,9 @@ async function deleteAtLeaders(
   throw cause.retriable ? cause : new KafkaJSNonRetriableError(cause, { cause });
 }
 
-/** The ends are asked first: a record that comes between the two is then not passed over. */
+/**
+ * Fetches the end offsets first, so that a record written between the two lookups is not skipped.
+ */
 async function offsetsAndEnds(
   link: ClusterLink,
   topic: string,

@@ -36,7 +36,7 @@ const createPartitionsCall = apiCall(
   encodeCreatePartitionsRequest,
   decodeCreatePartitionsResponse,
 );
-// Version 6 has another list, for topic ids.
+// Version 6 replaces the list of names with one that also supports topic ids.
 const deleteTopicsCall = apiCall(
   { ...apis.DeleteTopics, maxStableVersion: 5 },
   encodeDeleteTopicsRequest,
@@ -156,7 +156,8 @@ export async function deleteTopics(
     { topicNames: topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
     ({ responses }) => responses,
   );
-  // KafkaJS throws this after retries, which cannot help: the controller knows all topics.
+  // KafkaJS throws this after its retries. Retrying cannot help, as the controller knows all
+  // topics.
   if (
     results.find(({ errorCode }) => errorCode !== 0)?.errorCode ===
     codeOf("UNKNOWN_TOPIC_OR_PARTITION")
@@ -171,7 +172,7 @@ export function checkTopic(topic: string): void {
   check(topic && isText(topic), `Invalid topic ${topic}`);
 }
 
-/** Refuses all but an array that names each topic once. */
+/** Throws unless the list is an array that names each topic once. */
 export function checkTopicList(list: readonly { topic: string }[], what = "topics"): void {
   const invalid = `Invalid ${what} array`;
   checkArray(list, invalid);
@@ -199,12 +200,16 @@ function checkConfigEntries({ topic, configEntries }: ITopicConfig): void {
 
 type DescribedTopic = MetadataResponse["topics"][number];
 
-/** A topic that may be created but not described cannot be waited for. */
+/**
+ * A non-retriable error ends the wait, as for a topic that the client may create but not describe.
+ */
 function hasLeaders({ errorCode, partitions }: DescribedTopic): boolean {
   return !isRetriable(errorByCode(errorCode)) && partitions.every(({ leaderId }) => leaderId >= 0);
 }
 
-/** Waits until all brokers describe the topics so; false when the time is over first. */
+/**
+ * Waits until every broker's metadata for the topics satisfies a check. Returns false on timeout.
+ */
 async function brokersAgree(
   link: ClusterLink,
   names: readonly string[],

@@ -11,7 +11,7 @@ import {
 } from "../cluster/topic-metadata.ts";
 import { KafkaJSNotImplemented, KafkaJSTopicMetadataNotLoaded } from "../errors/error-classes.ts";
 
-/** The `cluster` that assigners get. */
+/** Creates the `cluster` object that is passed to partition assigners. */
 export function assignerCluster(
   link: ClusterLink,
   { isCommittedOnly }: { isCommittedOnly: boolean },
@@ -37,7 +37,7 @@ export function assignerCluster(
     addTargetTopic: (topic) => followTopics(link, [topic]),
     addMultipleTargetTopics: (topics) => followTopics(link, topics),
     removeBroker: () => void link.cluster?.updates.update(),
-    // Text, as in KafkaJS, whose types say otherwise.
+    // KafkaJS returns strings here, although its types declare numbers.
     getNodeIds: () => Array.from(link.cluster?.metadata.brokers.keys() ?? [], String) as never,
     findTopicPartitionMetadata: partitionsOf,
     findLeaderForPartitions(topic, partitions) {

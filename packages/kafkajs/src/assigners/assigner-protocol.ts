@@ -41,7 +41,7 @@ export const AssignerProtocol = {
       const draft = { assignedPartitions, userData: bytesOf(userData) };
       return written(version, (writer) => encodeConsumerProtocolAssignment(writer, draft, FORMAT));
     },
-    /** null for a member that its leader has left out. */
+    /** Returns null for a member that the leader did not assign anything. */
     decode(bytes: Buffer): MemberAssignment | null {
       if (bytes.length < Int16Array.BYTES_PER_ELEMENT) return null;
       const reader = new Reader(bytes);

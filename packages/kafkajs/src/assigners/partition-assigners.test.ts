@@ -8,7 +8,7 @@ import { assignorOf, PartitionAssigners } from "./partition-assigners.ts";
 const cluster = { findTopicPartitionMetadata: () => [{ partitionId: 0 }, { partitionId: 1 }] };
 const roundRobin = PartitionAssigners.roundRobin({ cluster } as never);
 
-/** The assignment by a leader with the first of these subscriptions. */
+/** Returns the assignment computed by a leader that has the first of these subscriptions. */
 async function assigned(assigner: Assigner, ...subscriptions: string[][]) {
   const members = subscriptions.map((topics, index) => ({
     memberId: `m${index}`,
@@ -34,7 +34,7 @@ test("roundRobin assigns each topic to its subscribers, whichever member leads",
   }
 });
 
-test("an assigner of the program gets only the leader's topics, as in KafkaJS", async () => {
+test("a custom assigner gets only the leader's topics, as in KafkaJS", async () => {
   const wrapper: Assigner = { ...roundRobin, assign: (group) => roundRobin.assign(group) };
   assert.deepEqual(await assigned(wrapper, ["a"], ["a", "b"]), [{ a: [0] }, { a: [1] }]);
 });

@@ -17,12 +17,12 @@ import type {
 import { asBuffer } from "../as-buffer.ts";
 import { AssignerProtocol } from "./assigner-protocol.ts";
 
-/** The client's assignors, by the assigners that stand for them. */
+/** Maps each Java-compatible assigner to the client's assignor that implements it. */
 const assignors = new WeakMap<Assigner, PartitionAssignor>();
 
 /**
- * The `assign` methods that give a member only topics that it subscribes to. They get the topics of
- * all members. An assigner of the program gets the leader's topics, as in KafkaJS.
+ * The `assign` methods that respect each member's subscription. They receive the topics of all
+ * members. A custom assigner receives only the leader's topics, as in KafkaJS.
  */
 const subscriptionAware = new WeakSet<object>();
 
@@ -30,7 +30,7 @@ function assignOf(assigner: { readonly assign: object }): object {
   return assigner.assign;
 }
 
-/** Its methods read `this`: programs spread it into an assigner with another name. */
+/** The methods use `this`, because applications spread the assigner into one with another name. */
 const roundRobin: PartitionAssigner = ({ cluster }) => {
   const assigner: Assigner = {
     name: "RoundRobinAssigner",
@@ -59,8 +59,8 @@ const roundRobin: PartitionAssigner = ({ cluster }) => {
 };
 
 /**
- * Gives each partition to the next member that subscribes to its topic, or to the next member if
- * none does. Members without partitions are left out.
+ * Assigns each partition to the next member that subscribes to its topic, or to the next member if
+ * none does. Members without partitions are omitted.
  */
 function dealInTurn(
   partitions: readonly TopicPartition[],
@@ -84,7 +84,7 @@ function dealInTurn(
   return seats.filter((seat) => seat.partitions.length > 0);
 }
 
-/** Empty if the member's assigner writes its subscription in a format of its own. */
+/** Returns a member's topics, or an empty list if its subscription has a custom format. */
 function subscribedTopics(metadata: Uint8Array): string[] {
   try {
     return AssignerProtocol.MemberMetadata.decode(asBuffer(metadata)).topics;
@@ -99,7 +99,7 @@ export const PartitionAssigners = {
   cooperativeSticky: javaAssigner("cooperative-sticky"),
 };
 
-/** The assignor that runs an assigner for a member with these topics. */
+/** Adapts a KafkaJS assigner to the client's assignor interface, for a member with these topics. */
 export function assignorOf(
   assigner: Assigner,
   topics: string[],
@@ -127,7 +127,7 @@ export function assignorOf(
   return assignors.get(assigner) ?? opaque;
 }
 
-/** The numbers of partitions by their topic, in the order given. */
+/** Groups partition numbers by topic, preserving their order. */
 export function byTopic(partitions: readonly TopicPartition[]): Assignment {
   const topics = groupBy(partitions, ({ topic }) => topic);
   return Object.fromEntries(
@@ -136,8 +136,8 @@ export function byTopic(partitions: readonly TopicPartition[]): Assignment {
 }
 
 /**
- * A consumer runs the client's assignor itself, which knows racks and owned partitions. The two
- * methods are for an assigner of the program that wraps this one; that one is always eager.
+ * Wraps one of the client's assignors. A consumer runs that assignor directly, with racks and owned
+ * partitions. The two methods serve custom assigners that wrap this one, which are always eager.
  */
 function javaAssigner(name: string): PartitionAssigner {
   const assignor = assignorNamed(name)!;

@@ -12,7 +12,7 @@ export interface KafkaContext {
   readonly config: KafkaConfig;
   readonly runtime: Runtime;
   readonly logger: Logger;
-  /** Running consumers, which learn here of the offsets that a transaction has sent. */
+  /** Callbacks of running consumers, notified of the offsets sent in a transaction. */
   readonly offsetListeners: Set<(groupId: string, offsets: readonly OffsetToCommit[]) => void>;
 }
 
@@ -22,10 +22,10 @@ type LinkOptions = Pick<
 >;
 
 const namespaces = { admin: "Admin", consumer: "Consumer", producer: "Producer" } as const;
-/** KafkaJS asks only when it needs metadata; here a timer does, which must not spin. */
+/** KafkaJS refreshes metadata on demand. Here a timer does, so it needs a minimum interval. */
 const METADATA_AGE_MS_MIN = 20;
 
-/** The connections of one client, which can be closed and opened again, its events and retries. */
+/** The connections, events and retry policy of one client. Can be closed and reopened. */
 export class ClusterLink {
   readonly context: KafkaContext;
   readonly clock: Clock;
@@ -36,7 +36,7 @@ export class ClusterLink {
   readonly metadataMaxAgeMs: number;
   /** Topics whose metadata is kept fresh. */
   readonly followedTopics = new Set<string>();
-  /** undefined while it is not connected. */
+  /** Undefined while disconnected. */
   cluster: Cluster | undefined;
   readonly #maxInFlightRequests: number | undefined;
   #opening: Promise<Cluster> | undefined;
@@ -56,7 +56,7 @@ export class ClusterLink {
     this.#maxInFlightRequests = numberOf(options.maxInFlightRequests, 0) || undefined;
   }
 
-  /** Connects unless it is connected. Callers at the same time share the attempts. */
+  /** Connects if necessary. Concurrent callers share one connection attempt. */
   open(): Promise<Cluster> {
     const { signal } = this.#closing;
     this.#opening ??= this.#open(signal).catch((error: unknown) => {
@@ -74,7 +74,7 @@ export class ClusterLink {
     alive.cancel();
   }
 
-  /** Ends the connections. Calls that are under way reject. */
+  /** Closes the connections. Calls in progress reject. */
   close(): void {
     this.#closing.abort(
       new KafkaJSNonRetriableError("The client was disconnected during this call"),
@@ -85,8 +85,8 @@ export class ClusterLink {
   }
 
   /**
-   * Runs `attempt`, connecting first if need be. It is retried when a connection fails, and after
-   * protocol errors whose `type` is among `passing`.
+   * Runs `attempt`, connecting first if necessary. Retries after connection errors, and after
+   * errors whose `type` or name is in `passing`.
    */
   async call<Result>(
     attempt: (cluster: Cluster, retryCount: number) => Promise<Result>,
@@ -110,7 +110,7 @@ export class ClusterLink {
     const close = (): void => cluster.close();
     signal.addEventListener("abort", close);
     try {
-      // As in KafkaJS, connecting goes by the `retry` of the `Kafka` alone.
+      // As in KafkaJS, connecting uses only the `retry` option of the `Kafka`.
       const retry = new RetryPolicy(this.context.runtime, this.context.config.retry);
       await retry.run((retryCount) => this.#greet(cluster, retryCount), {
         mayPass: isRetriable,

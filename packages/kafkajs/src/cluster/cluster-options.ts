@@ -8,10 +8,10 @@ import { requestFields } from "../errors/translate.ts";
 import type { Events } from "../events.ts";
 import { loginOf } from "./sasl.ts";
 
-/** In place of no timeout: 24 days. */
+/** About 24 days, used when the timeout is disabled. */
 const NO_TIMEOUT_MS = 2 ** 31 - 1;
 
-/** KafkaJS's options of a `Kafka`, with its defaults, as those of our client. */
+/** Converts KafkaJS's client options, with its defaults, to the options of Naru's `Cluster`. */
 export async function clusterOptions(
   { config, runtime, logger }: { config: KafkaConfig; runtime: Runtime; logger: Logger },
   events: Events,
@@ -34,13 +34,13 @@ export async function clusterOptions(
         ? NO_TIMEOUT_MS
         : numberOf(config.requestTimeout, 30_000),
     connectionsMaxIdleMs: -1,
-    // Short, because it adds to the waits of `retry`.
+    // Short, because it adds to the backoff of `retry`.
     reconnectBackoffMaxMs: 200,
     watch: watchOf(events, runtime.clock, clientId),
   };
 }
 
-/** An option as a whole number. KafkaJS takes fractions, and text as the environment has it. */
+/** Converts an option to an integer. KafkaJS accepts fractions and numeric strings. */
 export function numberOf(given: number | string | null | undefined, fallback: number): number {
   const value = Number(given ?? fallback);
   return Number.isNaN(value) ? fallback : Math.trunc(value);

@@ -5,7 +5,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { rootLogger } from "../root-logger.ts";
 import { loginOf } from "./sasl.ts";
 
-/** The messages of a login, with a broker that accepts all. */
+/** Returns the mechanism and messages of an authentication against a broker that accepts all. */
 async function messagesOf(sasl: object): Promise<string[]> {
   const runtime = simulatedRuntime({ seed: 1 });
   const login = loginOf(sasl as never, runtime, rootLogger({}, runtime.clock));
@@ -46,7 +46,7 @@ test("the built-in mechanisms send the fields that KafkaJS sends", async () => {
   ]);
 });
 
-test("a login without its credentials fails for good", async () => {
+test("missing credentials fail with a non-retriable error", async () => {
   for (const mechanism of [
     "plain",
     "scram-sha-256",
@@ -72,7 +72,7 @@ test("a provider that throws is retried", async () => {
   }
 });
 
-test("a mechanism of the program is retried only if the broker's error is retriable", async () => {
+test("a custom mechanism is retried only if the broker's error is retriable", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   const login = loginOf(
     {

@@ -18,7 +18,8 @@ import { KafkaJSSASLAuthenticationError } from "../errors/error-classes.ts";
 import { translate } from "../errors/translate.ts";
 
 /**
- * The fields of all mechanisms. Each validates its own, as environment variables are often unset.
+ * The fields of all mechanisms. Each mechanism validates its own, because they often come from
+ * unset environment variables.
  */
 type Credentials = Partial<
   Mechanism &
@@ -33,7 +34,7 @@ type SaslAuthenticate = AuthenticationProviderArgs["saslAuthenticate"];
 
 const LENGTH_BYTES = 4;
 
-/** One login for each provider, so that a restarted consumer still recognizes an expired token. */
+/** Token state per provider, so that a restarted consumer still recognizes an expired token. */
 const tokenLogins = new WeakMap<TokenProvider, TokenLogin>();
 
 /** Converts KafkaJS's `sasl` option to the client's SASL options. */

@@ -9,17 +9,17 @@ import type { ClusterLink } from "./cluster-link.ts";
 
 export const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
-/** A broker learns of a new topic a moment after the controller. */
+/** Errors that a broker returns until a new topic reaches its metadata. */
 export const TOPIC_ON_ITS_WAY = ["UNKNOWN_TOPIC_OR_PARTITION", "LEADER_NOT_AVAILABLE"];
 
-/** How long that is waited for, whatever `retry` says: it is no failure. */
+/** How long to wait for an auto-created topic. This is not a failure, so `retry` does not apply. */
 const CREATION_MS = 10_000;
 const CREATION_LOOK_MS = 100;
 
-/** Views are replaced and never changed, so each is converted once. */
+/** Caches conversions. Topic views are immutable, so each is converted once. */
 const converted = new WeakMap<TopicView, PartitionMetadata[]>();
 
-/** The partitions of a known topic, in the cluster's order; none for another topic. */
+/** Returns a topic's partitions in the broker's order, or an empty list for an unknown topic. */
 export function partitionMetadata({ metadata }: Cluster, topic: string): PartitionMetadata[] {
   const view = metadata.topic(topic);
   if (view === undefined) return [];
@@ -42,7 +42,7 @@ export function partitionMetadata({ metadata }: Cluster, topic: string): Partiti
   return partitions;
 }
 
-/** Asks for these topics, and throws the first error among them. */
+/** Refreshes the metadata of these topics, and throws the first topic error. */
 export async function refreshTopics(
   cluster: Cluster,
   topics: readonly string[],
@@ -53,7 +53,7 @@ export async function refreshTopics(
   }
 }
 
-/** Loads topics and keeps them fresh. Waits for those that the cluster may be creating. */
+/** Loads topic metadata and keeps it fresh. Waits for topics that may be being auto-created. */
 export async function followTopics(link: ClusterLink, topics: readonly string[]): Promise<void> {
   const { clock, allowAutoTopicCreation } = link;
   await link.call(async (cluster) => {
@@ -72,7 +72,7 @@ export async function followTopics(link: ClusterLink, topics: readonly string[])
   for (const topic of topics) link.followedTopics.add(topic);
 }
 
-/** A Metadata response in KafkaJS's shape. No topics mean all of them. */
+/** Returns a Metadata response in KafkaJS's shape. An empty list selects all topics. */
 export async function describeTopics(
   link: ClusterLink,
   names: readonly string[] = [],
@@ -110,12 +110,12 @@ export async function describeTopics(
 export interface OffsetsQuery {
   readonly topic: string;
   readonly partitions: readonly number[];
-  /** Milliseconds since 1970, EARLIEST or LATEST. */
+  /** Milliseconds since the epoch, EARLIEST or LATEST. */
   readonly timestamp: number;
   readonly isCommittedOnly: boolean;
 }
 
-/** The first offsets at or after a time; "-1" where there is none. */
+/** Returns the first offset at or after a time in each partition, or "-1" if there is none. */
 export async function offsetsAt(
   cluster: Cluster,
   { topic, partitions, timestamp, isCommittedOnly }: OffsetsQuery,

@@ -18,7 +18,7 @@ import type { Lease } from "./lease.ts";
 import { MessageReader } from "./message-reader.ts";
 import type { FlowControl } from "./flow-control.ts";
 
-/** The parts of a run that its handlers work with. */
+/** The parts of a consumer run that handler calls use. */
 export interface RunParts {
   readonly link: ClusterLink;
   readonly config: ConsumerRunConfig;
@@ -28,16 +28,16 @@ export interface RunParts {
   readonly isRunning: () => boolean;
 }
 
-/** Handlers that never wait for I/O would keep heartbeats from being sent for a whole batch. */
+/** Interval for yielding to the event loop, so that CPU-bound handlers do not block heartbeats. */
 const TURN_MS_MAX = 20;
 
-/** The call whose handler the running code belongs to. */
+/** The async context that identifies the handler call of the running code. */
 export const currentCall = asyncContext<object>("kafkajs.handler");
 
-/** Gives one batch to the program's handler. */
+/** Passes one batch to the application's handler. */
 export class BatchCall {
   readonly held: HeldPartition;
-  /** Resolves when `stop` and rebalances need not wait for it any more. */
+  /** Resolves when `stop` and rebalances no longer need to wait for this call. */
   readonly released = deferred<void>();
   readonly #parts: RunParts;
   #turnEndMs: number;
@@ -50,7 +50,7 @@ export class BatchCall {
     this.#turnEndMs = parts.link.clock.monotonicMs() + TURN_MS_MAX;
   }
 
-  /** Rejects with the handler's error. Reading goes on after the last resolved record. */
+  /** Rejects with the handler's error. Consumption resumes after the last resolved record. */
   async run(): Promise<void> {
     const { held } = this;
     const reader = new MessageReader(held.beginBatch());
@@ -130,7 +130,7 @@ export class BatchCall {
     try {
       await handler({
         batch,
-        // The last message takes the markers behind it along, or the group would lag for ever.
+        // Resolving the last message also covers trailing markers, or the lag would never reach 0.
         resolveOffset: (given) => {
           const offset = offsetOf(given);
           this.#resolve(offset === lastMessage ? endOffset : Math.max(0, offset + 1));
@@ -149,11 +149,11 @@ export class BatchCall {
     } catch (error) {
       throw this.#logged(error, "eachBatch", batch.firstOffset());
     }
-    // A handler that was told of a stale batch has left the rest of it.
+    // If `isStale` returned true, the handler has skipped the rest of the batch.
     if ((config.eachBatchAutoResolve ?? true) && !this.#hasSaidStale) this.#resolve(endOffset);
   }
 
-  /** A program may resolve after its handler has returned. That only moves the position forward. */
+  /** An application may resolve after its handler has returned, but then only forward. */
   #resolve(offset: number): void {
     if (!this.#hasEnded || offset > this.held.resolved) this.held.resolve(offset);
   }
@@ -175,7 +175,7 @@ export class BatchCall {
     );
   }
 
-  /** Heartbeats have a timer of their own. This gives it a turn, and tells what it has learnt. */
+  /** Heartbeats run on their own timer. This yields to it, and throws if a rebalance has begun. */
   readonly #heartbeat = async (): Promise<void> => {
     if (this.#parts.link.clock.monotonicMs() >= this.#turnEndMs) await this.#nextTurn();
     const mustEnd = this.held.assigned.isRevoked || this.#parts.lease.hasLapsed();
@@ -209,7 +209,7 @@ export class BatchCall {
 
 type Messages = Pick<MessageReader, "next" | "offset" | "endOffset">;
 
-/** Goes over messages that were read already. */
+/** Returns a reader over the already decoded messages of a batch. */
 function readerOf(batch: Batch): Messages {
   const messages = batch.messages.values();
   return {

@@ -2,7 +2,7 @@ import type { AssignedPartition } from "@naru/client/parts";
 import type { Batch, IBatchProcessEvent, KafkaMessage } from "../../types/index.js";
 import type { MessageReader } from "./message-reader.ts";
 
-/** Reads all messages into KafkaJS's batch. */
+/** Reads all messages into a KafkaJS batch. */
 export function batchOf(
   { topic, partition, highWatermark }: AssignedPartition,
   reader: MessageReader,

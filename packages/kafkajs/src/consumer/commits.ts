@@ -7,10 +7,12 @@ import { meansRejoin } from "./failures.ts";
 import type { HeldPartition } from "./assigned-partition.ts";
 import { flatOffsets, nameOf, offsetLists, type OffsetList } from "./offset-lists.ts";
 
-/** The commits of one run. They go one after the other, so that no older offset follows a newer. */
+/**
+ * The offset commits of one run. They are serialized, so an older offset never follows a newer one.
+ */
 export class Commits {
   readonly isAutomatic: boolean;
-  /** The last automatic commit has failed, and no other has begun since. */
+  /** Whether the last auto-commit failed, and no other has started since. */
   hasFailed = false;
   readonly #link: ClusterLink;
   readonly #member: GroupMember;
@@ -39,7 +41,7 @@ export class Commits {
     this.#committedMs = link.clock.monotonicMs();
   }
 
-  /** As in KafkaJS, and against its types, the partitions are text. */
+  /** Returns the uncommitted offsets. As in KafkaJS, partitions are strings despite the types. */
   readonly uncommitted = (): Offsets => {
     const open = [...this.#held.values()]
       .filter(
@@ -67,7 +69,7 @@ export class Commits {
     return count >= this.#threshold;
   }
 
-  /** Commits `topics`; without them, what is resolved when its turn comes. */
+  /** Commits `topics`, or by default the offsets that are resolved when the commit is sent. */
   commit(topics?: OffsetList[]): Promise<void> {
     const named = flatOffsets(topics ?? []).flatMap((place) => this.#held.get(nameOf(place)) ?? []);
     return this.#inTurn(() => {
@@ -77,7 +79,7 @@ export class Commits {
     });
   }
 
-  /** With `autoCommit`, commits what is resolved. Rejects only when no later commit can succeed. */
+  /** With `autoCommit`, commits the resolved offsets. Rejects only on a fatal error. */
   commitAutomatically(): Promise<void> {
     this.hasFailed = false;
     return this.#automatically(async () => {
@@ -109,18 +111,18 @@ export class Commits {
     }
   }
 
-  /** Resolves when the commits that were asked for so far have ended. */
+  /** Resolves when all commits requested so far have completed. */
   async settled(): Promise<void> {
     await this.#last;
   }
 
-  /** These were committed, here or by a transaction. */
+  /** Records offsets as committed, by this consumer or by a transaction. */
   readonly note = (groupId: string, offsets: readonly OffsetToCommit[]): void => {
     if (groupId !== this.#member.metadata.groupId) return;
     for (const place of offsets) this.#held.get(nameOf(place))?.committed(place.offset);
   };
 
-  /** Gives up the commits that are still being tried. */
+  /** Cancels the commits that are still being retried. */
   end(): void {
     this.#ending.abort(protocolError("REQUEST_TIMED_OUT"));
   }
@@ -138,7 +140,7 @@ export class Commits {
       .map(({ topic, partition, position }) => ({ topic, partition, offset: position }));
   }
 
-  /** Emits no COMMIT_OFFSETS: programs take that event to mean that records were processed. */
+  /** Emits no COMMIT_OFFSETS, because applications take that event to mean processed records. */
   async #sendStartingOffsets(): Promise<void> {
     const offsets = this.#startingOffsets();
     if (offsets.length > 0) await this.#request(offsets);
@@ -151,7 +153,7 @@ export class Commits {
     this.note(this.#member.metadata.groupId, offsets);
   }
 
-  /** A commit for a deleted topic would be retried until its timeout, with all others behind it. */
+  /** A commit for a deleted topic would be retried until it times out, blocking later commits. */
   #isDeleted(topic: string): boolean {
     return this.#link.cluster?.metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION";
   }

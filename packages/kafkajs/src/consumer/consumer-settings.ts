@@ -4,7 +4,9 @@ import { numberOf } from "../cluster/cluster-options.ts";
 import { DECOMPRESSED_BYTES_MAX } from "../compression-codecs.ts";
 import { check } from "../errors/check.ts";
 
-/** KafkaJS takes 0 for "after each message". A timer must not spin. */
+/**
+ * KafkaJS treats 0 as "after each message". Here a timer is used, so it needs a minimum interval.
+ */
 const HEARTBEAT_MS_MIN = 10;
 /** The broker's default session timeout. The consumer protocol does not report the actual value. */
 const BROKER_SESSION_MS = 45_000;

@@ -21,10 +21,10 @@ import { nameOf, offsetLists, placeOf } from "./offset-lists.ts";
 import { settingsOf } from "./consumer-settings.ts";
 import type { PartitionChoice } from "./flow-control.ts";
 
-/** KafkaJS's consumer. Its functions work without their object, as those of KafkaJS do. */
+/** Creates a KafkaJS consumer. As in KafkaJS, its methods do not depend on `this`. */
 export function createConsumer(context: KafkaContext, config: ConsumerConfig): Consumer {
   const settings = settingsOf(config);
-  // As in KafkaJS, a consumer without `retry` has five retries, whatever its Kafka has.
+  // As in KafkaJS, a consumer without `retry` has five retries, regardless of the Kafka's setting.
   const {
     groupId,
     retry = { retries: 5 },
@@ -104,17 +104,17 @@ async function subscribe(
       `Invalid topic ${String(each)} (${typeof each}), the topic name has to be a String or a RegExp`,
   );
   const existing = wanted.every(isText) ? [] : await listTopics(link);
-  // Not `test`: with the flag g it remembers where it ended, and misses every other topic.
+  // Use `search`, because `test` with the g flag is stateful and would skip every other topic.
   const names = wanted.flatMap((each) =>
     isText(each) ? each : existing.filter((name) => name.search(each) >= 0),
   );
   const added = names.filter((name) => !life.subscriptions.has(name));
-  // Before the cluster is asked: programs call `run` without awaiting this.
+  // Subscribe before the metadata request, because applications call `run` without awaiting this.
   for (const name of names) life.subscriptions.set(name, fromBeginning);
   try {
     await followTopics(link, names);
   } catch (error) {
-    // A program may catch this and run with its other topics. A refused one would fail each join.
+    // The application may catch this and run with its other topics. This one would fail every join.
     if (error instanceof KafkaJSProtocolError && !error.retriable)
       for (const name of added) life.subscriptions.delete(name);
     throw error;
@@ -137,14 +137,14 @@ async function commitOffsets(
   const start = running(life);
   await start.joined;
   try {
-    // The coordinator would take it, since the member has joined the next generation.
+    // Reject it here. The coordinator would accept it, because the member has since rejoined.
     if (offsets.some((place) => start.group?.dispatcher.isCallerStale(nameOf(place))))
       throw protocolError("REBALANCE_IN_PROGRESS");
     await start.group?.commits.commit(offsetLists(offsets));
   } catch (thrown) {
     const error = translate(thrown);
     if (isRetriable(error)) throw link.retry.exceeded(error);
-    // With its `type`, a commit that a rebalance has refused does not end the handler's consumer.
+    // Keep the `type`, so that a commit rejected by a rebalance does not crash the consumer.
     throw Object.assign(nonRetriable(error), "type" in error && { type: error.type });
   }
 }

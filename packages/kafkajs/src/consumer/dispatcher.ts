@@ -13,14 +13,20 @@ export interface DispatcherOptions extends RunParts {
   readonly onCrash: (error: Error) => void;
 }
 
-/** How long `stop` waits for the handler that called it, which may be awaiting it. */
+/**
+ * How long `stop` waits for the handler that called it, since that handler may be awaiting `stop`.
+ */
 const OWN_HANDLER_MS = 1_000;
 
-/** Gives fetched batches to handlers, one partition to one handler, and retries those that fail. */
+/**
+ * Dispatches fetched batches to handlers, one call per partition at a time, and retries failures.
+ */
 export class Dispatcher {
   readonly #options: DispatcherOptions;
   readonly #concurrency: number;
-  /** By the name of their partition. A call stays here after a rebalance has given up on it. */
+  /**
+   * Running calls by partition name. A call stays here even if a rebalance stops waiting for it.
+   */
   readonly #calls = new Map<string, BatchCall>();
 
   constructor(options: DispatcherOptions) {
@@ -30,12 +36,12 @@ export class Dispatcher {
       eachMessage || eachBatch ? Math.max(1, numberOf(partitionsConsumedConcurrently, 1)) : 0;
   }
 
-  /** Whether no handler runs, and no commit of its batch is under way. */
+  /** Whether no handler is running and no commit of its batch is in progress. */
   get isIdle(): boolean {
     return this.#calls.size === 0;
   }
 
-  /** Applies pauses and seeks, and starts the handlers that can start. */
+  /** Applies pauses and seeks, and starts handlers up to the concurrency limit. */
   dispatch(): void {
     const { held: all, lease, reading } = this.#options;
     const hasLapsed = lease.hasLapsed();
@@ -51,7 +57,7 @@ export class Dispatcher {
     }
   }
 
-  /** Resolves when the handlers of these partitions have returned; by default all handlers. */
+  /** Resolves when the handlers of these partitions, or of all partitions, have returned. */
   async released(partitions?: readonly HeldPartition[]): Promise<void> {
     const calls = [...this.#calls.values()].filter(
       ({ held }) => partitions?.includes(held) ?? true,
@@ -59,7 +65,7 @@ export class Dispatcher {
     await Promise.all(calls.map(({ released }) => released.promise));
   }
 
-  /** When the running code belongs to a handler, limits how long that one is waited for. */
+  /** If called from inside a handler, limits how long `stop` waits for that handler. */
   excuseCaller(): void {
     const released = this.#caller?.released;
     if (released !== undefined)
@@ -68,13 +74,15 @@ export class Dispatcher {
       );
   }
 
-  /** Whether the running code belongs to a handler of this partition that has lost it meanwhile. */
+  /**
+   * Returns whether the caller is a handler of this partition that has since lost the partition.
+   */
   isCallerStale(name: string): boolean {
     const held = this.#caller?.held;
     return held?.name === name && held.assigned.isGone;
   }
 
-  /** The partition is gone. A seek that waited for its handler does not outlive the assignment. */
+  /** Cleans up after a removed partition, including any seek that was waiting for its handler. */
   dropped(held: HeldPartition): void {
     held.backoff?.cancel();
     if (this.#calls.has(held.name)) this.#options.flowControl.seeks.delete(held.name);
@@ -94,7 +102,7 @@ export class Dispatcher {
     }
     assigned.isPaused =
       held.isSeeking || held.backoff !== undefined || flowControl.isPaused(assigned);
-    // Pausing is how programs limit their memory.
+    // Discard the buffered records, because applications pause in order to limit memory use.
     if (assigned.isPaused && assigned.bufferedBytes > 0) assigned.seek(assigned.position);
   }
 
@@ -122,7 +130,7 @@ export class Dispatcher {
     } catch (error) {
       this.#failed(held, failureOf(error));
     }
-    // A handler that has sought back must not have the end of its batch committed.
+    // Apply the handler's seek first, so that a backward seek does not commit the end of the batch.
     if (!held.assigned.isGone) this.#steer(held);
     reading.changed();
     await commits.commitAutomatically();

@@ -3,7 +3,7 @@ import { toError } from "@naru/runtime";
 import { KafkaJSNonRetriableError } from "../errors/error-classes.ts";
 import { rootCause } from "../errors/translate.ts";
 
-/** A thrown value. An object stays as it is: NestJS throws plain ones. */
+/** A thrown value. Objects are not converted to errors, because NestJS throws plain objects. */
 export type Failure = Error & { readonly retriable?: boolean };
 
 const REJOIN_TYPES: ReadonlySet<unknown> = new Set([
@@ -19,18 +19,18 @@ export function failureOf(thrown: unknown): Failure {
   return typeof thrown === "object" && thrown !== null ? (thrown as Failure) : toError(thrown);
 }
 
-/** Whether an error only says that the group has moved on. It is no failure of a handler. */
+/** Returns whether an error only signals a rebalance, and so is not a handler failure. */
 export function meansRejoin(error: unknown): boolean {
   return REJOIN_TYPES.has((error as { type?: unknown } | null)?.type);
 }
 
-/** An error with `retriable: false`, as the CRASH event has it. */
+/** Wraps an error with `retriable: false`, as the CRASH event reports it. */
 export function nonRetriable(error: Failure): Error {
   if (error.name === "KafkaJSNotImplemented") return error;
   return new KafkaJSNonRetriableError(error, { cause: error.cause ?? error });
 }
 
-/** Whether a consumer that crashed with this error may start anew. */
+/** Returns whether a consumer that crashed with this error may restart. */
 export function mayRestart(error: Error): boolean {
   return (
     error.name === "KafkaJSNumberOfRetriesExceeded" ||

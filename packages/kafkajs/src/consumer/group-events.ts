@@ -4,16 +4,16 @@ import type { Logger, TopicPartition } from "../../types/index.js";
 import { byTopic } from "../assigners/partition-assigners.ts";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 
-/** Tells a program of its member's joins, heartbeats and fetches, in KafkaJS's events and logs. */
+/** Reports a member's joins, heartbeats and fetches as KafkaJS events and log entries. */
 export class GroupEvents implements FetchWatch {
-  /** As the last JoinGroup said. The consumer protocol has no leader. */
+  /** The result of the last JoinGroup. The consumer protocol has no leader. */
   generation: { readonly leader: string; readonly protocolName: string | null } = {
     leader: "",
     protocolName: "consumer",
   };
   readonly #link: ClusterLink;
   readonly #logger: Logger;
-  /** undefined between a join and the next rebalance. */
+  /** The start time of the current rebalance. Undefined while the group is stable. */
   #joiningSinceMs: number | undefined;
   #fetchCount = 0;
   #hasFetched = false;
@@ -25,7 +25,7 @@ export class GroupEvents implements FetchWatch {
     this.#joiningSinceMs = link.clock.nowMs();
   }
 
-  /** Emits once for each rebalance, and not before the first join. */
+  /** Emits REBALANCING once per rebalance, except for the first join. */
   rebalancing({ groupId, memberId }: GroupMetadata): void {
     if (this.#joiningSinceMs !== undefined) return;
     this.#joiningSinceMs = this.#link.clock.nowMs();
@@ -54,7 +54,7 @@ export class GroupEvents implements FetchWatch {
     this.#logger.info("Consumer has joined the group", payload);
   }
 
-  /** Tells of assigned topics that are not subscribed to, if there are any. */
+  /** Emits RECEIVED_UNSUBSCRIBED_TOPICS if the assignment has topics outside the subscription. */
   assigned(
     { groupId, generationId, memberId }: GroupMetadata,
     partitions: readonly TopicPartition[],
@@ -98,8 +98,8 @@ export class GroupEvents implements FetchWatch {
   }
 
   /**
-   * KafkaJS emits FETCH after each `maxWaitTimeInMs` also when all partitions are paused, or there
-   * are none. Health checks take that for a sign of life.
+   * KafkaJS emits FETCH every `maxWaitTimeInMs` even if all partitions are paused or none is
+   * assigned. Health checks rely on that as a liveness signal.
    */
   emitWhileIdle(intervalMs: number, isIdle: () => boolean): void {
     this.#hasFetched = false;

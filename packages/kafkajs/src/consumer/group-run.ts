@@ -1,8 +1,8 @@
 /**
- * A consumer from `run` until it stops or crashes: the client's group member and fetcher, with
- * KafkaJS's handlers in place of a loop over records.
+ * One run of a consumer, from `run` until it stops or crashes. Drives the client's group member and
+ * fetcher, and calls KafkaJS handlers instead of running a consume loop.
  *
- *   assigned --> handlers get batches --> revoked: nothing more is handed out, heartbeat() throws
+ *   assigned --> handlers get batches --> revoked: delivery stops, heartbeat() throws
  *                        |                    |  the handler returns, or the rebalance cannot wait
  *                        | lost               v
  *                        '--------------> gone: isStale() is true, nothing more is committed
@@ -36,13 +36,15 @@ export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "flo
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly topics: string[];
-  /** Called once at most, and not after `stop`. It must stop the run. */
+  /** Called at most once, and never after `stop`. It must stop the run. */
   readonly onCrash: (error: Error) => void;
 }
 
-/** How long GROUP_JOIN waits for the first positions. A partition may have no leader. */
+/**
+ * Maximum wait for starting positions before GROUP_JOIN, because a partition may have no leader.
+ */
 const POSITIONS_MS = 5_000;
-/** For the last commit and LeaveGroup, half each. */
+/** Timeout for the final commit and LeaveGroup, split evenly between them. */
 const LEAVE_MS = 8_000;
 const IDLE_FETCH_MS_MIN = 10;
 
@@ -87,7 +89,7 @@ export class GroupRun implements PartitionOwner {
     });
   }
 
-  /** In the order of the subscription, and then by number. */
+  /** The assigned partitions, sorted by subscription order and then by partition number. */
   get assignment(): TopicPartition[] {
     const order = new Map(this.#options.topics.map((topic, index) => [topic, index]));
     return [...this.#reading.assignment.partitions].toSorted(
@@ -109,7 +111,7 @@ export class GroupRun implements PartitionOwner {
     return this.#started.promise;
   }
 
-  /** Waits for handlers as long as they take, and for brokers a few seconds. Never rejects. */
+  /** Waits for handlers without a timeout, and for brokers up to `LEAVE_MS`. Never rejects. */
   async stop(): Promise<void> {
     const { clock, context } = this.#options.link;
     const alive = clock.keepAlive();
@@ -133,7 +135,8 @@ export class GroupRun implements PartitionOwner {
     this.#events.assigned(this.#member.metadata, partitions, topics);
     const subscribed = new Set(topics);
     const added = this.#reading.add(partitions.filter(({ topic }) => subscribed.has(topic)));
-    // Programs send right after GROUP_JOIN, and expect those records without `fromBeginning`, too.
+    // Resolve the positions before GROUP_JOIN. Applications send right after that event, and expect
+    // to receive those records even without `fromBeginning`.
     for (const assigned of added) assigned.isPaused = true;
     await within(link.clock, POSITIONS_MS, this.#reading.positioned(added));
     if (!this.#isRunning) return;
@@ -150,11 +153,11 @@ export class GroupRun implements PartitionOwner {
     const revoked = partitions.flatMap((each) => this.#held.get(nameOf(each)) ?? []);
     for (const { assigned } of revoked) assigned.isRevoked = true;
     await within(link.clock, this.#lease.rebalanceLeftMs, this.dispatcher.released(revoked));
-    // Stopping an idle consumer commits nothing: its positions would undo a `commitOffsets`.
+    // Stopping an idle consumer commits nothing, because that would overwrite a `commitOffsets`.
     if (this.#isRunning || !this.dispatcher.isIdle || this.commits.hasFailed) await this.#commit();
     await this.commits.settled();
     this.#drop(partitions);
-    // With the consumer protocol no join follows that would tell of the smaller assignment.
+    // With the consumer protocol no join follows a revocation, so emit GROUP_JOIN here.
     if (settings.groupProtocol === "consumer" && this.#isRunning)
       this.#events.joined(this.#member.metadata, this.assignment);
   }
@@ -188,11 +191,13 @@ export class GroupRun implements PartitionOwner {
     if (hadLapsed) this.#reading.changed();
     if (error !== "NONE") return;
     this.#events.heartbeat(this.#member.metadata);
-    // No further batch may come that would take these offsets along.
+    // Retry the failed commit here, because no further batch may arrive to trigger one.
     if (this.commits.hasFailed) void this.#commit();
   }
 
-  /** The client would try for ever. Programs expect CRASH when their cluster is gone. */
+  /**
+   * The client would retry forever, but applications expect CRASH when the cluster is unreachable.
+   */
   heartbeatFailed(error: Error): void {
     if (this.#lease.hasLapsed()) this.membershipFailed(error);
   }

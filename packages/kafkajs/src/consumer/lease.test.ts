@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Lease } from "./lease.ts";
 
-test("an overdue heartbeat is awaited until it is answered, and only once when it is not", async () => {
+test("an overdue heartbeat is awaited until its response arrives, and only once if none does", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const { clock } = sim;
   const lease = new Lease(clock, {

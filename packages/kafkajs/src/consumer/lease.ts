@@ -6,15 +6,15 @@ type Limits = Pick<
   "sessionTimeoutMs" | "heartbeatIntervalMs" | "maxPollIntervalMs"
 >;
 
-/** The share of `rebalanceTimeout` that handlers get. The rest is for the commit and the join. */
+/** The fraction of `rebalanceTimeout` for handlers. The rest is for the commit and the rejoin. */
 const HANDLER_SHARE = 0.9;
-/** How long after its time a heartbeat counts as overdue. */
+/** Grace period before a heartbeat counts as overdue. */
 const HEARTBEAT_SLACK_MS = 1_000;
 const LOOK_MS = 5;
 
 /**
- * How long a member can be sure of its partitions. Both limits count from the moment at which an
- * answered heartbeat was sent, so they end before those of the coordinator.
+ * Tracks how long a member is guaranteed to own its partitions. The session and rebalance timeouts
+ * count from the send time of a successful heartbeat, so they expire before the coordinator's.
  */
 export class Lease {
   readonly #clock: Clock;
@@ -30,21 +30,21 @@ export class Lease {
     this.#stableMs = this.#knownMs;
   }
 
-  /** The coordinator knew the member at this time. `isStable`: no rebalance had begun. */
+  /** Records that the coordinator knew the member at this time. `isStable` means no rebalance. */
   renew(atMs: number, { isStable }: { isStable: boolean }): void {
     this.#expectsHeartbeat = true;
     this.#knownMs = Math.max(this.#knownMs, atMs);
     if (isStable) this.#stableMs = Math.max(this.#stableMs, atMs);
   }
 
-  /** The member joins, and sends no heartbeats meanwhile. */
+  /** Records that the member is joining, during which it sends no heartbeats. */
   joining(): void {
     this.#expectsHeartbeat = false;
   }
 
   /**
-   * Waits for a heartbeat that is overdue, once. One takes several turns of the event loop, and
-   * handlers that block the loop would spread those over more than a session.
+   * Waits once for an overdue heartbeat. A heartbeat takes several event-loop iterations, and
+   * handlers that block the loop could otherwise stretch it beyond the session timeout.
    */
   async awaitOverdueHeartbeat(): Promise<void> {
     const limitMs = this.#limits.heartbeatIntervalMs + HEARTBEAT_SLACK_MS;
@@ -55,12 +55,12 @@ export class Lease {
     }
   }
 
-  /** Whether the session may be over, and the partitions with other members. */
+  /** Returns whether the session may have expired, so that others may own the partitions. */
   hasLapsed(nowMs: number = this.#clock.monotonicMs()): boolean {
     return nowMs >= this.#knownMs + this.#limits.sessionTimeoutMs;
   }
 
-  /** How long the rebalance under way can still wait for a handler. */
+  /** How much longer the current rebalance can wait for a handler. */
   get rebalanceLeftMs(): number {
     return (
       this.#stableMs + this.#limits.maxPollIntervalMs * HANDLER_SHARE - this.#clock.monotonicMs()

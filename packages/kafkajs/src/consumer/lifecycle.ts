@@ -8,7 +8,7 @@ import { mayRestart } from "./failures.ts";
 import { GroupRun } from "./group-run.ts";
 import { FlowControl } from "./flow-control.ts";
 
-/** One start of a consumer. It has a group once it is connected. */
+/** The state of one `run` call or restart. `group` is set once the consumer is connected. */
 export interface Start {
   readonly flowControl: FlowControl;
   group?: GroupRun;
@@ -29,7 +29,7 @@ export class ConsumerLifecycle {
   readonly #assigners: readonly Assigner[];
   /** Aborts when the application stops or runs the consumer, which cancels any pending restart. */
   #restarts = new AbortController();
-  /** The restart that CRASH has announced, until the consumer starts again. */
+  /** The restart that a CRASH event has announced. Cleared when the consumer starts again. */
   #announced: { readonly delayMs: number; readonly config: ConsumerRunConfig } | undefined;
   #stopCount = 0;
 

@@ -11,17 +11,17 @@ import { asBuffer } from "../as-buffer.ts";
 import { customCodec } from "../compression-codecs.ts";
 import { translate } from "../errors/translate.ts";
 
-/** Turns what a fetch brought of one partition into KafkaJS's messages, one at a time. */
+/** Converts one partition's fetched data to KafkaJS messages, one at a time. */
 export class MessageReader {
   readonly fetchOffset: number;
-  /** The offset after all that was fetched, markers and aborted records included. */
+  /** The offset after the fetched data, including markers and aborted records. */
   readonly endOffset: number;
-  /** Whether it begins with a marker or with aborted records. */
+  /** Whether the data starts with a marker or with aborted records. */
   isFirstPassedOver = false;
-  /** The offset of the message that `next` gave last. */
+  /** The offset of the message that `next` last returned. */
   offset = -1;
   readonly #chunk: FetchedChunk;
-  /** The next one last. `records` are there when a codec of the program has opened them. */
+  /** Remaining batches in reverse order. `records` is set if a custom codec decompressed them. */
   readonly #batches: { batch: RecordBatch; records: Uint8Array | undefined }[] = [];
   #open: OpenBatch | undefined;
 
@@ -31,7 +31,7 @@ export class MessageReader {
     this.endOffset = chunk.end().offset;
   }
 
-  /** Checks the batches, and runs the program's codecs. It comes before `next`. */
+  /** Validates the batches and runs custom codecs. Must be called before `next`. */
   async prepare(): Promise<void> {
     const chunk = this.#chunk;
     try {
@@ -51,7 +51,7 @@ export class MessageReader {
     this.#batches.reverse();
   }
 
-  /** undefined after the last one. */
+  /** Returns the next message, or undefined after the last one. */
   next(): KafkaMessage | undefined {
     try {
       for (;;) {
@@ -80,7 +80,7 @@ class OpenBatch {
   readonly #baseOffset: number;
   readonly #baseTimestamp: number;
   #leftCount: number;
-  /** Neighbours mostly have the same timestamp, and its text is costly. */
+  /** Caches the timestamp string, which is expensive and usually shared by adjacent records. */
   #timestampDelta = 0;
   #timestamp: string;
 
@@ -107,7 +107,9 @@ class OpenBatch {
     return true;
   }
 
-  /** A plain object with all fields of KafkaJS: programs spread, log and change messages. */
+  /**
+   * Returns a plain object with all KafkaJS fields, since applications spread and mutate messages.
+   */
   message(): KafkaMessage {
     const { keyAt, keyLength, valueAt, valueLength, headerCount, timestampDelta } = this.#cursor;
     const batchContext = this.#context;

@@ -14,7 +14,9 @@ export function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** Checks a place that a program names. Offsets below `offsetMin` are refused. */
+/**
+ * Validates a topic, partition and offset from the application. Rejects offsets below `offsetMin`.
+ */
 export function placeOf(
   { topic, partition, offset }: TopicPartitionOffset,
   offsetMin = 0,

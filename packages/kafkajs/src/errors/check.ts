@@ -1,11 +1,11 @@
 import { KafkaJSNonRetriableError } from "./error-classes.ts";
 
-/** Refuses an argument unless `isRight` is truthy. Programs without types may pass anything. */
+/** Throws unless `isRight` is truthy. Untyped callers can pass any value as an argument. */
 export function check(isRight: unknown, message: string): asserts isRight {
   if (!isRight) throw new KafkaJSNonRetriableError(message);
 }
 
-/** Refuses the first item that is not right. */
+/** Throws for the first invalid item. */
 export function checkEach<Item>(
   items: readonly Item[],
   isRight: (item: Item) => unknown,
@@ -16,12 +16,12 @@ export function checkEach<Item>(
   }
 }
 
-/** Refuses all but an array; the message ends with what was found. */
+/** Throws unless the value is an array. The value is appended to the message. */
 export function checkArray(value: unknown, message: string): void {
   if (!Array.isArray(value)) check(false, `${message} ${String(value)}`);
 }
 
-/** A wrong argument as KafkaJS's texts show it, "[object Object]" included. */
+/** Formats an invalid argument as KafkaJS's messages do, including "[object Object]". */
 export function shown(value: unknown): string {
   return String(value);
 }
@@ -30,7 +30,7 @@ export function isText(value: unknown): value is string {
   return typeof value === "string";
 }
 
-/** An offset that was given as text, number, bigint or a Long. */
+/** Parses an offset given as a string, number, bigint or Long. */
 export function offsetOf(given: unknown): number {
   const text = String(given);
   const offset = /^\s*-?\d+\s*$/.test(text) ? Number(text) : Number.NaN;

@@ -1,6 +1,6 @@
-// KafkaJS's error classes. types/errors.d.ts says what each one means.
+// KafkaJS's error classes. They are documented in types/errors.d.ts.
 
-/** A text, or an object whose fields the new error takes over. */
+/** A message, or an object whose fields are copied to the new error. */
 type Reason =
   | string
   | {
@@ -186,7 +186,7 @@ export class KafkaJSTopicMetadataNotLoaded extends KafkaJSMetadataNotLoaded {
   }
 }
 
-// The classes below are never thrown here. Programs may still name them.
+// The classes below are never thrown. They exist because applications may import them.
 
 export class KafkaJSOffsetOutOfRange extends KafkaJSProtocolError {
   override name = "KafkaJSOffsetOutOfRange";

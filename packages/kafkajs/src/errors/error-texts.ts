@@ -1,6 +1,6 @@
 import type { ErrorName } from "@naru/protocol";
 
-/** The errors that KafkaJS calls by names which Kafka has changed since. */
+/** KafkaJS's names for the errors that Kafka has since renamed. */
 export const formerNames: Partial<Record<ErrorName, string>> = {
   UNKNOWN_SERVER_ERROR: "UNKNOWN",
   NOT_LEADER_OR_FOLLOWER: "NOT_LEADER_FOR_PARTITION",
@@ -9,7 +9,9 @@ export const formerNames: Partial<Record<ErrorName, string>> = {
   NOT_COORDINATOR: "NOT_COORDINATOR_FOR_GROUP",
 };
 
-/** KafkaJS's texts of the errors that can reach a program. Programs and alerts match on them. */
+/**
+ * KafkaJS's messages for the errors that can reach an application. Code and alerts match on them.
+ */
 export const errorTexts: Partial<Record<ErrorName, string>> = {
   UNKNOWN_SERVER_ERROR: "The server experienced an unexpected error when processing the request",
   OFFSET_OUT_OF_RANGE:

@@ -11,10 +11,11 @@ import {
 } from "./error-classes.ts";
 import { errorTexts, formerNames } from "./error-texts.ts";
 
-/** An error of the wire, with KafkaJS's name and text where it has them. */
+/** Creates a protocol error, with KafkaJS's name and message where it has them. */
 export function protocolError(nameOrCode: ErrorName | number): KafkaJSProtocolError {
   const given = typeof nameOrCode === "number" ? errorByCode(nameOrCode) : nameOrCode;
-  // Brokers say the latter to the old versions that KafkaJS speaks, and programs look for it.
+  // Applications check for INVALID_PRODUCER_EPOCH, which brokers return to KafkaJS's old API
+  // versions.
   const name = given === "PRODUCER_FENCED" ? "INVALID_PRODUCER_EPOCH" : given;
   const { retriable, description } = errors[name];
   const message = errorTexts[name] ?? description;
@@ -32,15 +33,17 @@ export function throwFirstError(entries: readonly { readonly errorCode: number }
   if (failed !== undefined) throw protocolError(failed.errorCode);
 }
 
-/** An error of our client as KafkaJS would throw it. Other errors stay as they are. */
+/**
+ * Converts an error of Naru's client to KafkaJS's equivalent. Other errors are returned unchanged.
+ */
 export function translate(thrown: unknown): Error {
   const error = toError(thrown);
   if (error instanceof KafkaJSError) return error;
   if (isProtocolError(error)) {
     const translated = protocolError(error.code);
-    // Our text names the partition or the group, which KafkaJS's does not.
+    // Naru's message names the partition or the group, which KafkaJS's does not.
     translated.stack += `\n  Caused by: ${error.message}`;
-    // The client's own limit, which KafkaJS's text would blame on the server.
+    // This is the client's own size limit, and KafkaJS's message would attribute it to the server.
     if (error.code === "MESSAGE_TOO_LARGE" && isProtocolError(error.cause))
       translated.message = error.message;
     return translated;
@@ -61,7 +64,7 @@ export function translate(thrown: unknown): Error {
   }
 }
 
-/** The end of a chain of causes. */
+/** Returns the last error in a chain of causes. */
 export function rootCause(error: Error): Error {
   const seen = new Set<Error>();
   let root = error;
@@ -69,7 +72,7 @@ export function rootCause(error: Error): Error {
   return root;
 }
 
-/** A request in the words of KafkaJS's events and errors. */
+/** Converts a request's fields to the names used in KafkaJS's events and errors. */
 export function requestFields(
   request: SentRequest,
 ): Omit<SentRequest, "createdAtMs" | "sentAtMs"> &
@@ -103,6 +106,6 @@ function connectionErrorOf(error: Error & { broker?: string }): Error {
   }
   const { message, code }: Error & { code?: string } = rootCause(error);
   if (code === "TIMEOUT") return new KafkaJSConnectionError("Connection timeout", { broker });
-  // Node's error has no message when all addresses of a name have failed.
+  // Node's error has no message when all addresses of a host name have failed.
   return new KafkaJSConnectionError(`Connection error: ${message || code}`, { broker, code });
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { rootLogger } from "../root-logger.ts";
 
-test("the default logger prints a line of JSON, also for an error with a circle", (context) => {
+test("the default logger prints one line of JSON, even for an error with a circular reference", (context) => {
   const print = context.mock.method(console, "error", () => {});
   const error = new Error("down");
   rootLogger({}, { nowMs: () => 0 })

@@ -2,7 +2,7 @@ import type { Runtime } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import type { ISocketFactoryArgs, KafkaConfig, LogEntry } from "../../types/index.js";
 
-/** A variable of the environment. */
+/** Returns an environment variable, or "" if it is unset. */
 export function environment(name: "KAFKAJS_LOG_LEVEL" | "NODE_ENV"): string {
   return process.env[name] ?? "";
 }
@@ -21,13 +21,13 @@ export function printEntry({ namespace, label, log }: LogEntry): void {
   try {
     line = JSON.stringify(entry);
   } catch {
-    // A handler's error may have circles or bigints, as those of HTTP and SQL clients do.
+    // A handler's error may contain cycles or bigints, as errors of HTTP and SQL clients do.
     line = JSON.stringify(entry, (key, value: unknown) => (key === "" ? value : String(value)));
   }
   console[consoleMethods[label] ?? "log"](line);
 }
 
-/** The machine's clock and network, with the sockets of `socketFactory` if there is one. */
+/** Returns the Node.js runtime, using `socketFactory` for sockets if it is set. */
 export function runtimeOf({ runtime, socketFactory, ssl }: KafkaConfig): Runtime {
   if (runtime !== undefined) return runtime as Runtime;
   // As in KafkaJS, the timestamps of records, events and logs follow a test's fake clock.

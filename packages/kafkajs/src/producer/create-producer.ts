@@ -10,14 +10,14 @@ import { partitionerOf, type Partitioner } from "./partitioners.ts";
 import { sendFunctions } from "./send-functions.ts";
 import { Transactions } from "./transactions.ts";
 
-/** A broker remembers five batches of an idempotent producer. */
+/** A broker retains the sequence numbers of an idempotent producer's last five batches. */
 const IN_FLIGHT_COUNT = 5;
-/** A batch takes further sends until it has this size. */
+/** Further sends are added to a batch until it reaches this size. */
 const BATCH_BYTES = 65_536;
 /** How long unlimited retries wait for a deleted topic: about as long as KafkaJS's five retries. */
 const MISSING_PARTITION_MS = 10_000;
 
-/** KafkaJS's producer. Its functions work without their object, as those of KafkaJS do. */
+/** Creates a KafkaJS producer. As in KafkaJS, its methods do not depend on `this`. */
 export function createProducer(context: KafkaContext, config: ProducerConfig): Producer {
   const link = new ClusterLink(context, "producer", config);
   const life = new ProducerLife(link, config);
@@ -34,14 +34,14 @@ export function createProducer(context: KafkaContext, config: ProducerConfig): P
   };
 }
 
-/** A producer from each `connect` to its `disconnect`. */
+/** The state of a producer across `connect` and `disconnect`. */
 class ProducerLife {
   readonly #link: ClusterLink;
   readonly #config: ProducerConfig;
   readonly #partitioner: Partitioner;
   readonly #retries: number;
   #sender: MessageSender | undefined;
-  /** They have a producer id of their own: plain sends may go on beside them. */
+  /** Transactions use a separate producer id, so that plain sends can run alongside them. */
   #transactions: Transactions | undefined;
   #disconnecting: Promise<void> | undefined;
 
@@ -115,7 +115,7 @@ class ProducerLife {
       enableIdempotence,
       transactionalId,
       transactionTimeoutMs,
-      // The cluster has aborted a transaction by then.
+      // By then, the coordinator has aborted the transaction.
       deliveryTimeoutMs:
         transactionalId === null
           ? Number.POSITIVE_INFINITY

@@ -17,9 +17,9 @@ import { recordOf } from "./record-of.ts";
 import { SendOutcome } from "./send-outcome.ts";
 import { TermsCache } from "./terms-cache.ts";
 
-/** How long open sends are still retried after `disconnect` was called. */
+/** How long pending sends are still retried after `disconnect` is called. */
 const CLOSING_RETRIES_MS = 3_000;
-/** How long a request in flight is waited for after that. */
+/** How long to wait for requests in flight after that. */
 const CLOSING_RESPONSE_MS = 30_000;
 
 /** The records of one send for one partition. */
@@ -29,7 +29,7 @@ interface Write {
   readonly records: RecordToWrite[];
 }
 
-/** Places the messages of each send, and hands them to a producer in the order of the calls. */
+/** Partitions the messages of each send, and passes them to the producer in call order. */
 export class MessageSender {
   readonly producer: PartitionProducer;
   readonly #link: ClusterLink;
@@ -73,12 +73,12 @@ export class MessageSender {
     });
   }
 
-  /** Resolves when no send is open. */
+  /** Resolves when no send is pending. */
   async flush(): Promise<void> {
     if (this.#openCount > 0) await (this.#idle ??= deferred()).promise;
   }
 
-  /** Lets open sends end, and rejects those that cannot. */
+  /** Waits for pending sends to complete, and rejects those that do not finish in time. */
   async close(): Promise<void> {
     await this.#link.drain(CLOSING_RETRIES_MS, this.flush());
     this.#closedBy = new KafkaJSNonRetriableError(
@@ -91,14 +91,14 @@ export class MessageSender {
   readonly #isReady = (each: TopicMessages): boolean =>
     this.#isKnown(each) && !this.#lastWaiting.has(each.topic);
 
-  /** Whether the metadata has the topic, and the partitions that are named: they may be new. */
+  /** Returns whether the metadata has the topic and every explicit partition, which may be new. */
   #isKnown({ topic, messages }: TopicMessages): boolean {
     const count = this.#cluster.metadata.topic(topic)?.partitions.length;
     return count !== undefined && !messages.some(({ partition = 0 }) => partition >= count);
   }
 
   #writeLater(given: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
-    // The program may fill its arrays again as soon as `send` has returned.
+    // Copy the arrays, because the application may reuse them as soon as `send` returns.
     const topics = given.map(({ topic, messages }) => ({ topic, messages: [...messages] }));
     const loads = topics
       .filter((each) => !this.#isKnown(each))
@@ -127,14 +127,14 @@ export class MessageSender {
     try {
       await loading;
     } catch (cause) {
-      // KafkaJS wraps an error of Metadata, and not one of Produce.
+      // KafkaJS wraps Metadata errors, but not Produce errors.
       throw cause instanceof KafkaJSProtocolError
         ? new KafkaJSNonRetriableError(cause, { cause })
         : cause;
     }
   }
 
-  /** Nothing is written when a message is wrong, or the partitioner throws. */
+  /** Writes nothing if any message is invalid or the partitioner throws. */
   #write(topics: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
     const writes: Write[] = [];
     try {
@@ -156,7 +156,7 @@ export class MessageSender {
       const chosen: unknown = this.#partitioner({ topic, partitionMetadata: partitions, message });
       const partition = Math.trunc(Number(chosen));
       if (partitions[partition] === undefined) {
-        // The program's partitioner may know of an added partition: the next send finds it.
+        // A custom partitioner may know of a new partition, so refresh for the next send.
         void this.#cluster.updates.update([topic]);
         throw new KafkaJSNonRetriableError(
           `Invalid partition ${String(chosen)} for topic "${topic}", expected 0 to ${partitions.length - 1}`,
@@ -170,7 +170,7 @@ export class MessageSender {
     }
   }
 
-  /** An error that may pass comes here only when the retries are used up. */
+  /** A retriable error reaches this point only after the retries are exhausted. */
   #failure(thrown: Error): Error {
     const error = translate(thrown);
     return isRetriable(error) ? this.#link.retry.exceeded(error) : error;

@@ -8,7 +8,9 @@ export type Partitioner = ReturnType<ICustomPartitioner>;
 
 const POSITIVE = 0x7fff_ffff;
 
-/** Takes a record's own partition, else the hash of its key, else the next one with a leader. */
+/**
+ * Uses the explicit partition, else the key's hash, else round-robin over partitions with a leader.
+ */
 export function partitionerOf(
   random: Random,
   hash: (key: Uint8Array | string) => number = keyHash,
@@ -38,9 +40,9 @@ function hasLeader({ leader }: { leader: number }): boolean {
 }
 
 /**
- * murmur2 with the two mistakes of KafkaJS 1, on which the places of existing keys depend: products
- * are floating-point numbers, which lose their low bits, and a last word that is not whole is mixed
- * in twice, as a word and as the tail.
+ * murmur2 with the two bugs of KafkaJS 1, on which the partitions of existing keys depend. Products
+ * are computed in floating point and lose their low bits. A partial last word is mixed in twice, as
+ * a word and as the tail.
  */
 function legacyHash(key: Uint8Array | string): number {
   const multiplier = 0x5bd1_e995;

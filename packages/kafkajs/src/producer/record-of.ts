@@ -2,7 +2,7 @@ import type { HeaderToWrite, RecordToWrite } from "@naru/protocol";
 import type { IHeaders, Message } from "../../types/index.js";
 import { KafkaJSNonRetriableError } from "../errors/error-classes.ts";
 
-/** A message as it goes into a batch. Throws when a part of it has a wrong type. */
+/** Converts a KafkaJS message to a record. Throws if a field has the wrong type. */
 export function recordOf(
   { key, value, headers, timestamp }: Message,
   nowMs: number,

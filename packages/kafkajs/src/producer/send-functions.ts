@@ -9,7 +9,9 @@ import type {
 import { check } from "../errors/check.ts";
 import type { MessageSender } from "./message-sender.ts";
 
-/** `send` and `sendBatch` of a producer or transaction. `sender` throws when it takes no sends. */
+/**
+ * Creates `send` and `sendBatch` for a producer or transaction. `sender` throws if it cannot send.
+ */
 export function sendFunctions({
   sender,
   isIdempotent,
@@ -17,7 +19,7 @@ export function sendFunctions({
   sender: () => MessageSender;
   isIdempotent: boolean;
 }): Sender {
-  // Not async: a send that is made many at a time should cost one promise.
+  // Not async, so that each of many concurrent sends allocates only one promise.
   function sendAll(
     topics: readonly TopicMessages[],
     options: ProducerBatch,

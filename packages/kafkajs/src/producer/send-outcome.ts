@@ -1,19 +1,19 @@
 import type { WriteOutcome, Written } from "@naru/client/parts";
 import type { RecordMetadata } from "../../types/index.js";
 
-/** Gathers the writes of one send, one for each partition, and ends when all have. */
+/** Collects the per-partition results of one send, and completes when all have arrived. */
 export class SendOutcome implements WriteOutcome {
   readonly #results: RecordMetadata[] = [];
   readonly #onEnd: (error: Error | undefined, results: RecordMetadata[]) => void;
   #error: Error | undefined;
-  /** Writes without an outcome, and one more until all were made. */
+  /** Number of pending writes, plus one until all writes have been started. */
   #openCount = 1;
 
   constructor(onEnd: (error: Error | undefined, results: RecordMetadata[]) => void) {
     this.#onEnd = onEnd;
   }
 
-  /** One more write is made. */
+  /** Registers another pending write. */
   expect(): this {
     this.#openCount += 1;
     return this;
@@ -31,13 +31,13 @@ export class SendOutcome implements WriteOutcome {
     this.done();
   }
 
-  /** A write has failed, or, in place of `done`, none could be made. */
+  /** Records a failed write. Also called instead of `done` if no write could be started. */
   failed(error: Error): void {
     this.#error ??= error;
     this.done();
   }
 
-  /** All writes were made. */
+  /** Counts one completion. The sender also calls it once after starting all writes. */
   done(): void {
     this.#openCount -= 1;
     if (this.#openCount > 0) return;

@@ -7,10 +7,10 @@ import { customCodec } from "../compression-codecs.ts";
 import { check } from "../errors/check.ts";
 import { protocolError } from "../errors/translate.ts";
 
-/** A program may compute a new `timeout` for each send. */
+/** Bounds the cache, because an application may compute a new `timeout` for each send. */
 const KEPT_COUNT_MAX = 16;
 
-/** Gives sends with equal options the same terms, so that they share batches. */
+/** Returns the same `WriteTerms` for sends with equal options, so that they can share batches. */
 export class TermsCache {
   readonly #kept: (WriteTerms & { readonly codec: unknown })[] = [];
 

@@ -10,10 +10,10 @@ import { sendFunctions } from "./send-functions.ts";
 
 const ENDED = "Cannot continue to use transaction once ended";
 
-/** One transaction. After a commit or abort that has "failed", either may be called again. */
+/** The state of one transaction. In the "failed" state, commit or abort may be called again. */
 interface Progress {
   state: "open" | "ending" | "failed" | "ended";
-  /** The calls of `sendOffsets`, which its end waits for. */
+  /** The `sendOffsets` calls, which a commit or abort waits for. */
   readonly offsets: Promise<void>[];
 }
 
@@ -64,13 +64,15 @@ export class Transactions {
     };
   }
 
-  /** An open transaction is left to its timeout, or to the next producer with this id. */
+  /**
+   * Does not abort an open transaction. It times out, or the next producer with this id aborts it.
+   */
   async close(): Promise<void> {
     await this.#sender.close();
     this.#last.state = "ended";
   }
 
-  /** A commit without a response cannot be aborted: only its repetition tells how it went. */
+  /** Tries to abort. A commit that got no response cannot be aborted, so it is retried instead. */
   async #settleFailed(progress: Progress): Promise<void> {
     await this.#end(progress, "abort").catch(() => this.#end(progress, "commit"));
   }
