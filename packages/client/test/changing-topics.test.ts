@@ -13,7 +13,11 @@ const readers = {
   "without a group": { topics: ["t"] },
   "in a classic group": { topics: ["t"], groupId: "g" },
   "with the consumer protocol": { topics: ["t"], groupId: "g", groupProtocol: "consumer" },
-  "with a pattern subscription": { topics: { pattern: "t" }, groupId: "g", groupProtocol: "consumer" },
+  "with a pattern subscription": {
+    topics: { pattern: "t" },
+    groupId: "g",
+    groupProtocol: "consumer",
+  },
 } as const;
 
 for (const [kind, options] of Object.entries(readers)) {

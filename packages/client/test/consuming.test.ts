@@ -197,7 +197,7 @@ test("awaiting close() inside the consume loop times out and logs a warning", as
   });
 });
 
-test("outOfRange: \"nearest\" resumes at the closest valid offset and skips no record", async () => {
+test('outOfRange: "nearest" resumes at the closest valid offset and skips no record', async () => {
   await besideBroker(1, async (_, kafka) => {
     await write(kafka, { partitions: 1, count: 10 });
     await kafka.admin().deleteRecords([{ topic: "t", partition: 0, beforeOffset: 4 }]);

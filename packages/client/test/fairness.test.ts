@@ -44,7 +44,7 @@ test("buffered records of a paused partition do not shrink the fetches of other 
   });
 });
 
-test("a loop with until: \"end\" does not wait when the log ends with a transaction marker", async () => {
+test('a loop with until: "end" does not wait when the log ends with a transaction marker', async () => {
   await besideBroker(1, async (sim, kafka) => {
     await kafka
       .producer({ transactionalId: "x" })

@@ -34,7 +34,7 @@ interface Member {
 /** Consumes in a group under faults, and checks that no record is lost or committed too early. */
 export class GroupUnderFaults {
   readonly #sim: SimulatedRuntime;
-  readonly #chance: SimulatedRandom;
+  readonly #random: SimulatedRandom;
   readonly #options: ConsumerOptions;
   readonly #seed: number;
   /** The processed records, as "partition-offset". */
@@ -47,7 +47,7 @@ export class GroupUnderFaults {
     this.#seed = seed;
     this.#options = options;
     this.#sim = simulatedRuntime({ seed });
-    this.#chance = new SimulatedRandom(`groups of ${seed}`);
+    this.#random = new SimulatedRandom(`groups of ${seed}`);
     this.#broker = this.#sim.node(BROKER);
   }
 
@@ -62,9 +62,9 @@ export class GroupUnderFaults {
     await kafka.admin().createTopic({ name: "numbers", numPartitions: PARTITIONS });
     const writing = this.#write(kafka);
     this.#join();
-    for (let strikes = 0; strikes < 12; strikes += 1) {
-      await this.#sim.clock.after(this.#chance.integer(PAUSE_MS_MAX));
-      await this.#strike();
+    for (let faultCount = 0; faultCount < 12; faultCount += 1) {
+      await this.#sim.clock.after(this.#random.integer(PAUSE_MS_MAX));
+      await this.#injectFault();
       await this.#checkCommits(kafka);
     }
     if (this.#members.length === 0) this.#join();
@@ -81,7 +81,7 @@ export class GroupUnderFaults {
     const producer = kafka.producer();
     for (let number = 0; number < RECORDS; number += 1) {
       await producer.send({ topic: "numbers", partition: number % PARTITIONS, value: `${number}` });
-      await this.#sim.clock.after(this.#chance.integer(100));
+      await this.#sim.clock.after(this.#random.integer(100));
     }
   }
 
@@ -97,7 +97,7 @@ export class GroupUnderFaults {
     });
     const read = async (): Promise<void> => {
       for await (const { partition, offset } of consumer) {
-        await machine.clock.after(this.#chance.integer(20));
+        await machine.clock.after(this.#random.integer(20));
         this.#done.add(`${partition}-${offset}`);
       }
     };
@@ -109,19 +109,19 @@ export class GroupUnderFaults {
     this.#members.push({ machine, close });
   }
 
-  async #strike(): Promise<void> {
-    const fate = this.#chance.next();
-    if (fate < 0.35 && this.#members.length < MEMBERS_MAX) this.#join();
-    else if (fate < 0.55) this.#kill();
-    else if (fate < 0.7) await this.#members.shift()?.close();
-    else if (fate < 0.85) {
+  async #injectFault(): Promise<void> {
+    const roll = this.#random.next();
+    if (roll < 0.35 && this.#members.length < MEMBERS_MAX) this.#join();
+    else if (roll < 0.55) this.#kill();
+    else if (roll < 0.7) await this.#members.shift()?.close();
+    else if (roll < 0.85) {
       for (let at = 1; at <= this.#counts.members; at += 1) {
         this.#sim.links.cut(`member ${at}`, BROKER);
       }
     } else {
       this.#broker = this.#broker.crash();
       this.#counts.powerLosses += 1;
-      await this.#sim.clock.after(this.#chance.integer(PAUSE_MS_MAX));
+      await this.#sim.clock.after(this.#random.integer(PAUSE_MS_MAX));
       await startBrokerOn(this.#broker);
     }
   }

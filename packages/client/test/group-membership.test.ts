@@ -32,7 +32,10 @@ for (const [kind, { options, keepsReading }] of Object.entries(kinds)) {
       };
       const loop = async (consumer: Consumer): Promise<void> => {
         for await (const { partition, offset } of consumer) {
-          assert.ok(!leaving.has(partition), `t-${partition} was delivered while it was being revoked`);
+          assert.ok(
+            !leaving.has(partition),
+            `t-${partition} was delivered while it was being revoked`,
+          );
           if (leaving.size > 0) readMeanwhile += 1;
           read.push(`${partition}-${offset}`);
           await sim.clock.after(20);
@@ -51,7 +54,11 @@ for (const [kind, { options, keepsReading }] of Object.entries(kinds)) {
       await writing;
       while (read.length < RECORDS) await sim.clock.after(100);
       assert.equal(second.assignment().length, PARTITIONS / 2);
-      assert.equal(readMeanwhile > 0, keepsReading, "retained partitions are consumed in a rebalance");
+      assert.equal(
+        readMeanwhile > 0,
+        keepsReading,
+        "retained partitions are consumed in a rebalance",
+      );
       await Promise.all([first.close(), second.close(), ...loops]);
       assert.equal(new Set(read).size, RECORDS);
       assert.equal(read.length, RECORDS);

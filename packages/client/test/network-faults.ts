@@ -21,16 +21,16 @@ const LIMIT_MS = 600_000;
  */
 export async function runUnderNetworkFaults(seed: number): Promise<void> {
   const sim = simulatedRuntime({ seed });
-  const life = new Life(sim);
+  const life = new NetworkFaultRun(sim);
   await sim.run(life.run());
 }
 
-class Life {
+class NetworkFaultRun {
   readonly #sim: SimulatedRuntime;
   readonly #random: Random;
   #machine: SimulatedNode;
   #broker: Broker | undefined;
-  #isCalm = false;
+  #isWorkloadDone = false;
 
   constructor(sim: SimulatedRuntime) {
     this.#sim = sim;
@@ -44,7 +44,7 @@ class Life {
     for (const name of ["numbers", "copies"]) {
       await kafka.admin().createTopic({ name, numPartitions: PARTITION_COUNT });
     }
-    const trouble = this.#trouble();
+    const injecting = this.#injectFaults();
     const seen = new Set<string>();
     await Promise.all([
       this.#produce(kafka),
@@ -52,8 +52,8 @@ class Life {
       this.#readInGroup("reader-2", seen),
       this.#copy(),
     ]);
-    this.#isCalm = true;
-    await trouble;
+    this.#isWorkloadDone = true;
+    await injecting;
     for (const topic of ["numbers", "copies"]) await this.#check(kafka, topic);
     assert.equal(seen.size, RECORD_COUNT, "records processed by the group");
     await kafka.close();
@@ -77,10 +77,10 @@ class Life {
   }
 
   /** Injects a fault every second or two, until the workload has finished. */
-  async #trouble(): Promise<void> {
+  async #injectFaults(): Promise<void> {
     const { clock, links } = this.#sim;
     const machines = ["writer", "reader-1", "reader-2", "copier"];
-    while (!this.#isCalm) {
+    while (!this.#isWorkloadDone) {
       await clock.after(300 + this.#random.integer(2_500));
       const machine = machines[this.#random.integer(machines.length)]!;
       const kind = this.#random.integer(10);

@@ -14,7 +14,7 @@ import { commonConfigs } from "../options/common-configs.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
 import { producerConfigs } from "../options/producer-configs.ts";
 import type { FileOptions, WithStreamsSide } from "./file-options.ts";
-import { inPlaceOfFile } from "./in-place-of-file.ts";
+import { withoutOverridden } from "./without-overridden.ts";
 import { registryProperties } from "./registry-settings.ts";
 
 /** Settings under Kafka's names, grouped by client type. */
@@ -51,7 +51,7 @@ export function kafkaOptionsOf(
   );
   const read = (table: ConfigTable, entries: readonly ConfigEntry[]): Options => {
     const own = entries.filter(({ key }) => !Object.hasOwn(properties, key));
-    const judged = judgeProperties(table, inPlaceOfFile(inEffect(own), options));
+    const judged = judgeProperties(table, withoutOverridden(inEffect(own), options));
     problems.push(...judged.problems);
     for (const note of judged.notes) notes.add(note);
     return judged.options;
@@ -70,11 +70,11 @@ export function kafkaOptionsOf(
   };
   const [producer, consumer] = [sideOf("producer"), sideOf("consumer")];
   const found = { problems, notes };
-  let shared = agreed({ producer: producer.shared, consumer: consumer.shared }, found);
+  let shared = mergeShared({ producer: producer.shared, consumer: consumer.shared }, found);
   const { streams = [] } = settings;
   if (side === "streams") shared = { ...common, ...read(commonConfigs, streams) };
   else if (side === undefined) {
-    shared = agreed({ producer: shared, streams: read(commonConfigs, streams) }, found);
+    shared = mergeShared({ producer: shared, streams: read(commonConfigs, streams) }, found);
   }
   const { tls, sasl } = securityOf(shared, found);
   if (problems.length > 0) throw new ConfigError(problems.map((each) => located(each, settings)));
@@ -144,7 +144,7 @@ interface Findings {
 }
 
 /** Merges the connection settings of two clients, which one `Kafka` object must share. */
-function agreed(clients: Readonly<Record<string, Options>>, found: Findings): Options {
+function mergeShared(clients: Readonly<Record<string, Options>>, found: Findings): Options {
   const [a, b] = Object.keys(clients);
   const [first = {}, second = {}] = Object.values(clients);
   const differing = Object.keys(first).filter(
@@ -154,8 +154,8 @@ function agreed(clients: Readonly<Record<string, Options>>, found: Findings): Op
     const fact = `${a} and ${b} differ in ${name}, but a Kafka instance uses one value for both.`;
     if (name === "clientId") found.notes.add(`${fact} The ${a}'s value is used.`);
     else {
-      const wayOut = `Create two instances, one with { side: "${a}" } and one with { side: "${b}" }.`;
-      found.problems.push({ key: name, problem: `${fact} ${wayOut}` });
+      const advice = `Create two instances, one with { side: "${a}" } and one with { side: "${b}" }.`;
+      found.problems.push({ key: name, problem: `${fact} ${advice}` });
     }
   }
   return { ...second, ...first };

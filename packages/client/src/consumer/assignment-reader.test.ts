@@ -95,7 +95,7 @@ test("an unauthorized partition is retried with backoff, and only one error is q
   await broker.cluster.run(consumer.close());
 });
 
-test("a loop with until: \"end\" throws the error of the end offset lookup", async () => {
+test('a loop with until: "end" throws the error of the end offset lookup', async () => {
   const broker = await Broker.start();
   const consumer = broker.consumer();
   await broker.cluster.run(consumer.poll({ timeoutMs: 100 }));
@@ -288,7 +288,7 @@ test("offsets are committed with the leader epoch of the last processed record",
   assert.deepEqual(coordinator.committedEpochs, [1, 4]);
 });
 
-test("a loop with until: \"end\" uses the latest subscription", async () => {
+test('a loop with until: "end" uses the latest subscription', async () => {
   const broker = await Broker.start();
   broker.end = 0;
   broker.cluster.topics.set("u", { leaders: [1] });
@@ -302,7 +302,7 @@ test("a loop with until: \"end\" uses the latest subscription", async () => {
   await broker.cluster.run(consumer.close());
 });
 
-test("a loop with until: \"end\" waits for the cooperative rebalance that adds a new topic", async () => {
+test('a loop with until: "end" waits for the cooperative rebalance that adds a new topic', async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   const partitionAssignmentStrategy = "cooperative-sticky";
@@ -317,7 +317,7 @@ test("a loop with until: \"end\" waits for the cooperative rebalance that adds a
   await broker.cluster.run(consumer.close());
 });
 
-test("a loop with until: \"end\" waits to join the group after an earlier manual assignment", async () => {
+test('a loop with until: "end" waits to join the group after an earlier manual assignment', async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.end = 3;
@@ -348,7 +348,7 @@ for (const topics of [["t"], /^t$/]) {
   });
 }
 
-test("a loop with until: \"end\" stops at the end offset even if compaction left a gap there", async () => {
+test('a loop with until: "end" stops at the end offset even if compaction left a gap there', async () => {
   const broker = await Broker.start();
   broker.end = 5;
   const bytes = Buffer.concat([batch(0, 3), batch(6, 3)]);

@@ -30,20 +30,20 @@ export class Reading implements MetadataFollower {
   readonly #fetcher: Fetcher;
   readonly #positions: Positions;
   readonly #errors: Error[] = [];
-  #news: (() => void)[] = [];
+  #waiters: (() => void)[] = [];
   isClosed = false;
 
   constructor(options: ReadingOptions) {
     this.#options = options;
     readingCount += 1;
-    const onNews = (): void => this.changed();
+    const onChange = (): void => this.changed();
     const onError = (error: Error): void => this.fail(error);
-    this.#positions = new Positions({ ...options, onNews, onError });
+    this.#positions = new Positions({ ...options, onChange, onError });
     this.#fetcher = new Fetcher({
       ...options,
       partitions: () => this.assignment.partitions,
       lane: `consumer-${readingCount}`,
-      onNews,
+      onChange,
       onError,
       onOutOfRange: (partition) => this.#positions.outOfRange(partition),
     });
@@ -114,8 +114,8 @@ export class Reading implements MetadataFollower {
 
   /** Wakes waiters, because records, an error or the end of the loop may have arrived. */
   changed(): void {
-    const waiting = this.#news;
-    this.#news = [];
+    const waiting = this.#waiters;
+    this.#waiters = [];
     for (const resolve of waiting) resolve();
     this.#fetcher.wake();
   }
@@ -132,7 +132,7 @@ export class Reading implements MetadataFollower {
 
   /** Whether a caller is waiting for records. */
   get isAwaited(): boolean {
-    return this.#news.length > 0;
+    return this.#waiters.length > 0;
   }
 
   /**
@@ -152,12 +152,12 @@ export class Reading implements MetadataFollower {
     const news = new Promise<void>((done) => {
       resolve = done;
     });
-    this.#news.push(resolve);
+    this.#waiters.push(resolve);
     if (timeoutMs !== undefined) timer = clock.schedule(timeoutMs, resolve);
     signal?.addEventListener("abort", resolve, { once: true });
     this.#fetcher.wake();
     await news;
-    this.#news = this.#news.filter((each) => each !== resolve);
+    this.#waiters = this.#waiters.filter((each) => each !== resolve);
     timer?.cancel();
     alive.cancel();
     signal?.removeEventListener("abort", resolve);
@@ -168,7 +168,7 @@ export class Reading implements MetadataFollower {
     if (this.isClosed) throw new ClosedError("the consumer is closed and cannot read records.");
     const error = this.#errors.shift();
     if (error !== undefined) throw error;
-    this.#askAgain();
+    this.#retryFailed();
   }
 
   close(): void {
@@ -181,7 +181,7 @@ export class Reading implements MetadataFollower {
   /**
    * Retries the failed operation, so that a caller that continues sees whether the error persists.
    */
-  #askAgain(): void {
+  #retryFailed(): void {
     const refused = [...this.assignment.partitions].filter(
       ({ retryAtMs, isPaused }) => retryAtMs === Number.POSITIVE_INFINITY && !isPaused,
     );

@@ -90,7 +90,7 @@ export function consumerSettings(
       place: "consumer options",
       checks:
         options.groupProtocol === "consumer"
-          ? [resetCheck, ...ofCoordinator(options)]
+          ? [resetCheck, ...brokerControlledChecks(options)]
           : [resetCheck, sessionCheck, remoteAssignorCheck, assignorCheck(byName)],
     },
   );
@@ -155,7 +155,7 @@ function assignorCheck(
 }
 
 /** Rejects the options that the broker controls when the group protocol is `consumer`. */
-function ofCoordinator(options: ConsumerKeys): ConfigCheck<Values>[] {
+function brokerControlledChecks(options: ConsumerKeys): ConfigCheck<Values>[] {
   const names = ["sessionTimeoutMs", "heartbeatIntervalMs", "partitionAssignmentStrategy"] as const;
   return names
     .filter((name) => options[name] !== undefined)

@@ -266,7 +266,7 @@ export class Membership implements PartitionOwner {
     this.#pollTimer = this.#clock.schedule(leftMs, () => {
       // A caller that is waiting for records counts as polling.
       if (this.reading.isAwaited) this.#polledMs = this.#clock.monotonicMs();
-      if (isOver()) void this.#pollIsLate();
+      if (isOver()) void this.#onPollTimeout();
       else this.#watchPolls();
     });
   }
@@ -274,7 +274,7 @@ export class Membership implements PartitionOwner {
   /**
    * Leaves the group, so that other members can take over the partitions. The next poll rejoins.
    */
-  async #pollIsLate(): Promise<void> {
+  async #onPollTimeout(): Promise<void> {
     const { cluster, settings } = this.#options;
     cluster.logger.warn(
       `consumer: the application has not polled for ${settings.maxPollIntervalMs} ms ` +

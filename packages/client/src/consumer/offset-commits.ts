@@ -26,7 +26,7 @@ export class OffsetCommits {
 
   constructor(options: OffsetCommitsOptions) {
     this.#options = options;
-    if (!this.#isByItself) return;
+    if (!this.#isAutoCommit) return;
     this.#arm();
     options.cluster.testHooks.committers.add(this.#commitEarly);
   }
@@ -78,7 +78,7 @@ export class OffsetCommits {
     options: { readonly signal?: AbortSignal | undefined },
   ): Promise<void> {
     const { member, partitions } = this.#options;
-    await this.#told(offsets, member.commit(offsets, options));
+    await this.#traced(offsets, member.commit(offsets, options));
     const findSent = indexByPartition(offsets);
     for (const assigned of partitions()) {
       const sent = findSent(assigned);
@@ -87,7 +87,7 @@ export class OffsetCommits {
   }
 
   /** Awaits a commit and publishes its result on the diagnostics channel. */
-  async #told(offsets: readonly OffsetToCommit[], commit: Promise<void>): Promise<void> {
+  async #traced(offsets: readonly OffsetToCommit[], commit: Promise<void>): Promise<void> {
     const { clock } = this.#options.cluster.runtime;
     const { groupId } = this.#options.settings;
     const beganMs = clock.monotonicMs();
@@ -106,9 +106,9 @@ export class OffsetCommits {
 
   /** With auto-commit, commits before partitions are revoked or the consumer closes. */
   async beforeLeaving(partitions: Iterable<AssignedPartition>): Promise<void> {
-    if (!this.#isByItself) return;
+    if (!this.#isAutoCommit) return;
     try {
-      await this.commitDone(this.#ofTopics(partitions));
+      await this.commitDone(this.#withoutDeleted(partitions));
     } catch (error) {
       this.#options.cluster.logger.warn(
         "consumer: offsets were not committed before partitions were revoked. Uncommitted " +
@@ -127,16 +127,16 @@ export class OffsetCommits {
     // There is no timer while an automatic commit is in flight.
     if (this.#timer === undefined) return;
     this.#timer.cancel();
-    void this.#commitByItself();
+    void this.#autoCommit();
   };
 
   /** Whether auto-commit is enabled. It requires a group. */
-  get #isByItself(): boolean {
+  get #isAutoCommit(): boolean {
     const { enableAutoCommit, groupId } = this.#options.settings;
     return enableAutoCommit && groupId !== null;
   }
 
-  #ofTopics(partitions: Iterable<AssignedPartition>): AssignedPartition[] {
+  #withoutDeleted(partitions: Iterable<AssignedPartition>): AssignedPartition[] {
     return [...partitions].filter(({ topic, topicId }) => !this.#isDeleted(topic, topicId));
   }
 
@@ -150,15 +150,15 @@ export class OffsetCommits {
   #arm(): void {
     const { cluster, settings } = this.#options;
     this.#timer = cluster.runtime.clock.schedule(settings.autoCommitIntervalMs, () => {
-      void this.#commitByItself();
+      void this.#autoCommit();
     });
   }
 
-  async #commitByItself(): Promise<void> {
+  async #autoCommit(): Promise<void> {
     const { cluster, partitions } = this.#options;
     this.#timer = undefined;
     try {
-      await this.commitDone(this.#ofTopics(partitions()));
+      await this.commitDone(this.#withoutDeleted(partitions()));
     } catch (error) {
       // Typically a rebalance or a coordinator change. The next auto-commit includes these offsets.
       cluster.logger.debug(`consumer: offsets were not committed. ${toError(error).message}`);

@@ -17,7 +17,7 @@ export interface PositionsOptions {
     partitions: readonly AssignedPartition[],
   ) => Promise<readonly CommittedOffset[]>;
   /** Called after a position lookup has succeeded or failed. */
-  readonly onNews: () => void;
+  readonly onChange: () => void;
   readonly onError: (error: Error) => void;
 }
 
@@ -25,7 +25,7 @@ export interface PositionsOptions {
 export class Positions {
   readonly #options: PositionsOptions;
   /** Partitions that are being looked up. */
-  readonly #open = new Set<AssignedPartition>();
+  readonly #pending = new Set<AssignedPartition>();
 
   constructor(options: PositionsOptions) {
     this.#options = options;
@@ -71,8 +71,8 @@ export class Positions {
   }
 
   #begin(partitions: readonly AssignedPartition[]): AssignedPartition[] {
-    const fresh = partitions.filter((partition) => !this.#open.has(partition));
-    for (const partition of fresh) this.#open.add(partition);
+    const fresh = partitions.filter((partition) => !this.#pending.has(partition));
+    for (const partition of fresh) this.#pending.add(partition);
     return fresh;
   }
 
@@ -89,8 +89,8 @@ export class Positions {
         this.#options.onError(failure);
       }
     }
-    for (const partition of partitions) this.#open.delete(partition);
-    this.#options.onNews();
+    for (const partition of partitions) this.#pending.delete(partition);
+    this.#options.onChange();
   }
 
   #findLater(partitions: readonly AssignedPartition[]): void {

@@ -21,7 +21,7 @@ export class StopOffsets {
     const { assignment } = this.#membership.reading;
     let isReached = true;
     for (const partition of assignment.partitions) {
-      if (partition.stopOffset === Number.POSITIVE_INFINITY) return this.#learn();
+      if (partition.stopOffset === Number.POSITIVE_INFINITY) return this.#fetchEndOffsets();
       isReached &&= partition.position >= partition.stopOffset;
     }
     if (!isReached) return false;
@@ -51,7 +51,7 @@ export class StopOffsets {
     return this.areReached();
   }
 
-  async #learn(): Promise<boolean> {
+  async #fetchEndOffsets(): Promise<boolean> {
     const { assignment } = this.#membership.reading;
     const open = [...assignment.partitions].filter(
       ({ stopOffset }) => stopOffset === Number.POSITIVE_INFINITY,

@@ -79,7 +79,7 @@ export class ShareMember {
     this.#isStarted = true;
     void this.#watch.start();
     this.#heartbeats.start(this.#options.settings.retryBackoffMs);
-    this.#heartbeats.hurry();
+    this.#heartbeats.beatNow();
   }
 
   /** Stops heartbeats and assignment changes permanently. */
@@ -138,7 +138,7 @@ export class ShareMember {
       // Locks belong to the share sessions, so they stay valid.
       this.#epoch = JOIN_EPOCH;
       this.#earlyCount = 0;
-      this.#heartbeats.hurry();
+      this.#heartbeats.beatNow();
       return;
     }
     if (error !== "NONE") throw groupError(settings.groupId, error, response.errorMessage);
@@ -166,7 +166,7 @@ export class ShareMember {
     const count = this.#watch.topics.length;
     if (count > this.#knownTopicCount) {
       this.#earlyCount = 0;
-      this.#heartbeats.hurry();
+      this.#heartbeats.beatNow();
     }
     this.#knownTopicCount = count;
     this.#publish();

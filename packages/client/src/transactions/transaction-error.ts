@@ -21,7 +21,7 @@ export class TransactionError extends NaruError {
   constructor(situation: keyof typeof situations, cause: Error) {
     const code = "code" in cause ? String(cause.code) : "UNKNOWN";
     const fatal = fatalCodes.has(code) || ("fatal" in cause && cause.fatal === true);
-    const retriable = !fatal && (isRetriable(cause) || passingCodes.has(code));
+    const retriable = !fatal && (isRetriable(cause) || transientCodes.has(code));
     const consequence = fatal
       ? "This producer can no longer be used. Create a new one."
       : situations[situation];
@@ -48,7 +48,7 @@ const fatalCodes: ReadonlySet<string> = new Set([
  * coordinator aborted it, the sequence numbers have a gap, or the consumed partition was
  * reassigned.
  */
-const passingCodes: ReadonlySet<string> = new Set([
+const transientCodes: ReadonlySet<string> = new Set([
   "TRANSACTION_ABORTABLE",
   "INVALID_TXN_STATE",
   "INVALID_PRODUCER_EPOCH",

@@ -41,7 +41,7 @@ class Conversation {
     },
     offsets: () => this.#machine.commitOffsets({ group, offsets: [] }),
     fail: (code) => this.#machine.fail(new ProtocolError(code as ErrorName)),
-    "batch-fails": (code) => this.#machine.failNumbered(new ProtocolError(code as ErrorName)),
+    "batch-fails": (code) => this.#machine.failSequenced(new ProtocolError(code as ErrorName)),
     commit: () => this.#machine.commit(),
     abort: () => this.#machine.abort(),
     answer: (word, more) => {

@@ -2,8 +2,8 @@
  * The state machine of a transactional producer. It performs no I/O: `next` returns the request to
  * send, one at a time, and `answered` takes its result.
  *
- *   transaction.version 0, 1   Partitions and groups are added by separate requests before the first
- *                              write. The epoch changes only after a sequence number gap.
+ *   transaction.version 0, 1   Partitions and groups are added by separate requests before the
+ *                              first write. The epoch changes only after a sequence number gap.
  *   transaction.version 2      Brokers add them on the first write, and every EndTxn bumps the
  *                              epoch (KIP-890).
  */
@@ -116,12 +116,12 @@ export class TransactionMachine {
   /** Fails the transaction. It must then be aborted, unless the error is fatal. */
   fail(error: Error): void {
     const failure = new TransactionError("open", error);
-    if (failure.fatal) this.#end(failure);
+    if (failure.fatal) this.#failFatally(failure);
     else if (this.#state === "InTransaction") this.#mustAbort(failure);
   }
 
   /** Fails the transaction after the failure of a batch that had a sequence number. */
-  failNumbered(error: Error): void {
+  failSequenced(error: Error): void {
     this.#hasGap = true;
     this.fail(error);
   }
@@ -219,7 +219,7 @@ export class TransactionMachine {
       this.#error = failure;
       this.#enter("Uninitialized");
     } else {
-      this.#end(failure);
+      this.#failFatally(failure);
     }
   }
 
@@ -227,7 +227,7 @@ export class TransactionMachine {
     this.#isCommit = isCommit;
     this.#enter(isCommit ? "Committing" : "Aborting");
     // Nothing was written, so the coordinator has no transaction to end.
-    if (!this.#isOpen) this.#over();
+    if (!this.#isOpen) this.#complete();
   }
 
   #finished({ isCommit }: { readonly isCommit: boolean }, answer: TransactionAnswer): void {
@@ -236,12 +236,12 @@ export class TransactionMachine {
       this.#identity = identity ?? this.#identity;
       // Sequence numbers restart with a new epoch.
       if (identity !== undefined) this.#hasGap = false;
-      this.#over();
+      this.#complete();
       return;
     }
     const failure = new TransactionError("ending", error);
     if (failure.fatal) {
-      this.#end(failure);
+      this.#failFatally(failure);
     } else if (isTimeout(error)) {
       this.#error = failure;
       this.#enter("Unresolved");
@@ -261,7 +261,7 @@ export class TransactionMachine {
     this.#enter("AbortableError");
   }
 
-  #over(): void {
+  #complete(): void {
     if (this.#hasGap) {
       this.#initialize();
       return;
@@ -277,7 +277,7 @@ export class TransactionMachine {
     this.#offsets.length = 0;
   }
 
-  #end(error: TransactionError): void {
+  #failFatally(error: TransactionError): void {
     if (this.#state === "FatalError") return;
     this.#forget();
     this.#error = error;

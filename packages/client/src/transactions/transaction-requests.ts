@@ -61,7 +61,7 @@ export interface TransactionRequestsOptions {
 }
 
 /** The producer's id and epoch, and the cluster's transaction.version. */
-interface Asker {
+interface ProducerContext {
   readonly identity: ProducerIdentity | undefined;
   readonly isVersion2: boolean;
 }
@@ -81,9 +81,9 @@ export class TransactionRequests {
     this.#key = { type: "transactional id", id: options.transactionalId };
   }
 
-  async send(request: TransactionRequest, asker: Asker): Promise<TransactionAnswer> {
+  async send(request: TransactionRequest, context: ProducerContext): Promise<TransactionAnswer> {
     const { transactionalId } = this.#options;
-    const signature = { transactionalId, ...(asker.identity ?? NO_IDENTITY) };
+    const signature = { transactionalId, ...(context.identity ?? NO_IDENTITY) };
     try {
       switch (request.api) {
         case "InitProducerId":
@@ -96,9 +96,9 @@ export class TransactionRequests {
           return {};
         }
         case "TxnOffsetCommit":
-          return await this.#commitAcrossRebalance(signature, request, asker);
+          return await this.#commitAcrossRebalance(signature, request, context);
         case "EndTxn":
-          return await this.#end(signature, request, asker);
+          return await this.#end(signature, request, context);
       }
     } catch (error) {
       return { error: toError(error) };
@@ -140,12 +140,12 @@ export class TransactionRequests {
   async #commitAcrossRebalance(
     signature: Signature,
     { group, currentGroup, offsets }: GroupOffsets,
-    asker: Asker,
+    context: ProducerContext,
   ): Promise<TransactionAnswer> {
     const { cluster, signal } = this.#options;
     for (const backoffMs of GENERATION_BACKOFFS_MS) {
       try {
-        return await this.#commitOffsets(signature, { group, offsets }, asker);
+        return await this.#commitOffsets(signature, { group, offsets }, context);
       } catch (error) {
         if (currentGroup === undefined || (error as ProtocolError).code !== "ILLEGAL_GENERATION")
           throw error;
@@ -153,13 +153,13 @@ export class TransactionRequests {
         group = currentGroup();
       }
     }
-    return this.#commitOffsets(signature, { group, offsets }, asker);
+    return this.#commitOffsets(signature, { group, offsets }, context);
   }
 
   async #commitOffsets(
     signature: Signature,
     { group, offsets }: GroupOffsets,
-    { isVersion2 }: Asker,
+    { isVersion2 }: ProducerContext,
   ): Promise<TransactionAnswer> {
     const { groupId, memberId, generationId, groupInstanceId } = group;
     const topics = byTopic(offsets).map(([name, ofTopic]) => ({
@@ -182,7 +182,7 @@ export class TransactionRequests {
   async #end(
     signature: Signature,
     { isCommit: committed }: { readonly isCommit: boolean },
-    { isVersion2 }: Asker,
+    { isVersion2 }: ProducerContext,
   ): Promise<TransactionAnswer> {
     const call = isVersion2 ? endCall : upTo(OLDER_END_TXN, endCall);
     const draft = { ...signature, committed };

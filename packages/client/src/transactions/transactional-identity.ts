@@ -63,7 +63,7 @@ export class TransactionalIdentity implements IdentitySource {
   }
 
   batchFailed(error: Error): void {
-    this.#machine.failNumbered(error);
+    this.#machine.failSequenced(error);
     this.#changed();
   }
 

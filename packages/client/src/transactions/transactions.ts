@@ -71,7 +71,7 @@ export class Transactions {
       const reason = tx === undefined ? error : tx.error;
       await tx?.[Symbol.asyncDispose]();
       if (!isRetriable(reason)) throw error;
-      await this.#rest(toError(reason));
+      await this.#backOff(toError(reason));
     }
     origin.giveBack();
     return false;
@@ -103,12 +103,12 @@ export class Transactions {
   }
 
   /** Backs off before the batch is redelivered, so that the cause of the failure can clear. */
-  async #rest(reason: Error): Promise<void> {
+  async #backOff(reason: Error): Promise<void> {
     const { cluster, retryBackoffMs, retryBackoffMaxMs } = this.#options;
     cluster.logger.warn(`producer: ${reason.message} The batch will be redelivered.`);
     const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
-    const restMs = exponentialBackoffMs(this.#failedCount, backoff);
+    const backoffMs = exponentialBackoffMs(this.#failedCount, backoff);
     this.#failedCount += 1;
-    await cluster.runtime.clock.after(restMs);
+    await cluster.runtime.clock.after(backoffMs);
   }
 }

@@ -119,7 +119,7 @@ function inGroup(groupId: string): Route<TopicPartition> {
 }
 
 /** OffsetCommit limited to version 4, the last one with a retention time. */
-const keptCommitCall = {
+const retentionCommitCall = {
   ...offsetCommitCall,
   api: { ...offsetCommitCall.api, maxStableVersion: 4 },
 };
@@ -129,8 +129,8 @@ export function alterConsumerGroupOffsetsOf(
   groupId: string,
   { member, retentionMs }: AlterGroupOffsetsOptions,
 ): BatchedCall<OffsetToAlter, void> {
-  const isKept = retentionMs !== undefined;
-  const commitCall = isKept ? keptCommitCall : offsetCommitCall;
+  const hasRetention = retentionMs !== undefined;
+  const commitCall = hasRetention ? retentionCommitCall : offsetCommitCall;
   return {
     failed: `offsets of group ${groupId} were not altered`,
     place: { ...inGroup(groupId), isKnown: isKnownPartition },
@@ -141,7 +141,7 @@ export function alterConsumerGroupOffsetsOf(
         memberId: member?.memberId ?? "",
         generationIdOrMemberEpoch: member?.generationId ?? -1,
         // The versions with a retention time predate static membership.
-        groupInstanceId: isKept ? null : member?.groupInstanceId,
+        groupInstanceId: hasRetention ? null : member?.groupInstanceId,
         retentionTimeMs: retentionMs,
         topics: byTopic(offsets, ({ partition, offset, leaderEpoch = -1, metadata = "" }) => ({
           partitionIndex: partition,

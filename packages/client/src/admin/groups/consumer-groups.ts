@@ -7,7 +7,7 @@ import { coordinatorOf, type Route } from "../calls/routing.ts";
 import type { AclOperation } from "../security/acl-operations.ts";
 import type { DescribeOptions } from "../topics/describe-topics.ts";
 import { describeClassicGroup, describeEither } from "./describe-groups.ts";
-import type { GroupDescription, GroupMember, GroupQuestion } from "./group-description.ts";
+import type { GroupDescription, GroupMember, GroupQuery } from "./group-description.ts";
 
 interface DescribedGroup {
   readonly groupId: string;
@@ -79,7 +79,7 @@ export function describeClassicGroupsOf(
 function describeWith<Description>(
   cluster: Cluster,
   { includeAuthorizedOperations }: DescribeOptions,
-  describe: (question: GroupQuestion) => Promise<Description>,
+  describe: (question: GroupQuery) => Promise<Description>,
 ): BatchedCall<string, Description> {
   return {
     failed: "groups were not described",

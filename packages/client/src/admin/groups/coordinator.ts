@@ -29,7 +29,7 @@ export function throwGroupError(
 }
 
 /** Returns the error for a requested group that is missing from the response. */
-export function leftOut(groupId: string): ProtocolError {
+export function missingGroupError(groupId: string): ProtocolError {
   return new ProtocolError(
     "UNKNOWN_SERVER_ERROR",
     `group ${groupId}: missing from the broker's response.`,

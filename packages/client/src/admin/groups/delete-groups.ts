@@ -9,7 +9,7 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import type { Outcome } from "../outcome.ts";
 import { groupCoordinator } from "./consumer-groups.ts";
-import { leftOut, throwGroupError, withCoordinator } from "./coordinator.ts";
+import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
 
 const deleteGroupsCall = apiCall(
   apis.DeleteGroups,
@@ -34,7 +34,7 @@ async function deleteOne(cluster: Cluster, groupId: string): Promise<Outcome> {
         groupsNames: [groupId],
       });
       const result = response.results.find((each) => each.groupId === groupId);
-      if (result === undefined) throw leftOut(groupId);
+      if (result === undefined) throw missingGroupError(groupId);
       throwGroupError(groupId, result.errorCode, result.errorMessage);
     });
     return { name: groupId, error: "NONE", message: null };

@@ -8,12 +8,12 @@ import {
 } from "@naru/protocol/messages/consumer-group-describe";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { authorizedOperationsOf } from "../security/acl-operations.ts";
-import { leftOut, throwGroupError } from "./coordinator.ts";
+import { missingGroupError, throwGroupError } from "./coordinator.ts";
 import type {
   AssignedTopic,
   GroupDescription,
   GroupMember,
-  GroupQuestion,
+  GroupQuery,
 } from "./group-description.ts";
 
 export const consumerGroupDescribeCall = apiCall(
@@ -28,7 +28,7 @@ const CLASSIC_MEMBER = 0;
 /** Describes a KIP-848 group. Returns undefined if there is none or the API is not supported. */
 export async function describeConsumerGroup(
   cluster: Cluster,
-  { groupId, coordinator, includeAuthorizedOperations = false }: GroupQuestion,
+  { groupId, coordinator, includeAuthorizedOperations = false }: GroupQuery,
 ): Promise<GroupDescription | undefined> {
   const request = { groupIds: [groupId], includeAuthorizedOperations };
   try {
@@ -38,7 +38,7 @@ export async function describeConsumerGroup(
       request,
     );
     const group = response.groups.find((each) => each.groupId === groupId);
-    if (group === undefined) throw leftOut(groupId);
+    if (group === undefined) throw missingGroupError(groupId);
     throwGroupError(groupId, group.errorCode, group.errorMessage);
     return {
       groupId,

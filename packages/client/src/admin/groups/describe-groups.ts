@@ -15,9 +15,9 @@ import type {
   AssignedTopic,
   GroupDescription,
   GroupMember,
-  GroupQuestion,
+  GroupQuery,
 } from "./group-description.ts";
-import { leftOut, throwGroupError, withCoordinator } from "./coordinator.ts";
+import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
 
 export const describeGroupsCall = apiCall(
   apis.DescribeGroups,
@@ -44,7 +44,7 @@ function describeOne(cluster: Cluster, groupId: string): Promise<GroupDescriptio
 /** Describes a group with ConsumerGroupDescribe, falling back to DescribeGroups. */
 export async function describeEither(
   cluster: Cluster,
-  question: GroupQuestion,
+  question: GroupQuery,
 ): Promise<GroupDescription> {
   return (
     (await describeConsumerGroup(cluster, question)) ??
@@ -54,12 +54,12 @@ export async function describeEither(
 
 export async function describeClassicGroup(
   cluster: Cluster,
-  { groupId, coordinator, includeAuthorizedOperations = false }: GroupQuestion,
+  { groupId, coordinator, includeAuthorizedOperations = false }: GroupQuery,
 ): Promise<GroupDescription> {
   const request = { groups: [groupId], includeAuthorizedOperations };
   const response = await cluster.requestNode(coordinator.nodeId, describeGroupsCall, request);
   const group = response.groups.find((each) => each.groupId === groupId);
-  if (group === undefined) throw leftOut(groupId);
+  if (group === undefined) throw missingGroupError(groupId);
   throwGroupError(groupId, group.errorCode, group.errorMessage);
   // Before version 6, a missing group is reported with the state Dead and no error.
   if (group.groupState === "Dead") {

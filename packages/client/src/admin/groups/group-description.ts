@@ -47,7 +47,7 @@ export interface GroupDescription {
 }
 
 /** A group to describe, and its coordinator. */
-export interface GroupQuestion {
+export interface GroupQuery {
   readonly groupId: string;
   readonly coordinator: Coordinator;
   readonly includeAuthorizedOperations?: boolean | undefined;

@@ -15,7 +15,7 @@ import {
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { byTopic } from "../calls/by-topic.ts";
-import { leftOut, throwGroupError, withCoordinator } from "./coordinator.ts";
+import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
 
 // Version 10 of both APIs uses topic ids instead of names, so it cannot refer to a deleted topic.
 export const offsetFetchCall = apiCall(
@@ -54,7 +54,7 @@ export function listGroupOffsets(cluster: Cluster, groupId: string): Promise<Gro
       groups: [{ groupId, topics: null }],
     });
     const group = response.groups.find((each) => each.groupId === groupId);
-    if (group === undefined) throw leftOut(groupId);
+    if (group === undefined) throw missingGroupError(groupId);
     throwGroupError(groupId, group.errorCode);
     return group.topics.flatMap(({ name, partitions }) =>
       partitions.flatMap((answer) => {
@@ -131,7 +131,7 @@ function outcomesOf(groupId: string, topics: readonly AnsweredTopic[]): Partitio
       return { topic: name, partition: partitionIndex, error: errorByCode(errorCode) };
     }),
   );
-  const passing = outcomes.find(({ error }) => PASSING.has(error));
+  const passing = outcomes.find(({ error }) => TRANSIENT_ERRORS.has(error));
   if (passing === undefined) return outcomes;
   throw new ProtocolError(
     passing.error,
@@ -139,7 +139,7 @@ function outcomesOf(groupId: string, topics: readonly AnsweredTopic[]): Partitio
   );
 }
 
-const PASSING: ReadonlySet<ErrorName> = new Set([
+const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
   "COORDINATOR_LOAD_IN_PROGRESS",
   "COORDINATOR_NOT_AVAILABLE",
   "NOT_COORDINATOR",

@@ -22,7 +22,7 @@ import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import { coordinatorOf, leader } from "../calls/routing.ts";
 import type { GroupOffsetsSpec } from "./consumer-group-offsets.ts";
 import { groupKey } from "./consumer-groups.ts";
-import { leftOut } from "./coordinator.ts";
+import { missingGroupError } from "./coordinator.ts";
 
 export const describeShareGroupOffsetsCall = apiCall(
   apis.DescribeShareGroupOffsets,
@@ -79,7 +79,7 @@ function offsetsIn(
   { groups: [group] }: DescribeShareGroupOffsetsResponse,
   { groupId, partitions: requested }: GroupOffsetsSpec,
 ): ShareGroupOffset[] {
-  if (group === undefined) throw leftOut(groupId);
+  if (group === undefined) throw missingGroupError(groupId);
   throwErrorOf(`share group ${groupId}`, group);
   const offsets = group.topics.flatMap(({ topicName: topic, partitions }) =>
     partitions.map((result) => {

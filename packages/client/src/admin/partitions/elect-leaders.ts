@@ -54,7 +54,7 @@ export async function electLeaders(
   const inOrder =
     asked.partitions === undefined
       ? [...answers.values()]
-      : partitions.map((where) => answers.get(nameOfPartition(where)) ?? leftOut(where));
+      : partitions.map((where) => answers.get(nameOfPartition(where)) ?? notElected(where));
   return valuesOf(failed, inOrder);
 }
 
@@ -91,6 +91,6 @@ export async function askForElections(
 }
 
 /** The broker may omit partitions that need no election. */
-function leftOut({ topic, partition }: TopicPartition): ElectedLeader {
+function notElected({ topic, partition }: TopicPartition): ElectedLeader {
   return { topic, partition, isElected: false };
 }

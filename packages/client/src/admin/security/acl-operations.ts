@@ -21,12 +21,12 @@ export const aclOperations = {
 export type AclOperation = keyof typeof aclOperations;
 
 /** The value of the bit field when authorized operations were not requested. */
-const NOT_ASKED = -2_147_483_648;
+const NOT_REQUESTED = -2_147_483_648;
 const BIT_COUNT = 31;
 
 /** Decodes an operations bit field, in which bit 3 is `read`. Undefined if it was not requested. */
 export function authorizedOperationsOf(bits: number): (AclOperation | "unknown")[] | undefined {
-  if (bits === NOT_ASKED) return undefined;
+  if (bits === NOT_REQUESTED) return undefined;
   const set = Array.from({ length: BIT_COUNT }, (_, bit) => bit).filter((bit) => (bits >> bit) & 1);
   return set.map((bit) => nameOf(aclOperations, bit));
 }

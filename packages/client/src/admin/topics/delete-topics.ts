@@ -9,7 +9,7 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
-import { wordsOf, type TopicRef } from "./topic-ref.ts";
+import { nameOfTopic, type TopicRef } from "./topic-ref.ts";
 
 const deleteTopicsCall = apiCall(
   apis.DeleteTopics,
@@ -36,7 +36,7 @@ export function deleteTopicsOf(
         timeoutMs: requestTimeoutMs(options),
       });
       return valuesOrErrors(topics, {
-        what: wordsOf,
+        what: nameOfTopic,
         answerTo: (topic) =>
           response.responses.find(({ name, topicId }) =>
             typeof topic === "string" ? name === topic : topicId === topic.topicId,

@@ -11,7 +11,7 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { anyBroker } from "../calls/routing.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
-import { wordsOf, type TopicRef } from "./topic-ref.ts";
+import { nameOfTopic, type TopicRef } from "./topic-ref.ts";
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
@@ -58,7 +58,7 @@ export function describeTopicsOf(
         includeTopicAuthorizedOperations: options.includeAuthorizedOperations ?? false,
       });
       return valuesOrErrors(topics, {
-        what: wordsOf,
+        what: nameOfTopic,
         answerTo: (topic) =>
           response.topics.find(({ name, topicId }) =>
             typeof topic === "string" ? name === topic : topicId === topic.topicId,

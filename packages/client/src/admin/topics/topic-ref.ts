@@ -2,6 +2,6 @@
 export type TopicRef = string | { readonly topicId: string };
 
 /** Formats a topic for an error message, as in `topic orders`. */
-export function wordsOf(topic: TopicRef): string {
+export function nameOfTopic(topic: TopicRef): string {
   return typeof topic === "string" ? `topic ${topic}` : `topic id ${topic.topicId}`;
 }

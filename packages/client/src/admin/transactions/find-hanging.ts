@@ -43,12 +43,12 @@ export async function findHangingTransactions(
   if (old.length === 0) return [];
   const producerIds = [...new Set(old.map(({ producer }) => producerIdOf(producer)))];
   const listed = await listTransactions(cluster, { producerIds });
-  const minded = new Map<ProducerId, ReadonlySet<string>>();
+  const tracked = new Map<ProducerId, ReadonlySet<string>>();
   for (const each of listed) {
-    minded.set(producerIdOf(each), await partitionsMinded(cluster, each.transactionalId));
+    tracked.set(producerIdOf(each), await trackedPartitions(cluster, each.transactionalId));
   }
   return old.filter(
-    (each) => minded.get(producerIdOf(each.producer))?.has(nameOfPartition(each)) !== true,
+    (each) => tracked.get(producerIdOf(each.producer))?.has(nameOfPartition(each)) !== true,
   );
 }
 
@@ -84,7 +84,7 @@ async function openAndOld(
 }
 
 /** Returns the partitions in which the coordinator still has to write a marker. */
-async function partitionsMinded(
+async function trackedPartitions(
   cluster: Cluster,
   transactionalId: string,
 ): Promise<ReadonlySet<string>> {

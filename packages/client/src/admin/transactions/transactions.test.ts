@@ -20,7 +20,7 @@ interface World {
   /** The transactional id, by producer id. */
   readonly ids: ReadonlyMap<number, string>;
   /** Ids whose coordinator still has a marker to write in t-1. */
-  readonly minded: ReadonlySet<string>;
+  readonly tracked: ReadonlySet<string>;
   readonly errors: ErrorName[];
   readonly written: markers.WriteTxnMarkersRequest[];
   readonly fenced: producerIds.InitProducerIdRequest[];
@@ -30,7 +30,7 @@ async function start(parts: Partial<World> = {}): Promise<[ScriptedCluster, Admi
   const world: World = {
     open: new Map(),
     ids: new Map(),
-    minded: new Set(),
+    tracked: new Set(),
     errors: [],
     written: [],
     fenced: [],
@@ -90,7 +90,7 @@ function findCoordinator(): ReturnType<typeof script> {
   );
 }
 
-function describeTransactions({ ids, minded }: World): ReturnType<typeof script> {
+function describeTransactions({ ids, tracked }: World): ReturnType<typeof script> {
   return script(
     transactions.decodeDescribeTransactionsRequest,
     transactions.encodeDescribeTransactionsResponse,
@@ -106,7 +106,7 @@ function describeTransactions({ ids, minded }: World): ReturnType<typeof script>
           transactionStartTimeMs: -1,
           producerId: 7,
           producerEpoch: 0,
-          topics: minded.has(transactionalId) ? [{ topic: "t", partitions: [1] }] : [],
+          topics: tracked.has(transactionalId) ? [{ topic: "t", partitions: [1] }] : [],
         };
       }),
     }),
@@ -161,7 +161,7 @@ function listTransactions({ ids }: World): ReturnType<typeof script> {
 }
 
 test("a transactional id is described by its own coordinator", async () => {
-  const [cluster, admin] = await start({ ids: new Map([[7, "a"]]), minded: new Set(["a"]) });
+  const [cluster, admin] = await start({ ids: new Map([[7, "a"]]), tracked: new Set(["a"]) });
   assert.deepEqual(await cluster.run(admin.describeTransaction("a")), {
     transactionalId: "a",
     coordinatorId: 2,
@@ -244,10 +244,10 @@ test("a transaction is hanging if it is old and no coordinator tracks it", async
       [4, -1],
     ]),
     ids: new Map([
-      [2, "minded"],
+      [2, "tracked"],
       [3, "forgotten"],
     ]),
-    minded: new Set(["minded"]),
+    tracked: new Set(["tracked"]),
   });
   await cluster.sim.clock.advance(HOUR_MS);
   const ageMs = cluster.sim.clock.nowMs();

@@ -176,14 +176,14 @@ export class FetchedChunk {
       if (this.#options.checkCrcs && !batch.crcIsValid) {
         throw this.#damaged(`has CRC ${hex(batch.crc)}, expected ${hex(batch.computeCrc())}`);
       }
-      if (batch.lastOffset >= this.#firstOffset && !this.#isPassedOver(batch)) return batch;
+      if (batch.lastOffset >= this.#firstOffset && !this.#isSkipped(batch)) return batch;
       this.nextOffset = Math.max(this.nextOffset, batch.nextOffset);
     }
   }
 
-  #isPassedOver(batch: RecordBatch): boolean {
+  #isSkipped(batch: RecordBatch): boolean {
     if (this.#options.isCommittedOnly && batch.hasProducerId) {
-      this.#learnAborted(batch.lastOffset);
+      this.#trackAborted(batch.lastOffset);
       const producerId = producerIdOf(batch);
       if (batch.isControl && isAbortMarker(batch)) this.#abortedProducers.delete(producerId);
       else if (batch.isTransactional && this.#abortedProducers.has(producerId)) return true;
@@ -191,7 +191,7 @@ export class FetchedChunk {
     return batch.isControl;
   }
 
-  #learnAborted(lastOffset: number): void {
+  #trackAborted(lastOffset: number): void {
     for (let next = this.#aborted.at(-1); next !== undefined; next = this.#aborted.at(-1)) {
       if (next.firstOffset > lastOffset) return;
       this.#abortedProducers.add(producerIdOf(next));

@@ -37,7 +37,7 @@ export interface FetcherOptions {
   /** Names dedicated connections, so that long-polling fetches do not block other requests. */
   readonly lane: string;
   /** Called after a fetch that may have buffered records or failed. */
-  readonly onNews: () => void;
+  readonly onChange: () => void;
   /** Called when the fetch offset is out of range. */
   readonly onOutOfRange: (partition: AssignedPartition) => void;
   /** Called with a non-retriable error. */
@@ -50,7 +50,7 @@ export const fetchCall = apiCall(apis.Fetch, encodeFetchRequest, decodeFetchResp
 interface Source {
   readonly session: FetchSession;
   isWaiting: boolean;
-  isInHurry: boolean;
+  isFetchingNow: boolean;
 }
 
 /**
@@ -100,21 +100,21 @@ export class Fetcher {
     this.#isClosed = true;
     this.#timer?.cancel();
     this.#options.cluster.closeLane(this.#options.lane);
-    this.#options.cluster.closeLane(this.#hurryLane);
+    this.#options.cluster.closeLane(this.#immediateLane);
   }
 
   get #clock(): Clock {
     return this.#options.cluster.runtime.clock;
   }
 
-  get #hurryLane(): string {
+  get #immediateLane(): string {
     return `${this.#options.lane}-at-once`;
   }
 
   #run(): void {
     const nowMs = this.#clock.monotonicMs();
     this.#freeBytes = this.#memory.reclaim(nowMs);
-    if (this.#memory.isPostponed) this.#wakeAfter(QUICK_LOOK_MS);
+    if (this.#memory.isPostponed) this.#wakeAfter(SHORT_POLL_INTERVAL_MS);
     if (this.#freeBytes <= 0) return;
     const ready = new Map<number, AssignedPartition[]>();
     let nextMs = Number.POSITIVE_INFINITY;
@@ -151,12 +151,12 @@ export class Fetcher {
    * Returns whether a long poll may be sent to this broker now. Without `fetchesAhead`, it would
    * omit the partitions being consumed, which are the most likely to receive more records.
    */
-  #mayWait(nodeId: number, source: Source, nowMs: number): boolean {
+  #canLongPoll(nodeId: number, source: Source, nowMs: number): boolean {
     if (source.isWaiting) return false;
     if (this.#options.settings.fetchesAhead !== false) return true;
     const isBeingRead = (each: AssignedPartition): boolean =>
       each.isReadable && each.bufferedBytes > 0 && this.#sourceOf(each, nowMs) === nodeId;
-    return !source.isInHurry && ![...this.#options.partitions()].some(isBeingRead);
+    return !source.isFetchingNow && ![...this.#options.partitions()].some(isBeingRead);
   }
 
   /** Returns the preferred read replica if there is one, otherwise the leader, or -1. */
@@ -174,25 +174,25 @@ export class Fetcher {
     const source = this.#sources.get(nodeId) ?? {
       session: new FetchSession(),
       isWaiting: false,
-      isInHurry: false,
+      isFetchingNow: false,
     };
     this.#sources.set(nodeId, source);
-    if (this.#mayWait(nodeId, source, nowMs)) {
+    if (this.#canLongPoll(nodeId, source, nowMs)) {
       void this.#fetch(nodeId, partitions, source);
       return Number.POSITIVE_INFINITY;
     }
     const dueMs = (partition: AssignedPartition): number =>
-      this.#hasMore(partition) ? nowMs : partition.fetchedMs + this.#lookMs;
+      this.#hasMore(partition) ? nowMs : partition.fetchedMs + this.#pollIntervalMs;
     const due = partitions.filter((partition) => dueMs(partition) <= nowMs);
-    if (due.length > 0 && !source.isInHurry) void this.#fetchAtOnce(nodeId, due, source);
+    if (due.length > 0 && !source.isFetchingNow) void this.#fetchImmediately(nodeId, due, source);
     return Math.min(...partitions.map(dueMs).filter((atMs) => atMs > nowMs));
   }
 
   /** The fetch interval for a caught-up partition that is not part of the current long poll. */
-  get #lookMs(): number {
+  get #pollIntervalMs(): number {
     const { fetchMaxWaitMs, fetchMinBytes, fetchesAhead } = this.#options.settings;
-    if (fetchesAhead === false) return fetchMinBytes > 1 ? fetchMaxWaitMs : QUICK_LOOK_MS;
-    return fetchMaxWaitMs > LOOK_MS ? LOOK_MS : Number.POSITIVE_INFINITY;
+    if (fetchesAhead === false) return fetchMinBytes > 1 ? fetchMaxWaitMs : SHORT_POLL_INTERVAL_MS;
+    return fetchMaxWaitMs > POLL_INTERVAL_MS ? POLL_INTERVAL_MS : Number.POSITIVE_INFINITY;
   }
 
   /** Returns whether the partition has lag, or its end offset is unknown. */
@@ -211,34 +211,37 @@ export class Fetcher {
     source.isWaiting = true;
     const part = source.session.next(this.#requested(partitions));
     const request = this.#request(part, settings.fetchMaxWaitMs);
-    const response = await this.#ask(nodeId, partitions, { request, lane });
+    const response = await this.#send(nodeId, partitions, { request, lane });
     if (response === undefined) source.session.reset();
     else if (errorByCode(response.errorCode) === "NONE") source.session.answered(response);
     else source.session.reset();
     source.isWaiting = false;
     if (response?.responses.length === 0) this.wake();
-    else this.#landed();
+    else this.#onFetchCompleted();
   }
 
-  async #fetchAtOnce(
+  async #fetchImmediately(
     nodeId: number,
     partitions: readonly AssignedPartition[],
     source: Source,
   ): Promise<void> {
-    source.isInHurry = true;
+    source.isFetchingNow = true;
     const part = singleRequest(this.#requested(partitions));
-    await this.#ask(nodeId, partitions, { request: this.#request(part, 0), lane: this.#hurryLane });
-    source.isInHurry = false;
-    this.#landed();
+    await this.#send(nodeId, partitions, {
+      request: this.#request(part, 0),
+      lane: this.#immediateLane,
+    });
+    source.isFetchingNow = false;
+    this.#onFetchCompleted();
   }
 
-  #landed(): void {
-    this.#options.onNews();
+  #onFetchCompleted(): void {
+    this.#options.onChange();
     this.wake();
   }
 
   /** Sends a fetch and buffers its records. Returns undefined if the request failed. */
-  async #ask(
+  async #send(
     nodeId: number,
     partitions: readonly AssignedPartition[],
     { request, lane }: { readonly request: FetchRequestDraft; readonly lane: string },
@@ -266,11 +269,11 @@ export class Fetcher {
     if (response === undefined || this.#isClosed) return undefined;
     cluster.metadata.learnBrokers(response.nodeEndpoints);
     const sent = new Map(partitions.map((partition, index) => [partition, offsets[index]!]));
-    this.#take(response, sent);
+    this.#handleResponse(response, sent);
     return response;
   }
 
-  #take(response: FetchResponse, sent: ReadonlyMap<AssignedPartition, number>): void {
+  #handleResponse(response: FetchResponse, sent: ReadonlyMap<AssignedPartition, number>): void {
     const names = new Map(Array.from(sent.keys(), ({ topicId, topic }) => [topicId, topic]));
     const byName = new Map(Array.from(sent.keys(), (partition) => [partition.name, partition]));
     for (const { topic, topicId, partitions } of response.responses) {
@@ -279,7 +282,7 @@ export class Fetcher {
         const partition = byName.get(`${name}-${data.partitionIndex}`);
         // Discard the data if the fetch offset changed while the request was in flight.
         if (partition === undefined || sent.get(partition) !== partition.fetchOffset) continue;
-        this.#takePartition(partition, data);
+        this.#handlePartition(partition, data);
       }
     }
     const error = errorByCode(response.errorCode);
@@ -288,7 +291,7 @@ export class Fetcher {
     }
   }
 
-  #takePartition(partition: AssignedPartition, data: PartitionData): void {
+  #handlePartition(partition: AssignedPartition, data: PartitionData): void {
     const { settings, cluster, serdesOf } = this.#options;
     const error = errorByCode(data.errorCode);
     if (error !== "NONE") {
@@ -372,9 +375,9 @@ export class Fetcher {
 }
 
 /** Bounds the latency of partitions that became fetchable after a longer long poll was sent. */
-const LOOK_MS = 500;
+const POLL_INTERVAL_MS = 500;
 /** Without `fetchesAhead`, there is no long poll while a slow reader has buffered records. */
-const QUICK_LOOK_MS = 100;
+const SHORT_POLL_INTERVAL_MS = 100;
 
 /** The fetch session was evicted or is invalid, so the next request is a full fetch. */
 const SESSION_ERRORS: ReadonlySet<ErrorName> = new Set([

@@ -2,7 +2,7 @@
 // costs more than decoding the record. Measured by the "client, consume" benchmark.
 
 /** Less than half of Node's buffer pool, so that it is pooled like any other small buffer. */
-const STRETCH_BYTES = 4_000;
+const BLOCK_BYTES = 4_000;
 const SMALL_BYTES_MAX = 500;
 
 /** Copies parts of one batch. Two copies of the same part may share their memory. */
@@ -22,11 +22,11 @@ export class PayloadCopies {
   copy(at: number, length: number): Buffer {
     if (length > SMALL_BYTES_MAX) return copyOf(this.#batch, at, length);
     if (this.#memory === undefined || at < this.#from || at + length > this.#to) {
-      const stretch = copyOf(this.#batch, at, Math.min(STRETCH_BYTES, this.#batch.length - at));
+      const block = copyOf(this.#batch, at, Math.min(BLOCK_BYTES, this.#batch.length - at));
       this.#from = at;
-      this.#to = at + stretch.length;
-      this.#memory = stretch.buffer;
-      this.#shift = stretch.byteOffset - at;
+      this.#to = at + block.length;
+      this.#memory = block.buffer;
+      this.#shift = block.byteOffset - at;
     }
     return Buffer.from(this.#memory, at + this.#shift, length);
   }

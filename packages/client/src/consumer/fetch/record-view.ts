@@ -26,7 +26,7 @@ export interface RecordSource {
 const UNREAD = Symbol("unread");
 
 /** Holds the error of an asynchronous serde in place of the key or value. */
-class Refused {
+class SerdeFailure {
   readonly error: unknown;
 
   constructor(error: unknown) {
@@ -106,13 +106,13 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
 
   get key(): unknown {
     if (this.#key === UNREAD) this.#key = this.#decode("key");
-    else if (this.#key instanceof Refused) throw this.#key.error;
+    else if (this.#key instanceof SerdeFailure) throw this.#key.error;
     return this.#key;
   }
 
   get value(): unknown {
     if (this.#value === UNREAD) this.#value = this.#decode("value");
-    else if (this.#value instanceof Refused) throw this.#value.error;
+    else if (this.#value instanceof SerdeFailure) throw this.#value.error;
     return this.#value;
   }
 
@@ -145,7 +145,7 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
       } catch (error) {
         decoded = await retries
           .after(error, () => this.#decode(part))
-          .catch((last: unknown) => new Refused(last));
+          .catch((last: unknown) => new SerdeFailure(last));
       }
       if (part === "key") this.#key = decoded;
       else this.#value = decoded;

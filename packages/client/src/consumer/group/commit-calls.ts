@@ -38,7 +38,7 @@ export interface CommitOptions {
   /** Returns the committing member. Called for each attempt, because the generation may change. */
   readonly member: () => GroupMetadata;
   /** Returns whether an error is transient for this member. */
-  readonly mayPass: (error: ErrorName, member: GroupMetadata) => boolean;
+  readonly isTransient: (error: ErrorName, member: GroupMetadata) => boolean;
   /** Returns whether the member still owns the partitions. If not, the commit is not retried. */
   readonly owns: () => boolean;
 }
@@ -119,7 +119,7 @@ export class CommitCalls {
       await this.#options.cluster.updates.update([failed.topic]);
       if (this.#idOf(failed.topic) === topicIds.get(failed.topic)) return refusal;
     }
-    if (options.mayPass(error, member) && options.owns()) return refusal;
+    if (options.isTransient(error, member) && options.owns()) return refusal;
     throw refusal;
   }
 

@@ -69,7 +69,10 @@ export class GroupCoordinator {
       return response;
     };
     const key = { type: "group", id: this.#groupId } as const;
-    return this.#cluster.coordinators.with(key, this.#telling(attempt), { timeoutMs, signal });
+    return this.#cluster.coordinators.with(key, this.#withErrorLogging(attempt), {
+      timeoutMs,
+      signal,
+    });
   }
 
   /** Closes the connections. Requests in flight fail. */
@@ -83,7 +86,7 @@ export class GroupCoordinator {
     this.#cluster.closeLane(`${this.#lane} joining`);
   }
 
-  #telling<Argument, Result>(
+  #withErrorLogging<Argument, Result>(
     attempt: (argument: Argument) => Promise<Result>,
   ): (argument: Argument) => Promise<Result> {
     return async (argument) => {

@@ -31,8 +31,8 @@ test("a blocked event loop is logged once, and again only if it blocks twice as 
   }
   timer.stop();
   assert.equal(beats, 4);
-  const told = warnings.map((text) => /blocked for (\d+) ms/.exec(text)?.[1]);
-  assert.deepEqual(told, ["5000", "11000"]);
+  const events = warnings.map((text) => /blocked for (\d+) ms/.exec(text)?.[1]);
+  assert.deepEqual(events, ["5000", "11000"]);
 });
 
 test("heartbeats of members that joined at different times become aligned and are never late", async () => {

@@ -20,7 +20,7 @@ export class HeartbeatTimer {
   #isRunning = false;
   #isBeating = false;
   /** Whether to send the next heartbeat as soon as the one in flight completes. */
-  #isHurried = false;
+  #isNextImmediate = false;
   #intervalMs = 0;
   #blockedMsMax = 0;
 
@@ -43,14 +43,14 @@ export class HeartbeatTimer {
 
   stop(): void {
     this.#isRunning = false;
-    this.#isHurried = false;
+    this.#isNextImmediate = false;
     this.#timer?.cancel();
   }
 
   /** Sends a heartbeat now, or right after the one in flight. */
-  hurry(): void {
+  beatNow(): void {
     if (!this.#isRunning) return;
-    if (this.#isBeating) this.#isHurried = true;
+    if (this.#isBeating) this.#isNextImmediate = true;
     else this.#arm(0);
   }
 
@@ -60,7 +60,7 @@ export class HeartbeatTimer {
     this.#timer?.cancel();
     this.#timer = clock.schedule(delayMs, () => {
       this.#checkLateness(clock.monotonicMs() - dueMs);
-      if (this.#isBeating) this.#isHurried = true;
+      if (this.#isBeating) this.#isNextImmediate = true;
       else void this.#beat();
     });
   }
@@ -70,8 +70,8 @@ export class HeartbeatTimer {
     await this.#options.beat();
     this.#isBeating = false;
     if (!this.#isRunning) return;
-    this.#arm(this.#isHurried ? 0 : this.#untilNextMs());
-    this.#isHurried = false;
+    this.#arm(this.#isNextImmediate ? 0 : this.#untilNextMs());
+    this.#isNextImmediate = false;
   }
 
   /**

@@ -58,14 +58,14 @@ export class MemberLoop<Taken extends Step> {
    * Waits for the loop to reach its "leave" step, then sends the leave request. Both have timeouts,
    * so a member whose callback hangs still leaves and does not block the group.
    */
-  async end(goodbye: () => Promise<void>, timeoutMs: number): Promise<void> {
+  async end(sendLeave: () => Promise<void>, timeoutMs: number): Promise<void> {
     if (this.#leaving === undefined) return;
     this.#leaving.abort();
     this.#leaving = undefined;
     this.wake();
-    const goodbyeMs = Math.min(GOODBYE_MS, timeoutMs / 2);
-    await waitAtMost(this.#options.clock, timeoutMs - goodbyeMs, this.#running);
-    await waitAtMost(this.#options.clock, goodbyeMs, goodbye());
+    const leaveRequestMs = Math.min(LEAVE_REQUEST_MS, timeoutMs / 2);
+    await waitAtMost(this.#options.clock, timeoutMs - leaveRequestMs, this.#running);
+    await waitAtMost(this.#options.clock, leaveRequestMs, sendLeave());
   }
 
   async #run(signal: AbortSignal): Promise<void> {
@@ -75,7 +75,7 @@ export class MemberLoop<Taken extends Step> {
       // After the member has left, a late response or a restart can produce a join or sync step.
       // With an aborted signal, that step would fail immediately and repeat forever.
       if (step.kind === "leave" || (signal.aborted && !stepsOfLeaving.has(step.kind))) return;
-      if (step.kind === "wait") await this.#news();
+      if (step.kind === "wait") await this.#waitForWake();
       else await this.#take(step, signal);
       if (step.kind === "fail") return;
     }
@@ -92,7 +92,7 @@ export class MemberLoop<Taken extends Step> {
     }
   }
 
-  async #news(): Promise<void> {
+  async #waitForWake(): Promise<void> {
     if (this.#isWoken) return;
     await new Promise<void>((resolve) => {
       this.#resolve = resolve;
@@ -102,4 +102,4 @@ export class MemberLoop<Taken extends Step> {
 }
 
 /** Maximum part of the leave timeout that is reserved for the leave request. */
-const GOODBYE_MS = 5_000;
+const LEAVE_REQUEST_MS = 5_000;

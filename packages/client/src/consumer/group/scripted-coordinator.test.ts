@@ -211,31 +211,31 @@ export class ScriptedCoordinator {
 }
 
 /** A partition owner that records every event. */
-export class TellingOwner implements PartitionOwner {
-  readonly told: string[] = [];
+export class RecordingOwner implements PartitionOwner {
+  readonly events: string[] = [];
   /** Delays revocation, to simulate a record that is still being processed. */
   hold: Promise<void> = Promise.resolve();
 
   partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
-    return this.#tell("assigned", partitions);
+    return this.#record("assigned", partitions);
   }
 
   async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
     await this.hold;
-    return this.#tell("revoked", partitions);
+    return this.#record("revoked", partitions);
   }
 
   partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
-    return this.#tell("lost", partitions);
+    return this.#record("lost", partitions);
   }
 
   membershipFailed(error: Error): void {
-    this.told.push(`failed: ${error.message}`);
+    this.events.push(`failed: ${error.message}`);
   }
 
-  #tell(what: string, partitions: readonly TopicPartition[]): Promise<void> {
+  #record(what: string, partitions: readonly TopicPartition[]): Promise<void> {
     const names = partitions.map(({ topic, partition }) => `${topic}-${partition}`);
-    this.told.push([what, ...names].join(" "));
+    this.events.push([what, ...names].join(" "));
     return Promise.resolve();
   }
 }
@@ -244,7 +244,7 @@ export interface MemberRig {
   readonly brokers: ScriptedCluster;
   readonly coordinator: ScriptedCoordinator;
   readonly cluster: Cluster;
-  readonly owner: TellingOwner;
+  readonly owner: RecordingOwner;
   readonly member: GroupMember;
   /** Advances virtual time. */
   readonly pass: (ms: number) => Promise<void>;
@@ -256,12 +256,12 @@ export async function startMember(options: ConsumerKeys = {}, brokerCount = 1): 
   brokers.topics.set("t", { leaders: [1, 1] });
   const coordinator = new ScriptedCoordinator(brokers);
   const cluster = brokers.client();
-  const owner = new TellingOwner();
+  const owner = new RecordingOwner();
   const member = memberFor(cluster, consumerSettings({ groupId: "g", ...options }), owner);
   member.subscribe({ kind: "topics", topics: ["t"] });
   member.start();
   const pass = (ms: number): Promise<void> => brokers.run(brokers.sim.clock.after(ms));
   await pass(1_000);
-  assert.deepEqual(owner.told.splice(0), ["assigned t-0 t-1"]);
+  assert.deepEqual(owner.events.splice(0), ["assigned t-0 t-1"]);
   return { brokers, coordinator, cluster, owner, member, pass };
 }

@@ -112,8 +112,8 @@ export class StandaloneMember implements GroupMember {
     if (gone.length > 0) return { kind: "lose", partitions: gone };
     if (!this.#isLookedUp || !this.#watch.isAnswered) return { kind: "wait" };
     const added = current.filter((each) => !this.#owned.has(each));
-    const isNews = added.length > 0 || !this.#isAssigned;
-    return isNews ? { kind: "assign", partitions: added } : { kind: "wait" };
+    const hasChanged = added.length > 0 || !this.#isAssigned;
+    return hasChanged ? { kind: "assign", partitions: added } : { kind: "wait" };
   }
 
   async #take(step: Step): Promise<void> {

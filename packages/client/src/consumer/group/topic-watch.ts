@@ -19,7 +19,7 @@ export interface TopicWatchOptions {
 const MISSING_TOPIC_MS = 1_000;
 
 /** Number of lookups before a warning, because a new topic takes time to reach every broker. */
-const LOOKS_BEFORE_TOLD = 3;
+const LOOKUPS_BEFORE_WARNING = 3;
 
 /** Follows the topics of a subscription in the cluster's metadata. */
 export class TopicWatch implements MetadataFollower {
@@ -83,7 +83,7 @@ export class TopicWatch implements MetadataFollower {
   async subscribe(subscription: Subscription): Promise<void> {
     this.#subscription = subscription;
     this.#refused.clear();
-    if (this.#isWatching) await this.#look();
+    if (this.#isWatching) await this.#refresh();
   }
 
   /** Sets additional topics to follow, such as those of other members. */
@@ -95,7 +95,7 @@ export class TopicWatch implements MetadataFollower {
   start(): Promise<void> {
     this.#isWatching = true;
     this.#options.cluster.updates.follow(this);
-    return this.#look();
+    return this.#refresh();
   }
 
   stop(): void {
@@ -111,10 +111,10 @@ export class TopicWatch implements MetadataFollower {
     this.#missing?.cancel();
     const named = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
     const missing = named.filter((name) => !this.#exists(name));
-    for (const name of missing) this.#judge(name);
-    this.#tellOf(new Set(missing));
+    for (const name of missing) this.#reportFatalError(name);
+    this.#warnOfMissing(new Set(missing));
     if (missing.length > 0 || !this.isAnswered) {
-      this.#missing = clock.schedule(MISSING_TOPIC_MS, () => void this.#look());
+      this.#missing = clock.schedule(MISSING_TOPIC_MS, () => void this.#refresh());
     }
   }
 
@@ -123,7 +123,7 @@ export class TopicWatch implements MetadataFollower {
   }
 
   /** Reports a non-retriable topic error, once per topic. */
-  #judge(name: string): void {
+  #reportFatalError(name: string): void {
     const error = this.#options.cluster.metadata.errorOf(name);
     if (error === undefined || isRetriable(error) || this.#refused.has(name)) return;
     this.#refused.add(name);
@@ -139,18 +139,18 @@ export class TopicWatch implements MetadataFollower {
   }
 
   /** Warns once for each missing topic, because its name may be misspelled. */
-  #tellOf(missing: ReadonlySet<string>): void {
+  #warnOfMissing(missing: ReadonlySet<string>): void {
     for (const name of this.#missed.keys()) if (!missing.has(name)) this.#missed.delete(name);
     for (const name of missing) {
       const count = (this.#missed.get(name) ?? 0) + 1;
       this.#missed.set(name, count);
-      if (count !== LOOKS_BEFORE_TOLD || this.#refused.has(name)) continue;
+      if (count !== LOOKUPS_BEFORE_WARNING || this.#refused.has(name)) continue;
       const text = `consumer: topic ${name} does not exist. It will be consumed once it is created.`;
       this.#options.cluster.logger.warn(text);
     }
   }
 
-  #look(): Promise<void> {
+  #refresh(): Promise<void> {
     const { cluster, settings } = this.#options;
     const named = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
     return cluster.updates.update(named, {

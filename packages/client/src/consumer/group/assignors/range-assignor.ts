@@ -39,7 +39,7 @@ export const rangeAssignor: PartitionAssignor = {
 
 /** Assigns same-rack partitions. Co-partitioned topics get the same member for each partition. */
 function assignNearby(divisions: readonly TopicDivision[]): void {
-  const alike = groupBy(divisions, ({ likeness }) => likeness);
+  const alike = groupBy(divisions, ({ copartitionKey }) => copartitionKey);
   for (const together of alike.values()) {
     const [first] = together;
     if (first === undefined) continue;
@@ -51,7 +51,7 @@ function assignNearby(divisions: readonly TopicDivision[]): void {
 function assignTogether(together: readonly TopicDivision[], first: TopicDivision): void {
   for (let partition = 0; partition < first.partitionCount; partition += 1) {
     const member = first.readers.find((reader) =>
-      together.every((each) => each.isNear(reader, partition) && each.room(reader) > 0),
+      together.every((each) => each.isNear(reader, partition) && each.remainingQuota(reader) > 0),
     );
     if (member === undefined) continue;
     for (const division of together) division.give(member, [partition]);
@@ -89,7 +89,7 @@ class TopicDivision {
   }
 
   /** A key that is equal for co-partitioned topics: same subscribers, racks and partition count. */
-  get likeness(): string {
+  get copartitionKey(): string {
     const readers = this.readers.map(({ memberId, rackId }) => [memberId, rackId]);
     return JSON.stringify([this.partitionCount, readers]);
   }
@@ -99,7 +99,7 @@ class TopicDivision {
   }
 
   /** How many more partitions the member may get. */
-  room({ memberId }: SubscribedMember): number {
+  remainingQuota({ memberId }: SubscribedMember): number {
     const count = this.#given.get(memberId)?.length ?? 0;
     return Math.max(0, this.#least + (this.#larger > 0 ? 1 : 0) - count);
   }
@@ -115,7 +115,7 @@ class TopicDivision {
   fill(isAllowed: (member: SubscribedMember, partition: number) => boolean): void {
     for (const reader of this.readers) {
       const allowed = [...this.#free].filter((partition) => isAllowed(reader, partition));
-      const taken = allowed.slice(0, this.room(reader));
+      const taken = allowed.slice(0, this.remainingQuota(reader));
       if (taken.length > 0) this.give(reader, taken);
     }
   }

@@ -11,7 +11,7 @@ test("a member rejoins with its assigned member id, and sends LeaveGroup when it
     ["", "m-1"],
   );
   await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test" }));
-  assert.deepEqual(owner.told, ["revoked t-0 t-1"]);
+  assert.deepEqual(owner.events, ["revoked t-0 t-1"]);
   assert.deepEqual(coordinator.left, ["m-1: a test"]);
 });
 
@@ -53,7 +53,7 @@ test("heartbeats continue while a revocation waits for a record to be processed"
   assert.deepEqual(brokers.asked, ["Heartbeat@1", "Heartbeat@1", "Heartbeat@1"]);
   release();
   await pass(100);
-  assert.deepEqual(owner.told, ["revoked t-0 t-1", "assigned t-0 t-1"]);
+  assert.deepEqual(owner.events, ["revoked t-0 t-1", "assigned t-0 t-1"]);
   assert.equal(coordinator.joins.at(-1)?.reason, "the application requested a rebalance");
 });
 
@@ -63,27 +63,27 @@ test("a member rediscovers its coordinator after NOT_COORDINATOR", async () => {
   coordinator.fail(apis.Heartbeat, "NOT_COORDINATOR");
   await pass(10_000);
   assert.ok(brokers.asked.includes("Heartbeat@2"));
-  assert.deepEqual(owner.told, []);
+  assert.deepEqual(owner.events, []);
 });
 
 test("a member that was removed from its group loses its partitions and joins again", async () => {
   const { coordinator, owner, pass } = await startMember();
   coordinator.fail(apis.Heartbeat, "UNKNOWN_MEMBER_ID");
   await pass(5_000);
-  assert.deepEqual(owner.told, ["lost t-0 t-1", "assigned t-0 t-1"]);
+  assert.deepEqual(owner.events, ["lost t-0 t-1", "assigned t-0 t-1"]);
 });
 
 test("a fatal error ends the membership, and the member can be restarted", async () => {
   const { coordinator, owner, member, pass } = await startMember();
   coordinator.fail(apis.Heartbeat, "GROUP_AUTHORIZATION_FAILED");
   await pass(5_000);
-  const [lost, failed, ...others] = owner.told.splice(0);
+  const [lost, failed, ...others] = owner.events.splice(0);
   assert.equal(lost, "lost t-0 t-1");
   assert.match(failed ?? "", /^failed: group g: the coordinator returned GROUP_AUTHORIZATION_FA/);
   assert.deepEqual(others, []);
   member.start();
   await pass(1_000);
-  assert.deepEqual(owner.told, ["assigned t-0 t-1"]);
+  assert.deepEqual(owner.events, ["assigned t-0 t-1"]);
 });
 
 test("a commit during a rebalance is retried only if the member owns the partition", async () => {
@@ -102,7 +102,7 @@ test("the leader triggers a rebalance when partitions are added to a topic", asy
   brokers.topics.set("t", { leaders: [1, 1, 1] });
   void cluster.updates.update();
   await pass(1_000);
-  assert.deepEqual(owner.told, ["revoked t-0 t-1", "assigned t-0 t-1 t-2"]);
+  assert.deepEqual(owner.events, ["revoked t-0 t-1", "assigned t-0 t-1 t-2"]);
 });
 
 test("a former group leader does not trigger a rebalance when partitions are added", async () => {

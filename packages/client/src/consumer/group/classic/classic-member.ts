@@ -59,7 +59,7 @@ export class ClassicMember implements GroupMember {
   #joined: JoinGroupResponse | undefined;
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
   #owedSync: AbortController | undefined;
-  #goodbyeCount = 0;
+  #leaveCount = 0;
 
   constructor(options: ClassicMemberOptions) {
     const { cluster, settings, owner } = options;
@@ -109,9 +109,9 @@ export class ClassicMember implements GroupMember {
 
   subscribe(subscription: Subscription): boolean {
     void this.#watch.subscribe(subscription);
-    const isNews = this.#rules.subscribe(this.#watch.names);
+    const hasChanged = this.#rules.subscribe(this.#watch.names);
     this.#loop.wake();
-    return isNews;
+    return hasChanged;
   }
 
   commit(
@@ -121,7 +121,7 @@ export class ClassicMember implements GroupMember {
     return this.#commits.commit(offsets, {
       ...options,
       member: () => this.metadata,
-      mayPass: (error, { generationId, memberId }) => {
+      isTransient: (error, { generationId, memberId }) => {
         this.#rules.commitRefused(error, generationId);
         this.#loop.wake();
         // The commit raced with the JoinGroup response that carries the member's next generation.
@@ -138,7 +138,7 @@ export class ClassicMember implements GroupMember {
     if (!this.#loop.isRunning) return;
     this.#rules.leave();
     if (this.#owedSync === undefined) this.#coordinator.stopWaiting();
-    await this.#loop.end(() => this.#sayGoodbye(reason, isForGood), timeoutMs);
+    await this.#loop.end(() => this.#sendLeave(reason, isForGood), timeoutMs);
     this.#owedSync?.abort();
     this.#watch.stop();
     this.#coordinator.close();
@@ -171,7 +171,7 @@ export class ClassicMember implements GroupMember {
         this.#rules.done(step);
         break;
       case "fail":
-        void this.#sayGoodbye(`the member failed: ${step.error.message}`, false);
+        void this.#sendLeave(`the member failed: ${step.error.message}`, false);
         owner.membershipFailed(step.error);
         break;
       case "wait":
@@ -184,7 +184,7 @@ export class ClassicMember implements GroupMember {
     const { settings } = this.#options;
     const { groupId, sessionTimeoutMs, groupInstanceId, maxPollIntervalMs } = settings;
     const { memberId, joinReason, lastAssignment, owned, topics } = this.#rules;
-    const goodbyeCount = this.#goodbyeCount;
+    const leaveCount = this.#leaveCount;
     this.#heartbeats.stop();
     this.#rules.joining();
     this.#options.owner.joining?.();
@@ -214,7 +214,7 @@ export class ClassicMember implements GroupMember {
       { waitsMs: maxPollIntervalMs, signal },
     );
     // The member left while the request was in flight. Heartbeats would keep it in the group.
-    if (goodbyeCount !== this.#goodbyeCount) return;
+    if (leaveCount !== this.#leaveCount) return;
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       this.#rules.joinRefused(error, response.memberId);
@@ -304,10 +304,10 @@ export class ClassicMember implements GroupMember {
   }
 
   /** Sends LeaveGroup. A static member skips it unless leaving permanently, as it may restart. */
-  async #sayGoodbye(reason: string, isForGood: boolean): Promise<void> {
+  async #sendLeave(reason: string, isForGood: boolean): Promise<void> {
     const { settings } = this.#options;
     const { memberId } = this.#rules;
-    this.#goodbyeCount += 1;
+    this.#leaveCount += 1;
     this.#heartbeats.stop();
     this.#rules.ended();
     if (memberId === "" || (settings.groupInstanceId !== null && !isForGood)) return;

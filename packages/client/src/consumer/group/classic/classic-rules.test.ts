@@ -12,7 +12,7 @@ function partitions(text: string): TopicPartition[] {
 }
 
 /** Drives the state machine of one member. */
-class Talk {
+class MemberDriver {
   readonly rules: ClassicRules;
   #generationId = 0;
 
@@ -45,100 +45,100 @@ class Talk {
 }
 
 test("with the eager protocol, all partitions are revoked before the member rejoins", () => {
-  const talk = new Talk();
-  assert.equal(talk.steps(), "join");
-  assert.equal(talk.join("t-0 t-1"), "assign t-0 t-1, wait");
-  talk.rules.heartbeatRefused("REBALANCE_IN_PROGRESS", 1);
-  assert.equal(talk.steps(), "revoke t-0 t-1, join");
-  assert.equal(talk.join("t-1"), "assign t-1, wait");
+  const driver = new MemberDriver();
+  assert.equal(driver.steps(), "join");
+  assert.equal(driver.join("t-0 t-1"), "assign t-0 t-1, wait");
+  driver.rules.heartbeatRefused("REBALANCE_IN_PROGRESS", 1);
+  assert.equal(driver.steps(), "revoke t-0 t-1, join");
+  assert.equal(driver.join("t-1"), "assign t-1, wait");
 });
 
 test("with the cooperative protocol, only moving partitions are revoked, and then the member rejoins", () => {
-  const talk = new Talk({ isCooperative: true });
-  talk.join("t-0 t-1 t-2");
-  talk.rules.heartbeatRefused("REBALANCE_IN_PROGRESS", 1);
-  assert.equal(talk.steps(), "join");
-  assert.equal(talk.join("t-0 t-1"), "revoke t-2, assign, join");
-  assert.equal(talk.join("t-0 t-1"), "assign, wait");
+  const driver = new MemberDriver({ isCooperative: true });
+  driver.join("t-0 t-1 t-2");
+  driver.rules.heartbeatRefused("REBALANCE_IN_PROGRESS", 1);
+  assert.equal(driver.steps(), "join");
+  assert.equal(driver.join("t-0 t-1"), "revoke t-2, assign, join");
+  assert.equal(driver.join("t-0 t-1"), "assign, wait");
 });
 
 test("a cooperative member revokes unsubscribed topics before it rejoins", () => {
-  const talk = new Talk({ isCooperative: true });
-  talk.rules.subscribe(["t", "u"]);
-  talk.join("t-0 u-0");
-  talk.rules.subscribe(["u"]);
-  assert.equal(talk.steps(), "revoke t-0, join");
+  const driver = new MemberDriver({ isCooperative: true });
+  driver.rules.subscribe(["t", "u"]);
+  driver.join("t-0 u-0");
+  driver.rules.subscribe(["u"]);
+  assert.equal(driver.steps(), "revoke t-0, join");
 });
 
 test("partitions are lost after UNKNOWN_MEMBER_ID or ILLEGAL_GENERATION", () => {
   for (const error of ["UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION"] as const) {
-    const talk = new Talk();
-    talk.join("t-0");
-    talk.rules.heartbeatRefused(error, 1);
-    assert.equal(talk.steps(), "lose t-0, join");
-    assert.equal(talk.rules.memberId, error === "UNKNOWN_MEMBER_ID" ? "" : "m");
-    assert.equal(talk.rules.generationId, -1);
+    const driver = new MemberDriver();
+    driver.join("t-0");
+    driver.rules.heartbeatRefused(error, 1);
+    assert.equal(driver.steps(), "lose t-0, join");
+    assert.equal(driver.rules.memberId, error === "UNKNOWN_MEMBER_ID" ? "" : "m");
+    assert.equal(driver.rules.generationId, -1);
   }
 });
 
 test("heartbeat and commit errors from an earlier generation are ignored", () => {
-  const talk = new Talk();
-  talk.join("t-0");
-  talk.rules.rejoin("a test");
-  talk.steps();
-  talk.join("t-0");
-  talk.rules.heartbeatRefused("ILLEGAL_GENERATION", 1);
-  talk.rules.commitRefused("UNKNOWN_MEMBER_ID", 1);
-  assert.equal(talk.steps(), "wait");
+  const driver = new MemberDriver();
+  driver.join("t-0");
+  driver.rules.rejoin("a test");
+  driver.steps();
+  driver.join("t-0");
+  driver.rules.heartbeatRefused("ILLEGAL_GENERATION", 1);
+  driver.rules.commitRefused("UNKNOWN_MEMBER_ID", 1);
+  assert.equal(driver.steps(), "wait");
 });
 
 test("after MEMBER_ID_REQUIRED, the member rejoins with the assigned id", () => {
-  const talk = new Talk();
-  talk.rules.joining();
-  talk.rules.joinRefused("MEMBER_ID_REQUIRED", "m-1");
-  assert.equal(talk.steps(), "join");
-  assert.equal(talk.rules.memberId, "m-1");
+  const driver = new MemberDriver();
+  driver.rules.joining();
+  driver.rules.joinRefused("MEMBER_ID_REQUIRED", "m-1");
+  assert.equal(driver.steps(), "join");
+  assert.equal(driver.rules.memberId, "m-1");
 });
 
 test("a cooperative member keeps its partitions when SyncGroup returns REBALANCE_IN_PROGRESS", () => {
-  const talk = new Talk({ isCooperative: true });
-  talk.join("t-0");
-  talk.rules.rejoin("a test");
-  talk.rules.joining();
-  talk.rules.joined({ memberId: "m", generationId: 2 });
-  talk.rules.syncRefused("REBALANCE_IN_PROGRESS");
-  assert.equal(talk.steps(), "join");
-  assert.deepEqual(talk.rules.owned, partitions("t-0"));
-  assert.equal(talk.rules.lastAssignment.generationId, 1);
+  const driver = new MemberDriver({ isCooperative: true });
+  driver.join("t-0");
+  driver.rules.rejoin("a test");
+  driver.rules.joining();
+  driver.rules.joined({ memberId: "m", generationId: 2 });
+  driver.rules.syncRefused("REBALANCE_IN_PROGRESS");
+  assert.equal(driver.steps(), "join");
+  assert.deepEqual(driver.rules.owned, partitions("t-0"));
+  assert.equal(driver.rules.lastAssignment.generationId, 1);
 });
 
 test("a fatal error loses the partitions and ends the membership", () => {
-  const talk = new Talk();
-  talk.join("t-0");
-  talk.rules.heartbeatRefused("FENCED_INSTANCE_ID", 1);
-  assert.equal(talk.steps(), "lose t-0, fail");
-  talk.rules.ended();
-  assert.equal(talk.steps(), "wait");
-  talk.rules.start();
-  assert.equal(talk.steps(), "join");
+  const driver = new MemberDriver();
+  driver.join("t-0");
+  driver.rules.heartbeatRefused("FENCED_INSTANCE_ID", 1);
+  assert.equal(driver.steps(), "lose t-0, fail");
+  driver.rules.ended();
+  assert.equal(driver.steps(), "wait");
+  driver.rules.start();
+  assert.equal(driver.steps(), "join");
 });
 
 test("a static member that is fenced before its first assignment rejoins once, then fails", () => {
-  const talk = new Talk();
+  const driver = new MemberDriver();
   for (const next of ["join", "fail"]) {
-    talk.rules.joining();
-    talk.rules.joined({ memberId: "m", generationId: 1 });
-    talk.rules.syncRefused("FENCED_INSTANCE_ID");
-    assert.equal(talk.steps(), next);
-    if (next === "join") assert.equal(talk.rules.memberId, "");
+    driver.rules.joining();
+    driver.rules.joined({ memberId: "m", generationId: 1 });
+    driver.rules.syncRefused("FENCED_INSTANCE_ID");
+    assert.equal(driver.steps(), next);
+    if (next === "join") assert.equal(driver.rules.memberId, "");
   }
 });
 
 test("a leaving member revokes its partitions, even during a rebalance", () => {
-  const talk = new Talk({ isCooperative: true });
-  talk.join("t-0");
-  talk.rules.rejoin("a test");
-  talk.rules.joining();
-  talk.rules.leave();
-  assert.equal(talk.steps(), "revoke t-0, leave");
+  const driver = new MemberDriver({ isCooperative: true });
+  driver.join("t-0");
+  driver.rules.rejoin("a test");
+  driver.rules.joining();
+  driver.rules.leave();
+  assert.equal(driver.steps(), "revoke t-0, leave");
 });

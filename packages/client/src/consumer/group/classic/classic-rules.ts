@@ -127,7 +127,7 @@ export class ClassicRules {
     if (this.#isLeaving) {
       return this.#owned.size > 0 ? this.#revoke(this.owned) : { kind: "leave" };
     }
-    if (this.#target !== undefined) return this.#takeOver(this.#target);
+    if (this.#target !== undefined) return this.#reconcile(this.#target);
     if (this.#phase === "joined") return { kind: "sync" };
     if (this.#joinReason === undefined) return { kind: "wait" };
     const going = this.#isCooperative
@@ -247,7 +247,7 @@ export class ClassicRules {
     return { kind: "revoke", partitions };
   }
 
-  #takeOver(target: readonly TopicPartition[]): ClassicStep {
+  #reconcile(target: readonly TopicPartition[]): ClassicStep {
     const gone = this.#owned.without(target);
     if (gone.length > 0) return this.#revoke(gone);
     return { kind: "assign", partitions: target.filter((each) => !this.#owned.has(each)) };

@@ -22,7 +22,7 @@ export class GroupLeader {
   /**
    * A snapshot of the topics at the last assignment. Undefined while another member is the leader.
    */
-  #divided: { readonly names: readonly string[]; readonly picture: string } | undefined;
+  #lastAssigned: { readonly names: readonly string[]; readonly snapshot: string } | undefined;
 
   constructor(options: GroupLeaderOptions) {
     this.#options = options;
@@ -30,12 +30,12 @@ export class GroupLeader {
 
   /** Whether the topics' partitions or replica racks have changed since the last assignment. */
   get isOutdated(): boolean {
-    return this.#divided !== undefined && this.#divided.picture !== this.#picture();
+    return this.#lastAssigned !== undefined && this.#lastAssigned.snapshot !== this.#snapshot();
   }
 
   /** Clears the leader state, because another member is now the leader. */
   resign(): void {
-    this.#divided = undefined;
+    this.#lastAssigned = undefined;
     this.#options.watch.follow([]);
   }
 
@@ -51,9 +51,9 @@ export class GroupLeader {
     const names = isOpaque
       ? (assignor.topicsOf?.(joined) ?? this.#options.watch.names)
       : [...new Set(members.flatMap(({ topics }) => topics))];
-    await this.#look(names);
-    this.#divided = { names, picture: "" };
-    this.#divided = { names, picture: this.#picture() };
+    await this.#refreshMetadata(names);
+    this.#lastAssigned = { names, snapshot: "" };
+    this.#lastAssigned = { names, snapshot: this.#snapshot() };
     // A static leader has rejoined, and the coordinator still has the assignment (KIP-814).
     if (skipAssignment) return [];
     if (isOpaque) return assignor.assignBytes(joined);
@@ -68,7 +68,7 @@ export class GroupLeader {
     }));
   }
 
-  async #look(names: readonly string[]): Promise<void> {
+  async #refreshMetadata(names: readonly string[]): Promise<void> {
     const { cluster, watch } = this.#options;
     watch.follow(names);
     try {
@@ -95,8 +95,8 @@ export class GroupLeader {
     );
   }
 
-  #picture(): string {
-    const racks = this.#racks(this.#divided?.names ?? []);
+  #snapshot(): string {
+    const racks = this.#racks(this.#lastAssigned?.names ?? []);
     return JSON.stringify(Array.from(racks, ([name, all]) => [name, all.map((each) => [...each])]));
   }
 }

@@ -15,7 +15,7 @@ test("a member acknowledges its assignment immediately, and leaves with epoch -1
     assert.equal(join?.memberEpoch, 0);
     assert.deepEqual(acknowledgement?.topicPartitions?.[0]?.partitions, [0, 1]);
     await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test" }));
-    assert.deepEqual(owner.told, ["revoked t-0 t-1"]);
+    assert.deepEqual(owner.events, ["revoked t-0 t-1"]);
     assert.equal(coordinator.heartbeats.at(-1)?.memberEpoch, epoch);
   }
 });
@@ -24,7 +24,7 @@ test("a fenced member loses its partitions and joins again", async () => {
   const { coordinator, owner, pass } = await startMember(consumer);
   coordinator.fail(apis.ConsumerGroupHeartbeat, "FENCED_MEMBER_EPOCH");
   await pass(6_000);
-  assert.deepEqual(owner.told, ["lost t-0 t-1", "assigned t-0 t-1"]);
+  assert.deepEqual(owner.events, ["lost t-0 t-1", "assigned t-0 t-1"]);
 });
 
 test("a static member retries while another member still holds its instance id", async () => {
@@ -34,9 +34,9 @@ test("a static member retries while another member still holds its instance id",
   coordinator.fail(apis.ConsumerGroupHeartbeat, ...held);
   member.start();
   await pass(3_000);
-  assert.deepEqual(owner.told, ["revoked t-0 t-1"]);
+  assert.deepEqual(owner.events, ["revoked t-0 t-1"]);
   await pass(3_000);
-  assert.deepEqual(owner.told, ["revoked t-0 t-1", "assigned t-0 t-1"]);
+  assert.deepEqual(owner.events, ["revoked t-0 t-1", "assigned t-0 t-1"]);
 });
 
 test("a commit with a stale epoch triggers a heartbeat and is retried", async () => {
@@ -52,7 +52,7 @@ test("a heartbeat that is lost in a disconnect is retried without losing partiti
   const { coordinator, owner, pass } = await startMember(consumer);
   coordinator.fail(apis.ConsumerGroupHeartbeat, "hang-up");
   await pass(6_000);
-  assert.deepEqual(owner.told, []);
+  assert.deepEqual(owner.events, []);
   assert.equal(coordinator.heartbeats.at(-1)?.memberEpoch, 1);
 });
 

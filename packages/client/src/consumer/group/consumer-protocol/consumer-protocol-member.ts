@@ -127,9 +127,9 @@ export class ConsumerProtocolMember implements GroupMember {
     return this.#commits.commit(offsets, {
       ...options,
       member: () => this.metadata,
-      mayPass: (error) => {
+      isTransient: (error) => {
         // A heartbeat returns the new epoch, or shows that the membership has ended.
-        if (MEMBERSHIP_ERRORS.has(error)) this.#heartbeats.hurry();
+        if (MEMBERSHIP_ERRORS.has(error)) this.#heartbeats.beatNow();
         return error === "STALE_MEMBER_EPOCH";
       },
       owns: () => this.#rules.owns(offsets),
@@ -139,7 +139,7 @@ export class ConsumerProtocolMember implements GroupMember {
   async leave({ timeoutMs, isForGood = false }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
     this.#rules.leave();
-    await this.#loop.end(() => this.#sayGoodbye(isForGood), timeoutMs);
+    await this.#loop.end(() => this.#sendLeave(isForGood), timeoutMs);
     this.#watch.stop();
     this.#coordinator.close();
   }
@@ -150,7 +150,7 @@ export class ConsumerProtocolMember implements GroupMember {
   async #take(step: ConsumerProtocolStep): Promise<void> {
     const { owner } = this.#options;
     if (step.kind === "fail") {
-      void this.#sayGoodbye(false);
+      void this.#sendLeave(false);
       owner.membershipFailed(step.error);
       return;
     }
@@ -170,15 +170,15 @@ export class ConsumerProtocolMember implements GroupMember {
    */
   #changed(): boolean {
     const names = this.#watch.names.toSorted(compareText);
-    const isNews = this.#rules.subscribe({ names, pattern: this.#pattern });
-    if (this.#rules.hasNews) this.#heartbeats.hurry();
+    const hasChanged = this.#rules.subscribe({ names, pattern: this.#pattern });
+    if (this.#rules.hasPendingChanges) this.#heartbeats.beatNow();
     this.#loop.wake();
-    return isNews;
+    return hasChanged;
   }
 
   async #beat(): Promise<void> {
     if (!this.#rules.needsHeartbeats) return;
-    const { request, picture } = this.#rules.heartbeat();
+    const { request, snapshot } = this.#rules.heartbeat();
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
     try {
@@ -191,13 +191,13 @@ export class ConsumerProtocolMember implements GroupMember {
       owner.heartbeatAnswered?.(error, sentMs);
       if (error === "NONE") {
         this.#errorReporter.recovered();
-        this.#rules.answered(response, picture, cluster.runtime.clock.monotonicMs());
+        this.#rules.answered(response, snapshot, cluster.runtime.clock.monotonicMs());
         const { isAwaitingAssignment } = this.#rules;
         const intervalMs = response.heartbeatIntervalMs;
         this.#heartbeats.start(
           isAwaitingAssignment ? Math.min(FIRST_INTERVAL_MS, intervalMs) : intervalMs,
         );
-        if (this.#rules.hasUnnamed) void this.#learnNames();
+        if (this.#rules.hasUnresolvedTopics) void this.#resolveTopicNames();
       } else await this.#refused(error, request.memberEpoch);
     } catch (error) {
       if (isRetriable(error) || !this.#rules.needsHeartbeats) this.#rules.unanswered();
@@ -224,13 +224,13 @@ export class ConsumerProtocolMember implements GroupMember {
   }
 
   /** Fetches the names of the assigned topic ids. The next heartbeat retries on failure. */
-  async #learnNames(): Promise<void> {
+  async #resolveTopicNames(): Promise<void> {
     const names = this.#pattern === null ? this.#watch.names : null;
     await this.#options.cluster.refresh(names).catch(() => undefined);
     this.#loop.wake();
   }
 
-  async #sayGoodbye(isForGood: boolean): Promise<void> {
+  async #sendLeave(isForGood: boolean): Promise<void> {
     const { groupId, groupInstanceId: instanceId } = this.#options.settings;
     const { memberEpoch: epoch, needsHeartbeats } = this.#rules;
     // The coordinator may have added the member already, with the response still in flight.

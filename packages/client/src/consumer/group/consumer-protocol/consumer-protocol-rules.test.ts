@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { ConsumerProtocolRules } from "./consumer-protocol-rules.ts";
 
 /** Drives the state machine of one member. A topic's id is its name in upper case. */
-class Talk {
+class MemberDriver {
   readonly known = new Set(["T", "U"]);
   nowMs = 0;
   readonly rules = new ConsumerProtocolRules({
@@ -37,7 +37,7 @@ class Talk {
    * Exchanges a heartbeat, with an assignment such as "T:0,1 U:0". Returns the request's fields.
    */
   beat(memberEpoch: number, assignment?: string): object {
-    const { request, picture } = this.rules.heartbeat();
+    const { request, snapshot } = this.rules.heartbeat();
     const given = assignment?.split(" ").filter((text) => text !== "");
     const topics = given?.map((text) => {
       const [topicId = "", partitions = ""] = text.split(":");
@@ -51,7 +51,7 @@ class Talk {
         heartbeatIntervalMs: 5_000,
         assignment: topics === undefined ? null : { topicPartitions: topics },
       },
-      picture,
+      snapshot,
       this.nowMs,
     );
     this.nowMs += 5_000;
@@ -75,25 +75,25 @@ const joining = {
 };
 
 test("the first heartbeat has all fields, and later ones only the changed fields", () => {
-  const talk = new Talk();
-  assert.deepEqual(talk.beat(1, "T:0,1"), joining);
-  assert.equal(talk.steps(), "assign t-0 t-1, wait");
-  assert.ok(talk.rules.hasNews);
+  const driver = new MemberDriver();
+  assert.deepEqual(driver.beat(1, "T:0,1"), joining);
+  assert.equal(driver.steps(), "assign t-0 t-1, wait");
+  assert.ok(driver.rules.hasPendingChanges);
   const owned = [{ topicId: "T", partitions: [0, 1] }];
-  assert.deepEqual(talk.beat(1), { memberEpoch: 1, topicPartitions: owned });
-  assert.ok(!talk.rules.hasNews);
-  assert.deepEqual(talk.beat(1), { memberEpoch: 1 });
+  assert.deepEqual(driver.beat(1), { memberEpoch: 1, topicPartitions: owned });
+  assert.ok(!driver.rules.hasPendingChanges);
+  assert.deepEqual(driver.beat(1), { memberEpoch: 1 });
 });
 
 test("a new member with an empty assignment waits before it reports the assignment", () => {
   // The coordinator may not know a newly created topic yet.
-  const talk = new Talk();
-  talk.beat(1, "");
-  assert.equal(talk.steps(), "wait");
-  assert.ok(talk.rules.isAwaitingAssignment);
-  talk.beat(2, "T:0");
-  assert.equal(talk.steps(), "assign t-0, wait");
-  const surplus = new Talk();
+  const driver = new MemberDriver();
+  driver.beat(1, "");
+  assert.equal(driver.steps(), "wait");
+  assert.ok(driver.rules.isAwaitingAssignment);
+  driver.beat(2, "T:0");
+  assert.equal(driver.steps(), "assign t-0, wait");
+  const surplus = new MemberDriver();
   surplus.beat(1, "");
   surplus.nowMs = 10;
   surplus.beat(1);
@@ -104,29 +104,29 @@ test("a new member with an empty assignment waits before it reports the assignme
 });
 
 test("a revocation is acknowledged only after it has completed", () => {
-  const talk = new Talk();
-  talk.beat(1, "T:0,1");
-  talk.steps();
-  talk.beat(1);
-  talk.beat(1, "T:0");
-  const revoke = talk.rules.next();
+  const driver = new MemberDriver();
+  driver.beat(1, "T:0,1");
+  driver.steps();
+  driver.beat(1);
+  driver.beat(1, "T:0");
+  const revoke = driver.rules.next();
   assert.equal(revoke.kind, "revoke");
-  assert.ok(!talk.rules.hasNews);
-  assert.deepEqual(talk.beat(1), { memberEpoch: 1 });
-  assert.equal(talk.steps(), "revoke t-1, assign, wait");
+  assert.ok(!driver.rules.hasPendingChanges);
+  assert.deepEqual(driver.beat(1), { memberEpoch: 1 });
+  assert.equal(driver.steps(), "revoke t-1, assign, wait");
   const owned = [{ topicId: "T", partitions: [0] }];
-  assert.deepEqual(talk.beat(2), { memberEpoch: 1, topicPartitions: owned });
+  assert.deepEqual(driver.beat(2), { memberEpoch: 1, topicPartitions: owned });
 });
 
 test("a fenced member sends no heartbeat until its lost partitions are handled, then rejoins", () => {
   for (const error of ["FENCED_MEMBER_EPOCH", "UNKNOWN_MEMBER_ID", "GROUP_ID_NOT_FOUND"] as const) {
-    const talk = new Talk();
-    talk.beat(1, "T:0");
-    talk.steps();
-    talk.rules.refused(error, 1);
-    assert.ok(!talk.rules.needsHeartbeats);
-    assert.equal(talk.steps(), "lose t-0, wait");
-    assert.deepEqual(talk.beat(3), joining);
+    const driver = new MemberDriver();
+    driver.beat(1, "T:0");
+    driver.steps();
+    driver.rules.refused(error, 1);
+    assert.ok(!driver.rules.needsHeartbeats);
+    assert.equal(driver.steps(), "lose t-0, wait");
+    assert.deepEqual(driver.beat(3), joining);
   }
 });
 
@@ -135,82 +135,82 @@ test("a member that is fenced during a callback loses all partitions before it r
     ["T:0", "lose t-0, wait"],
     ["T:0,1,2", "lose t-0 t-1 t-2, wait"],
   ] as const) {
-    const talk = new Talk();
-    talk.beat(1, "T:0,1");
-    talk.steps();
-    talk.beat(1, assignment);
-    const step = talk.rules.next();
+    const driver = new MemberDriver();
+    driver.beat(1, "T:0,1");
+    driver.steps();
+    driver.beat(1, assignment);
+    const step = driver.rules.next();
     assert.ok("partitions" in step);
-    talk.rules.refused("FENCED_MEMBER_EPOCH", 1);
-    talk.rules.done(step);
-    assert.ok(!talk.rules.needsHeartbeats);
-    assert.equal(talk.steps(), lost);
-    assert.deepEqual(talk.beat(3), joining);
+    driver.rules.refused("FENCED_MEMBER_EPOCH", 1);
+    driver.rules.done(step);
+    assert.ok(!driver.rules.needsHeartbeats);
+    assert.equal(driver.steps(), lost);
+    assert.deepEqual(driver.beat(3), joining);
   }
 });
 
 test("after a heartbeat without a response, all fields are sent again", () => {
-  const talk = new Talk();
-  talk.beat(1, "T:0");
-  talk.steps();
-  talk.rules.unanswered();
+  const driver = new MemberDriver();
+  driver.beat(1, "T:0");
+  driver.steps();
+  driver.rules.unanswered();
   const topicPartitions = [{ topicId: "T", partitions: [0] }];
-  assert.deepEqual(talk.beat(1), { ...joining, memberEpoch: 1, topicPartitions });
+  assert.deepEqual(driver.beat(1), { ...joining, memberEpoch: 1, topicPartitions });
 });
 
 test("a subscription change is followed by an assign step, even if the assignment is unchanged", () => {
-  const talk = new Talk();
-  talk.beat(1, "T:0");
-  talk.steps();
-  assert.ok(!talk.rules.subscribe({ names: ["t"], pattern: null }));
-  talk.beat(1);
-  assert.equal(talk.steps(), "wait");
-  assert.ok(talk.rules.subscribe({ names: ["t", "u"], pattern: null }));
+  const driver = new MemberDriver();
+  driver.beat(1, "T:0");
+  driver.steps();
+  assert.ok(!driver.rules.subscribe({ names: ["t"], pattern: null }));
+  driver.beat(1);
+  assert.equal(driver.steps(), "wait");
+  assert.ok(driver.rules.subscribe({ names: ["t", "u"], pattern: null }));
   // The coordinator delays the assignment.
-  talk.beat(1);
-  assert.equal(talk.steps(), "wait");
-  talk.beat(2, "T:0 U:0");
-  assert.equal(talk.steps(), "assign u-0, wait");
-  assert.ok(talk.rules.subscribe({ names: ["t"], pattern: null }));
-  assert.ok(talk.rules.subscribe({ names: ["t", "u"], pattern: null }));
-  talk.beat(2);
-  talk.beat(2);
-  assert.equal(talk.steps(), "assign, wait");
+  driver.beat(1);
+  assert.equal(driver.steps(), "wait");
+  driver.beat(2, "T:0 U:0");
+  assert.equal(driver.steps(), "assign u-0, wait");
+  assert.ok(driver.rules.subscribe({ names: ["t"], pattern: null }));
+  assert.ok(driver.rules.subscribe({ names: ["t", "u"], pattern: null }));
+  driver.beat(2);
+  driver.beat(2);
+  assert.equal(driver.steps(), "assign, wait");
 });
 
 test("a topic with an unknown id is assigned once its name is resolved", () => {
-  const talk = new Talk();
-  talk.beat(1, "T:0 V:0");
-  assert.equal(talk.steps(), "assign t-0, wait");
-  assert.ok(talk.rules.hasUnnamed);
-  talk.known.add("V");
-  assert.equal(talk.steps(), "assign v-0, wait");
-  const other = new Talk();
+  const driver = new MemberDriver();
+  driver.beat(1, "T:0 V:0");
+  assert.equal(driver.steps(), "assign t-0, wait");
+  assert.ok(driver.rules.hasUnresolvedTopics);
+  driver.known.add("V");
+  assert.equal(driver.steps(), "assign v-0, wait");
+  const other = new MemberDriver();
   other.beat(1, "V:0");
   assert.equal(other.steps(), "wait");
 });
 
 test("switching from a pattern to topic names sends an empty regex to clear the pattern", () => {
-  const talk = new Talk();
-  talk.rules.subscribe({ names: [], pattern: "t.*" });
-  talk.beat(1);
-  talk.rules.subscribe({ names: ["u"], pattern: null });
+  const driver = new MemberDriver();
+  driver.rules.subscribe({ names: [], pattern: "t.*" });
+  driver.beat(1);
+  driver.rules.subscribe({ names: ["u"], pattern: null });
   const subscription = { subscribedTopicNames: ["u"], subscribedTopicRegex: "" };
-  assert.deepEqual(talk.beat(1), { memberEpoch: 1, ...subscription });
+  assert.deepEqual(driver.beat(1), { memberEpoch: 1, ...subscription });
 });
 
 test("a fatal error loses the partitions and ends the membership", () => {
-  const talk = new Talk();
-  talk.beat(1, "T:0");
-  talk.steps();
-  talk.rules.refused("UNSUPPORTED_ASSIGNOR", 1);
-  assert.equal(talk.steps(), "lose t-0, fail");
+  const driver = new MemberDriver();
+  driver.beat(1, "T:0");
+  driver.steps();
+  driver.rules.refused("UNSUPPORTED_ASSIGNOR", 1);
+  assert.equal(driver.steps(), "lose t-0, fail");
 });
 
 test("the error for a cluster without the consumer protocol names the option to change", () => {
-  const talk = new Talk();
-  talk.rules.refused("UNSUPPORTED_VERSION", 0);
-  const step = talk.rules.next();
+  const driver = new MemberDriver();
+  driver.rules.refused("UNSUPPORTED_VERSION", 0);
+  const step = driver.rules.next();
   assert.ok(step.kind === "fail");
   assert.match(step.error.message, /needs Apache Kafka 4\.0.*set groupProtocol to "classic"/);
 });

@@ -22,7 +22,7 @@ import { OwnedPartitions } from "../owned-partitions.ts";
 import { fatalCoordinatorError, unsupportedProtocolError } from "../coordinator-errors.ts";
 
 /** A partition that the coordinator assigned to this member. */
-export interface GivenPartition extends TopicPartition {
+export interface OwnedPartition extends TopicPartition {
   readonly topicId: string;
 }
 
@@ -30,7 +30,7 @@ export type ConsumerProtocolStep =
   | { readonly kind: "wait" | "leave" }
   | {
       readonly kind: "revoke" | "lose" | "assign";
-      readonly partitions: readonly GivenPartition[];
+      readonly partitions: readonly OwnedPartition[];
     }
   | { readonly kind: "fail"; readonly error: Error };
 
@@ -59,12 +59,12 @@ export const STATIC_LEAVE_EPOCH = -2;
 interface HeartbeatState {
   readonly subscription: string;
   readonly owned: string;
-  readonly takenCount: number;
+  readonly appliedCount: number;
 }
 
 export class ConsumerProtocolRules {
   readonly #options: ConsumerProtocolRulesOptions;
-  readonly #owned = new OwnedPartitions<GivenPartition>();
+  readonly #owned = new OwnedPartitions<OwnedPartition>();
   #subscription: HeartbeatSubscription = { names: [], pattern: null };
   #noPattern: "" | null = null;
   /** No response has carried an assignment for the current subscription yet. */
@@ -77,10 +77,10 @@ export class ConsumerProtocolRules {
   /** Topic ids with partitions. */
   #target: ConsumerGroupHeartbeatResponse["assignment"] = null;
   /** The target assignment was applied, except for topics whose names are not known yet. */
-  #isTakenOver = false;
+  #isTargetApplied = false;
   /** The number of assignments that were applied. */
-  #takenCount = 0;
-  #told: HeartbeatState | undefined;
+  #appliedCount = 0;
+  #reported: HeartbeatState | undefined;
   #isStarted = false;
   #isLost = false;
   #isLeaving = false;
@@ -94,15 +94,17 @@ export class ConsumerProtocolRules {
     return this.#memberEpoch;
   }
 
-  get owned(): readonly GivenPartition[] {
+  get owned(): readonly OwnedPartition[] {
     return this.#owned.all;
   }
 
   /** Whether a heartbeat is due immediately. */
-  get hasNews(): boolean {
-    const picture = this.#picture();
+  get hasPendingChanges(): boolean {
+    const snapshot = this.#snapshot();
     if (!this.needsHeartbeats) return false;
-    return this.#told?.subscription !== picture.subscription || !this.#isOwnedTold(picture);
+    return (
+      this.#reported?.subscription !== snapshot.subscription || !this.#isOwnedReported(snapshot)
+    );
   }
 
   /** A fenced member sends no heartbeat until its owner has handled the lost partitions. */
@@ -116,7 +118,7 @@ export class ConsumerProtocolRules {
   }
 
   /** Whether the assignment has topics whose names are not known yet. */
-  get hasUnnamed(): boolean {
+  get hasUnresolvedTopics(): boolean {
     const topics = this.#target?.topicPartitions ?? [];
     return topics.some(({ topicId }) => this.#options.nameOf(topicId) === undefined);
   }
@@ -128,15 +130,15 @@ export class ConsumerProtocolRules {
 
   /** Returns whether the subscription changed. If so, an assignment follows, even an equal one. */
   subscribe(subscription: HeartbeatSubscription): boolean {
-    const isNews = JSON.stringify(subscription) !== JSON.stringify(this.#subscription);
-    if (isNews) {
+    const hasChanged = JSON.stringify(subscription) !== JSON.stringify(this.#subscription);
+    if (hasChanged) {
       this.#isUnsettled = true;
       this.#firstAnswerMs = undefined;
     }
     // An empty regex clears an earlier pattern subscription.
     this.#noPattern = this.#subscription.pattern === null ? this.#noPattern : "";
     this.#subscription = subscription;
-    return isNews;
+    return hasChanged;
   }
 
   start(): void {
@@ -159,8 +161,8 @@ export class ConsumerProtocolRules {
     const gone = this.#owned.without(target);
     if (gone.length > 0) return { kind: "revoke", partitions: gone };
     const added = target.filter((each) => !this.#owned.has(each));
-    const isNews = added.length > 0 || this.#isAwaited || !this.#isTakenOver;
-    if (!isNews || (added.length === 0 && this.#mayKnowMoreSoon)) return { kind: "wait" };
+    const hasChanged = added.length > 0 || this.#isAwaited || !this.#isTargetApplied;
+    if (!hasChanged || (added.length === 0 && this.#isEmptyPremature)) return { kind: "wait" };
     this.#isAwaited = false;
     return { kind: "assign", partitions: added };
   }
@@ -172,8 +174,8 @@ export class ConsumerProtocolRules {
   }: Extract<ConsumerProtocolStep, { readonly partitions: unknown }>): void {
     if (kind === "assign") {
       this.#owned.add(partitions);
-      this.#isTakenOver = true;
-      this.#takenCount += 1;
+      this.#isTargetApplied = true;
+      this.#appliedCount += 1;
       return;
     }
     this.#owned.remove(partitions);
@@ -183,39 +185,43 @@ export class ConsumerProtocolRules {
   /** Returns the next heartbeat, and the state that must be passed back to `answered`. */
   heartbeat(): {
     readonly request: ConsumerGroupHeartbeatRequestDraft;
-    readonly picture: HeartbeatState;
+    readonly snapshot: HeartbeatState;
   } {
     const { groupId, memberId, instanceId, ...options } = this.#options;
     const { rackId, rebalanceTimeoutMs, serverAssignor } = options;
-    const picture = this.#picture();
+    const snapshot = this.#snapshot();
     const { names, pattern } = this.#subscription;
     const subscribed = {
       subscribedTopicNames: names,
       subscribedTopicRegex: pattern ?? this.#noPattern,
     };
     return {
-      picture,
+      snapshot,
       request: {
         groupId,
         memberId,
         memberEpoch: this.#memberEpoch,
         instanceId,
-        ...(this.#told === undefined ? { rackId, rebalanceTimeoutMs, serverAssignor } : {}),
-        ...(picture.subscription === this.#told?.subscription ? {} : subscribed),
-        ...(this.#isOwnedTold(picture) ? {} : { topicPartitions: this.#byTopic() }),
+        ...(this.#reported === undefined ? { rackId, rebalanceTimeoutMs, serverAssignor } : {}),
+        ...(snapshot.subscription === this.#reported?.subscription ? {} : subscribed),
+        ...(this.#isOwnedReported(snapshot) ? {} : { topicPartitions: this.#byTopic() }),
       },
     };
   }
 
-  answered(response: ConsumerGroupHeartbeatResponse, picture: HeartbeatState, nowMs: number): void {
-    if (this.#isUnsettled && picture.subscription === JSON.stringify(this.#subscription)) {
+  answered(
+    response: ConsumerGroupHeartbeatResponse,
+    snapshot: HeartbeatState,
+    nowMs: number,
+  ): void {
+    if (this.#isUnsettled && snapshot.subscription === JSON.stringify(this.#subscription)) {
       this.#settle(response, nowMs);
     }
-    this.#told = picture;
+    this.#reported = snapshot;
     this.#memberEpoch = response.memberEpoch;
     if (response.assignment === null) return;
     this.#target = response.assignment;
-    this.#isTakenOver = false;
+    this.#isTargetApplied = false;
   }
 
   /**
@@ -224,15 +230,15 @@ export class ConsumerProtocolRules {
   #settle({ memberEpoch, assignment }: ConsumerGroupHeartbeatResponse, nowMs: number): void {
     this.#firstAnswerMs ??= nowMs;
     const isJoined = this.#memberEpoch > 0 || (assignment?.topicPartitions.length ?? 0) > 0;
-    const isNews = isJoined && memberEpoch > this.#memberEpoch;
-    if (!isNews && nowMs - this.#firstAnswerMs < SETTLING_MS) return;
+    const hasChanged = isJoined && memberEpoch > this.#memberEpoch;
+    if (!hasChanged && nowMs - this.#firstAnswerMs < SETTLING_MS) return;
     this.#isUnsettled = false;
     this.#isAwaited = true;
   }
 
   /** Records that no response arrived. The next heartbeat repeats all fields. */
   unanswered(): void {
-    this.#told = undefined;
+    this.#reported = undefined;
   }
 
   refused(error: ErrorName, memberEpoch: number): void {
@@ -266,10 +272,10 @@ export class ConsumerProtocolRules {
     this.#isLost ||= this.#memberEpoch > 0;
     this.#memberEpoch = 0;
     this.#target = null;
-    this.#told = undefined;
+    this.#reported = undefined;
   }
 
-  #named(target: NonNullable<ConsumerGroupHeartbeatResponse["assignment"]>): GivenPartition[] {
+  #named(target: NonNullable<ConsumerGroupHeartbeatResponse["assignment"]>): OwnedPartition[] {
     return target.topicPartitions.flatMap(({ topicId, partitions }) => {
       const topic = this.#options.nameOf(topicId);
       if (topic === undefined) return [];
@@ -281,19 +287,19 @@ export class ConsumerProtocolRules {
    * Whether an empty assignment may be premature, because the coordinator or this client does not
    * know a new topic yet. A consumer that later started at the log end would miss records.
    */
-  get #mayKnowMoreSoon(): boolean {
-    const hasNothing = this.#owned.size === 0 && this.#told?.owned === NOTHING;
-    return hasNothing && (this.#isUnsettled || this.hasUnnamed);
+  get #isEmptyPremature(): boolean {
+    const hasNothing = this.#owned.size === 0 && this.#reported?.owned === NOTHING;
+    return hasNothing && (this.#isUnsettled || this.hasUnresolvedTopics);
   }
 
   /** While an assignment is being applied, heartbeats report the previously owned partitions. */
-  #picture(): HeartbeatState {
-    const isBusy = this.#target !== null && !this.#isTakenOver;
+  #snapshot(): HeartbeatState {
+    const isBusy = this.#target !== null && !this.#isTargetApplied;
     const owned = JSON.stringify(this.#byTopic());
     return {
       subscription: JSON.stringify(this.#subscription),
-      owned: isBusy ? (this.#told?.owned ?? owned) : owned,
-      takenCount: this.#takenCount,
+      owned: isBusy ? (this.#reported?.owned ?? owned) : owned,
+      appliedCount: this.#appliedCount,
     };
   }
 
@@ -302,8 +308,8 @@ export class ConsumerProtocolRules {
    * topic may be released before the coordinator revokes them, and it still waits for the
    * acknowledgement.
    */
-  #isOwnedTold({ owned, takenCount }: HeartbeatState): boolean {
-    return this.#told?.owned === owned && this.#told.takenCount === takenCount;
+  #isOwnedReported({ owned, appliedCount }: HeartbeatState): boolean {
+    return this.#reported?.owned === owned && this.#reported.appliedCount === appliedCount;
   }
 
   #byTopic(): { topicId: string; partitions: number[] }[] {

@@ -27,7 +27,7 @@ class EqualDivision {
   readonly #shares: Shares;
   readonly #moving = new Map<DividedPartition, string>();
   /** Partitions taken from their owners, mapped to the previous owner. */
-  readonly #givenUp = new Map<DividedPartition, string>();
+  readonly #revokedFrom = new Map<DividedPartition, string>();
   readonly #least: number;
   readonly #largerCount: number;
   #largerSoFar = 0;
@@ -64,17 +64,18 @@ class EqualDivision {
     const { disputed } = this.#group;
     const own: DividedPartition[] = [];
     for (const partition of member.owned) {
-      if (this.#racks.isFar(member, partition)) this.#givenUp.set(partition, member.memberId);
+      if (this.#racks.isFar(member, partition)) this.#revokedFrom.set(partition, member.memberId);
       else if (!disputed.has(partition)) own.push(partition);
     }
     own.sort((a, b) => a.partition - b.partition || compareText(a.topic, b.topic));
-    const kept = own.slice(0, this.#roomFor(member, own.length));
-    for (const partition of own.slice(kept.length)) this.#givenUp.set(partition, member.memberId);
+    const kept = own.slice(0, this.#quotaFor(member, own.length));
+    for (const partition of own.slice(kept.length))
+      this.#revokedFrom.set(partition, member.memberId);
     for (const partition of kept) this.#shares.get(member.memberId)!.add(partition);
     return kept;
   }
 
-  #roomFor(member: StickyMember, ownCount: number): number {
+  #quotaFor(member: StickyMember, ownCount: number): number {
     if (ownCount < this.#least) {
       this.#short.push(member);
       return ownCount;
@@ -148,7 +149,7 @@ class EqualDivision {
   #give(partition: DividedPartition, { memberId }: StickyMember): number {
     const share = this.#shares.get(memberId)!;
     share.add(partition);
-    const before = this.#givenUp.get(partition);
+    const before = this.#revokedFrom.get(partition);
     const isMoving = before !== undefined && before !== memberId;
     if (isMoving || this.#group.disputed.has(partition)) this.#moving.set(partition, memberId);
     return share.size;

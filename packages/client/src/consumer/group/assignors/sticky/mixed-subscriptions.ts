@@ -50,8 +50,8 @@ class MixedDivision {
     const hasGivenUp = this.#keepOwn();
     const isNew = this.#owners.size === 0;
     const open = this.#partitions.filter((partition) => !this.#owners.has(partition));
-    if (this.#racks.isUsed) this.#giveOut(open, (...pair) => !this.#racks.isFar(...pair));
-    this.#giveOut(open, () => true);
+    if (this.#racks.isUsed) this.#assignUnowned(open, (...pair) => !this.#racks.isFar(...pair));
+    this.#assignUnowned(open, () => true);
     this.#even(isNew, hasGivenUp ? [] : open);
     const shares: Shares = new Map(this.#members.map(({ memberId }) => [memberId, new Set()]));
     for (const [partition, { memberId }] of this.#owners) shares.get(memberId)!.add(partition);
@@ -83,7 +83,7 @@ class MixedDivision {
   }
 
   /** Assigns each unassigned partition to the subscriber with the fewest partitions. */
-  #giveOut(
+  #assignUnowned(
     partitions: readonly DividedPartition[],
     isAllowed: (member: StickyMember, partition: DividedPartition) => boolean,
   ): void {

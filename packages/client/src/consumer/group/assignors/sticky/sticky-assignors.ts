@@ -39,10 +39,10 @@ export const cooperativeStickyAssignor: PartitionAssignor = {
 
 /** Members older than Kafka 3.2 send their generation in the user data. */
 function cooperativeClaim({ ownedPartitions, generationId, userData }: SubscribedMember): Claim {
-  const isTold = generationId >= 0 || userData === null || userData.length < 4;
+  const hasGeneration = generationId >= 0 || userData === null || userData.length < 4;
   return {
     partitions: ownedPartitions,
-    generationId: isTold ? generationId : new Reader(userData).int32("generation"),
+    generationId: hasGeneration ? generationId : new Reader(userData).int32("generation"),
   };
 }
 
@@ -60,7 +60,7 @@ function divide(
 ): Division {
   const table = new PartitionTable(topics);
   const group = stickyGroupOf(members, table, claimOf);
-  if (readTheSame(members)) {
+  if (haveEqualSubscriptions(members)) {
     const { shares, moving } = divideEqually(group, table);
     return { assignment: listsOf(shares), moving };
   }
@@ -72,7 +72,7 @@ function listsOf(shares: Shares): Map<string, DividedPartition[]> {
   return new Map(Array.from(shares, ([memberId, share]) => [memberId, [...share]]));
 }
 
-function readTheSame(members: readonly SubscribedMember[]): boolean {
+function haveEqualSubscriptions(members: readonly SubscribedMember[]): boolean {
   const first = new Set(members[0]?.topics);
   return members.every(({ topics }) => {
     const own = new Set(topics);

@@ -2,7 +2,7 @@ import type { ConfigEntry } from "@naru/config";
 import type { FileOptions } from "./file-options.ts";
 
 /** Removes the entries that the `sasl` and `ssl` options replace, so they need not be supported. */
-export function inPlaceOfFile(
+export function withoutOverridden(
   entries: readonly ConfigEntry[],
   { sasl, ssl }: Pick<FileOptions, "sasl" | "ssl">,
 ): ConfigEntry[] {
