@@ -22,7 +22,7 @@ const defaultsInTests = {
 
 export interface AttemptOptions {
   /** Returns whether to retry a translated error. Other errors are thrown unwrapped. */
-  readonly mayPass: (error: Error) => boolean;
+  readonly shouldRetry: (error: Error) => boolean;
   /** Aborts the backoff between attempts, with the signal's reason. */
   readonly signal: AbortSignal;
 }
@@ -67,14 +67,14 @@ export class RetryPolicy {
 
   async run<Result>(
     attempt: (retryCount: number) => Promise<Result>,
-    { mayPass, signal }: AttemptOptions,
+    { shouldRetry, signal }: AttemptOptions,
   ): Promise<Result> {
     for (let retryCount = 0; ; retryCount += 1) {
       try {
         return await attempt(retryCount);
       } catch (thrown) {
         const error = translate(thrown);
-        if (!mayPass(error)) throw error;
+        if (!shouldRetry(error)) throw error;
         if (retryCount >= this.options.retries) throw this.exceeded(error);
       }
       // Use a derived signal, because Node warns about more than ten listeners on one signal.

@@ -28,7 +28,7 @@ import {
 } from "../enums.ts";
 import { check, checkArray, checkEach, isText } from "../errors/check.ts";
 import { throwFirstError } from "../errors/translate.ts";
-import { askController, SPREAD_MS, untilShown, type ArgumentOf } from "./brokers.ts";
+import { requestController, PROPAGATION_MS, waitUntilVisible, type ArgumentOf } from "./brokers.ts";
 
 const createAclsCall = apiCall(apis.CreateAcls, encodeCreateAclsRequest, decodeCreateAclsResponse);
 const describeAclsCall = apiCall(
@@ -53,9 +53,9 @@ export async function createAcls(
 ): Promise<boolean> {
   checkList(acl, "ACL", isText);
   throwFirstError(
-    await askController(link, createAclsCall, { creations: acl }, ({ results }) => results),
+    await requestController(link, createAclsCall, { creations: acl }, ({ results }) => results),
   );
-  await untilShown(link, SPREAD_MS, () => exists(link, acl.at(-1)!));
+  await waitUntilVisible(link, PROPAGATION_MS, () => exists(link, acl.at(-1)!));
   return true;
 }
 
@@ -74,9 +74,12 @@ export async function describeAcls(
       `Invalid ${name}${field === "resourcePatternType" ? " filter" : ""} type ${filter[field]}`,
     );
   }
-  const responses = await askController(link, describeAclsCall, wireFilter(filter), (response) => [
-    response,
-  ]);
+  const responses = await requestController(
+    link,
+    describeAclsCall,
+    wireFilter(filter),
+    (response) => [response],
+  );
   throwFirstError(responses);
   const resources = responses[0]!.resources.map((each) => ({
     ...resourceOf(each),
@@ -91,7 +94,7 @@ export async function deleteAcls(
   { filters }: ArgumentOf<"deleteAcls">,
 ): Promise<DeleteAclResponse> {
   checkList(filters, "ACL Filter", isTextOrAbsent);
-  const results = await askController(
+  const results = await requestController(
     link,
     deleteAclsCall,
     { filters: filters.map(wireFilter) },
@@ -110,7 +113,7 @@ export async function deleteAcls(
   }));
   const last = filterResponses.flatMap(({ matchingAcls }) => matchingAcls).at(-1);
   if (last !== undefined)
-    await untilShown(link, SPREAD_MS, async () => !(await exists(link, last)));
+    await waitUntilVisible(link, PROPAGATION_MS, async () => !(await exists(link, last)));
   return { filterResponses } as DeleteAclResponse;
 }
 

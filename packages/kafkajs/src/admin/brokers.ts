@@ -12,8 +12,8 @@ export type ArgumentOf<Name extends Exclude<keyof Admin, "events">> = Parameters
 export const CONTROLLER_MS = 5_000;
 
 /** Maximum wait for a change to reach the brokers, for calls where KafkaJS has no such option. */
-export const SPREAD_MS = 2_000;
-const LOOK_MS = 25;
+export const PROPAGATION_MS = 2_000;
+const POLL_MS = 25;
 
 export const COORDINATOR_MOVES = [
   "GROUP_LOAD_IN_PROGRESS",
@@ -22,7 +22,7 @@ export const COORDINATOR_MOVES = [
 ];
 
 /** Sends a request to the controller, and retries if any response entry has NOT_CONTROLLER. */
-export function askController<Draft, Response, Entry extends { readonly errorCode: number }>(
+export function requestController<Draft, Response, Entry extends { readonly errorCode: number }>(
   link: ClusterLink,
   call: ApiCall<Draft, Response>,
   request: NoInfer<Draft>,
@@ -64,7 +64,7 @@ export function atCoordinator<Result>(
  * brokers apply a change after it is acknowledged, but applications expect to read their own
  * writes.
  */
-export async function untilShown(
+export async function waitUntilVisible(
   { clock }: ClusterLink,
   timeoutMs: number,
   isShown: () => Promise<boolean>,
@@ -72,7 +72,7 @@ export async function untilShown(
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   while (!(await isShown().catch(() => true))) {
     if (clock.monotonicMs() >= deadlineMs) return false;
-    await clock.after(LOOK_MS);
+    await clock.after(POLL_MS);
   }
   return true;
 }

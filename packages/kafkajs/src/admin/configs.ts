@@ -19,7 +19,7 @@ import { ConfigResourceTypes, ConfigSource } from "../enums.ts";
 import { check, checkArray, checkEach, isText } from "../errors/check.ts";
 import { KafkaJSBrokerNotFound } from "../errors/error-classes.ts";
 import { throwFirstError } from "../errors/translate.ts";
-import { askController, SPREAD_MS, untilShown, type ArgumentOf } from "./brokers.ts";
+import { requestController, PROPAGATION_MS, waitUntilVisible, type ArgumentOf } from "./brokers.ts";
 
 const describeConfigsCall = apiCall(
   apis.DescribeConfigs,
@@ -59,7 +59,7 @@ export async function describeConfigs(
     resourceName: name,
     configurationKeys: configNames?.length ? configNames : null,
   }));
-  const results = await askOwners(
+  const results = await requestOwners(
     link,
     describeConfigsCall,
     { resources, includeSynonyms },
@@ -106,13 +106,14 @@ export async function alterConfigs(
     resourceName: name,
     configs: configEntries,
   }));
-  const results = await askOwners(
+  const results = await requestOwners(
     link,
     alterConfigsCall,
     { resources, validateOnly },
     ({ responses }) => responses,
   );
-  if (!validateOnly) await untilShown(link, SPREAD_MS, () => hasValues(link, given.at(-1)!));
+  if (!validateOnly)
+    await waitUntilVisible(link, PROPAGATION_MS, () => hasValues(link, given.at(-1)!));
   return { resources: results.map(outcomeOf) };
 }
 
@@ -129,7 +130,7 @@ async function hasValues(link: ClusterLink, resource: IResourceConfig): Promise<
 }
 
 /** Sends broker resources to that broker, and all other resources to the controller. */
-async function askOwners<
+async function requestOwners<
   Draft extends { readonly resources: readonly Resource[] },
   Response,
   Entry extends Result,
@@ -144,7 +145,7 @@ async function askOwners<
   );
   const asked = Array.from(byOwner, ([broker, resources]) => {
     const part = { ...request, resources };
-    if (broker === undefined) return askController(link, call, part, entriesOf);
+    if (broker === undefined) return requestController(link, call, part, entriesOf);
     return link.call(async (cluster) => {
       const { brokers } = await cluster.refresh([]);
       if (!brokers.has(Number(broker)))

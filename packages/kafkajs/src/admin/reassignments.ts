@@ -20,7 +20,7 @@ import {
   KafkaJSAlterPartitionReassignmentsError,
 } from "../errors/error-classes.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
-import { askController, CONTROLLER_MS, type ArgumentOf } from "./brokers.ts";
+import { requestController, CONTROLLER_MS, type ArgumentOf } from "./brokers.ts";
 import { checkTopicList } from "./topics.ts";
 
 const alterPartitionReassignmentsCall = apiCall(
@@ -47,7 +47,7 @@ export async function alterPartitionReassignments(
       replicas,
     })),
   }));
-  const [response] = await askController(
+  const [response] = await requestController(
     link,
     alterPartitionReassignmentsCall,
     { topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
@@ -86,7 +86,7 @@ export async function listPartitionReassignments(
     );
     return { name: topic, partitionIndexes: partitions };
   });
-  const responses = await askController(
+  const responses = await requestController(
     link,
     listPartitionReassignmentsCall,
     { topics: topics ?? null, timeoutMs: numberOf(timeout, CONTROLLER_MS) },

@@ -9,7 +9,7 @@ import { groupBy } from "@naru/runtime";
 import type { Admin, PartitionOffset, TopicOffsets } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { numberOf } from "../cluster/cluster-options.ts";
-import { offsetsAt, refreshTopics, TOPIC_ON_ITS_WAY } from "../cluster/topic-metadata.ts";
+import { offsetsAt, refreshTopics, NEW_TOPIC_ERRORS } from "../cluster/topic-metadata.ts";
 import { check, isText, offsetOf } from "../errors/check.ts";
 import {
   KafkaJSBrokerNotFound,
@@ -137,5 +137,5 @@ async function offsetsAndEnds(
     return found
       .map((each) => ({ ...each, high: highs.get(each.partition)! }))
       .toSorted((a, b) => a.partition - b.partition);
-  }, TOPIC_ON_ITS_WAY);
+  }, NEW_TOPIC_ERRORS);
 }

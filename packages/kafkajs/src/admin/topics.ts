@@ -24,7 +24,13 @@ import {
   KafkaJSTimeout,
 } from "../errors/error-classes.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
-import { askController, CONTROLLER_MS, SPREAD_MS, untilShown, type ArgumentOf } from "./brokers.ts";
+import {
+  requestController,
+  CONTROLLER_MS,
+  PROPAGATION_MS,
+  waitUntilVisible,
+  type ArgumentOf,
+} from "./brokers.ts";
 
 const createTopicsCall = apiCall(
   apis.CreateTopics,
@@ -86,7 +92,7 @@ export async function createTopics(
       }),
     ),
   };
-  const results = await askController(
+  const results = await requestController(
     link,
     createTopicsCall,
     request,
@@ -108,7 +114,7 @@ export async function createTopics(
     .map(({ name }) => name);
   if (
     waitForLeaders &&
-    !(await brokersAgree(link, created, numberOf(timeout, LEADERS_MS), hasLeaders))
+    !(await waitForAllBrokers(link, created, numberOf(timeout, LEADERS_MS), hasLeaders))
   ) {
     throw new KafkaJSTimeout("Timed out while waiting for topic leaders");
   }
@@ -127,7 +133,7 @@ export async function createPartitions(
     assignments: assignments.length === 0 ? null : assignments.map((brokerIds) => ({ brokerIds })),
   }));
   throwFirstError(
-    await askController(
+    await requestController(
       link,
       createPartitionsCall,
       { topics, validateOnly, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
@@ -136,10 +142,10 @@ export async function createPartitions(
   );
   if (validateOnly) return;
   const counts = new Map(topics.map(({ name, count }) => [name, count]));
-  await brokersAgree(
+  await waitForAllBrokers(
     link,
     [...counts.keys()],
-    SPREAD_MS,
+    PROPAGATION_MS,
     ({ name, partitions }) => partitions.length >= counts.get(name!)!,
   );
 }
@@ -150,7 +156,7 @@ export async function deleteTopics(
 ): Promise<void> {
   checkArray(topics, "Invalid topics array");
   checkEach(topics, isText, "Invalid topics array, the names must be a valid string");
-  const results = await askController(
+  const results = await requestController(
     link,
     deleteTopicsCall,
     { topicNames: topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
@@ -165,7 +171,7 @@ export async function deleteTopics(
     throw link.retry.exceeded(protocolError("UNKNOWN_TOPIC_OR_PARTITION"));
   }
   throwFirstError(results);
-  await brokersAgree(link, topics, SPREAD_MS, ({ errorCode }) => errorCode !== 0);
+  await waitForAllBrokers(link, topics, PROPAGATION_MS, ({ errorCode }) => errorCode !== 0);
 }
 
 export function checkTopic(topic: string): void {
@@ -210,18 +216,18 @@ function hasLeaders({ errorCode, partitions }: DescribedTopic): boolean {
 /**
  * Waits until every broker's metadata for the topics satisfies a check. Returns false on timeout.
  */
-async function brokersAgree(
+async function waitForAllBrokers(
   link: ClusterLink,
   names: readonly string[],
   timeoutMs: number,
-  isSo: (topic: DescribedTopic) => boolean,
+  isReady: (topic: DescribedTopic) => boolean,
 ): Promise<boolean> {
   const { cluster } = link;
   if (cluster === undefined || names.length === 0) return true;
   const request = { topics: names.map((name) => ({ name })), allowAutoTopicCreation: false };
   const agrees = (nodeId: number) =>
-    untilShown(link, timeoutMs, async () =>
-      (await cluster.requestNode(nodeId, metadataCall, request)).topics.every(isSo),
+    waitUntilVisible(link, timeoutMs, async () =>
+      (await cluster.requestNode(nodeId, metadataCall, request)).topics.every(isReady),
     );
   return (await Promise.all(Array.from(cluster.metadata.brokers.keys(), agrees))).every(Boolean);
 }

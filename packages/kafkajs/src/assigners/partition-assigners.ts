@@ -45,7 +45,7 @@ const roundRobin: PartitionAssigner = ({ cluster }) => {
           .findTopicPartitionMetadata(topic)
           .map(({ partitionId }) => ({ topic, partition: partitionId })),
       );
-      return dealInTurn(all, members).map(({ memberId, partitions }) => ({
+      return assignRoundRobin(all, members).map(({ memberId, partitions }) => ({
         memberId,
         memberAssignment: AssignerProtocol.MemberAssignment.encode({
           version: this.version,
@@ -62,7 +62,7 @@ const roundRobin: PartitionAssigner = ({ cluster }) => {
  * Assigns each partition to the next member that subscribes to its topic, or to the next member if
  * none does. Members without partitions are omitted.
  */
-function dealInTurn(
+function assignRoundRobin(
   partitions: readonly TopicPartition[],
   members: readonly GroupMember[],
 ): { memberId: string; partitions: TopicPartition[] }[] {

@@ -86,17 +86,17 @@ export class ClusterLink {
 
   /**
    * Runs `attempt`, connecting first if necessary. Retries after connection errors, and after
-   * errors whose `type` or name is in `passing`.
+   * errors whose `type` or name is in `retriableTypes`.
    */
   async call<Result>(
     attempt: (cluster: Cluster, retryCount: number) => Promise<Result>,
-    passing: readonly string[] = [],
+    retriableTypes: readonly string[] = [],
   ): Promise<Result> {
     const { signal } = this.#closing;
     const cluster = await this.open();
-    const mayPass = (error: Error & { type?: string }): boolean =>
-      error instanceof KafkaJSConnectionError || passing.includes(error.type ?? error.name);
-    return this.retry.run((retryCount) => attempt(cluster, retryCount), { mayPass, signal });
+    const shouldRetry = (error: Error & { type?: string }): boolean =>
+      error instanceof KafkaJSConnectionError || retriableTypes.includes(error.type ?? error.name);
+    return this.retry.run((retryCount) => attempt(cluster, retryCount), { shouldRetry, signal });
   }
 
   async #open(signal: AbortSignal): Promise<Cluster> {
@@ -112,8 +112,8 @@ export class ClusterLink {
     try {
       // As in KafkaJS, connecting uses only the `retry` option of the `Kafka`.
       const retry = new RetryPolicy(this.context.runtime, this.context.config.retry);
-      await retry.run((retryCount) => this.#greet(cluster, retryCount), {
-        mayPass: isRetriable,
+      await retry.run((retryCount) => this.#bootstrap(cluster, retryCount), {
+        shouldRetry: isRetriable,
         signal,
       });
       signal.throwIfAborted();
@@ -127,7 +127,7 @@ export class ClusterLink {
     return cluster;
   }
 
-  async #greet(cluster: Cluster, retryCount: number): Promise<void> {
+  async #bootstrap(cluster: Cluster, retryCount: number): Promise<void> {
     try {
       await cluster.refresh([]);
     } catch (thrown) {

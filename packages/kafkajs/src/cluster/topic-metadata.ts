@@ -10,11 +10,11 @@ import type { ClusterLink } from "./cluster-link.ts";
 export const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 /** Errors that a broker returns until a new topic reaches its metadata. */
-export const TOPIC_ON_ITS_WAY = ["UNKNOWN_TOPIC_OR_PARTITION", "LEADER_NOT_AVAILABLE"];
+export const NEW_TOPIC_ERRORS = ["UNKNOWN_TOPIC_OR_PARTITION", "LEADER_NOT_AVAILABLE"];
 
 /** How long to wait for an auto-created topic. This is not a failure, so `retry` does not apply. */
 const CREATION_MS = 10_000;
-const CREATION_LOOK_MS = 100;
+const CREATION_POLL_MS = 100;
 
 /** Caches conversions. Topic views are immutable, so each is converted once. */
 const converted = new WeakMap<TopicView, PartitionMetadata[]>();
@@ -62,11 +62,11 @@ export async function followTopics(link: ClusterLink, topics: readonly string[])
       try {
         return await refreshTopics(cluster, topics, link);
       } catch (error) {
-        const isOnItsWay =
-          error instanceof KafkaJSProtocolError && TOPIC_ON_ITS_WAY.includes(error.type);
-        if (!isOnItsWay || clock.monotonicMs() >= deadlineMs) throw error;
+        const isPropagating =
+          error instanceof KafkaJSProtocolError && NEW_TOPIC_ERRORS.includes(error.type);
+        if (!isPropagating || clock.monotonicMs() >= deadlineMs) throw error;
       }
-      await clock.after(CREATION_LOOK_MS);
+      await clock.after(CREATION_POLL_MS);
     }
   });
   for (const topic of topics) link.followedTopics.add(topic);

@@ -41,7 +41,7 @@ export class BatchCall {
   readonly released = deferred<void>();
   readonly #parts: RunParts;
   #turnEndMs: number;
-  #hasSaidStale = false;
+  #hasReportedStale = false;
   #hasEnded = false;
 
   constructor(parts: RunParts, held: HeldPartition) {
@@ -57,7 +57,7 @@ export class BatchCall {
     try {
       await reader.prepare();
       await this.#parts.lease.awaitOverdueHeartbeat();
-      if (this.#mayHandOut(this.#parts.link.clock.monotonicMs()))
+      if (this.#mayDeliver(this.#parts.link.clock.monotonicMs()))
         await currentCall.run(this, () => this.#handle(reader));
     } finally {
       held.endBatch(reader.endOffset);
@@ -95,7 +95,7 @@ export class BatchCall {
     const { topic, partition } = this.held.assigned;
     let nowMs = clock.monotonicMs();
     for (let message = reader.next(); message !== undefined; message = reader.next()) {
-      if (!this.#mayHandOut(nowMs)) return;
+      if (!this.#mayDeliver(nowMs)) return;
       try {
         await handler({
           topic,
@@ -112,7 +112,7 @@ export class BatchCall {
       const isDue = commits.isAutomatic && commits.isDue(nowMs);
       if (!isDue && nowMs < this.#turnEndMs) continue;
       if (isDue) await commits.commitAutomatically();
-      await this.#nextTurn();
+      await this.#yieldToEventLoop();
       nowMs = clock.monotonicMs();
     }
     this.held.resolve(reader.endOffset);
@@ -144,13 +144,13 @@ export class BatchCall {
         },
         uncommittedOffsets: commits.uncommitted,
         isRunning,
-        isStale: () => (this.#hasSaidStale ||= this.#isStale(clock.monotonicMs())),
+        isStale: () => (this.#hasReportedStale ||= this.#isStale(clock.monotonicMs())),
       });
     } catch (error) {
       throw this.#logged(error, "eachBatch", batch.firstOffset());
     }
     // If `isStale` returned true, the handler has skipped the rest of the batch.
-    if ((config.eachBatchAutoResolve ?? true) && !this.#hasSaidStale) this.#resolve(endOffset);
+    if ((config.eachBatchAutoResolve ?? true) && !this.#hasReportedStale) this.#resolve(endOffset);
   }
 
   /** An application may resolve after its handler has returned, but then only forward. */
@@ -165,7 +165,7 @@ export class BatchCall {
     );
   }
 
-  #mayHandOut(nowMs: number): boolean {
+  #mayDeliver(nowMs: number): boolean {
     const { assigned } = this.held;
     return (
       this.#parts.isRunning() &&
@@ -177,7 +177,7 @@ export class BatchCall {
 
   /** Heartbeats run on their own timer. This yields to it, and throws if a rebalance has begun. */
   readonly #heartbeat = async (): Promise<void> => {
-    if (this.#parts.link.clock.monotonicMs() >= this.#turnEndMs) await this.#nextTurn();
+    if (this.#parts.link.clock.monotonicMs() >= this.#turnEndMs) await this.#yieldToEventLoop();
     const mustEnd = this.held.assigned.isRevoked || this.#parts.lease.hasLapsed();
     if (mustEnd && !this.#hasEnded) throw protocolError("REBALANCE_IN_PROGRESS");
   };
@@ -189,7 +189,7 @@ export class BatchCall {
     return () => this.#parts.flowControl.set(choice, { isPaused: false });
   };
 
-  async #nextTurn(): Promise<void> {
+  async #yieldToEventLoop(): Promise<void> {
     const { clock } = this.#parts.link;
     await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));
     await this.#parts.lease.awaitOverdueHeartbeat();

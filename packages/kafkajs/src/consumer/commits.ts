@@ -72,7 +72,7 @@ export class Commits {
   /** Commits `topics`, or by default the offsets that are resolved when the commit is sent. */
   commit(topics?: OffsetList[]): Promise<void> {
     const named = flatOffsets(topics ?? []).flatMap((place) => this.#held.get(nameOf(place)) ?? []);
-    return this.#inTurn(() => {
+    return this.#enqueue(() => {
       if (named.some(({ assigned }) => assigned.isGone))
         throw protocolError("REBALANCE_IN_PROGRESS");
       return this.#send(topics ?? this.uncommitted().topics);
@@ -99,7 +99,7 @@ export class Commits {
   async #automatically(send: () => Promise<void>): Promise<void> {
     if (!this.isAutomatic) return;
     try {
-      await this.#inTurn(send);
+      await this.#enqueue(send);
     } catch (error) {
       if (!meansRejoin(error) && !isRetriable(error)) throw error;
       this.hasFailed = true;
@@ -127,7 +127,7 @@ export class Commits {
     this.#ending.abort(protocolError("REQUEST_TIMED_OUT"));
   }
 
-  #inTurn(send: () => Promise<void>): Promise<void> {
+  #enqueue(send: () => Promise<void>): Promise<void> {
     const commit = this.#last.then(send);
     this.#last = commit.catch(() => {});
     return commit;

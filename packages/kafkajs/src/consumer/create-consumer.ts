@@ -38,7 +38,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     settings,
     partitionAssigners.map((create) => create({ groupId, logger, cluster })),
   );
-  const steer =
+  const pauseOrResume =
     (verb: "pause" | "resume") =>
     (topicPartitions: PartitionChoice[] = []): void => {
       checkChoices(topicPartitions, verb);
@@ -65,14 +65,14 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
       if (!group?.dispatcher.isCallerStale(name)) flowControl.seek(name, place.offset);
     },
     describeGroup: () => describeGroup(link, groupId),
-    pause: steer("pause"),
+    pause: pauseOrResume("pause"),
     paused() {
       const start = life.current;
       const paused =
         start?.group?.assignment.filter((each) => start.flowControl.isPaused(each)) ?? [];
       return Object.entries(byTopic(paused)).map(([topic, partitions]) => ({ topic, partitions }));
     },
-    resume: steer("resume"),
+    resume: pauseOrResume("resume"),
     on: events.on,
     events: events.names<"consumer">(),
     logger: () => logger,

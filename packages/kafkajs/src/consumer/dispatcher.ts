@@ -1,6 +1,6 @@
 import type { Reading } from "@naru/client/parts";
 import { numberOf } from "../cluster/cluster-options.ts";
-import { offsetsAt, TOPIC_ON_ITS_WAY } from "../cluster/topic-metadata.ts";
+import { offsetsAt, NEW_TOPIC_ERRORS } from "../cluster/topic-metadata.ts";
 import { within } from "../within.ts";
 import { BatchCall, currentCall, type RunParts } from "./batch-call.ts";
 import { failureOf, meansRejoin, nonRetriable, type Failure } from "./failures.ts";
@@ -49,7 +49,7 @@ export class Dispatcher {
       const held = all.get(assigned.name);
       if (held === undefined || assigned.isRevoked || held.isSeeking || this.#calls.has(held.name))
         continue;
-      this.#steer(held);
+      this.#applyFlowControl(held);
       if (hasLapsed || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
         continue;
       reading.assignment.served(assigned);
@@ -66,7 +66,7 @@ export class Dispatcher {
   }
 
   /** If called from inside a handler, limits how long `stop` waits for that handler. */
-  excuseCaller(): void {
+  limitWaitForCaller(): void {
     const released = this.#caller?.released;
     if (released !== undefined)
       void within(this.#options.link.clock, OWN_HANDLER_MS, released.promise).then(
@@ -92,7 +92,7 @@ export class Dispatcher {
     return [...this.#calls.values()].find((call) => call === currentCall.get());
   }
 
-  #steer(held: HeldPartition): void {
+  #applyFlowControl(held: HeldPartition): void {
     const { flowControl } = this.#options;
     const { assigned, name } = held;
     const offset = flowControl.seeks.get(name);
@@ -112,7 +112,7 @@ export class Dispatcher {
     held.isSeeking = true;
     const query = { topic, partitions: [partition], timestamp: offset, isCommittedOnly };
     const [end] =
-      offset < 0 ? await link.call((cluster) => offsetsAt(cluster, query), TOPIC_ON_ITS_WAY) : [];
+      offset < 0 ? await link.call((cluster) => offsetsAt(cluster, query), NEW_TOPIC_ERRORS) : [];
     held.resolve(Number(end?.offset ?? offset));
     if (commits.isAutomatic) held.needsCommit();
     await commits.commitAutomatically();
@@ -131,7 +131,7 @@ export class Dispatcher {
       this.#failed(held, failureOf(error));
     }
     // Apply the handler's seek first, so that a backward seek does not commit the end of the batch.
-    if (!held.assigned.isGone) this.#steer(held);
+    if (!held.assigned.isGone) this.#applyFlowControl(held);
     reading.changed();
     await commits.commitAutomatically();
     this.#calls.delete(held.name);

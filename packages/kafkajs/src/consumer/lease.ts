@@ -10,7 +10,7 @@ type Limits = Pick<
 const HANDLER_SHARE = 0.9;
 /** Grace period before a heartbeat counts as overdue. */
 const HEARTBEAT_SLACK_MS = 1_000;
-const LOOK_MS = 5;
+const POLL_MS = 5;
 
 /**
  * Tracks how long a member is guaranteed to own its partitions. The session and rebalance timeouts
@@ -50,7 +50,7 @@ export class Lease {
     const limitMs = this.#limits.heartbeatIntervalMs + HEARTBEAT_SLACK_MS;
     const beganMs = this.#clock.monotonicMs();
     while (this.#expectsHeartbeat && this.#knownMs < beganMs - limitMs) {
-      await this.#clock.after(LOOK_MS);
+      await this.#clock.after(POLL_MS);
       if (this.#clock.monotonicMs() > beganMs + limitMs) this.#expectsHeartbeat = false;
     }
   }

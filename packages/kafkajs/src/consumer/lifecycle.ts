@@ -66,7 +66,7 @@ export class ConsumerLifecycle {
   async stop(): Promise<void> {
     this.#stopCount += 1;
     this.#restarts.abort();
-    this.current?.group?.dispatcher.excuseCaller();
+    this.current?.group?.dispatcher.limitWaitForCaller();
     await this.#stopCurrent();
   }
 

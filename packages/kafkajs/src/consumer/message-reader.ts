@@ -17,7 +17,7 @@ export class MessageReader {
   /** The offset after the fetched data, including markers and aborted records. */
   readonly endOffset: number;
   /** Whether the data starts with a marker or with aborted records. */
-  isFirstPassedOver = false;
+  isFirstSkipped = false;
   /** The offset of the message that `next` last returned. */
   offset = -1;
   readonly #chunk: FetchedChunk;
@@ -36,7 +36,7 @@ export class MessageReader {
     const chunk = this.#chunk;
     try {
       let batch = chunk.nextBatch();
-      this.isFirstPassedOver = chunk.nextOffset > this.fetchOffset;
+      this.isFirstSkipped = chunk.nextOffset > this.fetchOffset;
       for (; batch !== undefined; batch = chunk.nextBatch()) {
         if (batch.count === 0) continue;
         const codec = customCodec(batch.compressionCodec);

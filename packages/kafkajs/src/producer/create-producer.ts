@@ -20,7 +20,7 @@ const MISSING_PARTITION_MS = 10_000;
 /** Creates a KafkaJS producer. As in KafkaJS, its methods do not depend on `this`. */
 export function createProducer(context: KafkaContext, config: ProducerConfig): Producer {
   const link = new ClusterLink(context, "producer", config);
-  const life = new ProducerLife(link, config);
+  const life = new ProducerLifecycle(link, config);
   const isIdempotent = config.idempotent ?? false;
   return {
     connect: () => life.connect(),
@@ -35,7 +35,7 @@ export function createProducer(context: KafkaContext, config: ProducerConfig): P
 }
 
 /** The state of a producer across `connect` and `disconnect`. */
-class ProducerLife {
+class ProducerLifecycle {
   readonly #link: ClusterLink;
   readonly #config: ProducerConfig;
   readonly #partitioner: Partitioner;

@@ -9,7 +9,7 @@ import type { RecordToWrite } from "@naru/protocol";
 import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
 import type { ProducerBatch, RecordMetadata, TopicMessages } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
-import { partitionMetadata, refreshTopics, TOPIC_ON_ITS_WAY } from "../cluster/topic-metadata.ts";
+import { partitionMetadata, refreshTopics, NEW_TOPIC_ERRORS } from "../cluster/topic-metadata.ts";
 import { KafkaJSNonRetriableError, KafkaJSProtocolError } from "../errors/error-classes.ts";
 import { protocolError, translate } from "../errors/translate.ts";
 import type { Partitioner } from "./partitioners.ts";
@@ -117,11 +117,11 @@ export class MessageSender {
   }
 
   async #load(topic: string): Promise<void> {
-    const passing = [...TOPIC_ON_ITS_WAY, "KafkaJSRequestTimeoutError"];
+    const retriableTypes = [...NEW_TOPIC_ERRORS, "KafkaJSRequestTimeoutError"];
     const loading =
       this.#loading.get(topic) ??
       this.#link
-        .call((cluster) => refreshTopics(cluster, [topic], this.#link), passing)
+        .call((cluster) => refreshTopics(cluster, [topic], this.#link), retriableTypes)
         .finally(() => this.#loading.delete(topic));
     this.#loading.set(topic, loading);
     try {
