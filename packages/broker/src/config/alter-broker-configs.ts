@@ -15,10 +15,10 @@ import { brokenChecks, foreignCordons } from "./config-checks.ts";
 import { listenerConfigBase, type BrokerConfigLayers, type ConfigTexts } from "./config-layers.ts";
 import { isListenerKey, isLoginKey, isStoreKey } from "./listener-config.ts";
 
-/** The dynamic layer that a request alters: that of one broker, or the default of all brokers. */
+/** The dynamic configuration that a request alters: per-broker, or the cluster-wide default. */
 export type BrokerConfigScope = "broker" | "clusterDefault";
 
-/** Keys of one listener that may have one value for all brokers. */
+/** Listener-prefixed keys that can also be set as a cluster-wide default. */
 const clusterWideListenerKeys: readonly string[] = [
   "max.connections",
   "max.connection.creation.rate",
@@ -26,8 +26,8 @@ const clusterWideListenerKeys: readonly string[] = [
 ];
 
 /**
- * The error for a resource name that is neither this broker's id nor empty (all brokers). Kafka's
- * sentences differ between the requests that alter and the one that describes.
+ * Returns an error if the resource name is neither this broker's id nor empty (all brokers). Kafka
+ * uses different messages for alter and describe requests.
  */
 export function wrongBrokerName(
   name: string,
@@ -43,7 +43,7 @@ export function wrongBrokerName(
   return { error: "INVALID_REQUEST", message };
 }
 
-/** The error for a new `cordoned.log.dirs` that names a folder which this broker does not have. */
+/** Returns an error if an update to `cordoned.log.dirs` names a directory this broker lacks. */
 export function wrongCordons(
   layers: BrokerConfigLayers,
   updates: readonly ConfigUpdate[],
@@ -56,7 +56,7 @@ export function wrongCordons(
   return message === undefined ? undefined : { error: "INVALID_REQUEST", message };
 }
 
-/** IncrementalAlterConfigs on a broker, or on all of them. */
+/** Applies IncrementalAlterConfigs to one broker or to the cluster-wide default. */
 export function alterBrokerConfigs(
   layers: BrokerConfigLayers,
   scope: BrokerConfigScope,
@@ -73,8 +73,8 @@ export function alterBrokerConfigs(
 }
 
 /**
- * AlterConfigs on a broker, or on all of them. Keys that the request does not name lose their
- * dynamic value.
+ * Applies AlterConfigs to one broker or to the cluster-wide default. Keys that the request omits
+ * lose their dynamic value.
  */
 export function replaceBrokerConfigs(
   layers: BrokerConfigLayers,
@@ -102,7 +102,7 @@ function checked(
   return { updates, notes: updates.flatMap(notesOn) };
 }
 
-/** Kafka's three rules on which key may be altered where, in its order. */
+/** Checks, in Kafka's order, that each key can be updated dynamically in this scope. */
 function notAllowed(names: readonly string[], scope: BrokerConfigScope): string | undefined {
   const fixed = names.filter((name) => brokerConfigTable.has(name) && !isDynamic(name));
   if (fixed.length > 0) return `Cannot update these configs dynamically: [${fixed.join(", ")}]`;
@@ -145,7 +145,7 @@ function firstWrongValue(configs: ConfigTexts): string | undefined {
   return undefined;
 }
 
-/** A rule over several keys that this change breaks. Rules that were broken before do not count. */
+/** Returns the first cross-key check that this change violates. Ignores existing violations. */
 function firstNewlyBroken(
   layers: BrokerConfigLayers,
   scope: BrokerConfigScope,
@@ -167,7 +167,7 @@ function refused({ name, value }: ConfigUpdate): string | undefined {
   );
 }
 
-/** Why no request can set a key that Kafka lets change. */
+/** Returns an error message if the key is dynamic in Kafka but cannot be changed in Naru. */
 function fixedKey(name: string, definition: ConfigDefinition): string | undefined {
   const base = listenerConfigBase(name) ?? name;
   const applies = definition.state !== "does-not-apply";

@@ -34,7 +34,7 @@ describe("altering a topic", () => {
     assert.equal(topic(["DELETE", "nonsense", null]), "");
   });
 
-  test("refuses to append to a value beyond what a metadata record holds", () => {
+  test("rejects an APPEND that makes the value too long for a metadata record", () => {
     const name = "leader.replication.throttled.replicas";
     const current = new Map([[name, `${"1".repeat(32_761)}:1`]]);
     const appended = (value: string): string =>
@@ -43,7 +43,7 @@ describe("altering a topic", () => {
     assert.match(appended("22:1"), /^INVALID_CONFIG: .* 32768 bytes long, but the limit is 32767/);
   });
 
-  test("is refused in Kafka's words", () => {
+  test("rejects invalid changes with Kafka's error messages", () => {
     assert.equal(
       topic(["APPEND", "retention.ms", "1"]),
       "INVALID_CONFIG: Can't APPEND to key retention.ms because its type is not LIST.",
@@ -62,7 +62,7 @@ describe("altering a topic", () => {
     );
   });
 
-  test("with an invalid topic name is refused after malformed changes, and before wrong values", () => {
+  test("validates the request first, then the topic name, then the values", () => {
     const wrong = "Topic name is invalid";
     const named = (...words: readonly Words[]): string =>
       outcome(alterTopicConfigs(new Map(), changes(...words), wrong));
@@ -86,7 +86,7 @@ describe("altering a topic", () => {
     assert.equal(outcome(result), "retention.ms=6 segment.ms=null");
   });
 
-  test("notes a key that does not apply", () => {
+  test("logs a note for a key that has no effect in Naru", () => {
     const result = alterTopicConfigs(new Map(), changes(["SET", "preallocate", "true"]));
     assert.ok(result.error === undefined);
     assert.match(result.notes[0] ?? "", /^preallocate does not apply here\./);
@@ -94,7 +94,7 @@ describe("altering a topic", () => {
 });
 
 describe("altering a broker", () => {
-  test("is allowed by key and by scope, with Kafka's messages", () => {
+  test("accepts or rejects each key depending on the scope, with Kafka's error messages", () => {
     const cases: [BrokerConfigScope, Words[], string][] = [
       ["broker", [["SET", "message.max.bytes", "5"]], "message.max.bytes=5"],
       [
@@ -143,7 +143,7 @@ describe("altering a broker", () => {
     }
   });
 
-  test("refuses what is not served yet", () => {
+  test("rejects updates that are not supported yet", () => {
     for (const [key, value] of [
       ["compression.lz4.level", "3"],
       ["listeners", "PLAINTEXT://:1"],
@@ -152,7 +152,7 @@ describe("altering a broker", () => {
     }
   });
 
-  test("keeps the timers of a Kerberos login, and refuses the keys that ask for Kerberos", () => {
+  test("accepts the Kerberos relogin timers but rejects keys that enable Kerberos", () => {
     // The admin tests of librdkafka alter the first timer as their example of a per-broker key.
     for (const [key, value] of [
       ["sasl.kerberos.min.time.before.relogin", "58000"],
@@ -166,7 +166,7 @@ describe("altering a broker", () => {
     }
   });
 
-  test("keeps an unknown key and notes it", () => {
+  test("stores an unknown key and logs a note", () => {
     const result = alterBrokerConfigs(emptyLayers, "broker", changes(["SET", "my.key", "1"]));
     assert.ok(result.error === undefined);
     assert.deepEqual(result.notes, [
@@ -174,7 +174,7 @@ describe("altering a broker", () => {
     ]);
   });
 
-  test("may leave a rule broken that was broken before", () => {
+  test("accepts a change although a cross-key check was already failing", () => {
     const layers = { ...emptyLayers, clusterDefault: new Map([["log.roll.ms", "0"]]) };
     const set = changes(["SET", "message.max.bytes", "5"]);
     assert.equal(outcome(alterBrokerConfigs(layers, "broker", set)), "message.max.bytes=5");
@@ -185,7 +185,7 @@ describe("altering a broker", () => {
     assert.equal(outcome(replaceBrokerConfigs(layers, "broker", [])), "message.max.bytes=null");
   });
 
-  test("is for this broker or for all", () => {
+  test("requires the resource name to be this broker's id or empty", () => {
     assert.equal(wrongBrokerName("1", 1, "alter"), undefined);
     assert.equal(wrongBrokerName("", 1, "alter"), undefined);
     const message = (name: string, request: "alter" | "describe"): string | null | undefined =>

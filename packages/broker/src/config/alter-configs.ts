@@ -2,20 +2,20 @@ import { STRING_BYTES_MAX, type ApiError } from "@naru/protocol";
 import type { ConfigDefinition } from "@naru/config";
 import type { ConfigTexts } from "./config-layers.ts";
 
-/** What IncrementalAlterConfigs does to one key; the wire has these as 0 to 3. */
+/** The operations of IncrementalAlterConfigs, indexed by their wire values 0 to 3. */
 export const alterOperations = ["SET", "DELETE", "APPEND", "SUBTRACT"] as const;
 
 /** One of `alterOperations`. */
 export type AlterOperation = (typeof alterOperations)[number];
 
-/** One change that a request asks for. */
+/** A requested change to one key. */
 export interface ConfigChange {
   readonly name: string;
   readonly operation: AlterOperation;
   readonly value: string | null;
 }
 
-/** One change to write down as a ConfigRecord; null removes the key. */
+/** A change to be written as a ConfigRecord. A null value deletes the key. */
 export interface ConfigUpdate {
   readonly name: string;
   readonly value: string | null;
@@ -45,7 +45,7 @@ export function applyChanges(
     notAList,
   }: {
     readonly definitionOf: (name: string) => ConfigDefinition | undefined;
-    /** Kafka's sentence differs between topics and brokers. */
+    /** Builds the error message for a non-list key. Kafka's differs between topics and brokers. */
     readonly notAList: (name: string, operation: "APPEND" | "SUBTRACT") => string;
   },
 ): ChangedConfigs {
@@ -69,7 +69,7 @@ export function applyChanges(
   return overlongValue(configs) ?? { configs };
 }
 
-/** A value that APPEND has made longer than any request could set fits no ConfigRecord. */
+/** Returns an error if APPEND has made a value too long for a ConfigRecord. */
 function overlongValue(configs: ConfigTexts): ApiError | undefined {
   for (const [name, value] of configs) {
     const sizeBytes = Buffer.byteLength(value);
@@ -80,7 +80,7 @@ function overlongValue(configs: ConfigTexts): ApiError | undefined {
   return undefined;
 }
 
-/** The result of AlterConfigs, whose entries replace the whole configuration. */
+/** Builds the configuration for AlterConfigs, whose entries replace all existing values. */
 export function replaceAll(entries: readonly ConfigUpdate[]): ChangedConfigs {
   const changes = entries.map(({ name, value }) => ({ name, value, operation: "SET" as const }));
   const refusal = wrongRequest(changes);
@@ -88,7 +88,7 @@ export function replaceAll(entries: readonly ConfigUpdate[]): ChangedConfigs {
   return { configs: new Map(entries.map(({ name, value }) => [name, value ?? ""])) };
 }
 
-/** The differences between two configurations, as updates to write. */
+/** Returns the updates that turn `before` into `after`. */
 export function updatesBetween(before: ConfigTexts, after: ConfigTexts): ConfigUpdate[] {
   const set = [...after].filter(([name, value]) => before.get(name) !== value);
   const removed = [...before.keys()].filter((name) => !after.has(name));
@@ -110,7 +110,7 @@ function wrongRequest(changes: readonly ConfigChange[]): ApiError | undefined {
   return { error: "INVALID_REQUEST", message: `Null value not supported for : ${names}` };
 }
 
-/** Adds the values that a list does not have yet, or removes those that it has. */
+/** Appends values to a comma-separated list without duplicating them, or subtracts them. */
 export function changeList(
   before: string,
   operation: "APPEND" | "SUBTRACT",

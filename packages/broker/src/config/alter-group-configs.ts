@@ -13,14 +13,14 @@ import { boundedGroupKeys, boundsOf, effectiveGroupText } from "./group-config.t
 import { groupConfigTable } from "./group-configs.ts";
 import { parseShareOffsetReset } from "./share-group-config.ts";
 
-/** A group's own configuration, and the broker's values below it. The group need not exist. */
+/** A group's configuration overrides and the broker defaults. The group need not exist. */
 export interface ConfiguredGroup {
   readonly groupId: string;
   readonly current: ConfigTexts;
   readonly layers: BrokerConfigLayers;
 }
 
-/** IncrementalAlterConfigs on a group. */
+/** Applies IncrementalAlterConfigs to a group. */
 export function alterGroupConfigs(
   group: ConfiguredGroup,
   changes: readonly ConfigChange[],
@@ -33,7 +33,7 @@ export function alterGroupConfigs(
   return checked(group, changed);
 }
 
-/** AlterConfigs on a group. Keys that the request does not name go back to the broker's values. */
+/** Applies AlterConfigs to a group. Keys that the request omits revert to the broker defaults. */
 export function replaceGroupConfigs(
   group: ConfiguredGroup,
   entries: readonly ConfigUpdate[],
@@ -55,8 +55,8 @@ function checked(
 }
 
 /**
- * Validates the values with Kafka's messages, in its order: names, values, bounds, then rules over
- * several keys.
+ * Validates the configuration in Kafka's order and with Kafka's messages: names, values, bounds,
+ * then cross-key checks.
  */
 function wrongConfigs(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {
   const unknown = [...configs.keys()].find((name) => !groupConfigTable.has(name));
@@ -103,7 +103,10 @@ function outOfBounds(configs: ConfigTexts, layers: BrokerConfigLayers): string |
   return undefined;
 }
 
-/** Refuses keys of groups that are not served yet. A data folder of Apache Kafka may hold them. */
+/**
+ * Rejects updates that set an unsupported key. A data directory written by Apache Kafka may already
+ * contain such keys, so existing values are not checked.
+ */
 function refusedKey(updates: readonly ConfigUpdate[]): string | undefined {
   for (const { name, value } of updates) {
     const definition = groupConfigTable.get(name);

@@ -10,7 +10,10 @@ import {
 import type { ConfigTexts } from "./config-layers.ts";
 import { topicConfigTable, validateTopicConfigs } from "./validate-topic-configs.ts";
 
-/** IncrementalAlterConfigs on a topic. `wrongName` is the message for an invalid topic name. */
+/**
+ * Applies IncrementalAlterConfigs to a topic. `wrongName` is the error message if the topic name is
+ * invalid.
+ */
 export function alterTopicConfigs(
   current: ConfigTexts,
   changes: readonly ConfigChange[],
@@ -24,7 +27,7 @@ export function alterTopicConfigs(
   return checked(current, changed, wrongName);
 }
 
-/** AlterConfigs on a topic. Keys that the request does not name go back to their defaults. */
+/** Applies AlterConfigs to a topic. Keys that the request omits revert to their defaults. */
 export function replaceTopicConfigs(
   current: ConfigTexts,
   entries: readonly ConfigUpdate[],
@@ -39,7 +42,7 @@ function checked(
   wrongName: string | undefined,
 ): AlterResult {
   if (changed.error !== undefined) return changed;
-  // Kafka checks the topic's name here, after the shape of the request and before the values.
+  // Kafka validates the topic name after the request's structure and before the values.
   if (wrongName !== undefined) return { error: "INVALID_TOPIC_EXCEPTION", message: wrongName };
   const updates = updatesBetween(current, changed.configs);
   const names = updates.map(({ name }) => name);

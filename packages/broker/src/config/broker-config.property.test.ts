@@ -6,7 +6,7 @@ import { resolveBrokerConfig } from "./broker-config.ts";
 import { brokerConfigs } from "./broker-configs.ts";
 import { resolvedText } from "./config-layers.ts";
 
-test("resolving the keys that are set gives what resolving every key gives", () => {
+test("resolving only the keys that are set gives the same result as resolving every key", () => {
   const keys = Object.keys(brokerConfigs);
   const withSynonyms = keys.filter((key) => /^log\.(dir|roll|retention|flush)/.test(key));
   const key = fc.oneof(fc.constantFrom(...keys, "unknown"), fc.constantFrom(...withSynonyms));

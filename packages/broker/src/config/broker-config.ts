@@ -5,26 +5,29 @@ import { resolvedKeys, resolvedText, type BrokerConfigLayers } from "./config-la
 type ResolvedMs = "logRollMs" | "logRollJitterMs" | "logRetentionMs" | "logFlushIntervalMs";
 
 /**
- * Every value of a broker after its layers and its synonyms have been resolved. `logDirs` and the
- * keys in milliseconds above are never null; a `logRetentionMs` of -1 is for ever.
+ * The effective broker configuration, with layers and synonyms resolved. `logDirs` and the
+ * `ResolvedMs` keys are never null. A `logRetentionMs` of -1 means unlimited retention.
  */
 export type BrokerConfig = Omit<BrokerConfigValues, ResolvedMs | "logDirs"> & {
   readonly [Key in ResolvedMs]: number;
 } & { readonly logDirs: readonly string[] };
 
-/** Computes the present configuration. Call it again when a dynamic value has changed. */
+/** Computes the effective configuration. Call it again whenever a dynamic value changes. */
 export function resolveBrokerConfig(layers: BrokerConfigLayers): BrokerConfig {
   const textOf = (key: BrokerConfigKey): string | null => resolvedText(layers, key);
-  // The synonyms of these keys end with one that has a default, so none of them is null.
+  // The last synonym of `logDirs` and of each `ResolvedMs` key has a default, so none is null.
   return toConfigValues(brokerConfigs, textOf, resolvedKeys(layers)) as BrokerConfig;
 }
 
-/** Reads `max.connections.per.ip.overrides`; undefined when it is not `address:count,...`. */
+/**
+ * Parses `max.connections.per.ip.overrides`. Returns undefined unless the format is
+ * `address:count,...`.
+ */
 export function parseConnectionOverrides(text: string): ReadonlyMap<string, number> | undefined {
   const overrides = new Map<string, number>();
   for (const item of text.split(",").map((part) => part.trim())) {
     if (item === "") continue;
-    // The last colon, because an IPv6 address has its own.
+    // Split at the last colon, because IPv6 addresses contain colons.
     const match = /^(.+):\s*(\d{1,10})$/.exec(item);
     if (match?.[1] === undefined) return undefined;
     overrides.set(match[1].trim(), Number(match[2]));

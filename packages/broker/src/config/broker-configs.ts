@@ -23,7 +23,7 @@ import { threadConfigs } from "./broker-configs/threads.ts";
 import { topicCreationConfigs } from "./broker-configs/topics.ts";
 import { transactionConfigs } from "./broker-configs/transactions.ts";
 
-/** The broker's tables by subject, in the order of the reference page. */
+/** The broker configuration keys grouped by subject, in the order of the reference page. */
 export const brokerConfigGroups: readonly {
   readonly title: string;
   readonly configs: Readonly<Record<string, ConfigDefinition>>;
@@ -53,7 +53,7 @@ export const brokerConfigGroups: readonly {
   { title: "Internal Kafka settings", configs: internalConfigs },
 ];
 
-/** Every configuration key of a broker: Kafka's 343, those it does not document, and our own. */
+/** All broker configuration keys: Kafka's documented and internal keys, and Naru's own. */
 export const brokerConfigs = {
   ...naruConfigs,
   ...identityConfigs,
@@ -80,7 +80,7 @@ export const brokerConfigs = {
   ...internalConfigs,
 } as const;
 
-/** The broker's keys by name, for those that look a name up which may not exist. */
+/** The broker key definitions as a map, for looking up names that may be unknown. */
 export const brokerConfigTable: ReadonlyMap<string, ConfigDefinition> = new Map(
   Object.entries(brokerConfigs),
 );
@@ -88,5 +88,5 @@ export const brokerConfigTable: ReadonlyMap<string, ConfigDefinition> = new Map(
 /** A key of `brokerConfigs`. */
 export type BrokerConfigKey = keyof typeof brokerConfigs;
 
-/** Every key's own value, before keys that speak for each other are resolved. */
+/** The parsed value of each broker key, before synonyms are resolved. */
 export type BrokerConfigValues = ConfigValues<typeof brokerConfigs>;

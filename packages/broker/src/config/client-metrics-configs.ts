@@ -3,8 +3,9 @@ import type { ConfigTable } from "@naru/config";
 const forJavaBrokers = { importance: "medium", state: "not-yet" } as const;
 
 /**
- * The keys of a subscription to clients' metrics (KIP-714). A quorum of Apache Kafka keeps them for
- * its Java brokers. A Naru broker describes them and forwards changes, and takes no metrics itself.
+ * Configuration keys of a client metrics subscription (KIP-714). An Apache Kafka quorum stores them
+ * for its Java brokers. A Naru broker describes them and forwards changes, but does not collect
+ * client metrics.
  */
 export const clientMetricsConfigs = {
   "interval.ms": {

@@ -7,14 +7,14 @@ import { boundKeys, boundedGroupKeys } from "./group-config.ts";
 import { parseInitialUsers } from "./initial-users.ts";
 import { isLoopbackHost } from "./listeners.ts";
 
-/** A rule over several keys. Its error names the first one. */
+/** A cross-key validation rule. A violation is reported against the first key. */
 interface ConfigCheck {
   readonly keys: readonly [BrokerConfigKey, ...BrokerConfigKey[]];
-  /** What is wrong, in Kafka's words where it has the rule; undefined when nothing is. */
+  /** Returns the error message, which matches Kafka's if Kafka has the rule, or undefined. */
   readonly broken: (config: BrokerConfig) => string | undefined;
 }
 
-/** The alternatives for a controller that is configured with other voters than itself. */
+/** Advice for a controller whose configuration lists voters other than itself. */
 const OTHER_VOTERS =
   "For three combined nodes, set process.roles=broker,controller and list all three. For " +
   "dedicated controllers, use 'naru quorum start'. For a broker, set process.roles=broker.";
@@ -22,7 +22,7 @@ const OTHER_VOTERS =
 const noPerIp =
   "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides";
 
-/** Rules that hold for the file and for dynamic configurations alike. */
+/** Checks that apply to both static and dynamic configuration. */
 const generalChecks: readonly ConfigCheck[] = [
   {
     keys: ["log.roll.ms"],
@@ -65,7 +65,8 @@ const generalChecks: readonly ConfigCheck[] = [
 ];
 
 const groupChecks: readonly ConfigCheck[] = [
-  // Earlier releases started with any share default, so those bounds apply only to overrides.
+  // The broker's `group.share.` defaults are not checked, for compatibility with configurations
+  // that earlier releases accepted. Their bounds apply only to group overrides.
   ...boundedGroupKeys
     .filter((key) => key.startsWith("consumer."))
     .map((key): ConfigCheck => {
@@ -109,7 +110,7 @@ function outOfBounds(
   return value > max ? `${key} must be less than or equal to ${maxKey}` : undefined;
 }
 
-/** Values that Kafka accepts, and that this version of Naru does not serve yet. */
+/** Checks that run only at startup, mostly for setups that Kafka allows but Naru does not. */
 const servedChecks: readonly ConfigCheck[] = [
   {
     keys: ["naru.scram.initial.users"],
@@ -149,18 +150,18 @@ const servedChecks: readonly ConfigCheck[] = [
   { keys: ["controller.quorum.bootstrap.servers"], broken: foreignBootstrapServers },
 ];
 
-/** A rule that was broken, and by which keys. */
+/** A failed check and the keys that it involves. */
 export interface BrokenCheck {
   readonly keys: readonly BrokerConfigKey[];
   readonly problem: string;
 }
 
-/** Every rule over several keys that the values break. */
+/** Returns all cross-key checks that the configuration fails. */
 export function brokenChecks(
   config: BrokerConfig,
   { dynamic }: { readonly dynamic: boolean },
 ): BrokenCheck[] {
-  // Keys that only the file can set were checked when the broker started.
+  // Static-only keys were already checked at startup.
   const always = [...generalChecks, ...groupChecks];
   const checks = dynamic ? always : [...always, ...servedChecks];
   return checks.flatMap(({ keys, broken }) => {
@@ -169,7 +170,7 @@ export function brokenChecks(
   });
 }
 
-/** The rule for `cordoned.log.dirs`, which only the broker that has the folders can check. */
+/** Validates `cordoned.log.dirs`. Only the broker that owns the directories can run this check. */
 export function foreignCordons({ cordonedLogDirs, logDirs }: BrokerConfig): string | undefined {
   const missing = cordonedLogDirs.filter((path) => !logDirs.includes(path));
   if (missing.length === 0 || cordonedLogDirs.join() === "*") return undefined;
@@ -240,7 +241,8 @@ function foreignBootstrapServers(config: BrokerConfig): string | undefined {
 }
 
 /**
- * When `listeners` has no controller listener, any port of this machine can be the controller's.
+ * Returns whether the address is this node's own controller. If `listeners` has no controller
+ * listener, any port on this host is accepted.
  */
 function isOwnController(server: string, config: BrokerConfig): boolean {
   const controllerNames = config.controllerListenerNames.map((name) => name.toUpperCase());
@@ -253,7 +255,7 @@ function isOwnController(server: string, config: BrokerConfig): boolean {
   return isOwnHost && (ports.length === 0 || ports.includes(port));
 }
 
-/** Takes `NAME://host:port` or `host:port` apart; the listener settings are judged elsewhere. */
+/** Splits `NAME://host:port` or `host:port`. Validation is left to `resolveListeners`. */
 function splitEndpoint(text: string): { listenerName: string; host: string; port: string } {
   const [, name = "", host = "", port = ""] = /^(?:(.*):\/\/)?(.*):(.*)$/.exec(text) ?? [];
   return { listenerName: name.toUpperCase(), host: host.replace(/^\[(.*)\]$/, "$1"), port };

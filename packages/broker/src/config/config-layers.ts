@@ -1,12 +1,13 @@
 import { parseConfigValue } from "@naru/config";
 import { brokerConfigs, brokerConfigTable, type BrokerConfigKey } from "./broker-configs.ts";
 
-/** Configuration as keys and texts, the way records and files hold it. */
+/** Unparsed configuration values by key, as stored in metadata records and properties files. */
 export type ConfigTexts = ReadonlyMap<string, string>;
 
 /**
- * Where a broker's values come from. The first layer that has a key wins: broker (dynamic, for this
- * one), clusterDefault (dynamic, for all), fixed (file and flags), then the default of the table.
+ * The sources of a broker's configuration, in order of precedence: `broker` (dynamic, per-broker),
+ * `clusterDefault` (dynamic, cluster-wide) and `fixed` (static, from the file and flags). A key
+ * that no layer sets has its default value.
  */
 export interface BrokerConfigLayers {
   readonly broker: ConfigTexts;
@@ -14,7 +15,7 @@ export interface BrokerConfigLayers {
   readonly fixed: ConfigTexts;
 }
 
-/** The layers of a broker that sets no key. */
+/** Layers in which no key is set. */
 export const emptyLayers: BrokerConfigLayers = {
   broker: new Map(),
   clusterDefault: new Map(),
@@ -30,7 +31,7 @@ const inMs = (key: BrokerConfigKey): Synonym => ({ key, unitMs: 1 });
 const inMinutes = (key: BrokerConfigKey): Synonym => ({ key, unitMs: 60_000 });
 const inHours = (key: BrokerConfigKey): Synonym => ({ key, unitMs: 3_600_000 });
 
-/** Synonyms: keys for the same thing, perhaps in another unit. The first one that is set counts. */
+/** Groups of keys for the same setting, possibly in different units. The first key set wins. */
 const synonymGroups: readonly (readonly Synonym[])[] = [
   [inMs("log.roll.ms"), inHours("log.roll.hours")],
   [inMs("log.roll.jitter.ms"), inHours("log.roll.jitter.hours")],
@@ -38,7 +39,7 @@ const synonymGroups: readonly (readonly Synonym[])[] = [
   [inMs("log.flush.interval.ms"), inMs("log.flush.scheduler.interval.ms")],
 ];
 
-/** The keys that DescribeConfigs looks at for one key, as Kafka does: its whole group, in order. */
+/** Returns the synonyms that DescribeConfigs considers for a key, in Kafka's order. */
 export function brokerSynonyms(name: string): readonly string[] {
   const group = synonymGroups.find((synonyms) => synonyms.some(({ key }) => key === name));
   if (group !== undefined) return group.map(({ key }) => key);
@@ -46,18 +47,21 @@ export function brokerSynonyms(name: string): readonly string[] {
   return base === undefined ? [name] : [name, base];
 }
 
-/** `max.connections` of `listener.name.external.max.connections`; undefined without that prefix. */
+/**
+ * Strips the listener prefix: `listener.name.external.max.connections` becomes `max.connections`.
+ * Returns undefined if the name has no such prefix.
+ */
 export function listenerConfigBase(name: string): string | undefined {
   const base = /^listener\.name\.[^.]*\.(.*)$/.exec(name)?.[1];
   if (base === undefined || brokerConfigTable.has(base)) return base;
-  // SASL keys carry the mechanism, too: `listener.name.internal.plain.sasl.jaas.config`.
+  // SASL keys also include the mechanism: `listener.name.internal.plain.sasl.jaas.config`.
   const afterMechanism = base.slice(base.indexOf(".") + 1);
   return brokerConfigTable.has(afterMechanism) ? afterMechanism : base;
 }
 
 /**
- * The value that holds for one key, as Kafka writes it. A text that does not read as a value is
- * passed over: records may hold what an older or newer broker wrote, and reading never fails.
+ * Returns the effective value of a key, in Kafka's string format. Never fails. A value that cannot
+ * be parsed is skipped, because an older or newer broker may have written the record.
  */
 export function effectiveText(layers: BrokerConfigLayers, key: BrokerConfigKey): string | null {
   const definition = brokerConfigs[key];
@@ -77,7 +81,8 @@ export function resolvedKeys({ broker, clusterDefault, fixed }: BrokerConfigLaye
 }
 
 /**
- * The value of a key after its synonyms were looked up in order. A negative retention becomes -1.
+ * Returns the value of the first synonym that is set, converted to the key's unit. A negative
+ * retention time becomes -1.
  */
 export function resolvedText(layers: BrokerConfigLayers, key: BrokerConfigKey): string | null {
   if (key === "log.dirs") return effectiveText(layers, key) ?? effectiveText(layers, "log.dir");

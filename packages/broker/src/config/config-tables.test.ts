@@ -9,7 +9,7 @@ const topicEntries: [string, ConfigDefinition][] = Object.entries(topicConfigs);
 const all: [string, ConfigDefinition][] = [...brokerConfigTable, ...topicEntries];
 
 describe("the tables of configuration keys", () => {
-  test("hold the 353 broker keys and 37 topic keys of Kafka 4.4.0", () => {
+  test("contain the 353 broker keys and 37 topic keys of Kafka 4.4.0", () => {
     const documented = [...brokerConfigTable].filter(
       ([key, { internal }]) => internal !== true && !Object.hasOwn(naruConfigs, key),
     );
@@ -17,17 +17,17 @@ describe("the tables of configuration keys", () => {
     assert.equal(topicEntries.length, 37);
   });
 
-  test("have each key in one file only", () => {
+  test("define each key in only one file", () => {
     const counted = brokerConfigGroups.flatMap(({ configs }) => Object.keys(configs));
     assert.equal(new Set(counted).size, counted.length);
     assert.equal(counted.length, brokerConfigTable.size);
   });
 
-  test("say something about every key, in a sentence", () => {
+  test("document every key with a full sentence", () => {
     for (const [key, { doc }] of all) assert.match(doc, /^[A-Z`].{20,}\.$/s, key);
   });
 
-  test("have a default that their own rule allows, written as Kafka writes it", () => {
+  test("have defaults that are valid and in Kafka's string format", () => {
     for (const [key, definition] of all) {
       if (definition.default === null) continue;
       const parsed = parseConfigValue(key, definition, definition.default);
@@ -36,7 +36,7 @@ describe("the tables of configuration keys", () => {
     }
   });
 
-  test("serve every default", () => {
+  test("do not list a default as an unsupported value", () => {
     for (const [key, definition] of all) {
       const refused = definition.notYetValues ?? [];
       assert.ok(!refused.includes(definition.default ?? ""), key);

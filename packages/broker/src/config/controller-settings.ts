@@ -36,7 +36,7 @@ export function hasAuthorizer(settings: ControllerSettings): boolean {
   return (settings["authorizer.class.name"] ?? "").trim() !== "";
 }
 
-/** A controller that is about to take the place of another. */
+/** Describes a controller that is about to replace another. */
 export interface ControllerReplacement {
   /** The settings that are carried over. undefined if the old settings are unknown. */
   readonly inherited: ControllerSettings | undefined;

@@ -25,8 +25,8 @@ function sourcesOf({ synonyms }: DescribedConfig): string[] {
   return synonyms.map(({ name, value, source }) => `${source}:${name}=${value}`);
 }
 
-describe("a described topic", () => {
-  test("has the 37 keys of Kafka, none of them read-only", () => {
+describe("describing a topic", () => {
+  test("returns Kafka's 37 keys, none of them read-only", () => {
     const described = describeTopicConfigs(none, emptyLayers);
     assert.equal(described.length, 37);
     assert.ok(described.every(({ readOnly, isSensitive }) => !readOnly && !isSensitive));
@@ -50,8 +50,8 @@ describe("a described topic", () => {
     ]);
   });
 
-  // As Kafka answers: log.retention.hours is a synonym of log.retention.ms but never leads.
-  test("has no synonyms where only a key of another unit is set", () => {
+  // Matches Kafka: log.retention.hours is a synonym of log.retention.ms, but is never listed first.
+  test("lists no synonyms if only a key with a different unit is set", () => {
     const layers = layersWith({ fixed: new Map([["log.retention.hours", "1"]]) });
     const config = find(describeTopicConfigs(none, layers), "retention.ms");
     assert.equal(config.value, "3600000");
@@ -59,7 +59,7 @@ describe("a described topic", () => {
     assert.deepEqual(sourcesOf(config), []);
   });
 
-  test("shows booleans in lower case, and internal.segment.bytes though it is undocumented", () => {
+  test("shows booleans in lower case, and includes the undocumented internal.segment.bytes if set", () => {
     const overrides = new Map([
       ["preallocate", "TRUE"],
       ["internal.segment.bytes", "3000"],
@@ -73,27 +73,27 @@ describe("a described topic", () => {
     );
   });
 
-  test("shows that it has an unknown override, but not its value", () => {
+  test("lists an unknown override but hides its value", () => {
     const config = find(describeTopicConfigs(new Map([["new.key", "x"]]), emptyLayers), "new.key");
     assert.deepEqual([config.value, config.isSensitive, config.configType], [null, true, 0]);
     assert.equal(config.synonyms[0]?.value, null);
   });
 });
 
-describe("a described broker", () => {
-  test("has the 350 keys of Kafka that a file can set, and those of Naru", () => {
+describe("describing a broker", () => {
+  test("returns Kafka's 350 statically configurable keys and Naru's own keys", () => {
     const names = describeBrokerConfigs(emptyLayers).map(({ name }) => name);
     assert.equal(names.filter((name) => !name.startsWith("naru.")).length, 350);
     assert.ok(names.includes("naru.acks.all.flush"));
   });
 
-  test("says what may change while it runs", () => {
+  test("marks only non-dynamic keys as read-only", () => {
     const described = describeBrokerConfigs(emptyLayers);
     assert.ok(find(described, "node.id").readOnly);
     assert.ok(!find(described, "message.max.bytes").readOnly);
   });
 
-  test("prefers its own dynamic value to that of the cluster and of the file", () => {
+  test("prefers the per-broker value to the cluster-wide default and the static value", () => {
     const layers = {
       broker: new Map([["message.max.bytes", "1"]]),
       clusterDefault: new Map([["message.max.bytes", "2"]]),
@@ -107,7 +107,7 @@ describe("a described broker", () => {
     );
   });
 
-  test("never shows a secret", () => {
+  test("hides passwords and the values of unknown keys", () => {
     const fixed = new Map([
       ["ssl.keystore.password", "hunter2"],
       ["my.secret", "hunter2"],
@@ -118,7 +118,7 @@ describe("a described broker", () => {
     assert.ok(find(described, "my.secret").isSensitive);
   });
 
-  test("has longs and doubles as Java writes them", () => {
+  test("formats longs and doubles as Java does", () => {
     const described = describeBrokerConfigs(emptyLayers);
     const limit = find(described, "log.cleaner.io.max.bytes.per.second");
     assert.equal(limit.value, "1.7976931348623157E308");
@@ -126,7 +126,7 @@ describe("a described broker", () => {
   });
 });
 
-test("the defaults of all brokers are described alone", () => {
+test("describing the cluster-wide defaults omits per-broker and static values", () => {
   const layers = {
     broker: new Map([["message.max.bytes", "1"]]),
     clusterDefault: new Map([["message.max.bytes", "2"]]),

@@ -15,7 +15,7 @@ import { effectiveTopicText, type TopicConfigKey } from "./topic-config.ts";
 import { topicConfigs, type TopicConfigDefinition } from "./topic-configs.ts";
 import { internalTopicConfigs } from "./validate-topic-configs.ts";
 
-/** The sources of a value, by their number in the protocol. */
+/** The config sources of DescribeConfigs and their wire values. */
 export const configSources = {
   DYNAMIC_TOPIC_CONFIG: 1,
   DYNAMIC_BROKER_CONFIG: 2,
@@ -40,28 +40,28 @@ const typeCodes: Readonly<Record<ConfigType, number>> = {
 };
 const UNKNOWN_TYPE = 0;
 
-/** One source that has a value for a described key. */
+/** One value of a described key or of a synonym, with its source. */
 export interface DescribedSynonym {
   readonly name: string;
   readonly value: string | null;
   readonly source: number;
 }
 
-/** One key as DescribeConfigs answers it, with the field names of the message. */
+/** One entry of a DescribeConfigs response. The field names match the protocol message. */
 export interface DescribedConfig {
   readonly name: string;
-  /** Null for no value, and for every sensitive one. */
+  /** Null if the key is unset or sensitive. */
   readonly value: string | null;
   readonly readOnly: boolean;
   readonly configSource: number;
   readonly isSensitive: boolean;
-  /** In the order of precedence: the value comes from the first one. */
+  /** In order of precedence. The first entry supplies the value. */
   readonly synonyms: readonly DescribedSynonym[];
   readonly configType: number;
   readonly documentation: string | null;
 }
 
-/** The keys of a topic, and unknown ones among its overrides. */
+/** Describes all topic keys, plus any unknown keys among the topic's overrides. */
 export function describeTopicConfigs(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,
@@ -89,7 +89,7 @@ function describeTopicKey(
   return described({ name, value, synonyms, definition, readOnly: false });
 }
 
-/** Describes the keys that a replacement of the controller inherits, including internal ones. */
+/** Describes the keys that a replacement controller inherits, including internal ones. */
 export function describeControllerSettings(layers: BrokerConfigLayers): DescribedConfig[] {
   return controllerSettingKeys.map((name) => {
     const [value, synonyms] = [effectiveText(layers, name), synonymsOf(name, layers)];
@@ -97,7 +97,9 @@ export function describeControllerSettings(layers: BrokerConfigLayers): Describe
   });
 }
 
-/** The keys of a group, which need not exist, and unknown ones among its overrides. */
+/**
+ * Describes all group keys, plus any unknown keys among the overrides. The group need not exist.
+ */
 export function describeGroupConfigs(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,
@@ -117,7 +119,7 @@ export function describeGroupConfigs(
   return [...known, ...others.map(([key, value]) => otherGroupKey(key, value))];
 }
 
-/** The three keys of a subscription to clients' metrics, whether it exists or not. */
+/** Describes the three keys of a client metrics subscription, which need not exist. */
 export function describeClientMetrics(overrides: ConfigTexts): DescribedConfig[] {
   return Object.entries(clientMetricsConfigs).map(([name, definition]) => {
     const value = overrides.get(name) ?? definition.default;
@@ -141,14 +143,14 @@ function otherGroupKey(name: string, value: string): DescribedConfig {
   return described({ name, value, synonyms, definition: undefined, readOnly: false });
 }
 
-/** The value of an unknown override is not shown: it may be sensitive. */
+/** Describes an internal or unknown override. An unknown key's value is hidden as sensitive. */
 function describeOtherOverride(name: string, value: string): DescribedConfig {
   const synonyms = [{ name, value, source: configSources.DYNAMIC_TOPIC_CONFIG }];
   const definition = internalTopicConfigs.get(name);
   return described({ name, value, synonyms, definition, readOnly: false });
 }
 
-/** All documented keys of a broker, and others that are set. */
+/** Describes all documented broker keys, plus any other keys that are set. */
 export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConfig[] {
   const documented = [...brokerConfigTable].filter(
     ([, definition]) => definition.internal !== true && definition.dynamicOnly !== true,
@@ -160,7 +162,7 @@ export function describeBrokerConfigs(layers: BrokerConfigLayers): DescribedConf
   return [...names].map((name) => describeBrokerKey(name, layers));
 }
 
-/** The dynamic defaults of all brokers, which have the empty resource name. */
+/** Describes the cluster-wide dynamic defaults (the broker resource with an empty name). */
 export function describeClusterDefaults(layers: BrokerConfigLayers): DescribedConfig[] {
   const source = configSources.DYNAMIC_DEFAULT_BROKER_CONFIG;
   return [...layers.clusterDefault].map(([name, value]) => {
@@ -192,9 +194,9 @@ function brokerKeyFacts(name: string): KeyFacts {
 }
 
 /**
- * Every place that gives one of a key's synonyms a value, nearest first. Like Kafka, it leaves out
- * synonyms before the first value of the key itself: log.retention.hours alone is not listed for
- * log.retention.ms.
+ * Returns every value of a key and its synonyms, in order of precedence. As in Kafka, entries
+ * before the first value of the key itself are omitted. For example, log.retention.hours is not
+ * listed for log.retention.ms unless the latter is set.
  */
 function synonymsOf(key: string, layers: BrokerConfigLayers): DescribedSynonym[] {
   const names = brokerSynonyms(key);
@@ -216,12 +218,12 @@ function synonymsOf(key: string, layers: BrokerConfigLayers): DescribedSynonym[]
   return first === -1 ? [] : all.slice(first);
 }
 
-/** Whether the value of a broker's key must not be shown. */
+/** Returns whether the value of a broker key is sensitive and must be hidden. */
 export function isSecretBrokerKey(name: string): boolean {
   return isSecret(brokerKeyFacts(name).definition);
 }
 
-/** An unknown key counts as sensitive, too. */
+/** Treats passwords and unknown keys as sensitive. */
 function isSecret(definition: ConfigDefinition | undefined): boolean {
   return definition === undefined || definition.type === "password";
 }

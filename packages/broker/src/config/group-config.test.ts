@@ -33,7 +33,7 @@ function set(
 }
 
 describe("altering a group", () => {
-  test("writes down what makes a difference", () => {
+  test("writes only values that change", () => {
     assert.equal(
       set({ [session]: "60000", [heartbeat]: "6000" }),
       `${session}=60000 ${heartbeat}=6000`,
@@ -47,8 +47,8 @@ describe("altering a group", () => {
     assert.equal(outcome(replaced), `${assignment}=0 ${session}=null`);
   });
 
-  // The sentences are those of Apache Kafka 4.3.1.
-  test("is refused in Kafka's words", () => {
+  // The expected messages are from Apache Kafka 4.3.1.
+  test("rejects invalid changes with Kafka's error messages", () => {
     assert.equal(set({ nonsense: "1" }), "INVALID_CONFIG: Unknown group config name: nonsense");
     assert.equal(
       set({ [session]: "44999" }),
@@ -83,7 +83,7 @@ describe("altering a group", () => {
     assert.match(set({ "share.record.lock.duration.ms": "1000" }), /group\.share\.min\.record/);
   });
 
-  test("refuses keys of groups that are not served, whatever the value", () => {
+  test("rejects keys of unsupported group types, even at their default value", () => {
     assert.match(
       set({ "streams.session.timeout.ms": "45000" }),
       /streams\.session\.timeout\.ms is not/,
@@ -96,7 +96,7 @@ describe("altering a group", () => {
 });
 
 describe("the configuration of a consumer group", () => {
-  test("is the broker's where the group sets nothing", () => {
+  test("falls back to the broker's value for keys that the group does not override", () => {
     const layers = fixed({ "group.consumer.session.timeout.ms": "46000" });
     const { consumerSessionTimeoutMs, consumerHeartbeatIntervalMs } = effectiveGroupConfig(
       new Map([[heartbeat, "7000"]]),
@@ -105,7 +105,7 @@ describe("the configuration of a consumer group", () => {
     assert.deepEqual([consumerSessionTimeoutMs, consumerHeartbeatIntervalMs], [46_000, 7000]);
   });
 
-  test("is brought inside the broker's present bounds", () => {
+  test("is clamped to the broker's current bounds", () => {
     const layers = fixed({ "group.consumer.max.session.timeout.ms": "48000" });
     const { consumerSessionTimeoutMs } = effectiveGroupConfig(
       new Map([[session, "50000"]]),
@@ -115,7 +115,7 @@ describe("the configuration of a consumer group", () => {
   });
 });
 
-test("a described group has 21 keys, each with where its value comes from", () => {
+test("describing a group returns 21 keys with the sources of their values", () => {
   const described = describeGroupConfigs(new Map([[session, "50000"]]), emptyLayers);
   assert.equal(described.length, 21);
   const [first] = described;

@@ -2,7 +2,7 @@ import { parseConfigValue } from "@naru/config";
 import { effectiveText, type BrokerConfigLayers, type ConfigTexts } from "./config-layers.ts";
 import { groupConfigs, type GroupConfigKey } from "./group-configs.ts";
 
-/** The text that holds for one key of a group, as Kafka writes it. Reading never fails. */
+/** Returns the effective value of a group key, in Kafka's string format. Never fails. */
 export function effectiveGroupText(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,
@@ -26,8 +26,8 @@ export interface EffectiveGroupConfig {
 }
 
 /**
- * The configuration a consumer group has now. A value of the group outside the broker's present
- * bounds is brought inside them. The broker's own value is not.
+ * Returns the effective configuration of a consumer group. Group overrides are clamped to the
+ * broker's current bounds, but the broker's own defaults are not.
  */
 export function effectiveGroupConfig(
   overrides: ConfigTexts,
@@ -98,7 +98,7 @@ type BoundedKey = keyof typeof boundKeys;
 /** The group keys that have bounds, in the order in which Kafka validates them. */
 export const boundedGroupKeys = Object.keys(boundKeys) as readonly BoundedKey[];
 
-/** The broker's bounds for a group's value, and the keys that set them. */
+/** Returns the broker's minimum and maximum for a group key, and the broker keys that set them. */
 export function boundsOf(
   layers: BrokerConfigLayers,
   key: BoundedKey,

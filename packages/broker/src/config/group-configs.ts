@@ -1,13 +1,13 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** A group's key, with the broker's key that applies when the group does not set it. */
+/** The definition of a group key, with the broker key that supplies its default. */
 export interface GroupConfigDefinition extends ConfigDefinition {
   readonly brokerKey: string | null;
 }
 
 /**
- * Every configuration key of a group. Those of groups that are not served are known, so that they
- * are described as Kafka describes them, and refused by name whatever their value.
+ * All group configuration keys. Keys of unsupported group types are included so that
+ * DescribeConfigs matches Kafka. Setting one is rejected regardless of the value.
  */
 export const groupConfigs = {
   "consumer.session.timeout.ms": {
@@ -198,7 +198,7 @@ export const groupConfigs = {
 /** A key of `groupConfigs`. */
 export type GroupConfigKey = keyof typeof groupConfigs;
 
-/** The group's keys by name, for those that look a name up which may not exist. */
+/** The group key definitions as a map, for looking up names that may be unknown. */
 export const groupConfigTable: ReadonlyMap<string, GroupConfigDefinition> = new Map(
   Object.entries(groupConfigs),
 );

@@ -3,7 +3,7 @@ import { configSources, type DescribedConfig } from "./describe-configs.ts";
 /** The metadata.version 4.4-IV0. */
 const KAFKA_4_4 = 31;
 
-/** The keys that Apache Kafka 4.4 added, apart from those of dead-letter topics. */
+/** The keys that Apache Kafka 4.4 added, except the dead-letter topic keys. */
 const keysSinceKafka44: ReadonlySet<string> = new Set([
   "group.streams.assignors",
   "group.streams.rack.aware.assignment.tags",
@@ -20,8 +20,9 @@ const keysSinceKafka44: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns whether a response lists an entry. The defaults of Kafka 4.4's keys are omitted until the
- * cluster has reached its feature levels, because older nodes reject a copy of those keys.
+ * Returns whether DescribeConfigs includes an entry. Kafka 4.4 keys at their default value are
+ * omitted until the cluster has reached the 4.4 feature levels, because older nodes reject these
+ * keys if a client copies them into a request.
  */
 export function isListed(
   { name, configSource }: DescribedConfig,

@@ -14,24 +14,24 @@ const loginKeys: readonly string[] = [
   "principal.builder.class",
 ];
 
-/** Whether a listener can have a value of its own for a key, by `listener.name.NAME.` before it. */
+/** Returns whether a key can be overridden per listener, with the `listener.name.NAME.` prefix. */
 export function isListenerKey(key: string): boolean {
   return SECURITY_KEY.test(key) || limitKeys.includes(key) || loginKeys.includes(key);
 }
 
-/** Whether a key names a key store or a trust store. */
+/** Returns whether a key configures a keystore or a truststore. */
 export function isStoreKey(key: string): boolean {
   return STORE_KEY.test(key);
 }
 
-/** Whether a key decides how clients log in. No request can change those: only the file does. */
+/** Returns whether a key controls client authentication. Such keys cannot be set dynamically. */
 export function isLoginKey(key: string): boolean {
   return isListenerKey(key) && !isStoreKey(key) && !limitKeys.includes(key);
 }
 
 /**
- * The values that one listener has of its own. Those of a mechanism
- * (`listener.name.external.plain.sasl.jaas.config`) go before those of the listener.
+ * Returns the overrides of one listener. Mechanism-specific values, such as
+ * `listener.name.external.plain.sasl.jaas.config`, take precedence over listener-wide values.
  */
 export function listenerOverrides(
   layers: BrokerConfigLayers,
@@ -59,7 +59,10 @@ function valuesBehind(prefix: string, layers: BrokerConfigLayers): Partial<Broke
   return values;
 }
 
-/** `ssl.client.auth` of a listener. As in Kafka, SASL_SSL ones take it only with their prefix. */
+/**
+ * Returns a listener's `ssl.client.auth`. As in Kafka, a SASL_SSL listener uses only the
+ * listener-prefixed key.
+ */
 export function clientAuthOf(
   { config, layers }: { readonly config: BrokerConfig; readonly layers: BrokerConfigLayers },
   { listenerName, securityProtocol }: Pick<Endpoint, "listenerName" | "securityProtocol">,

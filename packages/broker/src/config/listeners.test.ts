@@ -24,7 +24,7 @@ const firstProblem = (settings: Readonly<Record<string, string>>): string =>
   resolve(settings).problems[0]?.problem ?? "";
 
 describe("listeners", () => {
-  test("keep those of the controller apart", () => {
+  test("separate controller listeners from broker listeners", () => {
     const { listeners, problems } = resolve({
       listeners: "plaintext://[::1]:9092,CONTROLLER://:9093",
       "advertised.listeners": "PLAINTEXT://kafka.example:9092,CONTROLLER://kafka.example:9093",
@@ -41,12 +41,12 @@ describe("listeners", () => {
     assert.equal(listeners.controllerListeners.length, 1);
   });
 
-  test("are advertised as they are when nothing else is said", () => {
+  test("are advertised unchanged if advertised.listeners is not set", () => {
     const { listeners } = resolve({ listeners: "PLAINTEXT://127.0.0.1:0" });
     assert.deepEqual(listeners.advertised, listeners.listeners);
   });
 
-  test("may share a port between the two address families and on port 0", () => {
+  test("may share a port only between IPv4 and IPv6, or if the port is 0", () => {
     const map = { "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,B:PLAINTEXT" };
     for (const other of ["B://[::1]:9092", "B://127.0.0.1:0"]) {
       const listeners = `PLAINTEXT://127.0.0.1:${other.endsWith(":0") ? 0 : 9092},${other}`;
@@ -56,7 +56,7 @@ describe("listeners", () => {
     assert.match(firstProblem({ listeners: twice, ...map }), /must have a different port/);
   });
 
-  test("are refused in Kafka's words", () => {
+  test("that are invalid are rejected with Kafka's error messages", () => {
     const cases: [Readonly<Record<string, string>>, RegExp][] = [
       [{ listeners: "PLAINTEXT:9092" }, /Unable to parse PLAINTEXT:9092 to a broker endpoint/],
       [{ listeners: "PLAINTEXT://h:70000" }, /Unable to parse/],
@@ -71,14 +71,14 @@ describe("listeners", () => {
     for (const [settings, expected] of cases) assert.match(firstProblem(settings), expected);
   });
 
-  test("advertise only names that are listened on", () => {
+  test("cannot advertise a name that is not in listeners", () => {
     const map = { "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,B:PLAINTEXT" };
     const advertised = { "advertised.listeners": "PLAINTEXT://h:1,B://h:2", ...map };
     assert.match(firstProblem(advertised), /equal to or a subset of the ones defined in listeners/);
   });
 });
 
-test("loopback is known by name and address", () => {
+test("isLoopbackHost recognizes localhost and loopback addresses", () => {
   for (const host of ["localhost", "127.0.0.1", "127.9.9.9", "::1"])
     assert.ok(isLoopbackHost(host));
   for (const host of ["", "0.0.0.0", "::", "10.0.0.1", "127.example.com"]) {

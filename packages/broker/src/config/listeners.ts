@@ -1,43 +1,43 @@
 import type { BrokerConfig } from "./broker-config.ts";
 
-/** In the order of their numbers in a broker's registration. */
+/** The security protocols, indexed by their ids in a broker registration. */
 export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
 
-/** How bytes on a listener are protected, in Kafka's words. */
+/** The security protocol of a listener. */
 export type SecurityProtocol = (typeof securityProtocols)[number];
 
-/** One address that is listened on or told to clients. */
+/** An address that the broker binds or advertises. */
 export interface Endpoint {
-  /** In capitals. */
+  /** In upper case. */
   readonly listenerName: string;
   readonly securityProtocol: SecurityProtocol;
-  /** Empty for every interface, or, when advertised, for the name of this machine. */
+  /** An empty host binds all interfaces, or advertises this machine's host name. */
   readonly host: string;
   readonly port: number;
 }
 
-/** The listeners of a broker, by their purpose. */
+/** The listeners of a broker, grouped by purpose. */
 export interface BrokerListeners {
-  /** Opened for clients. */
+  /** The listeners that clients connect to. */
   readonly listeners: readonly Endpoint[];
-  /** What Metadata tells clients. Without advertised.listeners the same as `listeners`. */
+  /** The endpoints in Metadata responses. Defaults to `listeners`. */
   readonly advertised: readonly Endpoint[];
-  /** Named by controller.listener.names; opened for brokers. */
+  /** The listeners in controller.listener.names, which brokers connect to. */
   readonly controllerListeners: readonly Endpoint[];
-  /** The first of them, as brokers are told of it. */
+  /** The advertised endpoint of the first controller listener. */
   readonly advertisedController: Endpoint | undefined;
   readonly interBrokerListenerName: string;
-  /** By the name of a listener; also of a controller's listener that is in another process. */
+  /** Security protocols by listener name, including the listeners of a remote controller. */
   readonly protocols: ReadonlyMap<string, SecurityProtocol>;
 }
 
-/** A wrong key of the listener settings. */
+/** A validation error in the listener settings. */
 export interface ListenerProblem {
   readonly key: string;
   readonly problem: string;
 }
 
-/** Whether an address can be reached from this machine alone. */
+/** Returns whether a host is `localhost` or a loopback address. */
 export function isLoopbackHost(host: string): boolean {
   return host.toLowerCase() === "localhost" || host === "::1" || /^127(\.\d{1,3}){3}$/.test(host);
 }
@@ -53,14 +53,14 @@ type ListenerConfig = Pick<
   | "securityInterBrokerProtocol"
 >;
 
-/** Reads the listener keys together, since each speaks of the others; adds to `problems`. */
+/** Resolves the interdependent listener keys. Appends validation errors to `problems`. */
 export function resolveListeners(
   config: ListenerConfig,
   { mapIsSet, problems }: { readonly mapIsSet: boolean; readonly problems: ListenerProblem[] },
 ): BrokerListeners {
   const controllerNames = config.controllerListenerNames.map((name) => name.toUpperCase());
   const protocols = readProtocolMap(config.listenerSecurityProtocolMap, problems);
-  // Kafka's rule: controller listeners are PLAINTEXT unless the map was written by the user.
+  // As in Kafka, controller listeners default to PLAINTEXT unless the map is set explicitly.
   if (!mapIsSet) {
     for (const name of controllerNames) if (!protocols.has(name)) protocols.set(name, "PLAINTEXT");
   }
@@ -77,7 +77,7 @@ export function resolveListeners(
   const controllerListeners = all.filter(isController);
   const [first] = controllerListeners;
   checkRoles(config.processRoles, { listeners, controllerListeners }, problems);
-  // A controller alone has no clients.
+  // A controller-only node has no client listeners to advertise.
   const isBroker = config.processRoles.includes("broker");
   if (isBroker) checkAdvertised(listeners, advertised, problems);
   return {
@@ -90,7 +90,7 @@ export function resolveListeners(
   };
 }
 
-/** As in Kafka, a process has no listener for a role that it lacks. */
+/** Rejects listeners for a role that the process does not have, as Kafka does. */
 function checkRoles(
   roles: readonly string[],
   { listeners, controllerListeners }: Pick<BrokerListeners, "listeners" | "controllerListeners">,
@@ -167,7 +167,7 @@ function readEndpoint(
   return { listenerName, securityProtocol, host: match[2] ?? "", port };
 }
 
-/** One port may serve one address of each family; 0 asks the system for any. */
+/** Rejects duplicate ports within an address family. Port 0 (ephemeral) may be repeated. */
 function checkPorts(
   texts: readonly string[],
   endpoints: readonly Endpoint[],
@@ -219,7 +219,7 @@ function interBrokerName(
   const key = "inter.broker.listener.name";
   const name = (config.interBrokerListenerName ?? config.securityInterBrokerProtocol).toUpperCase();
   const names = advertised.map(({ listenerName }) => listenerName);
-  // A listener that could not be read has been reported already.
+  // Avoids a follow-up error for a listener that failed to parse.
   if (!names.includes(name) && problems.length === 0) {
     const problem =
       `${key} must be a listener name defined in advertised.listeners. The valid options based ` +

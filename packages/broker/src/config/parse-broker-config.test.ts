@@ -23,7 +23,7 @@ function problemsOf(text: string): string[] {
   return [];
 }
 
-/** What Kafka 4.3's own config/server.properties sets. */
+/** The settings in Kafka 4.3's config/server.properties. */
 const kafkaServerProperties = `
 process.roles=broker,controller
 node.id=1
@@ -52,8 +52,8 @@ log.segment.bytes=1073741824
 log.retention.check.interval.ms=300000
 `;
 
-describe("the settings of a broker", () => {
-  test("may be those of Kafka's own server.properties", () => {
+describe("parsing the broker configuration", () => {
+  test("accepts Kafka's own server.properties", () => {
     const { config, listeners, notes } = parse(kafkaServerProperties);
     assert.deepEqual(config.logDirs, ["/tmp/kraft-combined-logs"]);
     assert.equal(config.logRetentionMs, 604_800_000);
@@ -71,7 +71,7 @@ describe("the settings of a broker", () => {
     assert.ok(!about("num.partitions") && !about("offsets.topic.replication.factor"));
   });
 
-  test("may all be left out, and then listen on loopback", () => {
+  test("accepts an empty configuration and binds the loopback interface", () => {
     const { config, listeners, notes } = parse("");
     assert.equal(config.nodeId, 1);
     assert.equal(listeners.listeners[0]?.host, "127.0.0.1");
@@ -79,7 +79,7 @@ describe("the settings of a broker", () => {
     assert.deepEqual(notes, []);
   });
 
-  test("that are wrong are all reported, each with its value, rule and place", () => {
+  test("reports all errors, each with the value, the violated rule and the source line", () => {
     assert.deepEqual(
       problemsOf("num.partitions=x\nlog.segment.bytes=100\nssl.provider=/k\nlog.dirs=/a,/b"),
       [
@@ -94,13 +94,13 @@ describe("the settings of a broker", () => {
     );
   });
 
-  test("never show a password in an error", () => {
+  test("never shows a password in an error", () => {
     const [problem = ""] = problemsOf("delegation.token.secret.key=hunter2");
     assert.match(problem, /secret\.key is not supported yet: found a value/);
     assert.doesNotMatch(problem, /hunter2/);
   });
 
-  test("of later entries replace earlier ones of the same key", () => {
+  test("uses the last entry for a repeated key", () => {
     const { config } = parseBrokerConfig([
       { key: "num.partitions", value: "oops", source: "file" },
       { key: "num.partitions", value: "3", source: "--set" },
@@ -108,18 +108,18 @@ describe("the settings of a broker", () => {
     assert.equal(config.numPartitions, 3);
   });
 
-  test("that are not served yet are accepted at their default", () => {
+  test("accepts an unsupported key only at its default value", () => {
     assert.deepEqual(problemsOf("sasl.kerberos.kinit.cmd=/usr/bin/kinit"), []);
     assert.equal(problemsOf("sasl.kerberos.kinit.cmd=kinit").length, 1);
   });
 
-  test("with values that are not served yet are refused by name", () => {
+  test("rejects an unsupported value and lists the supported ones", () => {
     assert.deepEqual(problemsOf("log.cleanup.policy=delete,compact\ncompression.lz4.level=3"), [
       "test.properties line 2: Invalid value 3 for configuration compression.lz4.level: It is not supported yet. Supported values: 9",
     ]);
   });
 
-  test("that nobody knows are noted, with the key that was perhaps meant", () => {
+  test("logs a note for an unknown key and suggests the closest known key", () => {
     const { notes } = parse("log.retentoin.ms=5\nmy.own.thing=5");
     assert.deepEqual(notes, [
       "test.properties line 1: log.retentoin.ms is not a known broker configuration and is ignored. Did you mean log.retention.ms?",
@@ -127,7 +127,7 @@ describe("the settings of a broker", () => {
     ]);
   });
 
-  test("prefer milliseconds over minutes over hours, and log.dirs over log.dir", () => {
+  test("prefers milliseconds over minutes over hours, and log.dirs over log.dir", () => {
     const retention = (text: string): number => parse(text).config.logRetentionMs;
     assert.equal(retention("log.retention.hours=1"), 3_600_000);
     assert.equal(retention("log.retention.hours=1\nlog.retention.minutes=2"), 120_000);
@@ -139,7 +139,7 @@ describe("the settings of a broker", () => {
     assert.deepEqual(parse("log.dir=/a\nlog.dirs=/b").config.logDirs, ["/b"]);
   });
 
-  test("may use broker.id for node.id, but not contradict it", () => {
+  test("accepts broker.id as an alias of node.id, but rejects conflicting values", () => {
     for (const text of ["broker.id=7", "node.id=7"]) {
       const { config, layers } = parse(text);
       assert.equal(config.nodeId, 7);
@@ -151,7 +151,7 @@ describe("the settings of a broker", () => {
     assert.match(problemsOf("broker.id=7\nnode.id=8")[0] ?? "", /same value as `broker.id`/);
   });
 
-  test("that break a rule over several keys are blamed on the one that was set", () => {
+  test("reports a failed cross-key check at the source of the key that was set", () => {
     const cases: [string, RegExp][] = [
       ["log.retention.hours=0", /line 1: log\.retention\.ms must be unlimited/],
       ["log.roll.ms=0", /log\.roll\.ms must be greater than or equal to 1/],
@@ -179,7 +179,7 @@ describe("the controller's address", () => {
     assert.deepEqual(problemsOf("controller.quorum.bootstrap.servers=localhost:9093"), []);
   });
 
-  test("is refused when it is elsewhere", () => {
+  test("is rejected when it is malformed or belongs to another node", () => {
     const listeners = "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n";
     const cases = [
       "controller.quorum.voters=2@localhost:9093",
@@ -225,7 +225,7 @@ describe("a combined node with several voters", () => {
     assert.match(parse(key).notes.join(), /does not apply/);
   });
 
-  test("is not a dedicated controller", () => {
+  test("is rejected with process.roles=controller", () => {
     const controller = `${voters}process.roles=controller\nlisteners=CONTROLLER://:9093`;
     assert.match(problemsOf(controller).join(), /naru quorum start/);
   });

@@ -19,13 +19,13 @@ import { emptyLayers, listenerConfigBase, type BrokerConfigLayers } from "./conf
 import { isListenerKey } from "./listener-config.ts";
 import { resolveListeners, type BrokerListeners, type ListenerProblem } from "./listeners.ts";
 
-/** A broker's settings, read and checked. */
+/** A broker's parsed and validated configuration. */
 export interface ParsedBrokerConfig {
   readonly config: BrokerConfig;
   readonly listeners: BrokerListeners;
-  /** The settings as text: the layer below the dynamic configuration. */
+  /** The unparsed settings, as the static layer. The dynamic layers are empty. */
   readonly layers: BrokerConfigLayers;
-  /** Lines for the log: what was set without effect, and what is unknown. */
+  /** Log messages about keys that are unknown or have no effect. */
   readonly notes: readonly string[];
   /** The keys that Kafka does not define. Each also has a note. */
   readonly unknownKeys: readonly ConfigProblem[];
@@ -33,7 +33,7 @@ export interface ParsedBrokerConfig {
 
 type Finding = SettingFinding & { readonly unknown?: ConfigProblem };
 
-/** Reads settings, of which a later one replaces an earlier of the same key. Throws ConfigError. */
+/** Parses and validates the settings. The last entry for a key wins. Throws ConfigError. */
 export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBrokerConfig {
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   const isCombined = isCombinedNode(quorumConfigOf((key) => byKey.get(key)?.value));
@@ -71,13 +71,16 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   return { config, listeners, layers, unknownKeys, notes: [...notes, ...combinedNotes(config)] };
 }
 
-/** node.id and broker.id name the same number, and both are described with it, as in Kafka. */
+/** Sets node.id and broker.id to the same value, so that DescribeConfigs matches Kafka. */
 function withNodeId(given: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const nodeId = given.get("node.id") ?? given.get("broker.id") ?? brokerConfigs["node.id"].default;
   return new Map([...given, ["node.id", nodeId], ["broker.id", nodeId]]);
 }
 
-/** A broker whose controllers are elsewhere has Kafka's defaults, where a lone node has 1. */
+/**
+ * Applies cluster defaults, such as the replication factors of internal topics, to a broker-only or
+ * combined node. A standalone node keeps the default of 1.
+ */
 function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const quorum = quorumConfigOf((key) => given.get(key));
   const isCombined = isCombinedNode(quorum);
@@ -94,7 +97,7 @@ function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<strin
   ]);
 }
 
-/** Checks one setting by itself. */
+/** Validates one setting in isolation. */
 function judge(entry: ConfigEntry, { isCombined }: { readonly isCombined: boolean }): Finding {
   const definition = brokerConfigTable.get(entry.key);
   const isKnown = definition !== undefined && !definition.dynamicOnly;
@@ -103,7 +106,7 @@ function judge(entry: ConfigEntry, { isCombined }: { readonly isCombined: boolea
   return judgeSetting(entry, isPassedOn ? { ...definition, state: "has-effect" } : definition);
 }
 
-/** A key that no table has: of one listener, or unknown. */
+/** Validates a key that is not a static broker key: either listener-prefixed or unknown. */
 function judgeOther(entry: ConfigEntry): Finding {
   const { key, source } = entry;
   const base = listenerConfigBase(key);
@@ -119,14 +122,14 @@ function judgeOther(entry: ConfigEntry): Finding {
   }
   const isServed = isListenerKey(base ?? "") || definition.state === "does-not-apply";
   if (isServed && key === key.toLowerCase()) return judgeSetting(entry, definition);
-  // Kafka passes over a prefix in capitals, and so leaves the listener without its protection.
+  // Kafka silently ignores an upper-case prefix, which can leave the listener unprotected.
   const problem = isServed
     ? `${key}: found capitals, expected ${key.toLowerCase()}.`
     : `Configuration ${key} cannot be set for one listener. Set ${base} for all of them.`;
   return { problem: { key, source, problem } };
 }
 
-/** Keys that may not both be set, or not with different values. */
+/** Returns errors for keys that are mutually exclusive or must have the same value. */
 function clashes(fixed: ReadonlyMap<string, string>): { keys: string[]; problem: string }[] {
   const found: { keys: string[]; problem: string }[] = [];
   const [nodeId, brokerId] = [fixed.get("node.id"), fixed.get("broker.id")];

@@ -16,7 +16,7 @@ test("the reference pages have one row for each key", () => {
   assert.deepEqual(keysOf(groupConfigsPage()).sort(), Object.keys(groupConfigs).sort());
 });
 
-test("a row of the reference says all that the table knows", () => {
+test("a reference row shows the key's type, default, range, state, broker key and description", () => {
   const row = topicConfigsPage()
     .split("\n")
     .find((line) => line.startsWith("| `retention.ms`"));
@@ -27,7 +27,7 @@ test("a row of the reference says all that the table knows", () => {
   );
 });
 
-test("a misspelt key is near to the one that was meant, a strange one to none", () => {
+test("nearestKey corrects a misspelt key and returns nothing for an unrelated one", () => {
   const keys = [...brokerConfigTable.keys()];
   assert.equal(nearestKey("num.partition", keys), "num.partitions");
   assert.equal(nearestKey("Log.Retention.Ms", keys), "log.retention.ms");

@@ -13,7 +13,7 @@ const brokerKeyColumn: ReferenceColumn<{ readonly brokerKey: string | null }> = 
   cell: ({ brokerKey }) => (brokerKey === null ? "" : `\`${brokerKey}\``),
 };
 
-/** `docs/reference/configs-broker.md`. */
+/** Renders `docs/reference/configs-broker.md`. */
 export function brokerConfigsPage(): string {
   const groups = brokerConfigGroups.flatMap(({ title, configs }) => [
     `## ${title}`,
@@ -34,7 +34,7 @@ export function brokerConfigsPage(): string {
   ]);
 }
 
-/** `docs/reference/configs-topic.md`. */
+/** Renders `docs/reference/configs-topic.md`. */
 export function topicConfigsPage(): string {
   return page([
     "# Topic configuration",
@@ -48,7 +48,7 @@ export function topicConfigsPage(): string {
   ]);
 }
 
-/** `docs/reference/configs-group.md`. */
+/** Renders `docs/reference/configs-group.md`. */
 export function groupConfigsPage(): string {
   return page([
     "# Group configuration",

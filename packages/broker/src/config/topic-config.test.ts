@@ -29,7 +29,7 @@ describe("the configuration of a topic", () => {
     assert.equal(type, "CreateTime");
   });
 
-  test("takes the nearest of override, broker, cluster, file and default", () => {
+  test("prefers the topic override, then the per-broker, cluster-wide and static values", () => {
     const all = layers({
       broker: "log.segment.bytes=2000000",
       clusterDefault: "log.segment.bytes=3000000",
@@ -43,7 +43,7 @@ describe("the configuration of a topic", () => {
     assert.equal(bytes(none, { ...all, broker: none, clusterDefault: none }), 4_000_000);
   });
 
-  test("follows the broker's keys in other units", () => {
+  test("converts broker keys that use other units", () => {
     const hours = layers({ fixed: "log.retention.hours=1 log.roll.hours=2" });
     const config = effectiveTopicConfig(none, hours);
     assert.equal(config.retentionMs, 3_600_000);
@@ -52,13 +52,13 @@ describe("the configuration of a topic", () => {
     assert.equal(effectiveTopicConfig(none, dynamic).retentionMs, 5);
   });
 
-  test("keeps the text of a long that no number holds", () => {
+  test("preserves the text of a long beyond the safe integer range", () => {
     const text = effectiveTopicText(none, emptyLayers, "flush.messages");
     assert.equal(text, "9223372036854775807");
   });
 
-  // Records of another Kafka may hold values that are invalid here. The data folder still opens.
-  test("is read from records without a refusal", () => {
+  // Apache Kafka may have stored values that Naru rejects. The data directory must still open.
+  test("ignores invalid and unknown stored overrides", () => {
     const overrides = new Map([
       ["cleanup.policy", "compact"],
       ["compression.type", "zstd"],
@@ -71,12 +71,12 @@ describe("the configuration of a topic", () => {
     assert.equal(config.retentionMs, 604_800_000);
   });
 
-  test("may have segments below the smallest segment.bytes by Kafka's undocumented key", () => {
+  test("allows segments below the minimum segment.bytes through internal.segment.bytes", () => {
     const small = new Map([["internal.segment.bytes", "100"]]);
     assert.equal(effectiveTopicConfig(small, emptyLayers).segmentBytes, 100);
   });
 
-  test("names the keys that follow from a broker key", () => {
+  test("maps a broker key to the topic keys that default to it", () => {
     assert.deepEqual(topicKeysOf("log.retention.ms"), ["retention.ms"]);
     assert.deepEqual(topicKeysOf("nonsense"), []);
   });

@@ -6,10 +6,10 @@ import { topicConfigs } from "./topic-configs.ts";
 /** A key of `topicConfigs`. */
 export type TopicConfigKey = keyof typeof topicConfigs;
 
-/** Every value of one topic after its overrides, the broker's layers and the defaults. */
+/** The effective configuration of a topic, from its overrides, the broker and the defaults. */
 export type TopicConfig = ConfigValues<typeof topicConfigs>;
 
-/** The text that holds for one key of a topic, as Kafka writes it. Reading never fails. */
+/** Returns the effective value of a topic key, in Kafka's string format. Never fails. */
 export function effectiveTopicText(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,
@@ -26,20 +26,20 @@ export function effectiveTopicText(
   return resolvedText(layers, brokerKey satisfies BrokerConfigKey) ?? definition.default;
 }
 
-/** The configuration a topic has now: its overrides over the broker's values for all topics. */
+/** Returns a topic's effective configuration: its overrides on top of the broker's defaults. */
 export function effectiveTopicConfig(
   overrides: ConfigTexts,
   layers: BrokerConfigLayers,
 ): TopicConfig {
   const values = toConfigValues(topicConfigs, (key) => effectiveTopicText(overrides, layers, key));
-  // Kafka's own tests cut segments smaller than segment.bytes allows with this undocumented key.
+  // Kafka's tests use this internal key to get segments below the minimum of segment.bytes.
   const internalBytes = Number(overrides.get("internal.segment.bytes"));
   return Number.isSafeInteger(internalBytes) && internalBytes > 0
     ? { ...values, segmentBytes: internalBytes }
     : values;
 }
 
-/** Topic keys whose value follows from a broker key, so that a change of it reaches open logs. */
+/** Returns the topic keys that default to a broker key, so that updates can reach open logs. */
 export function topicKeysOf(brokerKey: string): readonly TopicConfigKey[] {
   if (!brokerConfigTable.has(brokerKey)) return [];
   const keys = Object.keys(topicConfigs) as TopicConfigKey[];

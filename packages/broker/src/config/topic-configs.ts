@@ -2,7 +2,7 @@ import type { ConfigDefinition } from "@naru/config";
 
 import { topicCreationConfigs } from "./broker-configs/topics.ts";
 
-/** A topic's key, with the broker's key that applies when the topic does not override it. */
+/** The definition of a topic key, with the broker key that supplies its default. */
 export interface TopicConfigDefinition extends ConfigDefinition {
   readonly brokerKey: string | null;
 }

@@ -10,7 +10,7 @@ import {
 const errorsOf = (configs: Readonly<Record<string, string | null>>): readonly string[] =>
   validateTopicConfigs(new Map(Object.entries(configs)));
 
-describe("overrides of a topic", () => {
+describe("topic overrides", () => {
   test("are validated in Kafka's order", () => {
     const [first] = errorsOf({ "retention.ms": "soon", "segment.bytes": "7" });
     assert.match(first ?? "", /segment\.bytes/);
@@ -18,7 +18,7 @@ describe("overrides of a topic", () => {
     assert.deepEqual(validationOrder.toSorted(), keys.toSorted());
   });
 
-  test("are answered in Kafka's words when they are wrong", () => {
+  test("that are invalid are rejected with Kafka's error messages", () => {
     const cases: [Readonly<Record<string, string | null>>, string][] = [
       [
         { "segment.bytes": "1000" },
@@ -53,7 +53,7 @@ describe("overrides of a topic", () => {
     for (const [configs, expected] of cases) assert.deepEqual(errorsOf(configs), [expected]);
   });
 
-  test("are all reported, unknown names first", () => {
+  test("report all errors, starting with unknown keys", () => {
     const errors = errorsOf({ "retention.ms": "x", nonsense: "1", "segment.bytes": "1" });
     assert.deepEqual(
       errors.map((error) => error.split(" ")[0]),
@@ -62,13 +62,13 @@ describe("overrides of a topic", () => {
     assert.equal(errors[0], "Unknown topic config name: nonsense");
   });
 
-  test("that are not served yet are refused by name", () => {
+  test("with an unsupported value are rejected", () => {
     assert.deepEqual(errorsOf({ "compression.lz4.level": "3" }), [
       "Invalid value 3 for configuration compression.lz4.level: It is not supported yet. Supported values: 9",
     ]);
   });
 
-  test("that are not served stay while another key changes", () => {
+  test("with an existing unsupported value do not block changes to other keys", () => {
     const configs = new Map([
       ["compression.lz4.level", "3"],
       ["retention.ms", "5"],
@@ -76,7 +76,7 @@ describe("overrides of a topic", () => {
     assert.deepEqual(validateTopicConfigs(configs, ["retention.ms"]), []);
   });
 
-  test("that are right have no errors", () => {
+  test("that are valid produce no errors", () => {
     const right = {
       "retention.ms": " +5 ",
       "cleanup.policy": "compact,delete",

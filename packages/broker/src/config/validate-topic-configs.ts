@@ -1,12 +1,12 @@
 import { notServed, parseConfigValue, type ConfigDefinition } from "@naru/config";
 import { topicConfigs } from "./topic-configs.ts";
 
-/** The topic's keys by name, for those that look a name up which may not exist. */
+/** The topic key definitions as a map, for looking up names that may be unknown. */
 export const topicConfigTable: ReadonlyMap<string, ConfigDefinition> = new Map(
   Object.entries(topicConfigs),
 );
 
-/** Known to Kafka, undocumented, for its own tests; folders may hold it. */
+/** Undocumented topic keys that Kafka uses in its tests. A data directory may contain them. */
 export const internalTopicConfigs: ReadonlyMap<string, ConfigDefinition> = new Map([
   [
     "internal.segment.bytes",
@@ -25,7 +25,7 @@ const definitions: ReadonlyMap<string, ConfigDefinition> = new Map([
   ...internalTopicConfigs,
 ]);
 
-/** In the order in which Kafka defines the keys: of several wrong values it names the first. */
+/** The keys in Kafka's definition order, which determines the first error that Kafka reports. */
 export const validationOrder: readonly string[] = [
   "segment.bytes",
   "segment.ms",
@@ -68,11 +68,12 @@ export const validationOrder: readonly string[] = [
 ];
 
 /**
- * The errors in the overrides of a topic, with Kafka's messages and in its order: unknown names,
- * then each value in `validationOrder`, then rules over several keys. A response has the first one.
+ * Validates a topic's overrides and returns the errors, with Kafka's messages and in Kafka's order:
+ * unknown names, then each value in `validationOrder`, then cross-key checks. A response contains
+ * only the first error.
  *
- * Only `changed` keys may be refused because they are not served yet: a topic that came with such a
- * value keeps it while another key is altered.
+ * Only keys in `changed` are rejected as unsupported, so a topic that already has an unsupported
+ * value can still have its other keys altered.
  */
 export function validateTopicConfigs(
   configs: ReadonlyMap<string, string | null>,

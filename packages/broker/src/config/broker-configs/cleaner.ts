@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** The log cleaner: compaction. */
+/** Configuration keys for the log cleaner (compaction). */
 export const cleanerConfigs = {
   "log.cleaner.enable": {
     type: "boolean",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Fetch responses, fetch sessions and requests that wait. */
+/** Configuration keys for fetch responses, fetch sessions and delayed requests. */
 export const fetchConfigs = {
   "fetch.max.bytes": {
     type: "int",

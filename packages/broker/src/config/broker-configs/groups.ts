@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** The group coordinator and the offsets topic. */
+/** Configuration keys for the group coordinator and the offsets topic. */
 export const groupConfigs = {
   "group.coordinator.rebalance.protocols": {
     type: "list",

@@ -1,6 +1,8 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Who this node is, and how broker and controller know each other. */
+/**
+ * Configuration keys for the node's id and roles, the controller quorum and broker registration.
+ */
 export const identityConfigs = {
   "process.roles": {
     type: "list",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Keys that Kafka knows but leaves out of its documentation. */
+/** Internal configuration keys, which Kafka accepts but does not document. */
 export const internalConfigs = {
   "producer.id.expiration.check.interval.ms": {
     type: "int",

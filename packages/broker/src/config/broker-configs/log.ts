@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Where partitions lie and how their segments are cut. */
+/** Configuration keys for the data directory, log segments, indexes and timestamps. */
 export const logConfigs = {
   "log.dir": {
     type: "list",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** The log of cluster metadata. */
+/** Configuration keys for the cluster metadata log. */
 export const metadataConfigs = {
   "metadata.log.dir": {
     type: "string",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Java metrics and configuration providers. */
+/** Configuration keys for Java metrics and configuration providers. */
 export const metricConfigs = {
   "metric.reporters": {
     type: "list",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Keys that Kafka does not have. */
+/** Naru-specific configuration keys, which Kafka does not have. */
 export const naruConfigs = {
   "naru.acks.all.flush": {
     type: "string",

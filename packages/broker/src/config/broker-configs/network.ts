@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Where the broker listens, and what one client may take of it. */
+/** Configuration keys for listeners, sockets and connection limits. */
 export const networkConfigs = {
   listeners: {
     type: "list",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Quotas, throttles and their windows. */
+/** Configuration keys for quotas, throttles and their sampling windows. */
 export const quotaConfigs = {
   "quota.window.num": {
     type: "int",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Tiered storage. */
+/** Configuration keys for tiered storage. */
 export const remoteStorageConfigs = {
   "remote.log.storage.system.enable": {
     type: "boolean",

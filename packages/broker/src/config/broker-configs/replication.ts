@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Replication between brokers. */
+/** Configuration keys for replication between brokers. */
 export const replicationConfigs = {
   "num.replica.fetchers": {
     type: "int",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** When old segments go, and when new bytes reach the disk. */
+/** Configuration keys for log retention and for flushing to disk. */
 export const retentionConfigs = {
   "log.cleanup.policy": {
     type: "list",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** OAuth bearer tokens. */
+/** Configuration keys for SASL/OAUTHBEARER. */
 export const oauthConfigs = {
   "sasl.oauthbearer.token.endpoint.url": {
     type: "string",

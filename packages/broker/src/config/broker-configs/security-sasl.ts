@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** SASL, but for OAuth. */
+/** Configuration keys for SASL, except those specific to OAUTHBEARER. */
 export const saslConfigs = {
   "sasl.enabled.mechanisms": {
     type: "list",

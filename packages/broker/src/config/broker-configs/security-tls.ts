@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** TLS. */
+/** Configuration keys for TLS. */
 export const tlsConfigs = {
   "ssl.keystore.type": {
     type: "string",

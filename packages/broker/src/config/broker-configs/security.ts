@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Authorization, principals and delegation tokens. */
+/** Configuration keys for authorization, principals and delegation tokens. */
 export const securityConfigs = {
   "authorizer.class.name": {
     type: "string",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Share groups and their coordinator. */
+/** Configuration keys for share groups and the share coordinator. */
 export const shareConfigs = {
   "errors.deadletterqueue.auto.create.topics.enable": {
     type: "boolean",

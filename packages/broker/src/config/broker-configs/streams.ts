@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** Streams groups. */
+/** Configuration keys for streams groups. */
 export const streamsConfigs = {
   "group.streams.assignment.interval.ms": {
     type: "int",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** The thread pools of Kafka, most of which do not exist here. */
+/** Configuration keys for Kafka's thread pools, most of which Naru does not have. */
 export const threadConfigs = {
   "num.network.threads": {
     type: "int",

@@ -7,7 +7,7 @@ const lz4LevelsNotServed = Array.from({ length: LZ4_LEVEL_MAX }, (_, at) => `${a
   (level) => level !== LZ4_LEVEL_SERVED,
 );
 
-/** How topics come to be, and what they accept unless they say otherwise. */
+/** Configuration keys for topic creation and deletion, and broker-wide topic defaults. */
 export const topicCreationConfigs = {
   "auto.create.topics.enable": {
     type: "boolean",

@@ -1,6 +1,6 @@
 import type { ConfigDefinition } from "@naru/config";
 
-/** The transaction coordinator and its topic. */
+/** Configuration keys for the transaction coordinator and the transaction state topic. */
 export const transactionConfigs = {
   "transaction.max.timeout.ms": {
     type: "int",
