@@ -1,6 +1,6 @@
 /**
- * Producer ids in blocks. A block is committed before a broker gets it, so no id is given twice.
- * Ids that a broker has not used when it stops are never given.
+ * Allocates producer ids in blocks. A block is committed before the broker receives it, so no id is
+ * issued twice. Ids that are still unused when a broker stops are never reissued.
  */
 import { codeOf } from "@naru/protocol";
 import type {
@@ -10,10 +10,10 @@ import type {
 import { draftRecord } from "../metadata/metadata-record.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 
-/** Kafka's block. */
+/** The same block size as in Kafka. */
 const PRODUCER_IDS_PER_BLOCK = 1000;
 
-/** Gives a broker a block of producer ids of its own. */
+/** Allocates the next block of producer ids to a broker. */
 export function allocateProducerIds(
   { image }: ControllerView,
   { brokerId, brokerEpoch }: AllocateProducerIdsRequestDraft,

@@ -1,4 +1,4 @@
-/** CreateAcls and DeleteAcls (KIP-140), as the controller decides them. */
+/** The controller's handling of CreateAcls and DeleteAcls (KIP-140). */
 import { codeOf, randomUuid, type ApiError } from "@naru/protocol";
 import type {
   CreateAclsRequestDraft,
@@ -27,7 +27,7 @@ const tooMany: ApiError = {
   message: `One request can change at most ${RECORDS_PER_REQUEST_MAX} ACLs. Split the changes into smaller requests.`,
 };
 
-/** Adds ACLs. One that exists already succeeds, and is not written again. */
+/** Creates ACLs. Creating an existing ACL succeeds without writing a record. */
 export function createAcls(
   { image, random, caller }: ControllerView,
   { creations }: CreateAclsRequestDraft,
@@ -53,7 +53,7 @@ export function createAcls(
   return { records, response: { throttleTimeMs: 0, results } };
 }
 
-/** Removes the ACLs that match filters, and returns them. */
+/** Deletes the ACLs that match the filters and returns them. */
 export function deleteAcls(
   { image, caller }: ControllerView,
   { filters }: DeleteAclsRequestDraft,

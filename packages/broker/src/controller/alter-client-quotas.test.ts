@@ -36,7 +36,7 @@ function quotasOf(rig: ControllerRig): unknown[] {
     ]);
 }
 
-test("quotas are kept by entity, whatever the order of its parts, also through a snapshot", () => {
+test("quotas are stored per entity regardless of component order, and are included in snapshots", () => {
   const rig = new ControllerRig();
   alter(rig, { user: "ann", "client-id": "a" }, { producer_byte_rate: 5 });
   alter(rig, { "client-id": "a", user: "ann" }, { producer_byte_rate: 6, request_percentage: 0.5 });
@@ -51,7 +51,7 @@ test("quotas are kept by entity, whatever the order of its parts, also through a
   assert.equal(quotasOf(rig).length, 1);
 });
 
-test("one wrong value leaves an entity as it was, and unchanged values are not written", () => {
+test("one invalid value leaves the entity unchanged, and unchanged values are not written", () => {
   const rig = new ControllerRig();
   alter(rig, { user: "ann" }, { producer_byte_rate: 5 });
   const before = rig.nextOffset;
@@ -61,7 +61,7 @@ test("one wrong value leaves an entity as it was, and unchanged values are not w
   assert.equal(rig.nextOffset, before);
 });
 
-test("an ip entity may be the name of a host", () => {
+test("an ip entity accepts an IP address or a host name", () => {
   const rig = new ControllerRig();
   for (const ip of ["10.0.0.1", "::1", "fe80::1%eth0", "host-7.example.org", null]) {
     assert.equal(alter(rig, { ip }, { connection_creation_rate: 5 }), "NONE", String(ip));

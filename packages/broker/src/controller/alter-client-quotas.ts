@@ -1,6 +1,6 @@
 /**
- * AlterClientQuotas (KIP-546): what users, clients and addresses may use. All changes of an entity
- * are made, or none; values that do not change are not written.
+ * AlterClientQuotas (KIP-546): quotas for users, client ids and IP addresses. The changes to one
+ * entity are atomic. Unchanged values are not written.
  */
 import { codeOf, type ApiError } from "@naru/protocol";
 import type {
@@ -12,7 +12,7 @@ import type { QuotaEntity } from "../metadata/client-quotas-image.ts";
 import { draftRecord, type MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 
-/** The whole numbers that fit a type; "double" is any number. */
+/** The maximum value of each quota type. */
 const valuesMax = { int: 2 ** 31 - 1, long: 2 ** 63, double: Number.POSITIVE_INFINITY } as const;
 type QuotaType = keyof typeof valuesMax;
 
@@ -26,7 +26,7 @@ const addressQuotas: ReadonlyMap<string, QuotaType> = new Map([
   ["connection_creation_rate", "int"],
 ]);
 
-/** An address or the name of a host. Kafka also asks whether the name can be resolved. */
+/** Matches an IP address or a host name. Unlike Kafka, Naru does not check that it resolves. */
 const HOST = /^([a-z\d]([\w.-]*[a-z\d])?\.?|[\da-f.]*:[\da-f:.]+(%\w+)?)$/i;
 
 /** Sets and removes quotas. */
@@ -62,7 +62,7 @@ export function alterClientQuotas(
   return { records, response };
 }
 
-/** When an entity has two parts of one type the last one counts, as in Kafka. */
+/** Normalizes an entity. If it repeats an entity type, the last one wins, as in Kafka. */
 function entityOf({ entity }: EntityChange): QuotaEntity {
   const parts = new Map(entity.map(({ entityType, entityName }) => [entityType, entityName]));
   return [...parts]

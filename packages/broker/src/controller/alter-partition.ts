@@ -1,15 +1,15 @@
 /**
- * AlterPartition: the leader of a partition reports who is in sync; the controller writes it down.
+ * AlterPartition: a partition leader proposes a new ISR, and the controller commits it.
  *
- *   leader epoch      says who leads; an older one is of a leader that does not know it yet
- *   partition epoch   counts every change; a request that was made upon an older state is refused,
- *                     so that two changes on their way cannot undo each other
- *   broker epoch      says which life of a replica is meant: one that died and came back with less
- *                     must not be let in by what its earlier life had
+ *   leader epoch      fences a former leader that has not yet seen the leader change
+ *   partition epoch   increases with every change. A request based on older state is rejected, so
+ *                     that two in-flight changes cannot overwrite each other
+ *   broker epoch      identifies a replica's incarnation. A broker that restarted and lost data must
+ *                     not join the ISR based on the progress of its previous incarnation
  *
- * A replica on a broker that is fenced or shutting down cannot join the ISR, as it could not lead.
- * The response carries the state after the change, so that the leader need not wait for the
- * metadata.
+ * A replica on a fenced or shutting-down broker cannot join the ISR, because it could not become
+ * leader. The response contains the new partition state, so the leader does not have to wait for
+ * the metadata update.
  */
 import type { ErrorName } from "@naru/protocol";
 import { codeOf } from "@naru/protocol";
@@ -30,15 +30,13 @@ import { partitionChange, partitionChangeRecord } from "./partition-change.ts";
 type PartitionRequest = AlterPartitionRequestPartitionDataDraft;
 type PartitionResponse = AlterPartitionResponsePartitionData;
 
-/** A member of the new ISR. The broker epoch -1 stands for any. */
+/** A member of the proposed ISR. A broker epoch of -1 matches any epoch. */
 interface WantedReplica {
   readonly brokerId: number;
   readonly brokerEpoch: number;
 }
 
-/**
- * Changes the ISR of partitions as their leader reports it, or notes that the leader has recovered.
- */
+/** Applies the ISR and leader recovery state that a leader proposes for its partitions. */
 export function alterPartition(
   view: ControllerView,
   request: AlterPartitionRequestDraft,
@@ -103,7 +101,7 @@ function alterOne(
   };
 }
 
-/** Version 2 has broker ids, version 3 also the epoch of each broker. */
+/** Reads the proposed ISR. Version 2 has only broker ids, and version 3 adds broker epochs. */
 function wantedIsr(wanted: PartitionRequest): readonly WantedReplica[] {
   const { newIsr = [], newIsrWithEpochs = [] } = wanted;
   if (newIsrWithEpochs.length > 0) {
@@ -112,7 +110,10 @@ function wantedIsr(wanted: PartitionRequest): readonly WantedReplica[] {
   return newIsr.map((brokerId) => ({ brokerId, brokerEpoch: -1 }));
 }
 
-/** In Kafka's order: which error a leader gets decides whether it waits, retries or gives up. */
+/**
+ * Validates in Kafka's order, because the error determines whether the leader waits, retries or
+ * abandons the change.
+ */
 function errorOf(
   view: ControllerView,
   leaderId: number,
@@ -125,7 +126,7 @@ function errorOf(
   const { partition, wanted } = at;
   const isAhead =
     wanted.leaderEpoch > partition.leaderEpoch || wanted.partitionEpoch > partition.partitionEpoch;
-  // The leader has metadata of a newer controller than this one.
+  // The leader has seen metadata from a newer controller.
   if (isAhead) return "NOT_CONTROLLER";
   if (wanted.leaderEpoch < partition.leaderEpoch) return "FENCED_LEADER_EPOCH";
   if (leaderId !== partition.leader) return "INVALID_REQUEST";

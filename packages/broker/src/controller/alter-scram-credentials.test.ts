@@ -6,7 +6,7 @@ import { recordsOf } from "../metadata/image-records.ts";
 import { alterScramCredentials } from "./alter-scram-credentials.ts";
 import { ControllerRig } from "./controller-rig.test.ts";
 
-/** The example of RFC 7677: user "user", password "pencil". */
+/** The example from RFC 7677: user "user", password "pencil". */
 const pencil = {
   name: "user",
   mechanism: 1,
@@ -20,17 +20,17 @@ const pencil = {
 
 const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString("base64");
 
-test("a credential holds the keys that verify a login, and not the password", () => {
+test("a credential stores the SCRAM stored key and server key, not the password", () => {
   const rig = new ControllerRig();
   rig.run((view) => alterScramCredentials(view, { deletions: [], upsertions: [pencil] }));
   const [kept] = rig.image.scramCredentials.of("user");
   assert.equal(base64(kept!.storedKey), "WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY=");
   assert.equal(base64(kept!.serverKey), "wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU=");
   const types = [...recordsOf(rig.image)].map(({ type }) => type);
-  assert.ok(types.includes("UserScramCredentialRecord"), "a snapshot has it");
+  assert.ok(types.includes("UserScramCredentialRecord"), "snapshots include the credential");
 });
 
-test("a refused user does not affect others, and a user that is named twice is refused", () => {
+test("a rejected user does not affect the others, and a user listed twice is rejected", () => {
   const rig = new ControllerRig();
   const bob = { ...pencil, name: "bob" };
   rig.run((view) => alterScramCredentials(view, { deletions: [], upsertions: [pencil, bob] }));

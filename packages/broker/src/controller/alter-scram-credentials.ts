@@ -1,6 +1,6 @@
 /**
- * AlterUserScramCredentials (KIP-554). The request carries a password as the client has salted it.
- * Two keys are made from it and written (RFC 5802); nobody can log in with them:
+ * AlterUserScramCredentials (KIP-554). The client sends a salted password. The controller stores
+ * only two keys derived from it (RFC 5802), which are not enough to authenticate as the user:
  *
  *   ClientKey = HMAC(salted password, "Client Key")   StoredKey = H(ClientKey)
  *   ServerKey = HMAC(salted password, "Server Key")
@@ -18,7 +18,7 @@ import { scramDigests } from "../metadata/scram-credentials-image.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 
 /**
- * The minimum of RFC 7677 and the maximum of Kafka: a login costs the broker as much as the client.
+ * The minimum is from RFC 7677 and the maximum is Kafka's. They bound the cost of authentication.
  */
 const ITERATIONS_MIN = 4_096;
 const ITERATIONS_MAX = 16_384;
@@ -78,10 +78,10 @@ function upserted(crypto: Crypto, upsertion: Upsertion): Outcome {
   return scramCredentialRecord(crypto, upsertion);
 }
 
-/** A user's salted password, for a mechanism that exists. */
+/** A user's salted password for a supported SCRAM mechanism. */
 export type ScramUpsertion = Upsertion;
 
-/** The record with the keys of a salted password. */
+/** Creates the credential record, with the keys derived from the salted password. */
 export function scramCredentialRecord(
   crypto: Crypto,
   upsertion: ScramUpsertion,

@@ -10,8 +10,9 @@ import { isOnlineDirectory } from "./directories.ts";
 import { partitionChange, partitionChangeRecord } from "./partition-change.ts";
 
 /**
- * AssignReplicasToDirs (KIP-858): a broker says in which directories its replicas are. A replica
- * leads only from a directory that its broker has registered, so a new disk needs this.
+ * Handles AssignReplicasToDirs (KIP-858), in which a broker reports the log directory of each
+ * replica. A replica can become leader only if its directory is registered, so a broker must send
+ * this request after a disk replacement.
  */
 export function assignReplicasToDirs(
   view: ControllerView,

@@ -13,11 +13,11 @@ import { scramDigests } from "../metadata/scram-credentials-image.ts";
 import { namedAcl, nameOfCode } from "../security/acl-codes.ts";
 import type { AuditedChange } from "../security/guard.ts";
 
-/** Describes something as it is in an image; undefined when the image does not have it. */
+/** Returns a resource's state in an image, or undefined if the resource does not exist. */
 type Describe = (image: MetadataImage) => unknown;
 type Subject = readonly [what: string, name: string, describe: Describe];
 
-/** The changes that records have made, for the audit file. They hold no secret. */
+/** Yields the audit log entries for a list of metadata records. The entries contain no secrets. */
 export function* auditedChanges(
   drafts: readonly MetadataRecordDraft[],
   { before, after }: { readonly before: MetadataImage; readonly after: MetadataImage },

@@ -1,14 +1,16 @@
 /**
- * What the coming and going of a broker does to partitions, as records.
+ * Generates the partition changes that follow from a broker's state change.
  *
- *   goes (fenced, leaving, unregistered)   out of each ISR, and somebody else leads
- *   comes (unfenced)                       leads partitions without a leader; into an ISR it
- *                                          comes when the leader asks for it (AlterPartition)
- *   came back from an unclean stop         with ELR on also out of the ELR: it may have less than
- *                                          it acknowledged
+ *   fenced, shutting down   the broker leaves every ISR, and its partitions elect new leaders
+ *   or unregistered
+ *   unfenced                the broker can become leader of leaderless partitions. It rejoins other
+ *                           ISRs when their leaders request it (AlterPartition)
+ *   restarted after an      with ELR enabled, the broker also leaves the ELR, because it may have
+ *   unclean shutdown        lost records that it acknowledged
  *
- * The records of one change are one operation: no reader sees a broker half gone. Partitions come
- * before the fencing and after the unfencing, so that none is led by a fenced broker in between.
+ * The records of one change are committed atomically, so readers never see a partial change.
+ * Partition changes precede a fencing record and follow an unfencing record, so a fenced broker is
+ * never a leader.
  */
 import { isActive } from "../metadata/brokers-image.ts";
 import { elrEnabled } from "../metadata/features-image.ts";
@@ -24,11 +26,11 @@ import type { ElectionRules } from "./partition-change.ts";
 import { partitionChange, partitionChangeRecord } from "./partition-change.ts";
 import { isOnlineDirectory } from "./directories.ts";
 
-/** -1 unfences, 1 fences: Kafka's numbers in BrokerRegistrationChangeRecord. */
+/** The values of the `fenced` field in BrokerRegistrationChangeRecord. */
 const UNFENCE = -1;
 const FENCE = 1;
 
-/** Whether the broker leads any partition. */
+/** Returns whether the broker is the leader of any partition. */
 export function hasLeaderships(image: MetadataImage, brokerId: number): boolean {
   for (const topic of image.topics.all()) {
     for (const partition of topic.partitions.values()) {
@@ -39,8 +41,8 @@ export function hasLeaderships(image: MetadataImage, brokerId: number): boolean 
 }
 
 /**
- * Fences a broker whose session has expired, or that asked for it, after taking it out of every ISR
- * and leadership.
+ * Returns the records that remove a broker from every ISR and leadership and then fence it. Used
+ * when its session expires or it requests fencing.
  */
 export function fenceRecords(view: ControllerView, brokerId: number): MetadataRecordDraft[] {
   return [
@@ -49,7 +51,7 @@ export function fenceRecords(view: ControllerView, brokerId: number): MetadataRe
   ];
 }
 
-/** Unfences a broker. It then leads the partitions without a leader that it may lead. */
+/** Returns the records that unfence a broker and elect it for eligible leaderless partitions. */
 export function unfenceRecords(view: ControllerView, brokerId: number): MetadataRecordDraft[] {
   return [
     registrationChange(view, brokerId, { fenced: UNFENCE }),
@@ -58,8 +60,8 @@ export function unfenceRecords(view: ControllerView, brokerId: number): Metadata
 }
 
 /**
- * Begins a broker's controlled shutdown: other brokers take over its leaderships while it still
- * serves.
+ * Returns the records that start a controlled shutdown. Leadership moves to other brokers while the
+ * broker is still running.
  */
 export function controlledShutdownRecords(
   view: ControllerView,
@@ -73,8 +75,9 @@ export function controlledShutdownRecords(
 }
 
 /**
- * Fences the earlier incarnation of a broker that registers again. After an unclean shutdown it may
- * lack acknowledged records, so with ELR on it also leaves ISR and ELR.
+ * Returns the partition changes for the previous incarnation of a broker that registers again. It
+ * leaves every ISR. After an unclean shutdown it may have lost acknowledged records, so it also
+ * leaves the ELR.
  */
 export function newIncarnationRecords(
   view: ControllerView,
@@ -143,7 +146,7 @@ function isTouched(partition: PartitionImage, transition: BrokerTransition): boo
   return partition.isr.includes(id) || partition.elr.includes(id);
 }
 
-/** The rules by which a leader of the partition is elected. */
+/** Returns the leader election rules for a partition, given a pending broker transition. */
 export function electionRules(
   view: Pick<ControllerView, "image" | "config">,
   { topic, partition }: { readonly topic: TopicImage; readonly partition: PartitionImage },
@@ -159,7 +162,7 @@ export function electionRules(
       isOnlineDirectory(brokers.get(replica), partition, replica),
     elrEnabled: elrEnabled(features),
     uncleanElection: topicConfigText(view, topic.name, "unclean.leader.election.enable") === "true",
-    // min.insync.replicas counts as the number of replicas at most.
+    // The effective min.insync.replicas is capped at the replication factor.
     minIsr: Math.min(minIsr, partition.replicas.length),
   };
 }

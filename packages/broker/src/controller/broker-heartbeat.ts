@@ -1,13 +1,13 @@
 /**
- * The states of a broker in the controller. Heartbeats move it on, and so does their absence.
+ * The controller's state machine for a broker, driven by heartbeats and session timeouts.
  *
  *   registered -> FENCED -> UNFENCED -> CONTROLLED_SHUTDOWN -> SHUTDOWN_NOW
  *                   ^           |
- *                   +-----------+  silent for broker.session.timeout.ms, or asked for it
+ *                   +-----------+  no heartbeat for broker.session.timeout.ms, or on request
  *
- * A broker is unfenced once it has replayed the metadata up to its own registration: before that it
- * would not know its topics. A broker that shuts down first gives up its leaderships and waits
- * until the other brokers have replayed that, so that clients find the new leaders when it goes.
+ * A broker is unfenced once it has replayed the metadata up to its own registration, so that it
+ * knows its topics. In a controlled shutdown, its leaderships move first. It then waits until the
+ * other brokers have replayed those changes, so that clients can find the new leaders.
  */
 import { codeOf } from "@naru/protocol";
 import type {
@@ -31,7 +31,7 @@ import {
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { cordonRecords } from "./cordons.ts";
 
-/** The states of a broker, each with the states it may be entered from. */
+/** The broker states, each with its valid previous states. */
 export const enteredFrom = {
   FENCED: ["FENCED", "UNFENCED"],
   UNFENCED: ["FENCED", "UNFENCED"],
@@ -41,8 +41,8 @@ export const enteredFrom = {
 export type BrokerState = keyof typeof enteredFrom;
 
 /**
- * Handles a heartbeat: the broker reports its metadata offset and the state that it wants, and
- * learns which one it has.
+ * Handles a heartbeat. The request contains the broker's metadata offset and desired state, and the
+ * response contains its resulting state.
  */
 export function brokerHeartbeat(
   view: ControllerView,
@@ -99,7 +99,9 @@ function nextState(
   return !wantFence && isCaughtUp ? "UNFENCED" : "FENCED";
 }
 
-/** A broker may stop once it leads no partition, and the other brokers have replayed that. */
+/**
+ * A broker may stop once it leads no partitions and the others have replayed the leader changes.
+ */
 function nextOfUnfenced(
   { image, sessions }: ControllerView,
   { brokerId, wantFence, wantShutDown }: BrokerHeartbeatRequestDraft,
@@ -126,18 +128,18 @@ function recordsFor(
       return controlledShutdownRecords(view, brokerId);
     case "FENCED":
     case "SHUTDOWN_NOW":
-      // A broker that is fenced already may stop without another record.
+      // A broker that is already fenced needs no further record.
       return view.image.brokers.get(brokerId)?.fenced === true ? [] : fenceRecords(view, brokerId);
   }
 }
 
-/** Fences one broker whose session has expired. The next call sees its effects. */
+/** Fences one broker whose session has expired. Call it repeatedly to fence all of them. */
 export function fenceExpired(view: ControllerView): ControllerStep<number | undefined> {
   const expired = view.sessions.expired(view.image, view.nowMs);
   return { records: expired === undefined ? [] : fenceRecords(view, expired), response: expired };
 }
 
-/** Fences a broker whose process has evidently ended, unless it has registered anew since. */
+/** Fences a broker whose process has exited, unless the broker has since registered again. */
 export function fenceEnded(
   view: ControllerView,
   { brokerId, brokerEpoch }: { readonly brokerId: number; readonly brokerEpoch: number },

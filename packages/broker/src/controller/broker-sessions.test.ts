@@ -3,12 +3,12 @@ import { test } from "node:test";
 import { codeOf } from "@naru/protocol";
 import { rigWith } from "./placement-rig.test.ts";
 
-test("after a power cut of all, a broker need not wait for the session of its earlier life", () => {
+test("after a controller restart, a broker can register again once its old connection is known to be lost", () => {
   const rig = rigWith([1, 2]);
-  assert.equal(rig.register(2), -codeOf("DUPLICATE_BROKER_REGISTRATION"), "the other one lives");
-  // The controller has started again, too, and nobody is connected to it.
+  assert.equal(rig.register(2), -codeOf("DUPLICATE_BROKER_REGISTRATION"), "the old session is alive");
+  // The controller has also restarted, and no broker is connected to it.
   rig.sessions.begin(rig.image, rig.nowMs, rig.config.nodeId);
-  assert.equal(rig.register(2), -codeOf("DUPLICATE_BROKER_REGISTRATION"), "it may live");
+  assert.equal(rig.register(2), -codeOf("DUPLICATE_BROKER_REGISTRATION"), "it may be alive");
   rig.sessions.lost(2);
   assert.ok(rig.register(2) > 0);
 });

@@ -1,8 +1,8 @@
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 
-/** The state of a broker that is not in the metadata. It is lost when the controller stops. */
+/** The controller's in-memory state for a broker. It is not persisted in the metadata log. */
 interface BrokerSession {
-  /** The process that last registered, also if a full disk has taken its registration back. */
+  /** The last incarnation to register, even if a full disk rolled back its registration. */
   incarnationId: string | undefined;
   lastContactMs: number;
   /** The metadata offset up to which the broker has replayed. */
@@ -10,17 +10,17 @@ interface BrokerSession {
   /** The offset of its registration in the metadata log. */
   registeredAtOffset: number;
   /**
-   * The offset that the other brokers must have replayed before this one may shut down; -1 while it
-   * does not want to.
+   * The offset that the other brokers must replay before this broker may shut down, or -1 if it is
+   * not shutting down.
    */
   controlledShutdownOffset: number;
-  /** The connection of its heartbeats has ended, and no heartbeat has come since. */
+  /** Whether the heartbeat connection has closed, with no heartbeat since. */
   isLost: boolean;
 }
 
 /**
- * The sessions of brokers. An unfenced broker without a heartbeat for the session timeout is
- * fenced.
+ * Tracks broker sessions. An unfenced broker is fenced if it sends no heartbeat within the session
+ * timeout.
  */
 export class BrokerSessions {
   readonly #timeoutMs: number;
@@ -31,10 +31,10 @@ export class BrokerSessions {
   }
 
   /**
-   * Called when this controller begins to lead. Every unfenced broker has a whole session timeout
-   * for its next heartbeat, except the one inside this process. Its earlier incarnation ended with
-   * the process that held the folder's lock, so waiting for its session would only delay the start
-   * after a kill -9.
+   * Called when this controller becomes active. Gives every broker a full session timeout to send
+   * its next heartbeat, except the broker in this process. That broker's previous incarnation
+   * exited with the process that held the data directory lock, so waiting for its session to expire
+   * would only delay startup after a kill -9.
    */
   begin(image: MetadataImage, nowMs: number, ownBrokerId: number): void {
     for (const broker of image.brokers.values()) {
@@ -65,14 +65,14 @@ export class BrokerSessions {
     session.metadataOffset = metadataOffset;
   }
 
-  /** Extends the sessions by a time in which this process could not receive heartbeats. */
+  /** Extends all sessions by a period in which this process could not receive heartbeats. */
   paused({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }): void {
     for (const session of this.#sessions.values()) {
       session.lastContactMs = Math.min(toMs, session.lastContactMs + Math.max(0, toMs - fromMs));
     }
   }
 
-  /** The connection of its heartbeats has ended. */
+  /** Records that the broker's heartbeat connection has closed. */
   lost(id: number): void {
     const session = this.#sessions.get(id);
     if (session !== undefined) session.isLost = true;
@@ -90,15 +90,12 @@ export class BrokerSessions {
     this.#sessions.delete(id);
   }
 
-  /**
-   * The offset of the broker's registration; undefined when it registered with an earlier
-   * controller.
-   */
+  /** Returns the offset of the broker's registration, or undefined if it has no session. */
   registeredAtOffset(id: number): number | undefined {
     return this.#sessions.get(id)?.registeredAtOffset;
   }
 
-  /** Only unfenced brokers have a session that can expire. */
+  /** Returns whether the broker is unfenced and its session has not expired. */
   isAlive(image: MetadataImage, id: number, nowMs: number): boolean {
     const session = this.#sessions.get(id);
     const fenced = image.brokers.get(id)?.fenced ?? true;
@@ -113,7 +110,8 @@ export class BrokerSessions {
   }
 
   /**
-   * Whether all other brokers have replayed the records by which this one gave up its leaderships.
+   * Returns whether all other active brokers have replayed the records that moved this broker's
+   * leaderships.
    */
   mayLeave(image: MetadataImage, id: number): boolean {
     const from = this.#sessions.get(id)?.controlledShutdownOffset ?? -1;
@@ -125,14 +123,14 @@ export class BrokerSessions {
     return true;
   }
 
-  /** The unfenced broker whose session expired first; undefined when none has expired. */
+  /** Returns the unfenced broker whose session expired first, or undefined if there is none. */
   expired(image: MetadataImage, nowMs: number): number | undefined {
     const oldest = this.#oldest(image);
     if (oldest === undefined || oldest.expiresAtMs >= nowMs) return undefined;
     return oldest.id;
   }
 
-  /** When the next session may expire; undefined when no broker is unfenced. */
+  /** Returns the earliest session expiry time, or undefined if no broker is unfenced. */
   nextExpiryMs(image: MetadataImage): number | undefined {
     return this.#oldest(image)?.expiresAtMs;
   }

@@ -13,7 +13,7 @@ import type { ControllerLog } from "./controller-log.ts";
 import { METADATA_BATCH_BYTES_MAX, recordBytesAtMost } from "./controller-log.ts";
 import type { ControllerStep } from "./controller-step.ts";
 
-/** The most bytes of waiting operations that are written as one batch. */
+/** Maximum size of the queued operations that are combined into one batch. */
 const GROUP_BYTES_MAX = 4_194_304;
 
 const OPERATION_BYTES_MAX = METADATA_BATCH_BYTES_MAX - BATCH_HEADER_BYTES;
@@ -37,16 +37,16 @@ export interface CommitQueueOptions {
 }
 
 /**
- * Runs operations one after the other, and commits many of them at a time.
+ * Applies controller operations in order and commits them in groups.
  *
  *   step 1 -> records -> replayed into the working image -+
- *   step 2 (sees step 1) -> records -> replayed ----------+- end of turn: one batch, one sync
+ *   step 2 (sees step 1) -> records -> replayed ----------+- end of tick: one batch, one sync
  *                                                         v
- *                       listeners hear of step 1, step 1 is answered, then step 2 ...
+ *                       step 1 is published to listeners and gets its response, then step 2 ...
  *
- * What is answered is committed. A response without records waits for those before it, too: it may
- * speak of what they did. When the disk is full all that wait are refused, and the working image
- * goes back to what is committed.
+ * A response is returned only after its records are committed. A response without records also
+ * waits for earlier operations, because it may reflect their changes. If the disk is full, all
+ * queued operations fail and the working image is reset to the committed image.
  */
 export class CommitQueue {
   readonly #options: CommitQueueOptions;
@@ -70,7 +70,7 @@ export class CommitQueue {
     return this.#committed;
   }
 
-  /** The image with all operations, also those that are not committed yet. */
+  /** The image with all operations applied, including uncommitted ones. */
   get workingImage(): MetadataImage {
     return this.#replay.image;
   }
@@ -106,13 +106,13 @@ export class CommitQueue {
     });
   }
 
-  /** Resolves when nothing waits to be committed. */
+  /** Resolves when no operation is queued or being written. */
   idle(): Promise<void> {
     if (this.#queue.length === 0 && !this.#isWriting) return Promise.resolve();
     return new Promise((resolve) => this.#idle.push(resolve));
   }
 
-  /** Records are replayed from their bytes, exactly as at the next start. */
+  /** Applies records to the working image from their encoded form, exactly as a restart would. */
   #stage(values: readonly Uint8Array[]): MetadataDelta | undefined {
     if (values.length === 0) return undefined;
     this.#nextOffset += values.length;
@@ -160,7 +160,7 @@ export class CommitQueue {
     }
   }
 
-  /** Later operations saw the refused one, so they are refused, too. */
+  /** Fails a group and all later operations, which were computed from its changes. */
   #refuse(group: readonly Pending[]): void {
     this.#replay = new MetadataReplay(this.#committed);
     this.#nextOffset = this.#options.log.endOffset;

@@ -25,22 +25,22 @@ import { registerBroker } from "./register-broker.ts";
 import { unregisterController } from "./unregister-controller.ts";
 import { updateFeatures } from "./update-features.ts";
 
-/** What the controller does with one kind of request. */
+/** Defines how the controller handles one request type. */
 export interface ControllerApi<RequestDraft, Response> {
-  /** The permissions that its sender needs. */
+  /** The ACL permissions that the request requires. */
   readonly needs: readonly Need<RequestDraft>[];
-  /** Decides which records are appended, and the response once they are committed. */
+  /** Computes the records to append and the response to send once they are committed. */
   readonly rule: (view: ControllerView, request: RequestDraft) => ControllerStep<Response>;
-  /** The response when the whole request is refused, or its records could not be committed. */
+  /** Builds the response for a request that is rejected as a whole or fails to commit. */
   readonly notCommitted: (request: RequestDraft, failure: CommitFailure) => Response;
   /**
-   * Whether a client's response waits until its broker has applied the change, so that a client can
-   * produce to a topic as soon as it is created.
+   * Whether the broker delays the response until it has applied the change, so that a client can,
+   * for example, produce to a topic as soon as it is created.
    */
   readonly isPublished: boolean;
 }
 
-/** Why nothing was committed, in the fields that most responses have. */
+/** The error fields, common to most responses, for a request that committed nothing. */
 export interface CommitFailure {
   readonly errorCode: number;
   readonly errorMessage: string;
@@ -59,7 +59,7 @@ const configNeeds = [
   inHandler("ALTER_CONFIGS", "CLUSTER", "for brokers and loggers"),
 ];
 
-/** Every request that the controller serves: a call without a row does not compile. */
+/** The handler of every controller request. The type requires an entry for each call. */
 const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
   registerBroker: {
     needs: [onCluster("CLUSTER_ACTION")],
@@ -281,17 +281,20 @@ const byKey = new Map(
   ]),
 );
 
-/** The row of a call; throws for one that is not for the controller. */
+/** Returns the handler of a call. Throws if the call is not a controller request. */
 export function controllerApiOf<RequestDraft, Response>({
   api,
 }: ApiCall<RequestDraft, Response>): ControllerApi<RequestDraft, Response> {
   const found = byKey.get(api.key);
   if (found === undefined) throw new Error(`${api.name} is not a controller request.`);
-  // The table ties each call to its row; TypeScript loses that in the map.
+  // The table's type matches each call to its handler, but the map erases that relation.
   return found as unknown as ControllerApi<RequestDraft, Response>;
 }
 
-/** The needs of a request that a broker forwards unchecked: the controller checks them. */
+/**
+ * Returns the required permissions of a forwarded request, marked so that the broker skips them.
+ * The controller authorizes the request.
+ */
 export function checkedByController<RequestDraft, Response>(
   call: ApiCall<RequestDraft, Response>,
 ): Need<unknown>[] {
@@ -300,7 +303,7 @@ export function checkedByController<RequestDraft, Response>(
   );
 }
 
-/** The response to a request whose records were not written. */
+/** Returns the error fields for a request whose records could not be written. */
 export function commitFailure(error: ErrorName): CommitFailure {
   const errorMessage =
     error === "RECORD_LIST_TOO_LARGE"

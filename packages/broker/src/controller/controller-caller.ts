@@ -4,24 +4,24 @@ import type { ClientQuotas } from "../security/client-quotas.ts";
 import type { Guard } from "../security/guard.ts";
 import type { RequestOrigin } from "./controller-channel.ts";
 
-/** The first version of each API that knows THROTTLING_QUOTA_EXCEEDED (KIP-599). */
+/** The first version of each API that supports THROTTLING_QUOTA_EXCEEDED (KIP-599). */
 const strictSince: Readonly<Record<string, number>> = {
   CreateTopics: 6,
   DeleteTopics: 5,
   CreatePartitions: 3,
 };
 
-/** The sender of one request to the controller: its permissions, and its mutation quota. */
+/** The sender of a controller request, with its permissions and controller mutation quota. */
 export class ControllerCaller implements Caller {
   readonly access: Access;
   readonly apiName: string;
   readonly hasAuthorizer: boolean;
-  /** For the response: how long the sender's mutation quota stays overdrawn. */
+  /** The throttle time for the response, from the sender's mutation quota. */
   throttleTimeMs = 0;
   readonly #quotas: ClientQuotas;
   readonly #origin: RequestOrigin | undefined;
 
-  /** Without an origin the sender is this very node, which may do everything. */
+  /** A request without an origin comes from this node and has full access. */
   constructor(guard: Guard, apiName = "", origin?: RequestOrigin) {
     this.access =
       origin === undefined ? fullAccess : guard.accessOf(origin.principal, origin.clientHost);
@@ -31,7 +31,10 @@ export class ControllerCaller implements Caller {
     this.#origin = origin;
   }
 
-  /** Counts partitions to create or delete, or refuses them. Old clients are only delayed. */
+  /**
+   * Charges created or deleted partitions to the mutation quota. Returns an error if the quota is
+   * already exceeded. Older request versions are only throttled, never rejected.
+   */
   mutate(partitionCount: number, nowMs: number): ApiError | undefined {
     const origin = this.#origin;
     if (origin === undefined) return undefined;

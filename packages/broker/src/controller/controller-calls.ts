@@ -25,7 +25,7 @@ import * as controllerRemoval from "@naru/protocol/messages/unregister-controlle
 import * as features from "@naru/protocol/messages/update-features";
 
 /**
- * The requests that brokers send to the controller: their own, and those that they forward for
+ * The requests that brokers send to the controller, either on their own behalf or forwarded for
  * clients.
  */
 export const controllerCalls = {

@@ -7,17 +7,20 @@ export interface RequestOrigin {
   readonly principal: string;
   readonly clientHost: string;
   readonly clientId: string | null;
-  /** The version in which the client sent this request; undefined when the broker made it up. */
+  /** The API version that the client used. Undefined if the broker generated the request. */
   readonly apiVersion?: number;
 }
 
-/** A broker's access to the controller: Kafka's own requests, and the metadata that it commits. */
+/**
+ * A broker's interface to the controller, for sending requests and receiving committed metadata.
+ */
 export interface ControllerChannel {
   /**
-   * Sends one of `controllerCalls`. The response comes once its changes are committed and every
-   * subscriber has got them. `origin` is left out for the broker's own requests.
+   * Sends one of `controllerCalls`. Resolves once the changes are committed and delivered to all
+   * subscribers. Omit `origin` for the broker's own requests.
    *
-   * Rejects only when no controller can be reached or it has failed: an error code is a response.
+   * Rejects only if the controller is unreachable or has failed. Protocol errors are returned in
+   * the response.
    */
   request<RequestDraft, Response>(
     call: ApiCall<RequestDraft, Response>,
@@ -26,10 +29,10 @@ export interface ControllerChannel {
   ): Promise<Response>;
 
   /**
-   * Subscribes to the committed metadata: at once the whole image, as a change from an empty one,
-   * then every commit in order. Returns a function that ends the subscription.
+   * Subscribes to committed metadata. The listener immediately receives the whole image, as a delta
+   * from the empty image, and then every commit in order. Returns a function that unsubscribes.
    */
   subscribe(listener: (delta: MetadataDelta) => void): () => void;
-  /** The newest committed image. */
+  /** The latest committed image. */
   readonly image: MetadataImage;
 }

@@ -1,8 +1,8 @@
 /**
- * IncrementalAlterConfigs and AlterConfigs, as the controller decides them. All changes of a
- * resource are made, or none; values that do not change are not written. The controller validates
- * what every record must fulfil. A broker checks its own configuration before, as only it knows its
- * properties file.
+ * The controller's handling of IncrementalAlterConfigs and AlterConfigs. The changes to one
+ * resource are atomic. Unchanged values are not written. The controller applies the validation that
+ * all records must pass. A broker validates changes to its own configuration before forwarding
+ * them, because only the broker has its static configuration.
  */
 import { codeOf, type ApiError } from "@naru/protocol";
 import type {
@@ -35,15 +35,15 @@ import { layersOf } from "./controller-step.ts";
 import { invalidTopicName } from "./topic-names.ts";
 import { cordonRefusal } from "./cordons.ts";
 
-/** One resource of a request, with the result of its own changes. */
+/** One resource of a request, with a function that computes the result of its changes. */
 interface ResourceChange {
   readonly resource: ConfigResource;
   readonly outcome: (view: ControllerView) => AlterResult | ApiError;
 }
 
 /**
- * Sets, removes, appends and subtracts single values. A refused resource does not affect the
- * others.
+ * Handles IncrementalAlterConfigs, which sets, deletes, appends to or subtracts from individual
+ * values. A rejected resource does not affect the others.
  */
 export function incrementalAlterConfigs(
   view: ControllerView,
@@ -72,7 +72,7 @@ export function incrementalAlterConfigs(
   return alterAll(view, changes, { validateOnly: request.validateOnly });
 }
 
-/** AlterConfigs, the older request: its values replace the whole configuration of a resource. */
+/** Handles the legacy AlterConfigs request, which replaces a resource's whole configuration. */
 export function replaceConfigs(
   view: ControllerView,
   request: AlterConfigsRequestDraft,
@@ -137,7 +137,7 @@ function alterResource(
     return alter.group({ groupId: name, current, layers: layersOf(view) });
   }
   if (type !== configResourceTypes.BROKER) return typeRefusal(type);
-  // The layers of the named broker, which need not be the controller's own.
+  // Use the named broker's dynamic configuration. It may not be the controller's own node.
   const layers = { ...layersOf(view), broker: image.configs.of(type, name) };
   const result = alter.broker(layers, name === "" ? "clusterDefault" : "broker");
   if (result.error !== undefined) return result;
@@ -155,7 +155,10 @@ function typeRefusal(type: number): ApiError {
   return { error: "INVALID_REQUEST", message };
 }
 
-/** With ELR on, controller and leaders must agree on one min.insync.replicas (KIP-966). */
+/**
+ * With ELR enabled, the controller and all leaders must use the same min.insync.replicas (KIP-966),
+ * so it cannot be set per broker or removed from the cluster-wide defaults.
+ */
 function minIsrRefusal(
   { image }: ControllerView,
   broker: string,

@@ -1,10 +1,8 @@
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 
-/**
- * The metadata log of a controller that is the only voter: a record that was appended is committed.
- */
+/** The metadata log of a single-voter controller. A record is committed once it is appended. */
 export interface ControllerLog {
-  /** The metadata when the log was opened. */
+  /** The metadata image at the time the log was opened. */
   readonly image: MetadataImage;
   readonly epoch: number;
   readonly endOffset: number;
@@ -12,13 +10,14 @@ export interface ControllerLog {
     readonly kraftVersion: number;
     readonly voters: readonly Voter[] | undefined;
   };
-  /** Begins an epoch of this node's own. */
+  /** Starts a new epoch with this node as leader. */
   lead(): Promise<void>;
   /**
-   * Writes framed records as one batch, all or none. Rejects when the log can no longer be trusted.
+   * Appends encoded records atomically, as one batch. Rejects if the state of the log is unknown
+   * after an error.
    */
   append(values: readonly Uint8Array[]): Promise<"committed" | "disk-full">;
-  /** Writes a snapshot of a committed image when it is time. */
+  /** Writes a snapshot of a committed image if one is due. */
   snapshotWhenDue(image: MetadataImage): Promise<void>;
 }
 
@@ -32,10 +31,10 @@ interface Voter {
   }[];
 }
 
-/** The largest batch that Kafka reads from the metadata log. */
+/** Maximum size of a metadata log batch that Kafka can read. */
 export const METADATA_BATCH_BYTES_MAX = 8_388_608;
 
-/** An upper bound of the bytes that a value takes in a batch. */
+/** Returns an upper bound on the size of a value as a record in a batch. */
 export function recordBytesAtMost(value: Uint8Array): number {
   return value.length + 32;
 }

@@ -26,7 +26,9 @@ const SESSION_TIMEOUT_MS = 9000;
 
 const { crypto } = simulatedRuntime({ seed: "rig" });
 
-/** The pure controller with a log in memory: every step is replayed from its bytes at once. */
+/**
+ * Runs controller operations against an in-memory log. Each step is encoded and replayed at once.
+ */
 export class ControllerRig {
   readonly #replay = new MetadataReplay(emptyImage);
   readonly #random = new SimulatedRandom("rig");
@@ -91,7 +93,7 @@ export class ControllerRig {
     return result;
   }
 
-  /** Registers a broker and returns its epoch. Each call is another incarnation. */
+  /** Registers a new incarnation of a broker. Returns its epoch, or the negated error code. */
   register(
     brokerId: number,
     options: { previousBrokerEpoch?: number; rack?: string } = {},

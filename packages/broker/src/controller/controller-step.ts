@@ -8,7 +8,7 @@ import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import type { BrokerSessions } from "./broker-sessions.ts";
 import type { ControllerCaller } from "./controller-caller.ts";
 
-/** The settings of the controller that are not in the metadata. */
+/** The controller settings that are not stored in the metadata. */
 export interface ControllerConfig {
   readonly nodeId: number;
   readonly clusterId: string;
@@ -16,26 +16,26 @@ export interface ControllerConfig {
   readonly sessionTimeoutMs: number;
   /** `delete.topic.enable` */
   readonly deleteTopicEnable: boolean;
-  /** `num.partitions` and `default.replication.factor`, for topics that do not say. */
+  /** `num.partitions` and `default.replication.factor`, used if a request omits them. */
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
   /** Whether the data directory ignores letter case, as on macOS and Windows by default. */
   readonly isCaseInsensitive?: boolean;
-  /** The controller's own static settings: file and flags. */
+  /** The controller's static configuration, from the file and flags. */
   readonly fixedConfigs: ConfigTexts;
-  /** The quorum's state, as the data folder has it. */
+  /** The `kraft.version` stored in the data directory. */
   readonly kraftVersion: number;
 }
 
 /**
- * The state that an operation of the controller sees. The image includes earlier operations that
- * are not committed yet; their responses wait for the same commit.
+ * The state that a controller operation reads. The image includes earlier uncommitted operations,
+ * so the operation's response must wait until those are committed.
  */
 export interface ControllerView {
   readonly image: MetadataImage;
   /** The offset that the first record of this operation will have. */
   readonly nextOffset: number;
-  /** Monotonic. */
+  /** The current time on the monotonic clock. */
   readonly nowMs: number;
   readonly config: ControllerConfig;
   readonly sessions: BrokerSessions;
@@ -45,12 +45,12 @@ export interface ControllerView {
   readonly caller: ControllerCaller;
 }
 
-/** The quorum of one: this node, which leads it. */
+/** The state of a single-voter quorum, in which this node is the leader. */
 export interface SingleVoter {
   readonly nodeId: number;
   readonly directoryId: string;
   readonly epoch: number;
-  /** Records are committed once they are synced, so the high watermark is the end of the log. */
+  /** The log end offset, which is also the high watermark: a synced record is committed. */
   readonly endOffset: number;
   readonly listeners: readonly {
     readonly name: string;
@@ -61,18 +61,18 @@ export interface SingleVoter {
 }
 
 /**
- * The outcome of an operation: the records are appended, all or none, then replayed; the response
- * is sent once they are committed. An operation changes nothing itself but the brokers' sessions.
+ * The result of a controller operation. The records are appended atomically and replayed, and the
+ * response is sent once they are committed. The operation itself mutates only broker sessions.
  */
 export interface ControllerStep<Response> {
   readonly records: readonly MetadataRecordDraft[];
   readonly response: Response;
 }
 
-/** The most records that one request of a client may create; Kafka's limit. */
+/** Maximum number of records that one client request may generate, as in Kafka. */
 export const RECORDS_PER_REQUEST_MAX = 10_000;
 
-/** The broker's configuration layers below a topic's overrides, as the controller knows them. */
+/** Returns the controller's broker configuration layers, which supply the topic defaults. */
 export function layersOf(view: Pick<ControllerView, "image" | "config">): BrokerConfigLayers {
   const { image, config } = view;
   return {
@@ -82,7 +82,7 @@ export function layersOf(view: Pick<ControllerView, "image" | "config">): Broker
   };
 }
 
-/** The value that holds for one key of a topic. */
+/** Returns the effective value of a topic configuration key. */
 export function topicConfigText(
   view: Pick<ControllerView, "image" | "config">,
   topic: string,

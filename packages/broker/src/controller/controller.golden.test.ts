@@ -12,8 +12,8 @@ import { createTopics } from "./create-topics.ts";
 import { deleteTopics } from "./delete-topics.ts";
 import { updateFeatures } from "./update-features.ts";
 
-// Conversations with the controller: a command, "----", then the response and the records that were
-// written, by short names. UPDATE_GOLDEN=1 writes them anew.
+// Golden tests of the controller. Each block has commands, a "----" line, and the expected
+// responses and records in short form. Set UPDATE_GOLDEN=1 to regenerate the files.
 const folder = new URL("./testdata/", import.meta.url);
 
 type Options = Readonly<Record<string, string>>;
@@ -33,7 +33,7 @@ function numbers(text: string | undefined): number[] {
   return text === undefined || text === "" ? [] : text.split(",").map(Number);
 }
 
-/** The response in lines, then what the step wrote. */
+/** Runs a step and returns its formatted response, followed by the records it wrote. */
 function run<Response>(
   rig: ControllerRig,
   step: (view: ControllerView) => ControllerStep<Response>,
@@ -205,12 +205,12 @@ function perform(rig: ControllerRig, line: string): string[] {
       .map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)]),
   );
   const command = commands[name];
-  assert.ok(command !== undefined, `no command is called ${name}`);
+  assert.ok(command !== undefined, `unknown command: ${name}`);
   return command(rig, words, options);
 }
 
 for (const file of readdirSync(folder)) {
-  test(`conversation: ${file}`, () => {
+  test(`golden script: ${file}`, () => {
     const text = readFileSync(new URL(file, folder), "utf8");
     const rig = new ControllerRig();
     const blocks = text.split(/\n{2,}/).filter((block) => block.trim() !== "");

@@ -90,7 +90,7 @@ function administer(rig: ControllerRig, operation: Operation): void {
   }
 }
 
-/** The contents of an image, as data that can be compared. */
+/** Returns the contents of an image as comparable data. */
 function told(image: MetadataImage): unknown {
   return [...recordsOf(image)].map((record) => [record.type, record.version, record.record]);
 }
@@ -102,7 +102,7 @@ function performed(history: readonly Operation[]): ControllerRig {
   return rig;
 }
 
-test("replaying any prefix of the log gives the image that was live there", () => {
+test("replaying any prefix of the log reproduces the image at that offset", () => {
   fc.assert(
     fc.property(operations, (history) => {
       const replay = new MetadataReplay(emptyImage);
@@ -118,7 +118,7 @@ test("replaying any prefix of the log gives the image that was live there", () =
   );
 });
 
-test("an image is the same after it was written as a snapshot and read again", () => {
+test("an image is unchanged by a round trip through a snapshot", () => {
   fc.assert(
     fc.property(operations, (history) => {
       const { image } = performed(history);
@@ -132,7 +132,7 @@ test("an image is the same after it was written as a snapshot and read again", (
   );
 });
 
-test("the deltas of a history, applied to what a listener knows, lead to the live image", () => {
+test("a listener that applies every delta ends up with the partitions of the final image", () => {
   fc.assert(
     fc.property(operations, (history) => {
       const known = new Map<string, string>();
@@ -161,7 +161,7 @@ test("the deltas of a history, applied to what a listener knows, lead to the liv
   );
 });
 
-test("a leader is always active, a replica, and in the ISR; only ELR lets an ISR be empty", () => {
+test("a leader is always an active replica in the ISR, and the ISR is empty only with an ELR or no leader", () => {
   fc.assert(
     fc.property(operations, (history) => {
       const rig = performed(history);

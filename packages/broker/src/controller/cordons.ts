@@ -1,13 +1,14 @@
 /**
- * Cordoned directories (KIP-1066). `cordoned.log.dirs` names paths, which only their broker knows.
- * It reports their ids in its heartbeats, and the controller notes them in its registration.
+ * Cordoned log directories (KIP-1066). `cordoned.log.dirs` lists paths, which only the broker can
+ * map to directory ids. The broker reports the ids in its heartbeats, and the controller stores
+ * them in the broker's registration.
  */
 import type { BrokerImage } from "../metadata/brokers-image.ts";
 import { METADATA_VERSION_CORDONS, metadataVersionName } from "../metadata/feature-levels.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import { draftRecord, type MetadataRecordDraft } from "../metadata/metadata-record.ts";
 
-/** The record for the directories that a heartbeat reports, when they have changed. */
+/** Returns the record that stores a heartbeat's cordoned directories, if they have changed. */
 export function cordonRecords(
   { features }: MetadataImage,
   { id, epoch, cordonedDirectories }: BrokerImage,
@@ -19,7 +20,7 @@ export function cordonRecords(
   return [draftRecord("BrokerRegistrationChangeRecord", 3, change)];
 }
 
-/** Kafka's refusal of `cordoned.log.dirs` in a cluster whose metadata cannot hold it. */
+/** Returns Kafka's error if `cordoned.log.dirs` is set and metadata.version is too low for it. */
 export function cordonRefusal(
   { features }: MetadataImage,
   updates: readonly { readonly name: string; readonly value: string | null }[],

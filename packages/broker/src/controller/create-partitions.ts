@@ -1,7 +1,7 @@
 /**
- * CreatePartitions, as the controller decides it. Partitions are only ever added: removing one
- * would lose its records. New partitions have as many replicas as partition 0 has now, also while
- * the topic is being reassigned.
+ * The controller's handling of CreatePartitions. The partition count can only increase, because
+ * removing a partition would lose its records. New partitions get the current replica count of
+ * partition 0, even during a reassignment.
  */
 import { codeOf, type ApiError } from "@naru/protocol";
 import type {
@@ -70,7 +70,7 @@ export function createPartitions(
 /** Kafka has no message for this error. */
 const unknownTopic: ApiError = { error: "UNKNOWN_TOPIC_OR_PARTITION", message: null };
 
-/** Kafka returns UNKNOWN_SERVER_ERROR here. This is its message for new topics. */
+/** Kafka returns UNKNOWN_SERVER_ERROR here. Naru reuses Kafka's CreateTopics error instead. */
 const tooManyPartitions: ApiError = {
   error: "POLICY_VIOLATION",
   message: "Excessively large number of partitions per request.",

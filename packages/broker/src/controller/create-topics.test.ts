@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { ControllerRig } from "./controller-rig.test.ts";
 import { createTopics } from "./create-topics.ts";
 
-test("the response has each value as it was written, also of undocumented keys", () => {
+test("the response returns each config value as the client sent it, including undocumented keys", () => {
   const rig = new ControllerRig();
   rig.register(1);
   rig.beat(1);

@@ -1,12 +1,12 @@
 /**
- * CreateTopics, as the controller decides it.
+ * The controller's handling of CreateTopics. Validation has two levels:
  *
- *   the request   more than 10,000 partitions, or records: everything is refused, no topic is made
- *   each topic    its name, a topic of that name, one that collides ('a.b' and 'a_b' are one
- *                 metric), its configuration, its replicas: the first that is wrong is the response
+ *   request   more than 10,000 partitions or records: all topics are rejected
+ *   topic     an existing topic, an invalid name, a colliding name ('a.b' and 'a_b' have the same
+ *             metric name), the configuration, the replicas. The first error is returned
  *
- * The order and the words are Kafka's: its clients and their users read them. `validateOnly` goes
- * the whole way, and then nothing is written.
+ * The order of the checks and the messages match Kafka, because clients and users depend on them.
+ * `validateOnly` runs all checks but writes nothing.
  */
 import { ZERO_UUID, codeOf, randomUuid, type ApiError } from "@naru/protocol";
 import type {
@@ -38,21 +38,21 @@ import { collidingTopic, invalidTopicName, topicIgnoringCase } from "./topic-nam
 type TopicDraft = CreateTopicsRequestCreatableTopicDraft;
 type TopicResult = CreateTopicsResponseCreatableTopicResult;
 
-/** The topics of a request that were accepted so far. */
+/** The topics of a request that have been accepted so far. */
 interface Accepted {
   readonly records: MetadataRecordDraft[];
-  /** Their names, by the same in lower case. */
+  /** The topic names, keyed by their lower-case form. */
   readonly names: Map<string, string>;
-  /** Their described configurations, by their overrides. Most topics of a request share one. */
+  /** Caches described configurations by overrides, which most topics of a request share. */
   readonly descriptions: Map<string, TopicResult["configs"]>;
 }
 
-/** The metadata log is no topic in the metadata, so its name has a check of its own. */
+/** The metadata log's topic name. It is not in the topics image, so it needs its own check. */
 export const CLUSTER_METADATA_TOPIC = "__cluster_metadata";
 
 /**
- * Creates topics, with Kafka's messages and its order of checks. A refused topic does not affect
- * the others.
+ * Creates topics, with Kafka's validation order and messages. A rejected topic does not affect the
+ * others.
  */
 export function createTopics(
   view: ControllerView,
@@ -97,7 +97,7 @@ export function createTopics(
   };
 }
 
-/** Topics and configurations take a record each, so a topic with 10,000 partitions is refused. */
+/** Topics and configs also count as records, so even 10,000 partitions exceed the limit. */
 function tooManyRecords(name: string): TopicResult {
   const message = "Unable to perform excessively large batch operation.";
   return failed(name, { error: "POLICY_VIOLATION", message });
@@ -108,7 +108,7 @@ function partitionCount({ config }: ControllerView, topic: TopicDraft): number {
   return topic.numPartitions === -1 ? config.defaultPartitions : Math.max(0, topic.numPartitions);
 }
 
-/** The error in a topic's name or configuration; undefined when there is none. */
+/** Validates a topic's name and configuration. Returns the first error, or undefined. */
 function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | undefined {
   const { name } = topic;
   if (name === CLUSTER_METADATA_TOPIC) {
@@ -149,8 +149,9 @@ function caseCollision(
 }
 
 /**
- * Kafka sets this value on `__transaction_state`. It has no effect on the topics of coordinators,
- * whose records are never compressed.
+ * Returns the keys whose values must be supported. Omits `compression.type=uncompressed` on
+ * internal topics, which Kafka sets on `__transaction_state`. It has no effect there, because
+ * coordinators never compress their records.
  */
 function valuesToServe({ name, configs }: TopicDraft): string[] {
   const asOthers = configs.filter(
@@ -164,7 +165,7 @@ function valuesToServe({ name, configs }: TopicDraft): string[] {
   return asOthers.map((config) => config.name);
 }
 
-/** The last of several values for a key counts. */
+/** Returns the topic's overrides. If a key is repeated, the last value wins. */
 function configsOf(topic: TopicDraft): Map<string, string> {
   return new Map(topic.configs.map(({ name, value }) => [name, value ?? ""]));
 }
@@ -220,7 +221,7 @@ function created(
   { records, names, descriptions }: Accepted,
 ): TopicResult {
   const { name } = topic;
-  // Brokers create internal topics in their own name, and must not be held up by a default quota.
+  // Brokers create internal topics as themselves, and a default quota must not delay that.
   const throttled = isInternalTopic(name)
     ? undefined
     : view.caller.mutate(assignment.length, view.nowMs);
@@ -233,7 +234,7 @@ function created(
     const resource = { resourceType: configResourceTypes.TOPIC, resourceName: name };
     records.push(draftRecord("ConfigRecord", 0, { ...resource, name: key, value }));
   }
-  // Added one by one: push(...records) fails with too many arguments, and there may be 10,000.
+  // Avoids push(...records), which fails with too many arguments. There may be 10,000 records.
   for (const record of newPartitionRecords(view.image, topicId, { first: 0, assignment })) {
     records.push(record);
   }

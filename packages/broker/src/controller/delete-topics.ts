@@ -1,7 +1,8 @@
 /**
- * DeleteTopics, as the controller decides it. One RemoveTopicRecord takes the topic, its partitions
- * and its configurations out of the image; brokers then remove the logs. A topic of the same name
- * that is created afterwards has another id, and so never meets what is left of the old one.
+ * The controller's handling of DeleteTopics. One RemoveTopicRecord removes the topic, its
+ * partitions and its configuration from the image, and the brokers then delete the logs. A topic
+ * recreated with the same name gets a new id, so it is never confused with leftovers of the old
+ * one.
  */
 import { ZERO_UUID, codeOf, type ApiError } from "@naru/protocol";
 import type {
@@ -15,13 +16,13 @@ import { authorizationErrors, mayOnClusterOrTopic } from "../security/access.ts"
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { repeatedIn } from "./repeated.ts";
 
-/** A topic as a request names it: by name, or by id with the name null. */
+/** A topic in a request, identified by name, or by id if the name is null. */
 interface Named {
   readonly name: string | null;
   readonly topicId: string;
 }
 
-/** Deletes topics by name or by id. A refused topic does not affect the others. */
+/** Deletes topics by name or by id. A rejected topic does not affect the others. */
 export function deleteTopics(
   view: ControllerView,
   request: DeleteTopicsRequestDraft,
@@ -35,7 +36,7 @@ export function deleteTopics(
   const answered = new Set<string>();
   const deleted = new Set<string>();
   for (const topic of named) {
-    // A topic that is named twice has one result, with an error.
+    // A topic that is listed twice gets a single error result.
     const key = topic.name === null ? `id ${topic.topicId}` : `name ${topic.name}`;
     const isRepeated =
       topic.name === null ? repeatedIds.has(topic.topicId) : repeatedNames.has(topic.name);
@@ -48,7 +49,7 @@ export function deleteTopics(
       continue;
     }
     responses.push({ ...found, errorCode: codeOf("NONE"), errorMessage: null });
-    // A topic that is named by name and by id is deleted once.
+    // A topic that is listed by both name and id is deleted once.
     if (deleted.has(found.topicId)) continue;
     deleted.add(found.topicId);
     records.push(draftRecord("RemoveTopicRecord", 0, { topicId: found.topicId }));
@@ -56,7 +57,7 @@ export function deleteTopics(
   return { records, response: { throttleTimeMs: view.caller.throttleTimeMs, responses } };
 }
 
-/** Versions up to 5 have a list of names, later ones a list of either. */
+/** Returns the requested topics. Versions up to 5 list names, and later ones list names or ids. */
 function namedIn(request: DeleteTopicsRequestDraft): Named[] {
   const { topics = [], topicNames = [] } = request;
   return [
@@ -70,7 +71,7 @@ function duplicate({ name }: Named): ApiError {
   return { error: "INVALID_REQUEST", message: `Duplicate topic ${what}.` };
 }
 
-/** The topic to delete, or the error with what its sender may learn of the topic. */
+/** The topic to delete, or an error with the topic details that the caller is allowed to see. */
 type Finding = { readonly name: string; readonly topicId: string } | (ApiError & Partial<Named>);
 
 function find(view: ControllerView, named: Named): Finding {
@@ -83,7 +84,7 @@ function find(view: ControllerView, named: Named): Finding {
   if (name === null)
     return { error: "UNKNOWN_TOPIC_ID", message: "This server does not host this topic ID." };
   const isAllowed = mayOnClusterOrTopic(caller, "DELETE", name);
-  // Without DESCRIBE the sender learns neither the name of an id, nor whether a name exists.
+  // Without DESCRIBE permission, reveal neither the name for an id nor whether a name exists.
   if (!isAllowed && !caller.access.allows("DESCRIBE", "TOPIC", name))
     return authorizationErrors.TOPIC;
   if (topic === undefined) {

@@ -25,12 +25,12 @@ function describe(...asked: readonly Asked[]): string {
   return [...said, `${response.nodes.length} nodes`].join(" ");
 }
 
-test("the quorum is described when a request names its partition alone", () => {
+test("the quorum is described if the request names only the metadata partition", () => {
   assert.equal(describe(["__cluster_metadata", 0]), "0: 1 nodes");
 });
 
-// Apache Kafka 4.3.1 answers like this.
-test("any other request is answered like one for partitions that do not exist", () => {
+// The expected responses match Apache Kafka 4.3.1.
+test("any other request gets UNKNOWN_TOPIC_OR_PARTITION for each partition, and no nodes", () => {
   const unknown = "3:This server does not host this topic-partition.";
   assert.equal(describe(), "0 nodes");
   assert.equal(describe(["__cluster_metadata"]), "0 nodes");

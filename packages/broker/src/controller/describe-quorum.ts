@@ -1,6 +1,6 @@
 /**
- * DescribeQuorum and ListPartitionReassignments, answered from the image. In a quorum of one the
- * voter is always caught up.
+ * Handlers for DescribeQuorum, voter changes and ListPartitionReassignments. None writes records.
+ * The only voter of a single-voter quorum is always caught up.
  */
 import { codeOf } from "@naru/protocol";
 import type { AddRaftVoterResponse } from "@naru/protocol/messages/add-raft-voter";
@@ -15,7 +15,7 @@ import type {
 import type { ControllerStep, ControllerView, SingleVoter } from "./controller-step.ts";
 import { CLUSTER_METADATA_TOPIC } from "./create-topics.ts";
 
-/** The state of the quorum, which is this node alone. */
+/** Describes the quorum, which consists of this node only. */
 export function describeQuorum(
   view: Pick<ControllerView, "voter">,
   request: DescribeQuorumRequestDraft,
@@ -44,8 +44,8 @@ export function describeQuorum(
 }
 
 /**
- * Like Kafka, the response has the one partition of the metadata log when the request names nothing
- * else, and no partition otherwise.
+ * Returns whether the request names exactly the metadata partition. As in Kafka, the quorum is
+ * described only in that case.
  */
 function asksForTheQuorum({ topics }: DescribeQuorumRequestDraft): boolean {
   const [topic] = topics;
@@ -94,7 +94,7 @@ function unknownPartition(partitionIndex: number): QuorumPartition {
   };
 }
 
-/** AddRaftVoter and RemoveRaftVoter get the error that a quorum of static voters gives. */
+/** Rejects AddRaftVoter and RemoveRaftVoter with the error code of a static Kafka quorum. */
 export function refuseVoterChange(): ControllerStep<AddRaftVoterResponse> {
   const errorMessage =
     "Naru's built-in controller is the only voter of its quorum. To add or remove voters, " +
@@ -103,7 +103,7 @@ export function refuseVoterChange(): ControllerStep<AddRaftVoterResponse> {
   return { records: [], response: { throttleTimeMs: 0, errorCode, errorMessage } };
 }
 
-/** The partitions that are being reassigned. */
+/** Lists the partitions with a reassignment in progress. */
 export function listPartitionReassignments(
   { image }: ControllerView,
   request: ListPartitionReassignmentsRequestDraft,

@@ -3,8 +3,8 @@ import type { BrokerImage } from "../metadata/brokers-image.ts";
 import { LOST_DIRECTORY, type PartitionImage } from "../metadata/partition-image.ts";
 
 /**
- * Kafka's reserved directory ids (KIP-858). As 128-bit numbers they are 0, 1 and 2; all up to 99
- * are reserved.
+ * Kafka's special directory ids (KIP-858), which are 0, 1 and 2 as 128-bit numbers. All ids below
+ * 100 are reserved.
  */
 export const directoryIds = {
   MIGRATING: ZERO_UUID,
@@ -12,20 +12,20 @@ export const directoryIds = {
   LOST: LOST_DIRECTORY,
 } as const;
 
-/** Whether an id is one of the first hundred, which no directory may have. */
+/** Returns whether a directory id is one of the 100 reserved ids. */
 export function isReservedDirectory(id: string): boolean {
   const bytes = Buffer.from(id, "base64url");
   return bytes.subarray(0, 15).every((byte) => byte === 0) && (bytes[15] ?? 0) < 100;
 }
 
-/** The directory of a new replica, when its broker has only one. */
+/** Returns the directory id for a new replica: the broker's only directory, or a special id. */
 export function defaultDirectory(broker: BrokerImage | undefined): string {
   const [first, ...more] = broker?.directories ?? [];
   if (first === undefined) return directoryIds.MIGRATING;
   return more.length === 0 ? first : directoryIds.UNASSIGNED;
 }
 
-/** Whether the directory of a replica is online on its broker. Only then may the replica lead. */
+/** Returns whether a replica's directory is online, which is required to become leader. */
 export function isOnlineDirectory(
   broker: BrokerImage | undefined,
   partition: PartitionImage,

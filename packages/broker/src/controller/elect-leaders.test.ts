@@ -18,7 +18,7 @@ function elect(rig: ControllerRig, electionType: number): string {
   return errorByCode(replicaElectionResults[0]!.partitionResult[0]!.errorCode);
 }
 
-/** The leader reports who is in sync with it. */
+/** Sends an AlterPartition request with a new ISR on behalf of the leader. */
 function reportIsr(rig: ControllerRig, newIsr: number[]): void {
   const topic = rig.image.topics.byName("orders")!;
   const { leader, leaderEpoch, partitionEpoch } = topic.partitions.get(0)!;
@@ -32,7 +32,7 @@ function reportIsr(rig: ControllerRig, newIsr: number[]): void {
   );
 }
 
-test("the preferred replica leads again once it is in sync", () => {
+test("a preferred election succeeds once the preferred replica is back in the ISR", () => {
   const rig = rigWith([1, 2]);
   assert.equal(elect(rig, PREFERRED), "ELECTION_NOT_NEEDED");
   rig.beat(1, { wantFence: true });
@@ -44,7 +44,7 @@ test("the preferred replica leads again once it is in sync", () => {
   assert.equal(placeOf(rig), "1 of 1,2, isr 1,2");
 });
 
-test("an unclean election lets any active replica lead a partition without a leader", () => {
+test("an unclean election makes any active replica the leader of a leaderless partition", () => {
   const rig = rigWith([1, 2]);
   rig.beat(2, { wantFence: true });
   assert.equal(elect(rig, UNCLEAN), "ELECTION_NOT_NEEDED", "broker 1 leads");
@@ -56,7 +56,7 @@ test("an unclean election lets any active replica lead a partition without a lea
   assert.equal(placeOf(rig), "2 of 1,2, isr 2");
 });
 
-test("an election over all partitions leaves out those that needed none", () => {
+test("an election for all partitions omits those that need no election from the response", () => {
   const rig = rigWith([1]);
   const all = { electionType: PREFERRED, topicPartitions: null };
   const { replicaElectionResults } = rig.run((view) => electLeaders(view, all));

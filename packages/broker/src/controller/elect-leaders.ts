@@ -15,12 +15,12 @@ import { partitionChange, partitionChangeRecord } from "./partition-change.ts";
 
 export type ElectionType = "PREFERRED" | "UNCLEAN";
 
-/** As the request numbers them. */
+/** The election types, indexed by their wire values. */
 const electionTypes: readonly ElectionType[] = ["PREFERRED", "UNCLEAN"];
 
 /**
- * Elects leaders on a client's request: the preferred ones (the first replicas), or an unclean
- * election, in which any active replica may lead a partition without a leader (KIP-460).
+ * Handles ElectLeaders (KIP-460). A preferred election moves leadership to the first replica. An
+ * unclean election lets any active replica become leader of a leaderless partition.
  */
 export function electLeaders(
   view: ControllerView,
@@ -51,7 +51,7 @@ export function electLeaders(
   return { records, response: { throttleTimeMs: 0, errorCode, replicaElectionResults } };
 }
 
-/** Elects one leader, if that is due and can be done; the record of it comes to `records`. */
+/** Elects a leader for one partition if needed and possible. Appends the change to `records`. */
 export function electLeader(
   view: ControllerView,
   at: {
@@ -100,7 +100,7 @@ export function electLeader(
       };
 }
 
-/** Elects any active replica. One that its broker has taken offline is the last resort. */
+/** Elects any active replica. A replica in a lost directory is chosen only as a last resort. */
 function uncleanElection(
   view: ControllerView,
   topic: TopicImage,

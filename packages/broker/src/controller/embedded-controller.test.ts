@@ -13,7 +13,7 @@ import { EmbeddedController } from "./embedded-controller.ts";
 
 const DIRECTORY = "sZ0bUBZpSUyqy2OsNa__QQ";
 
-/** A metadata log in memory that counts its batches; each takes a millisecond. */
+/** An in-memory metadata log that records its batch sizes. Each append takes one millisecond. */
 class MemoryLog implements ControllerLog {
   readonly #sim: SimulatedRuntime;
   readonly image = emptyImage;
@@ -78,7 +78,7 @@ async function started(seed: number): Promise<World> {
   return { sim, log, controller, failures };
 }
 
-/** Registers broker 1 and unfences it; its epoch. */
+/** Registers and unfences broker 1. Returns its broker epoch. */
 async function up({ sim, controller }: World): Promise<number> {
   const { brokerEpoch } = await sim.run(
     controller.request(controllerCalls.registerBroker, {
@@ -109,7 +109,7 @@ async function create(controller: EmbeddedController, name: string): Promise<str
 }
 
 suite("the embedded controller", () => {
-  test("commits the requests of one turn as one batch, and each sees those before it", async () => {
+  test("commits the requests of one tick as one batch, and each request sees the earlier ones", async () => {
     const world = await started(1);
     await up(world);
     const before = world.log.batches.length;
@@ -121,7 +121,7 @@ suite("the embedded controller", () => {
     assert.deepEqual(world.log.batches.slice(before), [4]);
   });
 
-  test("tells listeners first the whole image, then each commit, before it answers", async () => {
+  test("sends a subscriber the whole image first, and then each commit before its response", async () => {
     const world = await started(2);
     await up(world);
     await world.sim.run(create(world.controller, "early"));
@@ -135,7 +135,7 @@ suite("the embedded controller", () => {
     assert.deepEqual(told, ["early", "late", "answered"]);
   });
 
-  test("fences a broker that is silent for the session time-out, and not before", async () => {
+  test("fences a broker after the session timeout without a heartbeat, and not earlier", async () => {
     const world = await started(3);
     const brokerEpoch = await up(world);
     await world.sim.clock.advance(6000);
@@ -147,7 +147,7 @@ suite("the embedded controller", () => {
     assert.equal(await world.sim.run(beat(world.controller, brokerEpoch)), true);
   });
 
-  test("on a full disk refuses all waiting requests, drops their changes, and goes on", async () => {
+  test("fails and rolls back all queued requests when the disk is full, then recovers", async () => {
     const world = await started(4);
     await up(world);
     world.log.next = "disk-full";
@@ -161,7 +161,7 @@ suite("the embedded controller", () => {
     assert.deepEqual(world.failures, []);
   });
 
-  test("refuses a request whose records do not fit into one batch, and goes on", async () => {
+  test("rejects a request whose records exceed one batch, and keeps handling other requests", async () => {
     const world = await started(6);
     await up(world);
     const configs = Array.from({ length: 300 }, (_, at) => ({

@@ -29,23 +29,24 @@ export interface EmbeddedControllerOptions {
   readonly directoryId: string;
   readonly config: Omit<ControllerConfig, "kraftVersion">;
   readonly elections: ElectionIntervals;
-  /** Checks the requests that have an origin. Default: nobody is checked. */
+  /** Authorizes requests that have an origin. By default, all requests are allowed. */
   readonly guard?: Guard;
-  /** The first records of a cluster, written when the log has no metadata.version yet. */
+  /** The initial records of a new cluster, written if the log has no metadata.version yet. */
   readonly bootstrapRecords: readonly MetadataRecordDraft[];
-  /** The metadata log has failed: the broker must stop. */
+  /** Called when the metadata log has failed. The broker must then stop. */
   readonly onFailure: (error: unknown) => void;
 }
 
-/** The time between checks whether a snapshot is due. */
+/** Interval between checks for whether a snapshot is due. */
 const SNAPSHOT_CHECK_MS = 60_000;
-/** A check that runs late reveals a pause of this process, so checks must be frequent. */
+/** Process pauses are detected by a late expiry check, so the checks must be frequent. */
 const CHECKS_PER_SESSION = 4;
 const FULL_DISK_RETRY_MS = 1_000;
 
 /**
- * The controller inside the broker's own process: the shell around the operations, which are pure.
- * It runs them one at a time, has their records committed, tells listeners, and answers.
+ * The controller that runs in the broker's process. It is the I/O shell around the pure controller
+ * operations: it runs them one at a time, commits their records, notifies listeners and returns the
+ * responses.
  */
 export class EmbeddedController implements ControllerChannel {
   readonly #options: EmbeddedControllerOptions;
@@ -60,7 +61,7 @@ export class EmbeddedController implements ControllerChannel {
   #isClosed = false;
   #isSnapshotPostponed = false;
 
-  /** Takes the lead: begins an epoch, and bootstraps a new cluster. */
+  /** Becomes the leader in a new epoch, and bootstraps the cluster if it is new. */
   static async start(options: EmbeddedControllerOptions): Promise<EmbeddedController> {
     await options.log.lead();
     const controller = new EmbeddedController(options);
@@ -83,14 +84,14 @@ export class EmbeddedController implements ControllerChannel {
       broken: (error) => options.onFailure(error),
     });
     this.#elections = new PeriodicElections(runtime.clock, options.elections, (type) =>
-      // A failure of the log has been reported already.
+      // A log failure has already been reported through `onFailure`.
       this.#commits.commit(electWhereDue(this.#view(), type), () => false).catch(() => false),
     );
     this.#armExpiry();
     this.#armSnapshots();
   }
 
-  /** The only voter of a quorum leads it until it is closed. */
+  /** The only voter is the active controller until it is closed. */
   get isActive(): boolean {
     return !this.#isClosed;
   }
@@ -105,7 +106,7 @@ export class EmbeddedController implements ControllerChannel {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Waits for requests under way and accepts no more. The log stays open: its owner closes it. */
+  /** Rejects new requests and waits for those in flight. The log's owner closes the log. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#expiryTimer?.cancel();
@@ -143,12 +144,12 @@ export class EmbeddedController implements ControllerChannel {
     });
   }
 
-  /** The connection by which a broker sends heartbeats has ended. */
+  /** Records that a broker's heartbeat connection has closed. */
   lostConnection(brokerId: number): void {
     this.#sessions.lost(brokerId);
   }
 
-  /** Fences a broker whose process has evidently ended. Resolves to whether that was news. */
+  /** Fences a broker whose process has exited. Resolves to whether this call fenced it. */
   fenceEnded(broker: {
     readonly brokerId: number;
     readonly brokerEpoch: number;
@@ -187,7 +188,7 @@ export class EmbeddedController implements ControllerChannel {
     for (const listener of this.#listeners) listener(delta);
   }
 
-  /** Kafka writes these records as a transaction. Here one batch holds them all. */
+  /** Writes the bootstrap records in a metadata transaction, as Kafka does, but in one batch. */
   async #bootstrap(): Promise<void> {
     const { bootstrapRecords } = this.#options;
     const hasElr = bootstrapRecords.some(
@@ -208,7 +209,7 @@ export class EmbeddedController implements ControllerChannel {
     }
   }
 
-  /** One timer for all sessions, due at the latest when the first of them may expire. */
+  /** Arms the single timer for all sessions, to fire by the earliest possible expiry. */
   #armExpiry(delayMsMin = 0): void {
     if (this.#expiryTimer !== undefined || this.#isClosed) return;
     const { clock } = this.#options.runtime;
@@ -216,7 +217,7 @@ export class EmbeddedController implements ControllerChannel {
     if (atMs === undefined) return;
     const nowMs = clock.monotonicMs();
     const checkMs = Math.min(atMs - nowMs, this.#config.sessionTimeoutMs / CHECKS_PER_SESSION);
-    // A session has not expired yet in its last millisecond.
+    // Add 1 ms, because a session is still valid at exactly its expiry time.
     const delayMs = Math.max(delayMsMin, checkMs) + 1;
     this.#expiryTimer = scheduleExpiry(clock, delayMs, () => {
       this.#expiryTimer = undefined;
@@ -229,7 +230,7 @@ export class EmbeddedController implements ControllerChannel {
     const { logger } = this.#options;
     const step = fenceExpired(this.#view());
     this.#commits
-      // A full disk takes the fencing back, so the session is due again.
+      // A full disk rolls back the fencing, so retry later.
       .commit(step, (): undefined => {
         this.#armExpiry(FULL_DISK_RETRY_MS);
       })
@@ -241,7 +242,7 @@ export class EmbeddedController implements ControllerChannel {
         );
       })
       .catch(() => {
-        // The failure of the log has been reported already.
+        // A log failure has already been reported through `onFailure`.
       });
     this.#armExpiry();
   }

@@ -1,6 +1,7 @@
 /**
- * New partitions: their replicas, and their records. Replicas may be on fenced brokers as long as
- * one is active. The active replicas form the ISR, and the first of them leads, in epoch 0.
+ * Replica assignment and records for new partitions. Replicas may be placed on fenced brokers as
+ * long as one replica is active. The active replicas form the ISR, and the first of them becomes
+ * leader in epoch 0.
  */
 import type { ApiError } from "@naru/protocol";
 import { isActive, isCordoned } from "../metadata/brokers-image.ts";
@@ -16,7 +17,7 @@ import { placeReplicas } from "./place-replicas.ts";
 /** The replicas of each new partition, in order. */
 export type Assignment = readonly (readonly number[])[];
 
-/** Replicas chosen by the controller. */
+/** Assigns replicas automatically, or returns an error if too few brokers are available. */
 export function automaticAssignment(
   view: ControllerView,
   placement: Placement,
@@ -43,7 +44,7 @@ function refused(message: string): ApiError {
   return { error: "INVALID_REPLICA_ASSIGNMENT", message };
 }
 
-/** The error in replicas that a client chose: none at all, a broker twice, or an unknown broker. */
+/** Validates a manual replica list. Rejects an empty list, and repeated or unknown brokers. */
 export function manualReplicasError(
   image: MetadataImage,
   replicas: readonly number[],
@@ -61,7 +62,7 @@ export function manualReplicasError(
   return undefined;
 }
 
-/** The error in the replicas that a client chose for one new partition. */
+/** Validates the manual assignment of one new partition. */
 export function manualAssignmentError(
   image: MetadataImage,
   replicas: readonly number[],
@@ -83,7 +84,7 @@ export function manualAssignmentError(
   );
 }
 
-/** The records of new partitions; each is led by its first active replica. */
+/** Returns the records for new partitions. The first active replica of each is its leader. */
 export function newPartitionRecords(
   image: MetadataImage,
   topicId: string,

@@ -1,19 +1,22 @@
 /**
- * The leader of a partition after a change of its replicas' states, and the record of that change.
+ * Computes a partition's leader, ISR and ELR after a change, and the resulting change record.
  *
- *   a replica may be elected cleanly when it is active (registered, unfenced, not leaving, its
- *   directory online) and in the ISR, or in the ELR when the ISR is empty
+ * A replica can be elected cleanly if it is active (registered, unfenced, not shutting down, and in
+ * an online directory) and in the ISR, or in the ELR when the ISR is empty. Candidates are tried in
+ * this order:
  *
- *   order: the present leader, then the replicas as assigned, then (ELR on, ISR and ELR empty) the
- *   last known leader, then (unclean.leader.election.enable) any active replica
+ * 1. the current leader
+ * 2. the replicas, in assignment order
+ * 3. the last known leader, if ELR is enabled and both the ISR and the ELR are empty
+ * 4. any active replica, if unclean.leader.election.enable is set
  *
- * An election outside of ISR and ELR is unclean: the ISR becomes the new leader alone, and the
- * partition is RECOVERING until its leader says otherwise.
+ * Electing a replica outside the ISR and ELR is unclean. The ISR shrinks to the new leader, and the
+ * partition is RECOVERING until the leader reports that it has recovered.
  *
- * Without ELR the last member of an ISR stays in it when its broker goes away, because it has every
- * committed record. With ELR (KIP-966) it moves to the ELR, and the ISR may be empty.
+ * Without ELR, the last ISR member stays in the ISR when its broker goes down, because it has every
+ * committed record. With ELR (KIP-966), it moves to the ELR and the ISR can be empty.
  *
- * A move to other brokers that can complete with the new ISR completes in the same change.
+ * If the new ISR allows a reassignment to complete, it completes in the same change.
  */
 import type { PartitionChangeRecordDraft } from "@naru/protocol/messages/partition-change-record";
 import { PARTITION_RECORD_VERSION } from "../metadata/feature-levels.ts";
@@ -23,15 +26,15 @@ import { NO_LEADER, NO_LEADER_CHANGE, recoveryStateNumber } from "../metadata/pa
 import type { LeaderRecoveryState } from "../metadata/partition-image.ts";
 import { whenComplete, type Placement } from "./reassignment.ts";
 
-/** The wanted state of a partition. */
+/** The target state of a partition. */
 export interface PartitionTarget {
   readonly isr: readonly number[];
   readonly leaderRecoveryState?: LeaderRecoveryState;
-  /** The broker came back from an unclean shutdown, and may have lost acknowledged records. */
+  /** Replicas that restarted after an unclean shutdown and may have lost acknowledged records. */
   readonly uncleanReplicas?: readonly number[];
-  /** The new replicas; undefined to keep the present ones. */
+  /** The new replica assignment. Undefined keeps the current one. */
   readonly placement?: Placement;
-  /** The first replica takes over from the present leader, if it may lead. */
+  /** Whether to move leadership to the preferred (first) replica if it is eligible. */
   readonly prefersFirst?: boolean;
 }
 
@@ -45,7 +48,9 @@ export interface ElectionRules {
 type Change = Omit<PartitionChangeRecordDraft, "topicId" | "partitionId">;
 type ChangeToMake = { -readonly [Key in keyof Change]: Change[Key] };
 
-/** The change that brings a partition to its target; undefined when it is there already. */
+/**
+ * Returns the change that brings a partition to its target state, or undefined if none is needed.
+ */
 export function partitionChange(
   partition: PartitionImage,
   target: PartitionTarget,
@@ -68,7 +73,9 @@ export function partitionChange(
   return Object.keys(change).length === 0 ? undefined : change;
 }
 
-/** The partition with its new replicas and their ISR, before a leader is elected. */
+/**
+ * Applies the target assignment and completes the reassignment if possible, before the election.
+ */
 function afterMove(
   partition: PartitionImage,
   target: PartitionTarget,
@@ -78,7 +85,7 @@ function afterMove(
   return { next: { ...partition, ...placement }, isr };
 }
 
-/** A change as the record that is written. */
+/** Wraps a change in a PartitionChangeRecord. */
 export function partitionChangeRecord(
   at: { readonly topicId: string; readonly partitionId: number },
   change: Change,
@@ -92,7 +99,7 @@ function placementChange(before: PartitionImage, after: PartitionImage): ChangeT
   if (!same(after.directories, before.directories)) change.directories = after.directories;
   if (!same(after.adding, before.adding)) change.addingReplicas = after.adding;
   if (!same(after.removing, before.removing)) change.removingReplicas = after.removing;
-  // A removed replica needs a new leader epoch, so that the old one is no longer accepted.
+  // Removing a replica bumps the leader epoch, which fences requests from that replica.
   const hasLeft = before.replicas.some((id) => !after.replicas.includes(id));
   if (hasLeft) change.leader = before.leader;
   return change;
@@ -104,7 +111,7 @@ interface Elected {
   readonly isUnclean: boolean;
 }
 
-/** The target with its elected leader. After an unclean election the leader is the whole ISR. */
+/** Elects a leader for the target state. After an unclean election, the ISR is just the leader. */
 function afterElection(
   partition: PartitionImage,
   target: PartitionTarget,
@@ -121,8 +128,8 @@ function afterElection(
 }
 
 /**
- * The new ELR: replicas that leave the ISR while it is smaller than min.insync.replicas stay
- * eligible.
+ * Computes the new ELR. A replica that leaves the ISR remains eligible if the new ISR is smaller
+ * than min.insync.replicas.
  */
 function targetElr(
   partition: PartitionImage,
@@ -163,8 +170,8 @@ function elect(
 }
 
 /**
- * The last known leader, with ELR on: noted when the ISR becomes empty, cleared when there is a
- * leader.
+ * Returns the new last known leader, or undefined if it is unchanged. With ELR enabled, it is set
+ * when the ISR becomes empty and cleared when the partition has a leader again.
  */
 function lastKnownLeader(
   partition: PartitionImage,
@@ -173,7 +180,7 @@ function lastKnownLeader(
 ): readonly number[] | undefined {
   if (!rules.elrEnabled) return partition.lastKnownElr.length > 0 ? [] : undefined;
   const isKnown = same(partition.lastKnownElr, [partition.leader]);
-  // Without a present leader, the last known one stays as it is.
+  // If the partition is already leaderless, the last known leader is unchanged.
   if (change.isr?.length === 0 && partition.leader !== NO_LEADER) {
     return isKnown ? undefined : [partition.leader];
   }

@@ -6,7 +6,7 @@ import { incrementalAlterConfigs } from "./controller-configs.ts";
 import { electWhereDue, PeriodicElections } from "./periodic-elections.ts";
 import { placeOf, rigWith } from "./placement-rig.test.ts";
 
-test("the preferred replica leads again once it is in sync, without being asked", () => {
+test("leadership returns to the preferred replica automatically once it is in sync", () => {
   const rig = rigWith([1, 2]);
   rig.beat(1, { wantFence: true });
   rig.beat(1);
@@ -22,7 +22,7 @@ test("the preferred replica leads again once it is in sync, without being asked"
   assert.equal(placeOf(rig), "1 of 1,2, isr 1,2");
 });
 
-test("a partition without a leader is served once its topic allows unclean elections", () => {
+test("a leaderless partition gets a leader once its topic allows unclean elections", () => {
   const rig = rigWith([1, 2]);
   rig.beat(2, { wantFence: true });
   rig.beat(1, { wantFence: true });
@@ -36,7 +36,7 @@ test("a partition without a leader is served once its topic allows unclean elect
   assert.equal(placeOf(rig), "2 of 1,2, isr 2");
 });
 
-test("elections come at their intervals, and at once where more are due", async () => {
+test("elections run at their intervals, and again after 100 ms if work remains", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const elected: string[] = [];
   const elections = new PeriodicElections(

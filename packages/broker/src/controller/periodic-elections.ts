@@ -5,22 +5,23 @@ import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { topicConfigText } from "./controller-step.ts";
 import { electLeader, type ElectionType } from "./elect-leaders.ts";
 
-/** When the controller elects leaders that nobody asked for. */
+/** The intervals of automatic leader elections. */
 export interface ElectionIntervals {
-  /** Undefined without `auto.leader.rebalance.enable`. */
+  /** Interval of preferred elections. Undefined if `auto.leader.rebalance.enable` is false. */
   readonly balanceMs: number | undefined;
   /** `unclean.leader.election.interval.ms` */
   readonly uncleanMs: number;
 }
 
-/** As many as Kafka elects at once. What remains is done a moment later. */
+/** Maximum elections per round, as in Kafka. The rest follow after a short delay. */
 const ELECTIONS_AT_ONCE = 1_000;
 const MOMENT_MS = 100;
 
 /**
- * Elects leaders of one kind wherever one is due: `PREFERRED` brings leaders home once their broker
- * is in sync again; `UNCLEAN` serves partitions that have no leader and whose topic allows it, also
- * when the key was switched on after the failure. Answers whether there may be more.
+ * Runs one type of election for all partitions that need it. `PREFERRED` returns leadership to
+ * preferred replicas that are back in sync. `UNCLEAN` elects leaders for leaderless partitions
+ * whose topic allows it, even if the setting was enabled after the failure. The response is true if
+ * more partitions may remain.
  */
 export function electWhereDue(view: ControllerView, type: ElectionType): ControllerStep<boolean> {
   const records: MetadataRecordDraft[] = [];
@@ -39,7 +40,7 @@ function mayBeUnclean(view: ControllerView, topic: string): boolean {
   return topicConfigText(view, topic, "unclean.leader.election.enable") === "true";
 }
 
-/** The timers of these elections. */
+/** Schedules the periodic preferred and unclean elections. */
 export class PeriodicElections {
   readonly #clock: Clock;
   readonly #elect: (type: ElectionType) => Promise<boolean>;

@@ -1,14 +1,14 @@
 /**
- * Where the replicas of new partitions go: striped over racks and brokers, as Kafka's own placer.
+ * Places the replicas of new partitions, striped across racks and brokers as Kafka does.
  *
  *   three racks, two brokers each        partition 0   a1 b1 c1
  *     a: a1 a2                           partition 1   b2 c2 a2
  *     b: b1 b2                           partition 2   c1 a1 b1   ...
  *     c: c1 c2
  *
- * Each replica of a partition is in another rack while there are racks left; leaders go round; the
- * start is random, so that topics with one partition do not all meet on one broker. Fenced brokers
- * get replicas, too, but never the first one.
+ * The replicas of a partition are in different racks as far as possible. Leaders are chosen
+ * round-robin from a random start, so that single-partition topics do not all land on one broker.
+ * Fenced brokers also receive replicas, but never the first (preferred) replica.
  */
 import type { Random } from "@naru/runtime";
 
@@ -17,7 +17,7 @@ export interface Placement {
   readonly replicationFactor: number;
 }
 
-/** A list of replicas for each partition, or why there is none, in Kafka's words. */
+/** Returns the replica list of each partition, or Kafka's error message if placement fails. */
 export function placeReplicas(
   { partitions, replicationFactor }: Placement,
   usable: readonly Candidate[],
@@ -41,8 +41,8 @@ export function placeReplicas(
   const start = random.integer(unfenced.length);
   return Array.from({ length: partitions }, (_, partition) => {
     const from = (start + partition) % unfenced.length;
-    // Those behind the first come in another order each time round, or one failing broker would
-    // hand all its leaderships to the same next one.
+    // Rotate the followers in each round. Otherwise, all leaderships of a failed broker would move
+    // to the same broker.
     const round = Math.floor(partition / unfenced.length);
     const others = [...unfenced.slice(from + 1), ...unfenced.slice(0, from)];
     const shift = others.length === 0 ? 0 : round % others.length;
@@ -51,14 +51,14 @@ export function placeReplicas(
   });
 }
 
-/** A broker that takes new replicas. */
+/** A broker that can receive new replicas. */
 export interface Candidate {
   readonly fenced: boolean;
   readonly id: number;
   readonly rack: string | null;
 }
 
-/** One broker of each rack in turn. */
+/** Orders brokers by taking one from each rack in turn. */
 function rackOrder(brokers: readonly Candidate[]): Candidate[] {
   const racks = new Map<string, Candidate[]>();
   for (const broker of brokers) {
@@ -75,7 +75,7 @@ function rackOrder(brokers: readonly Candidate[]): Candidate[] {
   return order;
 }
 
-/** The first, then as many as are wanted: new racks before racks that have one already. */
+/** Picks `count` replicas, starting with `first` and preferring racks that have no replica yet. */
 function spread(first: Candidate, candidates: readonly Candidate[], count: number): Candidate[] {
   const chosen = [first];
   const racks = new Set([first.rack]);

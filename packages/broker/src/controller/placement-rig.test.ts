@@ -1,7 +1,7 @@
 import { ControllerRig } from "./controller-rig.test.ts";
 import { createTopics } from "./create-topics.ts";
 
-/** Brokers 1, 2 and 3, and a topic `orders` with one partition on the brokers named. */
+/** Creates brokers 1, 2 and 3, and a topic `orders` with one partition on the given replicas. */
 export function rigWith(replicas: readonly number[]): ControllerRig {
   const rig = new ControllerRig();
   rig.up(1, 2, 3);
@@ -12,7 +12,7 @@ export function rigWith(replicas: readonly number[]): ControllerRig {
   return rig;
 }
 
-/** Where the partition is now: `leader of replicas, isr`, and what is on its way. */
+/** Formats the partition's leader, replicas and ISR, plus any adding and removing replicas. */
 export function placeOf(rig: ControllerRig): string {
   const partition = rig.image.topics.byName("orders")?.partitions.get(0);
   if (partition === undefined) return "gone";

@@ -17,7 +17,7 @@ function reassign(
   return errorMessage === null ? errorByCode(errorCode) : errorMessage;
 }
 
-test("replicas are removed at once, and one that stays leads", () => {
+test("a reassignment that only removes replicas completes at once and elects a remaining replica", () => {
   const rig = rigWith([1, 2]);
   assert.equal(reassign(rig, [2]), "NONE");
   assert.equal(placeOf(rig), "2 of 2, isr 2");
@@ -33,7 +33,7 @@ test("a reassignment waits until the new replica is in sync, and can be cancelle
   assert.equal(placeOf(rig), "1 of 1, isr 1");
 });
 
-test("a different replication factor is refused, with the present one in the message", () => {
+test("a replication factor change is rejected if allowReplicationFactorChange is false", () => {
   const rig = rigWith([1, 2]);
   const fixed = { allowReplicationFactorChange: false };
   assert.equal(reassign(rig, [1], fixed), "The replication factor is changed from 2 to 1");
@@ -41,7 +41,7 @@ test("a different replication factor is refused, with the present one in the mes
   assert.equal(placeOf(rig), "1 of 2,1, isr 1,2");
 });
 
-test("nothing is written when a partition has its target replicas already", () => {
+test("nothing is written if a partition already has its target replicas", () => {
   const rig = rigWith([1]);
   const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, replicas: [1] }] }];
   const { records } = rig.step((view) => reassignPartitions(view, { topics }));

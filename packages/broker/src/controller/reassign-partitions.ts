@@ -1,7 +1,7 @@
 /**
- * AlterPartitionReassignments (KIP-455): a client moves partitions to other brokers, or cancels a
- * reassignment. One that only removes replicas is complete at once; one that adds replicas
- * completes when they have caught up (see `reassignment.ts`).
+ * AlterPartitionReassignments (KIP-455): starts or cancels partition reassignments. A reassignment
+ * that only removes replicas can complete immediately. One that adds replicas completes when they
+ * have caught up (see `reassignment.ts`).
  */
 import { codeOf, type ApiError } from "@naru/protocol";
 import type {
@@ -22,7 +22,7 @@ import {
 } from "./partition-change.ts";
 import { isMoving, movedBack, movedTo } from "./reassignment.ts";
 
-/** The target of one partition. With null for `replicas` its reassignment is cancelled. */
+/** The requested reassignment of one partition. Null `replicas` cancels the reassignment. */
 interface Wanted {
   readonly topic: string;
   readonly partitionId: number;
@@ -30,7 +30,7 @@ interface Wanted {
   readonly mayChangeCount: boolean;
 }
 
-/** Moves partitions to the brokers that a client names. */
+/** Starts or cancels the requested reassignments. */
 export function reassignPartitions(
   view: ControllerView,
   request: AlterPartitionReassignmentsRequestDraft,
@@ -107,8 +107,8 @@ function targetOfMove(
 }
 
 /**
- * Cancels a reassignment: the partition gets its old replicas back, one of which must be in the
- * ISR.
+ * Returns the target state for cancelling a reassignment, which restores the original replicas. One
+ * of them must be in the ISR, unless unclean election is enabled.
  */
 function targetOfCancel(
   view: ControllerView,
@@ -135,7 +135,7 @@ function targetOfCancel(
   };
 }
 
-/** Replicas stay in the directory where they are; new ones get their broker's. */
+/** Existing replicas keep their directory, and new ones get their broker's default directory. */
 function directoriesOf(
   { image }: ControllerView,
   partition: PartitionImage,

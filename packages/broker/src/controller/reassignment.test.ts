@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { movedBack, movedTo, whenComplete } from "./reassignment.ts";
 
-/** Of a move from replicas to others: what the partition is when these are in sync. */
+/** Formats the partition state after reassigning `from` to `to`, given the current ISR. */
 function after(from: readonly number[], to: readonly number[], isr: readonly number[]): string {
   const moved = movedTo({ replicas: from, adding: [], isr: from, elr: [] }, to);
   const directories = moved.replicas.map((id) => `d${id}`);
@@ -24,31 +24,31 @@ test("a reassignment is complete when all new replicas are in sync", () => {
 });
 
 test("removed replicas stay until the others are in sync", () => {
-  assert.equal(after([1, 2], [2], [1]), "2,1 isr 1 + -1", "nobody in sync would be left");
-  assert.equal(after([1, 2, 3], [2, 3], [1, 2]), "2,3,1 isr 1,2 + -1", "one that stays lags");
+  assert.equal(after([1, 2], [2], [1]), "2,1 isr 1 + -1", "the ISR would be empty");
+  assert.equal(after([1, 2, 3], [2, 3], [1, 2]), "2,3,1 isr 1,2 + -1", "a target replica lags");
   assert.equal(after([1, 2, 3], [2, 3], [1, 2, 3]), "2,3 isr 2,3 + -");
 });
 
-test("another order of the replicas only changes the preferred leader", () => {
+test("reordering the replicas only changes the preferred leader", () => {
   assert.equal(after([1, 2], [2, 1], [1, 2]), "2,1 isr 1,2 + -");
 });
 
-test("a cancelled reassignment leaves the old replicas", () => {
+test("cancelling a reassignment restores the original replicas", () => {
   const moved = movedTo({ replicas: [1, 2], adding: [], isr: [1, 2], elr: [] }, [2, 3]);
   assert.deepEqual(movedBack(moved), [2, 1]);
 });
 
-test("a move under way that is asked for again still waits for its new replicas", () => {
+test("repeating an in-progress reassignment keeps its adding replicas", () => {
   const moving = { replicas: [1, 2, 3], adding: [2, 3], isr: [1], elr: [] };
   assert.deepEqual(movedTo(moving, [1, 2, 3]).adding, [2, 3]);
 });
 
-test("a changed move drops the new replicas that it no longer needs, unless they may lead", () => {
+test("changing the target drops adding replicas that are no longer needed, unless they are in sync", () => {
   const moving = { replicas: [2, 3, 1], adding: [2, 3], isr: [1, 2], elr: [] };
   assert.deepEqual(movedTo(moving, [4]), { replicas: [4, 1, 2], adding: [4], removing: [1, 2] });
 });
 
-test("a move does not take away a replica that min.insync.replicas needs", () => {
+test("a reassignment does not complete if the ISR would fall below min.insync.replicas", () => {
   const moving = { replicas: [2, 3, 1], directories: [], adding: [3], removing: [1] };
   assert.deepEqual(whenComplete(moving, [1, 3], 2).isr, [1, 3]);
   assert.deepEqual(whenComplete(moving, [1, 2, 3], 2).isr, [2, 3]);

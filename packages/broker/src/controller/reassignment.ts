@@ -1,23 +1,24 @@
 /**
- * A partition that moves to other brokers (KIP-455).
+ * The lifecycle of a partition reassignment (KIP-455).
  *
- *   asked for    replicas = the target, then those that leave; `adding` and `removing` name both
- *   on the way   all of them serve; the new ones fetch
- *   complete     once all of `adding` are in the ISR: those that leave are gone from both lists
+ *   started       replicas = the target replicas, then the ones to remove. `adding` and `removing`
+ *                 list the differences
+ *   in progress   all of them are replicas, and the new ones catch up with the leader
+ *   complete      once all of `adding` are in the ISR, `removing` leaves the replicas and the ISR
  *
- * It does not complete when that would leave fewer in sync than min.insync.replicas, nor, where
- * there will be fewer replicas, before all that stay are in the ISR: until then those that leave
- * may be the ones in sync.
+ * A reassignment does not complete if the ISR would fall below min.insync.replicas. If it lowers
+ * the replication factor, it also waits until all remaining replicas are in the ISR, because until
+ * then the replicas being removed may be the ones that are in sync.
  */
 import type { PartitionImage } from "../metadata/partition-image.ts";
 
-/** Where a partition's replicas are, and which of them come and go. */
+/** A partition's replicas and their directories, and the replicas being added and removed. */
 export type Placement = Pick<PartitionImage, "replicas" | "directories" | "adding" | "removing">;
 
 /**
- * The replicas that a partition has and is to have, with those that come and go. A move under way
- * is replaced: its new replicas are still awaited if the target has them, and else dropped at once
- * unless they may lead already.
+ * Returns the assignment at the start of a reassignment to `target`. It replaces any reassignment
+ * in progress. The adding replicas of that one are kept if they are in the new target. Otherwise
+ * they are dropped immediately, unless they are already in the ISR or ELR.
  */
 export function movedTo(
   current: Pick<PartitionImage, "replicas" | "adding" | "isr" | "elr">,
@@ -30,7 +31,7 @@ export function movedTo(
   return { replicas: [...target, ...removing], adding, removing };
 }
 
-/** The replicas as they were before a move that is given up. */
+/** Returns the replicas from before the reassignment in progress. */
 export function movedBack({
   replicas,
   adding,
@@ -42,7 +43,7 @@ export function isMoving({ adding, removing }: Placement): boolean {
   return adding.length + removing.length > 0;
 }
 
-/** A placement and an ISR after the move has completed, or as they are when it cannot yet. */
+/** Returns the placement and ISR with the reassignment completed, or unchanged if it cannot be. */
 export function whenComplete(
   placement: Placement,
   isr: readonly number[],

@@ -1,13 +1,13 @@
 /**
- * BrokerRegistration: a broker process takes its place.
+ * The controller's handling of BrokerRegistration.
  *
- *   incarnation id   random for each process. The same one may register again (its registration
- *                    changed) and keeps its epoch; another one must wait until the session of
- *                    the earlier one is over, or two processes would both be broker 1
- *   broker epoch     the offset of the log at which it registered: grows with each life, so that
- *                    what an earlier life still has on its way is known for that
- *   previous epoch   what the broker found in .kafka_cleanshutdown. Only with it has the broker all
- *                    that it acknowledged; with ELR on (KIP-966) the controller acts upon that
+ *   incarnation id   random for each broker process. The same incarnation can register again to
+ *                    update its registration, and keeps its epoch. A new one must wait for the old
+ *                    session to end, so that two processes never share a broker id
+ *   broker epoch     the metadata log offset at registration. It increases with each incarnation,
+ *                    which fences in-flight requests from earlier ones
+ *   previous epoch   the epoch in .kafka_cleanshutdown. It proves a clean shutdown, so the broker
+ *                    still has all acknowledged records. Used only with ELR enabled (KIP-966)
  */
 import type { ErrorName } from "@naru/protocol";
 import { codeOf } from "@naru/protocol";
@@ -32,9 +32,8 @@ import { isReservedDirectory } from "./directories.ts";
 type RegistrationStep = ControllerStep<BrokerRegistrationResponse>;
 
 /**
- * Registers a broker process. Its epoch is the end offset of the metadata log, and it stays fenced
- * until a heartbeat shows that it has caught up. The same process may register again, and keeps its
- * epoch.
+ * Registers a broker. Its epoch is the end offset of the metadata log, and it stays fenced until a
+ * heartbeat shows that it has caught up. An incarnation that registers again keeps its epoch.
  */
 export function registerBroker(
   view: ControllerView,
@@ -103,7 +102,7 @@ function refusalOf(
   const isOther = ![existing?.incarnationId, sessions.incarnationOf(brokerId)].includes(
     incarnationId,
   );
-  // One process can hold a folder: with the same directory the earlier one has ended.
+  // Only one process can lock a data directory, so the same directory id means the old one exited.
   const isSuccessor = sessions.isLost(brokerId) && existing?.directories.join() === logDirs.join();
   if (isOther && !isSuccessor && sessions.isAlive(image, brokerId, nowMs)) {
     return "DUPLICATE_BROKER_REGISTRATION";
@@ -113,7 +112,7 @@ function refusalOf(
   return featuresFit(request, { image, config }) ? undefined : "UNSUPPORTED_VERSION";
 }
 
-/** Directory ids are unique in the whole cluster. */
+/** Returns whether the directory ids are valid and unique across the cluster. */
 function directoriesFit(
   image: MetadataImage,
   brokerId: number,
@@ -129,9 +128,10 @@ function directoriesFit(
 }
 
 /**
- * A broker must be able to run at every finalized level. The broker inside this process is excused
- * from features that Naru does not serve: a folder that Kafka made opens here, what belongs to
- * those features is kept untouched, and no range is registered that we do not have.
+ * Returns whether the broker supports every finalized feature level. The broker in this process is
+ * exempt for features that Naru does not support. That lets Naru open a data directory written by
+ * Kafka and preserve the state of those features, without registering a version range that it
+ * lacks.
  */
 function featuresFit(
   request: BrokerRegistrationRequestDraft,

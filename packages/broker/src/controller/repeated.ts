@@ -1,4 +1,4 @@
-/** The values that occur more than once, each once, in the order of their first repetition. */
+/** Returns the values that occur more than once, in the order of their first repetition. */
 export function repeatedIn<Value>(values: readonly Value[]): Set<Value> {
   const seen = new Set<Value>();
   const repeated = new Set<Value>();

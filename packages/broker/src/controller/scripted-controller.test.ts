@@ -3,10 +3,10 @@ import type { ApiCall } from "@naru/connection";
 import { emptyImage } from "../metadata/metadata-image.ts";
 import type { ControllerChannel } from "./controller-channel.ts";
 
-/** The responses of a test's controller, by the name of the request. */
+/** Response functions for a scripted controller, by API name. */
 export type ScriptedResponses = Readonly<Record<string, (request: never) => unknown>>;
 
-/** A controller with the responses of a test. It throws for any other request. */
+/** Creates a controller that returns scripted responses and throws for any other request. */
 export function scriptedController(responses: ScriptedResponses): ControllerChannel {
   return {
     request: async <RequestDraft, Response>(

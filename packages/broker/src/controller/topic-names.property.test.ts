@@ -13,7 +13,7 @@ function topicsNamed(names: readonly string[]): TopicsImage {
   return topics;
 }
 
-test("a collision is the first name that a comparison with all topics finds", () => {
+test("the collision search returns the same topic as a linear scan", () => {
   const anyName = fc.string({
     unit: fc.constantFrom("a", "A", ".", "_"),
     minLength: 1,

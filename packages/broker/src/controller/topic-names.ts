@@ -3,8 +3,8 @@ import type { TopicsImage } from "../metadata/topics-image.ts";
 type TopicNames = Pick<TopicsImage, "from">;
 
 /**
- * The longest topic name: the folder `<topic>-<partition>.<32 hex digits>-delete` has 255
- * characters at most.
+ * Maximum length of a topic name. It leaves space for the partition suffix within the 255-character
+ * limit on a log directory's name.
  */
 const TOPIC_NAME_CHARACTERS_MAX = 249;
 
@@ -27,7 +27,10 @@ export function invalidTopicName(name: string): string | undefined {
   return undefined;
 }
 
-/** Kafka's metrics take `.` and `_` for the same, so two topics may not differ in that alone. */
+/**
+ * Returns an existing topic whose name differs only in `.` versus `_`. Kafka's metric names treat
+ * the two as the same character.
+ */
 export function collidingTopic(name: string, topics: TopicNames): string | undefined {
   if (!/[._]/.test(name)) return undefined;
   const parts = name.split(/([._])/).map((part) => (/[._]/.test(part) ? [".", "_"] : [part]));

@@ -1,14 +1,16 @@
 /**
- * UpdateFeatures: which levels the cluster runs at. A level is finalized only when this controller
- * and every registered broker can run at it, fenced ones too: they may be back at any time.
+ * The controller's handling of UpdateFeatures. A level is finalized only if this controller and
+ * every registered broker support it. Fenced brokers count too, because they can return at any
+ * time.
  *
- * Going down needs the caller's word (a safe or unsafe downgrade). metadata.version cannot be
- * lowered past 30, 32 or 33, because their records would be lost. kraft.version is no
- * record of the image but of the log itself, and stays as the folder was formatted.
+ * Lowering a level requires an explicit safe or unsafe downgrade. metadata.version cannot be
+ * lowered past 30, 32 or 33, because their records would be lost. kraft.version is stored in the
+ * log itself rather than in the image, and keeps the value that the data directory was formatted
+ * with.
  *
- * A feature that Naru does not run can only be switched off: its folder comes from Apache Kafka.
- * Dependencies between features need no check: only eligible.leader.replicas.version has one,
- * metadata.version 23, which is always fulfilled here.
+ * A feature that Naru does not support can only be disabled. It can be enabled in a data directory
+ * from Apache Kafka. Feature dependencies are not checked: the only one is that
+ * eligible.leader.replicas.version requires metadata.version 23, which always holds in Naru.
  */
 import { codeOf } from "@naru/protocol";
 import type {
@@ -37,14 +39,14 @@ const UPGRADE = 1;
 const UNSAFE_DOWNGRADE = 3;
 
 /**
- * Raises or lowers finalized features: all that are asked for, or none. The flag of version 0 that
- * allows a downgrade is not looked at, as in Kafka 4: who lowers a level says how.
+ * Upgrades or downgrades finalized features atomically. As in Kafka 4, the `allowDowngrade` flag of
+ * version 0 is ignored, so a downgrade must specify its upgrade type.
  */
 export function updateFeatures(
   view: ControllerView,
   request: UpdateFeaturesRequestDraft,
 ): ControllerStep<UpdateFeaturesResponse> {
-  // When a feature is named twice, the last entry counts.
+  // If a feature is listed twice, the last entry wins.
   const updates = [
     ...new Map(request.featureUpdates.map((update) => [update.feature, update])).values(),
   ];
@@ -69,7 +71,7 @@ export function updateFeatures(
   };
 }
 
-/** Why a feature cannot be at a level, in Kafka's words; undefined when it can. */
+/** Validates one update. Returns Kafka's error message, or undefined if the update is valid. */
 function problemOf(view: ControllerView, update: FeatureUpdate): string | undefined {
   const { feature, maxVersionLevel: level, upgradeType = UPGRADE } = update;
   const because = (reason: string): string =>
@@ -94,7 +96,7 @@ function problemOf(view: ControllerView, update: FeatureUpdate): string | undefi
   return stepProblem(update, current, because);
 }
 
-/** The rules that only metadata.version and kraft.version have. */
+/** Applies the checks specific to metadata.version and kraft.version. */
 function stepProblem(
   update: FeatureUpdate,
   current: number,
@@ -120,7 +122,9 @@ function currentLevel({ image, config }: ControllerView, feature: string): numbe
   return image.features.levels.get(feature) ?? 0;
 }
 
-/** The error when this controller or a registered broker does not support the level. */
+/**
+ * Returns an error message if this controller or a registered broker does not support the level.
+ */
 function notSupported(
   { image, config }: ControllerView,
   feature: string,
@@ -161,8 +165,9 @@ function recordsFor(view: ControllerView, update: FeatureUpdate): MetadataRecord
 }
 
 /**
- * With ELR on there is one min.insync.replicas for the cluster, written down, or eligibility would
- * depend on which controller's settings file is looked at. Values of single brokers go.
+ * Returns the records that store a cluster-wide min.insync.replicas and remove per-broker values.
+ * ELR requires this. Otherwise, eligibility would depend on the active controller's static
+ * configuration.
  */
 export function minIsrRecords(view: ControllerView): MetadataRecordDraft[] {
   const { configs } = view.image;

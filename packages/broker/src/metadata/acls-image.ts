@@ -3,14 +3,14 @@ import { SortedMap } from "./sorted-map.ts";
 
 type AclRecord = MetadataRecordOf<"AccessControlEntryRecord">;
 
-/** The resources that an ACL is about, by the numbers of the protocol. */
+/** The resource pattern of an ACL. The types are the protocol's numeric codes. */
 export interface ResourcePattern {
   readonly resourceType: number;
   readonly resourceName: string;
   readonly patternType: number;
 }
 
-/** One ACL, by the numbers of the protocol. */
+/** One ACL. The operation and permission type are the protocol's numeric codes. */
 export interface Acl extends ResourcePattern {
   readonly principal: string;
   readonly host: string;
@@ -18,7 +18,7 @@ export interface Acl extends ResourcePattern {
   readonly permissionType: number;
 }
 
-/** The ACLs of the cluster (KIP-801), by their ids and by the resources that they name. */
+/** The ACLs of the cluster (KIP-801), indexed by id and by resource pattern. */
 export class AclsImage {
   static readonly none: AclsImage = new AclsImage(
     SortedMap.empty(),
@@ -28,7 +28,7 @@ export class AclsImage {
 
   readonly #byId: SortedMap<string, AclRecord>;
   readonly #byPattern: SortedMap<string, SortedMap<string, Acl>>;
-  /** How many ACLs have a resource name of each length. */
+  /** The number of ACLs for each resource name length. */
   readonly #nameLengths: SortedMap<number, number>;
 
   private constructor(
@@ -45,7 +45,7 @@ export class AclsImage {
     return this.#byId.size;
   }
 
-  /** The records that make this image. */
+  /** Returns the records that reproduce this image. */
   records(): Iterable<AclRecord> {
     return this.#byId.values();
   }
@@ -54,12 +54,12 @@ export class AclsImage {
     return this.#byId.get(id)?.record;
   }
 
-  /** The ACLs with exactly this pattern. */
+  /** Returns the ACLs with exactly this resource pattern. */
   of(pattern: ResourcePattern): Iterable<Acl> {
     return this.#byPattern.get(patternKey(pattern))?.values() ?? [];
   }
 
-  /** The lengths of resource names, ascending: only such prefixes of a name can have ACLs. */
+  /** Returns the distinct resource name lengths, ascending. Only these prefixes need a lookup. */
   nameLengths(): Iterable<number> {
     return this.#nameLengths.keys();
   }
@@ -94,7 +94,7 @@ export class AclsImage {
   }
 }
 
-/** A text that is equal for equal patterns. */
+/** Returns a string key that identifies a resource pattern. */
 export function patternKey({ resourceType, patternType, resourceName }: ResourcePattern): string {
   return `${resourceType} ${patternType} ${resourceName}`;
 }

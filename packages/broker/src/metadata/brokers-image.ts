@@ -1,9 +1,9 @@
 /**
- * The registered brokers. A registration lasts until another incarnation of the broker replaces it,
- * or it is removed. Meanwhile the broker is fenced or unfenced.
+ * The registered brokers. A registration lasts until a new incarnation of the broker replaces it or
+ * the broker is unregistered. A registered broker is active unless it is:
  *
- *   fenced                  leads nothing, is in no ISR, is not told to clients
- *   in controlled shutdown  still serves what it leads, and is given nothing new
+ *   fenced                  it cannot lead or join an ISR, and is not advertised to clients
+ *   in controlled shutdown  it still serves its current partitions, but receives no new ones
  */
 import { CorruptMetadataError } from "./corrupt-metadata-error.ts";
 import { registerBrokerRecordVersion } from "./feature-levels.ts";
@@ -40,11 +40,11 @@ export interface BrokerImage {
   readonly endpoints: readonly BrokerEndpoint[];
   readonly features: readonly BrokerFeature[];
   readonly rack: string | null;
-  /** A fenced broker leads nothing and is shown to no client. */
+  /** A fenced broker cannot be a leader and is not advertised to clients. */
   readonly fenced: boolean;
   readonly inControlledShutdown: boolean;
   readonly directories: readonly string[];
-  /** null until the broker has reported them; since metadata.version 30. */
+  /** Null until the broker has reported them. Requires metadata.version 30. */
   readonly cordonedDirectories: readonly string[] | null;
   readonly unknownTags: readonly UnknownTaggedField[];
 }
@@ -53,13 +53,13 @@ export type BrokersImage = SortedMap<number, BrokerImage>;
 
 export const noBrokers: BrokersImage = SortedMap.empty();
 
-/** Whether a broker may lead and be in an ISR. */
+/** Returns whether a broker is eligible to be a leader or join an ISR. */
 export function isActive(brokers: BrokersImage, id: number): boolean {
   const broker = brokers.get(id);
   return broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
 }
 
-/** Whether a broker takes no new replicas, because all its directories are cordoned (KIP-1066). */
+/** Returns whether all of a broker's directories are cordoned against new replicas (KIP-1066). */
 export function isCordoned({ directories, cordonedDirectories }: BrokerImage): boolean {
   if (cordonedDirectories === null || directories.length === 0) return false;
   return directories.every((directory) => cordonedDirectories.includes(directory));
@@ -92,10 +92,7 @@ export function replayRegisterBroker(
   });
 }
 
-/**
- * The broker of a fencing, unfencing or registration change, which must be registered with this
- * epoch.
- */
+/** Returns the broker that a record refers to. Throws if it is not registered with that epoch. */
 function registered(
   brokers: BrokersImage,
   { id, epoch }: { readonly id: number; readonly epoch: number },
@@ -117,7 +114,7 @@ export function replayUnregisterBroker(
   return brokers.delete(registered(brokers, named).id);
 }
 
-/** FenceBrokerRecord and UnfenceBrokerRecord of old logs. */
+/** Replays the FenceBrokerRecord and UnfenceBrokerRecord found in older logs. */
 export function replayFencing(
   brokers: BrokersImage,
   named: { readonly id: number; readonly epoch: number },

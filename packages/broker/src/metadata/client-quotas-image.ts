@@ -1,7 +1,7 @@
 import type { MetadataRecordOf } from "./metadata-record.ts";
 import { SortedMap } from "./sorted-map.ts";
 
-/** The entity of a quota, by type: `user`, `client-id`, `ip`. A null name is the default entity. */
+/** A quota entity, with `user`, `client-id` or `ip` components. A null name means the default. */
 export type QuotaEntity = readonly {
   readonly entityType: string;
   readonly entityName: string | null;
@@ -9,13 +9,13 @@ export type QuotaEntity = readonly {
 
 type QuotaRecord = MetadataRecordOf<"ClientQuotaRecord">;
 
-/** All quotas that one entity has. */
+/** All quotas of one entity. */
 export interface QuotasOfEntity {
   readonly entity: QuotaEntity;
   readonly values: ReadonlyMap<string, number>;
 }
 
-/** Client quotas (KIP-546): the newest record of each entity and key. */
+/** Client quotas (KIP-546), stored as the latest record for each entity and key. */
 export class ClientQuotasImage {
   static readonly none: ClientQuotasImage = new ClientQuotasImage(SortedMap.empty());
 
@@ -29,7 +29,7 @@ export class ClientQuotasImage {
     return this.#records.size;
   }
 
-  /** undefined when this very entity has no quota of that name. */
+  /** Returns the quota set on exactly this entity, without falling back to defaults. */
   get(entity: QuotaEntity, key: string): number | undefined {
     return this.#records.get(entityId(entity) + key)?.record.value;
   }
@@ -45,7 +45,7 @@ export class ClientQuotasImage {
     return [...found.values()];
   }
 
-  /** The records that make this image. */
+  /** Returns the records that reproduce this image. */
   records(): Iterable<QuotaRecord> {
     return this.#records.values();
   }
@@ -58,8 +58,8 @@ export class ClientQuotasImage {
 }
 
 /**
- * A key for an entity, whatever the order of its parts. Names contain no zero byte, which separates
- * them.
+ * Returns a key for an entity that is independent of the order of its components. The trailing zero
+ * byte separates it from an appended quota name.
  */
 function entityId(entity: QuotaEntity): string {
   const parts = entity.map(({ entityType, entityName }) => [entityType, entityName] as const);

@@ -1,6 +1,6 @@
 /**
- * Configurations as the metadata log has them: texts, as they were set. `config/` validates them
- * and adds the defaults. Values that Naru does not know or serve stay here as they are.
+ * Dynamic configuration as stored in the metadata log: unparsed strings, exactly as they were set.
+ * `config/` validates them and applies the defaults. Unknown and unsupported values are preserved.
  */
 import type { ConfigRecord } from "@naru/protocol/messages/config-record";
 import type { UnsupportedRecords } from "./unsupported-records.ts";
@@ -9,7 +9,7 @@ import type { MetadataRecordDraft } from "./metadata-record.ts";
 import { draftRecord } from "./metadata-record.ts";
 import { SortedMap } from "./sorted-map.ts";
 
-/** Kafka's numbers for the types of resources that have a configuration. */
+/** Kafka's ids for the configuration resource types. */
 export const configResourceTypes = {
   TOPIC: 2,
   BROKER: 4,
@@ -18,7 +18,7 @@ export const configResourceTypes = {
   GROUP: 32,
 } as const;
 
-/** A broker resource with an empty name holds the defaults of the whole cluster. */
+/** A configurable resource. The broker resource with an empty name holds the cluster defaults. */
 export interface ConfigResource {
   readonly type: number;
   readonly name: string;
@@ -38,19 +38,19 @@ export class ConfigsImage {
     this.#byType = byType;
   }
 
-  /** An empty map when nothing is set. */
+  /** Returns the values of a resource, or an empty map if it has none. */
   of(type: number, name: string): ConfigValues {
     return this.#byType.get(type)?.get(name) ?? noValues;
   }
 
-  /** The resources that have at least one value. */
+  /** Yields the resources that have at least one value. */
   *resources(): Generator<ConfigResource> {
     for (const [type, byName] of this.#byType) {
       for (const name of byName.keys()) yield { type, name };
     }
   }
 
-  /** The image with other values for one resource. A resource without values is removed. */
+  /** Returns an image with one resource's values replaced. A resource with none is removed. */
   with({ type, name }: ConfigResource, values: ConfigValues): ConfigsImage {
     const before = this.#byType.get(type) ?? SortedMap.empty<string, ConfigValues>();
     const after = values.size === 0 ? before.delete(name) : before.set(name, values);

@@ -1,4 +1,4 @@
-/** The metadata log has a record that contradicts earlier ones. The broker does not start. */
+/** Thrown if a metadata record contradicts earlier records. The broker does not start. */
 export class CorruptMetadataError extends Error {
   override readonly name = "CorruptMetadataError";
   readonly code = "CORRUPT_METADATA";

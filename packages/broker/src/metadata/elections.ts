@@ -31,7 +31,7 @@ export class UncleanElections {
     }
   }
 
-  /** Returns the leader epoch that the election began, or -1. */
+  /** Returns the leader epoch that the election started, or -1. */
   epochOf(topicId: string, partition: number): number {
     return this.#epochs.get(topicId)?.get(partition) ?? -1;
   }

@@ -1,6 +1,4 @@
-/**
- * The levels of metadata.version that Naru reads and writes, with the name that Kafka gives each.
- */
+/** The metadata.version levels that Naru reads and writes, with their Kafka names. */
 export const metadataVersions = {
   25: "4.0-IV3",
   26: "4.1-IV0",
@@ -15,7 +13,7 @@ export const metadataVersions = {
 
 export const METADATA_VERSION = "metadata.version";
 export const KRAFT_VERSION = "kraft.version";
-/** Which protocols groups may speak: the consumer protocol from 1 on. */
+/** Level 1 enables the consumer rebalance protocol (KIP-848). */
 export const GROUP_VERSION = "group.version";
 export const ELIGIBLE_LEADER_REPLICAS = "eligible.leader.replicas.version";
 /** Level 1 enables share groups (KIP-932). */
@@ -41,8 +39,9 @@ export interface FeatureLevel {
 }
 
 /**
- * The levels of new folders: those that every Apache Kafka 4.x opens. With transaction.version 2
- * every transaction ends in a new epoch (KIP-890): nothing delayed can decide a later one.
+ * The feature levels of a new data directory, which every Apache Kafka 4.x can open. With
+ * transaction.version 2, every transaction bumps the epoch (KIP-890), so a delayed request cannot
+ * affect a later transaction.
  */
 export const featuresOfNewFolders: readonly FeatureLevel[] = [
   { name: METADATA_VERSION, level: 25 },
@@ -50,7 +49,7 @@ export const featuresOfNewFolders: readonly FeatureLevel[] = [
   { name: TRANSACTION_VERSION, level: 2 },
 ];
 
-/** A controller of its own begins its cluster with ELR on (KIP-966), as Kafka does since 4.1. */
+/** A dedicated controller bootstraps with ELR enabled (KIP-966), as Kafka does since 4.1. */
 export const featuresOfNewControllers: readonly FeatureLevel[] = [
   ...featuresOfNewFolders,
   { name: ELIGIBLE_LEADER_REPLICAS, level: 1 },
@@ -62,8 +61,8 @@ export interface FeatureRange {
 }
 
 /**
- * The features that Naru serves, with the levels it can run at. Other features that a data folder
- * has finalized stay in it, and clients are not told of them.
+ * The features that Naru supports, with their level ranges. Other finalized features are preserved
+ * in the data directory but not advertised to clients.
  */
 export const servedFeatures: ReadonlyMap<string, FeatureRange> = new Map([
   [ELIGIBLE_LEADER_REPLICAS, { min: 0, max: 1 }],
@@ -103,13 +102,14 @@ export function metadataVersionName(level: number): string {
 }
 
 /**
- * RegisterBrokerRecord 4 adds cordoned directories (KIP-1066), which 4.3 reads and 4.2 does not.
+ * Returns the RegisterBrokerRecord version to write. Version 4 adds cordoned directories (KIP-1066)
+ * and requires Kafka 4.3.
  */
 export function registerBrokerRecordVersion(metadataVersion: number): number {
   return metadataVersion >= METADATA_VERSION_CORDONS ? 4 : 3;
 }
 
-/** Of PartitionRecord and PartitionChangeRecord, with directories and eligible leader replicas. */
+/** The PartitionRecord and PartitionChangeRecord version that has directories and the ELR. */
 export const PARTITION_RECORD_VERSION = 2;
 
 /** Returns whether a downgrade crosses a level whose records the lower level cannot represent. */

@@ -13,11 +13,11 @@ import type { MetadataRecordDraft } from "./metadata-record.ts";
 import { draftRecord } from "./metadata-record.ts";
 import { SortedMap } from "./sorted-map.ts";
 
-/** Which features the cluster has finalized. kraft.version is not among them: see `Voters`. */
+/** The cluster's finalized features, except kraft.version, which the Raft log itself stores. */
 export interface FeaturesImage {
-  /** 0 until the log has one. */
+  /** 0 until the log sets a version. */
   readonly metadataVersion: number;
-  /** All other features with a level above 0, also those that Naru does not serve. */
+  /** All other features with a level above 0, including those that Naru does not support. */
   readonly levels: SortedMap<string, number>;
 }
 
@@ -34,7 +34,8 @@ export function replayFeatureLevel(
 }
 
 /**
- * The records that make this part of the image. metadata.version says how to read all the others.
+ * Yields the records for the finalized features. metadata.version comes first, because it
+ * determines how all other records are read.
  */
 export function* featureRecords(
   features: FeaturesImage,
@@ -51,8 +52,8 @@ export function* featureRecords(
 }
 
 /**
- * Whether eligible leader replicas (KIP-966) are on: replicas that left an ISR below its minimum
- * size.
+ * Returns whether eligible leader replicas (KIP-966) are enabled. These are replicas that left the
+ * ISR while it was below min.insync.replicas.
  */
 export function elrEnabled(features: FeaturesImage): boolean {
   return (features.levels.get(ELIGIBLE_LEADER_REPLICAS) ?? 0) >= 1;
@@ -63,15 +64,12 @@ export function deadLettersEnabled(features: FeaturesImage): boolean {
   return (features.levels.get(SHARE_VERSION) ?? 0) >= SHARE_VERSION_DEAD_LETTERS;
 }
 
-/**
- * The level of transaction.version: 0 when it is not finalized, 2 when each transaction has an
- * epoch of its own.
- */
+/** Returns the level of transaction.version, or 0 if it is not finalized. */
 export function transactionVersionOf(features: FeaturesImage): number {
   return features.levels.get(TRANSACTION_VERSION) ?? 0;
 }
 
-/** The finalized features that clients may be told of: those that this broker serves. */
+/** Returns the finalized features that this broker supports, which it advertises to clients. */
 export function servedFinalizedFeatures(features: FeaturesImage): Map<string, number> {
   const served = new Map<string, number>();
   if (features.metadataVersion !== 0) served.set(METADATA_VERSION, features.metadataVersion);
@@ -81,7 +79,7 @@ export function servedFinalizedFeatures(features: FeaturesImage): Map<string, nu
   return served;
 }
 
-/** The finalized features that Naru does not serve, for a line in the log at start-up. */
+/** Returns the finalized features that Naru does not support, which are logged at startup. */
 export function unservedFinalizedFeatures(features: FeaturesImage): Map<string, number> {
   return new Map([...features.levels].filter(([name]) => !servedFeatures.has(name)));
 }

@@ -15,7 +15,7 @@ const TOPIC = "sZ0bUBZpSUyqy2OsNa__QQ";
 const DIRECTORY = "f5XKxW2bQMq5MayxYx2wnw";
 const tags = (byte: number) => [{ tag: 200, data: Uint8Array.of(byte, byte + 1) }];
 
-/** A record whose tagged fields are those of a newer Kafka. */
+/** Creates a record with unknown tagged fields, as a newer Kafka might write. */
 function newer<Type extends MetadataRecordType>(
   type: Type,
   byte: number,
@@ -90,11 +90,11 @@ function imageOf(drafts: readonly MetadataRecordDraft[]): MetadataImage {
   return replay.image;
 }
 
-test("tagged fields that only a newer Kafka knows are written again as they were read", () => {
+test("unknown tagged fields from a newer Kafka are preserved in a snapshot", () => {
   assert.deepEqual(bytesOf(recordsOf(imageOf(records))), bytesOf(records));
 });
 
-test("tagged fields go with what they belong to, and the newest record's count", () => {
+test("unknown tagged fields are dropped when their value is overwritten or deleted", () => {
   const plain = draftRecord("ConfigRecord", 0, config(orders, "6"));
   const overwritten = imageOf([...records, plain]);
   assert.equal(overwritten.kept.unknownTags.size, 3);

@@ -8,9 +8,9 @@ import { draftRecord } from "./metadata-record.ts";
 import { topicRecords } from "./topics-image.ts";
 
 /**
- * The records that make an image from nothing, in the order in which Kafka writes them into a
- * snapshot: features (metadata.version first), brokers and controllers, topics with their
- * partitions, configurations, client quotas, producer ids, ACLs, SCRAM credentials, tokens.
+ * Yields the records that reproduce an image, in the order of a Kafka snapshot: features
+ * (metadata.version first), brokers and controllers, topics with their partitions, configurations,
+ * client quotas, producer ids, ACLs, SCRAM credentials and delegation tokens.
  */
 export function* recordsOf(image: MetadataImage): Generator<MetadataRecordDraft> {
   const { kept } = image;
@@ -21,7 +21,7 @@ export function* recordsOf(image: MetadataImage): Generator<MetadataRecordDraft>
   yield* configRecords(image.configs, kept);
   yield* image.clientQuotas.records();
   if (image.nextProducerId > 0) {
-    // The broker that got the last block no longer matters.
+    // A snapshot does not need to record which broker received the last block.
     yield draftRecord("ProducerIdsRecord", 0, {
       brokerId: -1,
       brokerEpoch: -1,

@@ -1,11 +1,11 @@
-/** Where committed offsets and groups are kept. */
+/** Stores committed offsets and group state. */
 export const OFFSETS_TOPIC = "__consumer_offsets";
-/** Where transactional ids and the state of their transactions are kept. */
+/** Stores the state of transactional ids and their transactions. */
 export const TRANSACTION_TOPIC = "__transaction_state";
 /** Stores the delivery state of share partitions. */
 export const SHARE_STATE_TOPIC = "__share_group_state";
 
-/** Kafka's own topics: clients read them and never write them. */
+/** Returns whether a topic is one of Kafka's internal topics, which clients cannot write to. */
 export function isInternalTopic(name: string): boolean {
   return name === OFFSETS_TOPIC || name === TRANSACTION_TOPIC || name === SHARE_STATE_TOPIC;
 }

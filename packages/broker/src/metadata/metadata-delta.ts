@@ -1,6 +1,6 @@
 /**
- * The changes of one commit, collected while its records are replayed. Comparing two images with a
- * hundred thousand partitions would take too long.
+ * The changes made by one commit. They are collected during replay, because diffing two images with
+ * a hundred thousand partitions would be too slow.
  */
 import type { ConfigResource } from "./configs-image.ts";
 import type { MetadataImage } from "./metadata-image.ts";
@@ -9,25 +9,25 @@ import type { PartitionImage } from "./partition-image.ts";
 import type { TouchedMetadata } from "./replay-record.ts";
 import type { TopicImage } from "./topics-image.ts";
 
-/** The changes of one commit, without those that it also undid. */
+/** The net changes of one commit. */
 export interface MetadataDelta {
   readonly previous: MetadataImage;
-  /** After it. */
+  /** The image after the commit. */
   readonly image: MetadataImage;
   readonly topics: TopicsDelta;
-  /** The resources with other values than before. */
+  /** The resources whose configuration changed. */
   readonly configs: readonly ConfigResource[];
-  /** Registered, changed, or gone. */
+  /** The ids of brokers that were registered, changed or unregistered. */
   readonly brokers: readonly number[];
   readonly featuresChanged: boolean;
 }
 
 export interface TopicsDelta {
-  /** As they are now. */
+  /** The created topics, from the new image. */
   readonly created: readonly TopicImage[];
-  /** As they were. */
+  /** The deleted topics, from the previous image. */
   readonly deleted: readonly TopicImage[];
-  /** Topics that existed before, with their new and changed partitions. */
+  /** Existing topics, with their added and changed partitions. */
   readonly changed: readonly TopicChange[];
 }
 
@@ -40,12 +40,12 @@ export interface TopicChange {
 export interface PartitionDelta {
   readonly topic: TopicImage;
   readonly partition: number;
-  /** undefined when it is new. */
+  /** Undefined for a new partition. */
   readonly before: PartitionImage | undefined;
   readonly after: PartitionImage;
 }
 
-/** The partitions that a delta made or changed; those of deleted topics are not among them. */
+/** Yields the partitions that a delta created or changed. Omits those of deleted topics. */
 export function* changedPartitions(delta: MetadataDelta): Generator<PartitionDelta> {
   for (const topic of delta.topics.created) {
     for (const [partition, after] of topic.partitions) {
@@ -62,7 +62,7 @@ export function* changedPartitions(delta: MetadataDelta): Generator<PartitionDel
   }
 }
 
-/** Collects what the records of a commit touch, and returns the difference in the end. */
+/** Tracks the metadata that a commit's records touch, and builds the delta from it. */
 export class MetadataChanges implements TouchedMetadata {
   #features = false;
   readonly #brokers = new Set<number>();
@@ -100,7 +100,7 @@ export class MetadataChanges implements TouchedMetadata {
     this.#configs.set(`${resource.type}:${resource.name}`, resource);
   }
 
-  /** The difference between two images, which lies within what the records touched. */
+  /** Returns the delta between two images, comparing only the touched metadata. */
   between(previous: MetadataImage, image: MetadataImage): MetadataDelta {
     const created: TopicImage[] = [];
     const deleted: TopicImage[] = [];
@@ -127,7 +127,7 @@ export class MetadataChanges implements TouchedMetadata {
   }
 }
 
-/** A whole image as a delta from an empty one, for a new subscriber. */
+/** Returns a whole image as a delta from the empty image, for a new subscriber. */
 export function deltaFromNothing(image: MetadataImage): MetadataDelta {
   return {
     previous: emptyImage,
@@ -139,7 +139,7 @@ export function deltaFromNothing(image: MetadataImage): MetadataDelta {
   };
 }
 
-/** The difference between any two images, for who has missed what lies between them. */
+/** Returns the delta between any two images, for a subscriber that missed the commits between. */
 export function deltaBetween(previous: MetadataImage, image: MetadataImage): MetadataDelta {
   const changes = new MetadataChanges();
   changes.features();

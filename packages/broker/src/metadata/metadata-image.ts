@@ -11,11 +11,11 @@ import { ScramCredentialsImage } from "./scram-credentials-image.ts";
 import { TopicsImage } from "./topics-image.ts";
 
 /**
- * The cluster's metadata after one offset of the metadata log. An image is immutable, so it can be
- * kept and read at any time.
+ * The cluster metadata as of one offset of the metadata log. An image is immutable, so it is safe
+ * to retain and read at any time.
  */
 export interface MetadataImage {
-  /** Of the last record in it; -1 before the first. */
+  /** The offset of the last applied record, or -1 if there is none. */
   readonly offset: number;
   /** The controller's epoch when that record was written. */
   readonly epoch: number;
@@ -26,7 +26,7 @@ export interface MetadataImage {
   readonly acls: AclsImage;
   readonly clientQuotas: ClientQuotasImage;
   readonly scramCredentials: ScramCredentialsImage;
-  /** The first producer id that no broker has been given. */
+  /** The first producer id that has not been allocated to a broker. */
   readonly nextProducerId: number;
   readonly kept: UnsupportedRecords;
 }

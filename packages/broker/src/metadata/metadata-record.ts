@@ -6,24 +6,24 @@ import type {
 
 export type { MetadataRecord, MetadataRecordDraft, MetadataRecordType };
 
-/** A record of one type, as it was read. */
+/** A decoded record of the given type. */
 export type MetadataRecordOf<Type extends MetadataRecordType> = Extract<
   MetadataRecord,
   { readonly type: Type }
 >;
 
-/** The fields of a record that is to be written. */
+/** The fields needed to write a record of the given type. */
 export type DraftOf<Type extends MetadataRecordType> = Extract<
   MetadataRecordDraft,
   { readonly type: Type }
 >["record"];
 
-/** A record to be written. */
+/** Creates a record for writing. */
 export function draftRecord<Type extends MetadataRecordType>(
   type: Type,
   version: number,
   record: DraftOf<Type>,
 ): MetadataRecordDraft {
-  // The type and its record belong together; TypeScript cannot tie them in one literal.
+  // TypeScript cannot correlate the generic `type` with `record` in an object literal.
   return { type, version, record } as MetadataRecordDraft;
 }

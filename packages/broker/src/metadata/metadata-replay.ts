@@ -6,11 +6,11 @@ import type { MetadataRecord } from "./metadata-record.ts";
 import { replayRecord } from "./replay-record.ts";
 
 /**
- * Turns committed records into images, one delta a batch.
+ * Applies committed records to an image and produces one delta per batch.
  *
- * A transaction (KIP-868: BeginTransaction ... EndTransaction or AbortTransaction) may span
- * batches. Until its end nothing of it is seen; an abort, or the end of the log inside it, leaves
- * the image as it was at its begin.
+ * A metadata transaction (KIP-868), from BeginTransaction to EndTransaction or AbortTransaction,
+ * can span batches. Its changes are invisible until it ends. If it is aborted or the log ends
+ * inside it, the image stays as it was before the transaction.
  */
 export class MetadataReplay {
   #published: MetadataImage;
@@ -23,7 +23,7 @@ export class MetadataReplay {
     this.#working = image;
   }
 
-  /** After the last delta. */
+  /** The image as of the last delta. */
   get image(): MetadataImage {
     return this.#published;
   }
@@ -32,7 +32,7 @@ export class MetadataReplay {
     return this.#transaction !== undefined;
   }
 
-  /** Replays the records of one batch; undefined while a transaction is open. */
+  /** Replays one batch and returns its delta, or undefined while a transaction is open. */
   batch(
     records: readonly MetadataRecord[],
     at: { readonly lastOffset: number; readonly epoch: number },

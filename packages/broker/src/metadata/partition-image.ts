@@ -8,20 +8,20 @@ import type {
 
 /** The value for "no leader". */
 export const NO_LEADER = -1;
-/** In a PartitionChangeRecord: the leader stays who it is, and so does the leader epoch. */
+/** In a PartitionChangeRecord, leaves the leader and the leader epoch unchanged. */
 export const NO_LEADER_CHANGE = -2;
 
-/** The directory of replicas in old logs, which have no directory ids: "migrating". */
+/** Kafka's MIGRATING directory id, used for replicas in old records that have no directory ids. */
 const DIRECTORY_NOT_KNOWN = ZERO_UUID;
 
-/** Kafka's directory id for a replica that is offline (KIP-858). No controller elects it. */
+/** Kafka's directory id for an offline replica (KIP-858), which is not eligible for election. */
 export const LOST_DIRECTORY = "AAAAAAAAAAAAAAAAAAAAAg";
 
 export type LeaderRecoveryState = "RECOVERED" | "RECOVERING";
 
 /** The metadata of one partition. */
 export interface PartitionImage {
-  /** The preferred leader first. */
+  /** The assigned replicas. The first is the preferred leader. */
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
   /** The directory of each replica, in the order of `replicas`. */
@@ -33,9 +33,11 @@ export interface PartitionImage {
   readonly leaderRecoveryState: LeaderRecoveryState;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
-  /** Eligible leader replicas (KIP-966): not in the ISR, but have all that is committed. */
+  /**
+   * Eligible leader replicas (KIP-966): outside the ISR, but known to have all committed records.
+   */
   readonly elr: readonly number[];
-  /** The last leader, while there is none. */
+  /** The last known leader, while the partition has no leader. */
   readonly lastKnownElr: readonly number[];
   readonly unknownTags: readonly UnknownTaggedField[];
 }
@@ -63,8 +65,8 @@ export function partitionImageOf(record: PartitionRecord): PartitionImage {
 }
 
 /**
- * The partition after a change. Any leader that a change names, even the one there is, begins a new
- * leader epoch; every change begins a new partition epoch.
+ * Applies a change record to a partition. Every change bumps the partition epoch. A change that
+ * sets the leader, even to the current one, also bumps the leader epoch.
  */
 export function partitionAfter(
   before: PartitionImage,
@@ -91,7 +93,7 @@ export function partitionAfter(
   };
 }
 
-/** The record that makes the partition as it is. */
+/** Returns the PartitionRecord that reproduces a partition. */
 export function partitionRecordOf(
   at: { readonly topicId: string; readonly partitionId: number },
   partition: PartitionImage,
@@ -125,7 +127,7 @@ function directoriesFor(
   replicas: readonly number[],
   directories: readonly string[],
 ): readonly string[] {
-  // Records before version 1 have none.
+  // Records before version 1 have no directories.
   return directories.length === replicas.length
     ? directories
     : replicas.map((_, index) => directories[index] ?? DIRECTORY_NOT_KNOWN);

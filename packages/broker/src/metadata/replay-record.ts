@@ -1,9 +1,9 @@
 /**
- * The effect of each record type on the image. The table is exhaustive: a record type without a row
- * does not compile. Some rows only keep the record for Apache Kafka.
+ * Defines how each record type changes the image. The table's type requires an entry for every
+ * record type. Some entries only preserve the record for Apache Kafka.
  *
- * A record that contradicts the image (a partition of a topic that does not exist) is damage or a
- * bug: it throws `CorruptMetadataError`, and the broker stops.
+ * A record that contradicts the image, such as a partition of an unknown topic, indicates
+ * corruption or a bug. It throws `CorruptMetadataError`, which stops the broker.
  */
 import {
   replayFencing,
@@ -22,7 +22,7 @@ import { SortedMap } from "./sorted-map.ts";
 import type { TopicImage, TopicsImage } from "./topics-image.ts";
 import { replayTopic } from "./topics-image.ts";
 
-/** Called with what a record touches, from which the delta of a commit is made. */
+/** Receives the metadata that each record touches, from which a commit's delta is built. */
 export interface TouchedMetadata {
   features(): void;
   broker(id: number): void;
@@ -31,9 +31,7 @@ export interface TouchedMetadata {
   config(resource: { readonly type: number; readonly name: string }): void;
 }
 
-/**
- * The records that mark a transaction (KIP-868) are its reader's business: see `MetadataReplay`.
- */
+/** The transaction marker records (KIP-868), which `MetadataReplay` handles itself. */
 type TransactionMarker =
   | "BeginTransactionRecord"
   | "EndTransactionRecord"
@@ -49,13 +47,15 @@ type ReplayTable = {
   ) => MetadataImage;
 };
 
-/** The only place where the state of the cluster changes, live and at start-up alike. */
+/**
+ * Applies a record to an image. All metadata changes go through here, at runtime and at startup.
+ */
 export function replayRecord(
   image: MetadataImage,
   record: MetadataRecordOf<Replayed>,
   touched: TouchedMetadata,
 ): MetadataImage {
-  // The table's key and the record's type are the same; TypeScript cannot tie them together.
+  // TypeScript cannot correlate the table's key with the record's type.
   const step = replayTable[record.type] as (
     image: MetadataImage,
     record: MetadataRecord,
@@ -107,7 +107,7 @@ const replayTable: ReplayTable = {
     return {
       ...image,
       topics: image.topics.without(topic),
-      // Removed, so that a later topic of the same name does not get them.
+      // A topic recreated with the same name must not inherit this configuration.
       configs: image.configs.with(resource, SortedMap.empty()),
       kept: kept.forgetConfigTags(image.kept, resource),
     };
@@ -142,9 +142,9 @@ const replayTable: ReplayTable = {
     };
   },
 
-  // A sign of life of the controller, without effect on the image.
+  // The controller's keep-alive record, which has no effect on the image.
   NoOpRecord: (image) => image,
-  // Left behind by a cluster that came from ZooKeeper; Kafka 4 does not read it either.
+  // Left over from a ZooKeeper migration. Kafka 4 also ignores it.
   ZkMigrationStateRecord: (image) => image,
 
   RegisterControllerRecord: (image, record) => ({
@@ -194,8 +194,7 @@ function withPartition(
 }
 
 /**
- * Clears the ELR after a change of min.insync.replicas, of one topic, or of all when there is no
- * name.
+ * Clears the ELR after min.insync.replicas changes, for one topic or, if `name` is empty, for all.
  */
 function clearElr(topics: TopicsImage, name: string, touched: TouchedMetadata): TopicsImage {
   const named = topics.byName(name);

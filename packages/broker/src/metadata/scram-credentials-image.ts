@@ -2,7 +2,7 @@ import type { DigestName } from "@naru/runtime";
 import type { MetadataRecordOf } from "./metadata-record.ts";
 import { SortedMap } from "./sorted-map.ts";
 
-/** SCRAM's mechanisms, as records and requests number them, with their digests. */
+/** The digest of each SCRAM mechanism, by its id in records and requests. */
 export const scramDigests: ReadonlyMap<number, DigestName> = new Map([
   [1, "sha256"],
   [2, "sha512"],
@@ -11,7 +11,7 @@ export const scramDigests: ReadonlyMap<number, DigestName> = new Map([
 type ScramRecord = MetadataRecordOf<"UserScramCredentialRecord">;
 export type ScramCredential = ScramRecord["record"];
 
-/** The SCRAM credentials of users: the newest record of each user and mechanism. */
+/** SCRAM credentials, stored as the latest record for each user and mechanism. */
 export class ScramCredentialsImage {
   static readonly none: ScramCredentialsImage = new ScramCredentialsImage(SortedMap.empty());
 
@@ -33,17 +33,17 @@ export class ScramCredentialsImage {
     return this.#records.get(credentialId(user, mechanism))?.record;
   }
 
-  /** An empty list when the user has none. */
+  /** Returns a user's credentials for all mechanisms. */
   of(user: string): ScramCredential[] {
     return [...scramDigests.keys()].flatMap((mechanism) => this.get(user, mechanism) ?? []);
   }
 
-  /** The users that have a credential, in the order of their names. */
+  /** Returns the users that have a credential, sorted by name. */
   users(): Set<string> {
     return new Set([...this.#records.values()].map(({ record }) => record.name));
   }
 
-  /** The records that make this image. */
+  /** Returns the records that reproduce this image. */
   records(): Iterable<ScramRecord> {
     return this.#records.values();
   }

@@ -8,8 +8,8 @@ const steps = fc.array(
   { maxLength: 200 },
 );
 
-// Goal: the same responses as Map, for every key, after any history.
-// Method: a random history of sets and deletes (value undefined), applied to both.
+// Goal: SortedMap behaves like Map for every key, after any sequence of operations.
+// Method: apply the same random sets and deletes (an undefined value) to both.
 test("a sorted map agrees with Map and iterates in key order", () => {
   fc.assert(
     fc.property(steps, fc.nat({ max: 61 }), (history, start) => {
@@ -32,7 +32,7 @@ test("a sorted map agrees with Map and iterates in key order", () => {
   );
 });
 
-test("a map that was handed out stays as it was", () => {
+test("earlier versions of a map are unaffected by later changes", () => {
   fc.assert(
     fc.property(steps, (history) => {
       let map = SortedMap.empty<number, number>();
@@ -52,6 +52,6 @@ test("depth stays logarithmic when keys arrive in order", () => {
   let steps = 0;
   const counting = { valueOf: (): number => ((steps += 1), 9_999) } as unknown as number;
   map.has(counting);
-  // An AVL tree of 10,000 keys is at most 19 deep.
+  // An AVL tree with 10,000 keys has a depth of at most 19.
   assert.ok(steps > 5 && steps <= 20, `${steps} comparisons`);
 });

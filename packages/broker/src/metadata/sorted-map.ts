@@ -1,14 +1,14 @@
 /**
- * A map that never changes: `set` and `delete` return another map, which shares all but the path to
- * the changed key with the first. What a listener holds stays as it was, and a change among 10,000
- * entries costs about 14 small objects instead of a copy.
+ * A persistent (immutable) sorted map. `set` and `delete` return a new map that shares all nodes
+ * with the old one except the path to the changed key. Listeners can therefore retain old versions,
+ * and a change to a map of 10,000 entries allocates about 14 small objects instead of a full copy.
  *
- *   a balanced tree (AVL), ordered by key as `<` orders it:
- *     every key on the left < key < every key on the right
- *     the heights of the two sides differ by at most one
+ * It is an AVL tree ordered by `<`, with these invariants at each node:
+ *   every key on the left < key < every key on the right
+ *   the heights of the two subtrees differ by at most one
  *
- * Iteration is in key order, so what is made from a map (a snapshot, a response, a log line) is the
- * same on every run, and `from` serves requests that go on where the last response ended.
+ * Iteration is in key order, so snapshots, responses and log lines built from a map are
+ * deterministic. `from` supports paginated requests.
  */
 export class SortedMap<Key extends string | number, Value> implements ReadonlyMap<Key, Value> {
   readonly #root: Node<Key, Value> | undefined;
@@ -19,7 +19,7 @@ export class SortedMap<Key extends string | number, Value> implements ReadonlyMa
     this.size = size;
   }
 
-  /** A map without entries. */
+  /** Returns an empty map. */
   static empty<Key extends string | number, Value>(): SortedMap<Key, Value> {
     return new SortedMap<Key, Value>(undefined, 0);
   }
@@ -32,19 +32,19 @@ export class SortedMap<Key extends string | number, Value> implements ReadonlyMa
     return find(this.#root, key) !== undefined;
   }
 
-  /** This map with one entry added or replaced. */
+  /** Returns a new map with the entry added or replaced. */
   set(key: Key, value: Value): SortedMap<Key, Value> {
     const size = this.has(key) ? this.size : this.size + 1;
     return new SortedMap(insert(this.#root, key, value), size);
   }
 
-  /** This map without the key; this very map when it is not in it. */
+  /** Returns a new map without the key, or this map if the key is absent. */
   delete(key: Key): SortedMap<Key, Value> {
     if (!this.has(key)) return this;
     return new SortedMap(remove(this.#root, key), this.size - 1);
   }
 
-  /** The entries from the first key that is not below `start`. */
+  /** Yields the entries whose key is greater than or equal to `start`. */
   *from(start: Key): IterableIterator<[Key, Value]> {
     yield* walkFrom(this.#root, start);
   }
@@ -123,13 +123,13 @@ function remove<Key extends string | number, Value>(
   if (key > tree.key) return balance(tree, tree.left, remove(tree.right, key));
   if (tree.left === undefined) return tree.right;
   if (tree.right === undefined) return tree.left;
-  // The next key takes the place of the one that goes.
+  // Replace the removed node with its in-order successor.
   let next = tree.right;
   while (next.left !== undefined) next = next.left;
   return balance(next, tree.left, remove(tree.right, next.key));
 }
 
-/** `entry` over two sides whose heights may differ by two: one or two rotations make it one. */
+/** Builds a node from subtrees whose heights may differ by two, and rebalances it by rotation. */
 function balance<Key, Value>(
   entry: { readonly key: Key; readonly value: Value },
   left: Tree<Key, Value>,
@@ -179,5 +179,5 @@ function* walkFrom<Key extends string | number, Value>(
   yield* walk(tree.right);
 }
 
-/** `MapIterator`, which TypeScript 5.4 does not have by that name. */
+/** Equivalent to `MapIterator`, a name that TypeScript 5.4 lacks. */
 export type Iteration<Item> = ReturnType<ReadonlyMap<unknown, Item>["values"]>;

@@ -1,7 +1,7 @@
 /**
- * Topics and their partitions. A topic is its id: a name may come back with another one. Both maps
- * hold the same objects. A change creates new maps that share all unchanged nodes, so that an old
- * image stays valid at little cost.
+ * A topic and its partitions. A topic is identified by its id, because a name can be reused after a
+ * deletion. A change creates new maps that share all unchanged nodes, so old images stay valid at
+ * little cost.
  */
 import { CorruptMetadataError } from "./corrupt-metadata-error.ts";
 import { PARTITION_RECORD_VERSION } from "./feature-levels.ts";
@@ -20,7 +20,7 @@ export interface TopicImage {
   readonly unknownTags: readonly UnknownTaggedField[];
 }
 
-/** Every topic, by name and by id: the same objects under both. */
+/** All topics, indexed by name and by id. Both indexes hold the same objects. */
 export class TopicsImage {
   static readonly none: TopicsImage = new TopicsImage(SortedMap.empty(), SortedMap.empty());
 
@@ -44,12 +44,12 @@ export class TopicsImage {
     return this.#byId.get(id);
   }
 
-  /** In the order of their names. */
+  /** Returns all topics, sorted by name. */
   all(): Iteration<TopicImage> {
     return this.#byName.values();
   }
 
-  /** In the order of their names, from the first that is not below `name`. */
+  /** Yields the topics whose name is greater than or equal to `name`, sorted by name. */
   *from(name: string): IterableIterator<TopicImage> {
     for (const [, topic] of this.#byName.from(name)) yield topic;
   }
@@ -67,7 +67,7 @@ export class TopicsImage {
     return this.with({ ...topic, partitions: topic.partitions.set(partition, image) });
   }
 
-  /** The topic that a record names by id, which must be there. */
+  /** Returns the topic that a record refers to. Throws CorruptMetadataError if it is missing. */
   existing(id: string): TopicImage {
     const topic = this.#byId.get(id);
     if (topic === undefined) {
@@ -76,7 +76,9 @@ export class TopicsImage {
     return topic;
   }
 
-  /** The partition that a record names, which must be there. */
+  /**
+   * Returns the partition that a record refers to. Throws CorruptMetadataError if it is missing.
+   */
   existingPartition(topicId: string, partition: number): PartitionImage {
     const topic = this.existing(topicId);
     const image = topic.partitions.get(partition);
