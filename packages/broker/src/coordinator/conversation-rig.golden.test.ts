@@ -1,10 +1,10 @@
-// Golden conversations: scripts of blocks, each of them commands, "----", and what came of them. A
-// line that begins with # is a comment. UPDATE_GOLDEN=1 writes the results again.
+// Runs golden scripts. Each block of a script has commands, a "----" line and the expected output.
+// Lines that start with # are comments. Set UPDATE_GOLDEN=1 to regenerate the output.
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 
-/** One script under way; what is answered to a command is added to `heard`. */
+/** A running script. Each command appends its output lines to `output`. */
 interface Conversation {
   readonly heard: string[];
   perform(line: string): void | Promise<void>;
@@ -12,7 +12,7 @@ interface Conversation {
 
 export type Options = Readonly<Record<string, string>>;
 
-/** A line of words, of which those with a sign are options: `name word key=value word`. */
+/** Parses a command line of the form `name word key=value word`. */
 export function commandIn(line: string): {
   readonly name: string;
   readonly words: readonly string[];
@@ -28,10 +28,10 @@ export function commandIn(line: string): {
   return { name, words, options: Object.fromEntries(pairs) };
 }
 
-/** A test for each script in a folder. */
+/** Defines one test for each script in a directory. */
 export function testConversations(folder: URL, begin: () => Conversation): void {
   for (const file of readdirSync(folder).toSorted()) {
-    test(`a conversation about ${file.replace(".txt", "").replaceAll("-", " ")}`, async () => {
+    test(`golden script: ${file.replace(".txt", "").replaceAll("-", " ")}`, async () => {
       const path = new URL(file, folder);
       const text = readFileSync(path, "utf8");
       const found = await replayed(text, begin());
@@ -41,7 +41,7 @@ export function testConversations(folder: URL, begin: () => Conversation): void 
   }
 }
 
-/** The script with its present results. */
+/** Runs a script and returns its text with the actual output filled in. */
 async function replayed(text: string, conversation: Conversation): Promise<string> {
   const blocks: string[] = [];
   for (const block of text.trim().split(/\n{2,}/)) {

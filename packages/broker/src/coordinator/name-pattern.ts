@@ -9,10 +9,10 @@ export interface NamePattern {
   matches(name: string): boolean;
 }
 
-/** The longest pattern that is accepted, in characters. */
+/** Maximum length of a pattern, in characters. */
 const PATTERN_LENGTH_MAX = 32_768;
 
-/** Error texts that RE2/J, which Kafka uses, words differently. */
+/** Maps error messages to the wording of RE2/J, which Kafka uses, where the two differ. */
 const wordsOfRe2j: Readonly<Record<string, string>> = {
   "unexpected )": "regexp/syntax: internal error",
 };

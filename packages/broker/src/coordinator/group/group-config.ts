@@ -1,7 +1,7 @@
-/** `group.consumer.migration.policy`: how a group with members may be converted. */
+/** `group.consumer.migration.policy`: the conversions allowed for a non-empty group. */
 export type MigrationPolicy = "DISABLED" | "UPGRADE" | "DOWNGRADE" | "BIDIRECTIONAL";
 
-/** What the group coordinator needs of the broker's configuration. It may change at any time. */
+/** The broker settings that the group coordinator uses. They can change at runtime. */
 export interface GroupConfig {
   readonly initialRebalanceDelayMs: number;
   readonly groupSizeMax: number;
@@ -9,7 +9,7 @@ export interface GroupConfig {
   readonly offsetsRetentionMs: number;
   readonly offsetsRetentionCheckIntervalMs: number;
   readonly consumerGroupSizeMax: number;
-  /** The names of the allowed assignors. Members that name none get the first. */
+  /** The enabled assignors. The first is the default. */
   readonly consumerAssignors: readonly [string, ...string[]];
   readonly consumerRegexRefreshIntervalMs: number;
   readonly consumerMigrationPolicy: MigrationPolicy;
@@ -18,10 +18,10 @@ export interface GroupConfig {
   readonly shareInitializeRetryIntervalMs: number;
 }
 
-/** Settings that a consumer or share group may override; else the broker's apply. */
+/** The broker defaults that a consumer or share group can override. */
 export interface ConsumerGroupConfig {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
-  /** The shortest time between two assignments (KIP-1263); 0 for no limit. */
+  /** Minimum interval between assignments (KIP-1263), or 0 for no limit. */
   readonly assignmentIntervalMs: number;
 }

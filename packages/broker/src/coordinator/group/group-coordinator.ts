@@ -34,7 +34,7 @@ export interface GroupCoordinatorOptions extends GroupShardOptions {
     topicId: string,
     partitions: readonly number[],
   ): Promise<ReadonlyMap<number, number | ErrorName>>;
-  /** How many partitions `__consumer_offsets` has; undefined before it exists. */
+  /** Returns the partition count of `__consumer_offsets`, or undefined if it does not exist. */
   partitionCount(): number | undefined;
 }
 
@@ -54,20 +54,20 @@ export class GroupCoordinator {
     });
   }
 
-  /** Ends a transaction in one partition; `done` is called once the end marker is durable. */
+  /** Writes a transaction marker to one partition. Calls `done` once the marker is durable. */
   endTransaction(partition: number, marker: EndMarker, done: (error: ErrorName) => void): void {
     const shard = this.shards.at(partition);
     if (shard === undefined) done("NOT_COORDINATOR");
     else shard.endTransaction(marker, done);
   }
 
-  /** Topics were created, deleted or have grown: their groups may need another assignment. */
+  /** Notifies groups that topics were created, deleted or expanded, so that they can reassign. */
   topicsChanged(topics: ReadonlySet<string>): void {
     if (topics.size === 0) return;
     for (const state of this.shards.states()) topicsChanged(state, topics);
   }
 
-  /** Topics were deleted: the offsets committed for them are deleted, too. */
+  /** Deletes the committed offsets and the share group state of deleted topics. */
   topicsDeleted(topics: ReadonlySet<string>): void {
     this.shards.changeAll((context) => {
       deleteOffsetsOfTopics(context, topics);
@@ -107,7 +107,8 @@ async function perform(
     if (kind !== "initialize") return options.shareState.delete(key);
     const offset =
       startOffset === "latest" ? (await latest.get(topicId)!).get(partition) : startOffset;
-    // Without the Describe ACL for this broker, the partition leader chooses at the first fetch.
+    // If this broker lacks the Describe ACL, the partition leader picks the offset at the first
+    // fetch.
     if (offset === "TOPIC_AUTHORIZATION_FAILED")
       return send({ topicId, partition, startOffset: UNSET });
     if (typeof offset !== "number")

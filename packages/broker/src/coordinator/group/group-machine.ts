@@ -22,19 +22,22 @@ import { isShareGroupRecord, replayShareGroup } from "./share/replay-share-group
 import { resumeShareGroup, shareTimerExpired } from "./share/share-heartbeat.ts";
 import type { StateOperation } from "./share/operation-effect.ts";
 
-/** Offsets (old and new form), classic, consumer and share groups. Type 4 is only ever removed. */
+/**
+ * The supported record types: offsets (legacy and current), and classic, consumer and share groups.
+ * Type 4 is only read and deleted.
+ */
 const servedTypes: ReadonlySet<number> = new Set([
   0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 16,
 ]);
-/** Records whose value holds bytes of a classic group's members, which must be copied. */
+/** Record types whose decoded value retains classic member bytes, so the input must be copied. */
 const typesWithBytes: ReadonlySet<number> = new Set([2, 5]);
 
-/** Shared by all shards: an encoded record is copied into a batch before the next is encoded. */
+/** Shared by all shards. Each encoded record is copied into a batch before the next is encoded. */
 const writer = new Writer(8_192);
 
 /**
- * One partition of `__consumer_offsets`: replays records into its state, and calls the rules for
- * timers and for the end of a load. Requests call their rules themselves, see `requests/`.
+ * The state machine for one partition of `__consumer_offsets`. It replays records, handles timers
+ * and resumes groups after a load. The request handlers are in `requests/`.
  */
 export class GroupMachine implements CoordinatorMachine<
   GroupShardState,
@@ -72,7 +75,7 @@ export class GroupMachine implements CoordinatorMachine<
       case "OffsetCommit":
       case "LegacyOffsetCommit":
         state.offsets.replay(record.key, record.value);
-        // A commit without members creates a group, too: an empty one without protocol.
+        // An offset commit for an unknown group implicitly creates an empty classic group.
         if (record.value !== null) state.groupOf(record.key.group);
         break;
       case "GroupMetadata":
@@ -89,7 +92,7 @@ export class GroupMachine implements CoordinatorMachine<
   }
 
   replayInTransaction(record: GroupRecord, producerId: number): void {
-    // Only offsets are ever part of a transaction.
+    // Only offset commits can be transactional.
     if (record.type !== "OffsetCommit" || record.value === null) return;
     this.state.offsets.replayPending(producerId, record.key, record.value);
     this.state.groupOf(record.key.group);

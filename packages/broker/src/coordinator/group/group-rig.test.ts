@@ -31,14 +31,14 @@ type Request<Response> = ShardRequest<
   StateOperation
 >;
 
-/** A log in memory, whose appends are durable at once, when the test says so, or never. */
+/** An in-memory log. Appends become durable immediately, unless the test holds or fails them. */
 export class MemoryLog implements CoordinatorLog {
   readonly isWritable = true;
   readonly batchBytesMax = 1_000_000;
   readonly batches: Uint8Array[] = [];
   readonly #held: ((error: ErrorName) => void)[] = [];
   isHolding = false;
-  /** What the next transactional write is told. */
+  /** The error that the next transactional write is rejected with. */
   nextRefusal: ErrorName = "NONE";
   /** The error of the next append. */
   nextError: ErrorName = "NONE";
@@ -74,7 +74,7 @@ export class MemoryLog implements CoordinatorLog {
 }
 
 const text = new TextEncoder();
-/** What every decoded message has. */
+/** The field that every decoded message has, for building requests by hand. */
 export const untagged = { unknownTaggedFields: [] };
 
 export interface JoinOptions {
@@ -112,8 +112,8 @@ export class GroupRig {
     assignmentIntervalMs: 1_000,
   };
   readonly topics = new TopicsRig();
-  /** Operations for the share coordinator that the test has not completed yet. */
   readonly warnings: string[] = [];
+  /** Operations for the share coordinator that the test has not completed yet. */
   readonly operations: StateOperation[] = [];
   #ids = 0;
   shard = this.#newShard();
@@ -125,7 +125,7 @@ export class GroupRig {
 
   get state(): GroupShardState {
     const { machine } = this.shard;
-    assert.ok(machine !== undefined, "the shard serves");
+    assert.ok(machine !== undefined, "the shard must be active");
     return machine.state;
   }
 
@@ -191,17 +191,14 @@ export class GroupRig {
     });
   }
 
-  /** Another life of the shard, from the log. */
+  /** Restarts the shard and reloads it from the log. */
   restart(): void {
     this.shard.unload();
     this.shard = this.#newShard();
     this.shard.load();
   }
 
-  /**
-   * Goal: what is durable of the live state is what the log gives.
-   * Method: replay all of the log into a new machine, and compare.
-   */
+  /** Asserts that replaying the whole log into a new machine reproduces the live durable state. */
   checkReplay(): void {
     const machine = this.#newMachine();
     const replay = new LogReplay(machine);
@@ -218,7 +215,7 @@ export class GroupRig {
         const isPending = this.state.offsets.isPending(groupId, topic, partition);
         assert.equal(replayed.offsets.isPending(groupId, topic, partition), isPending);
       }
-      // Between two generations the newest record is of the one before.
+      // During a rebalance, the latest record still describes the previous generation.
       const isBetween =
         group.state === "PreparingRebalance" || group.state === "CompletingRebalance";
       if (isBetween) continue;
@@ -260,7 +257,7 @@ export class GroupRig {
   }
 }
 
-/** The records of one batch. */
+/** Decodes the records of a batch. */
 export function recordsOf(bytes: Uint8Array): GroupRecord[] {
   return [...batchesIn(bytes)]
     .flatMap((batch) => readRecords(batch))

@@ -10,22 +10,22 @@ type ShareConfig = ConsumerGroupConfig & {
   readonly autoOffsetReset: "earliest" | "latest" | { readonly durationMs: number };
 };
 
-/** What the group coordinator needs of its broker. */
+/** The group coordinator's dependencies on the broker. */
 export interface GroupShardOptions {
   config(): GroupConfig;
   consumerGroupConfig(groupId: string): ConsumerGroupConfig;
   shareGroupConfig(groupId: string): ShareConfig;
   topics(): TopicsView;
-  /** A random part for the id of a new member of a classic group. */
+  /** Returns the random suffix for a new classic member id. */
   newUuid(): string;
-  /** The id of a member of a consumer group that did not choose one, in Kafka's short form. */
+  /** Returns a UUID in Kafka's base64 form, for a consumer group member that sent no id. */
   newShortUuid(): string;
 }
 
 /**
- * The groups of one partition of `__consumer_offsets`, and their committed offsets, with the
- * configuration and the topics that the rules look at. Rules read it; records that they write
- * change it (see `GroupMachine.replay`).
+ * The groups and committed offsets of one partition of `__consumer_offsets`, with access to the
+ * configuration and topic metadata. Handlers read this state and change it by writing records (see
+ * `GroupMachine.replay`).
  */
 export class GroupShardState {
   readonly groups = new Map<string, Group>();
@@ -56,17 +56,17 @@ export class GroupShardState {
     return this.#options.newShortUuid();
   }
 
-  /** A member id as Kafka makes it: `<client id or instance id>-<uuid>`. */
+  /** Generates a member id in Kafka's format: `<client id or instance id>-<uuid>`. */
   newMemberId(prefix: string): string {
     return `${prefix}-${this.#options.newUuid()}`;
   }
 
-  /** The group, of any type. A group that does not exist yet is created as a classic one. */
+  /** Returns the group with this id, of any type. Creates a classic group if there is none. */
   groupOf(groupId: string): Group {
     return this.groups.get(groupId) ?? this.classicGroupOf(groupId);
   }
 
-  /** The consumer group with an id; an empty one is created when there is none yet. */
+  /** Returns the consumer group with this id, and creates an empty one if there is none. */
   consumerGroupOf(groupId: string): ConsumerGroup {
     const group = this.groups.get(groupId);
     if (group?.type === "consumer") return group;
@@ -75,7 +75,7 @@ export class GroupShardState {
     return consumer;
   }
 
-  /** Returns the share group with an id, and creates an empty one if there is none. */
+  /** Returns the share group with this id, and creates an empty one if there is none. */
   shareGroupOf(groupId: string): ShareGroup {
     const group = this.groups.get(groupId);
     if (group?.type === "share") return group;
@@ -84,7 +84,7 @@ export class GroupShardState {
     return share;
   }
 
-  /** The classic group with an id; an empty one is created when there is none yet. */
+  /** Returns the classic group with this id, and creates an empty one if there is none. */
   classicGroupOf(groupId: string): ClassicGroup {
     const group = this.groups.get(groupId);
     if (group?.type === "classic") return group;

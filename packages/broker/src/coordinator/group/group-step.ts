@@ -9,15 +9,15 @@ export type GroupRecord = GroupRecordDraft;
 /** One operation on a shard of `__consumer_offsets`. */
 export type GroupStep = Step<GroupRecord, GroupTimer, StateOperation>;
 
-/** What a rule of the group coordinator works with. */
+/** The context passed to the group coordinator's request and timer handlers. */
 export interface GroupContext {
-  /** Read by the rule, and changed by the records that it writes to `step`. */
+  /** The shard's state. Records written to `step` are applied to it. */
   readonly state: GroupShardState;
-  /** Takes the records, timers and replies of the operation. */
+  /** Collects the records, timers and responses of the operation. */
   readonly step: GroupStep;
 }
 
-/** Whether a record is about the members of a group. Heartbeats depend on no others. */
+/** Returns whether a record concerns this group's membership. Heartbeats depend only on those. */
 export function isAboutMembers({ type, key }: GroupRecord, groupId: string): boolean {
   if (type === "OffsetCommit" || type === "LegacyOffsetCommit") return false;
   return ("group" in key ? key.group : key.groupId) === groupId;

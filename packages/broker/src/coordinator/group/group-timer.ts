@@ -3,15 +3,13 @@ import type { Group } from "./group.ts";
 /** The timers of a shard of `__consumer_offsets`. */
 export type GroupTimer =
   /**
-   * A member's session expires, or that of a new member which has its id and has not joined with
-   * it.
+   * The session of a member expires, or that of a pending member id that was never used to join.
    */
   | { readonly kind: "session"; readonly groupId: string; readonly memberId: string }
-  /** The waiting joins complete, without the missing members or uninitialized partitions. */
+  /** Completes pending joins, despite missing members or uninitialized share partitions. */
   | { readonly kind: "join"; readonly groupId: string }
   /**
-   * The first rebalance of an empty group waits again if members have joined; `remainingMs` is the
-   * time left for that.
+   * The initial rebalance delay ends. It is extended by up to `remainingMs` if members have joined.
    */
   | {
       readonly kind: "initial-join";
@@ -23,11 +21,11 @@ export type GroupTimer =
   | { readonly kind: "sync"; readonly groupId: string; readonly generationId: number }
   /** A member of a consumer group has not revoked its partitions in time. */
   | RevocationTimer
-  /** A classic member of a consumer group has not joined again in time. */
+  /** A classic member of a consumer group has not rejoined in time. */
   | { readonly kind: "member-join"; readonly groupId: string; readonly memberId: string }
   /** A classic member of a consumer group has joined, and has not sent SyncGroup in time. */
   | { readonly kind: "member-sync"; readonly groupId: string; readonly memberId: string }
-  /** Looks for the topics that match the patterns of a consumer group. */
+  /** Starts or continues matching a consumer group's patterns against the topics. */
   | { readonly kind: "resolve-patterns"; readonly groupId: string }
   /** A share group retries the initialization of its partitions. */
   | { readonly kind: "initialize"; readonly groupId: string }
@@ -38,17 +36,14 @@ export interface RevocationTimer {
   readonly kind: "revocation";
   readonly groupId: string;
   readonly memberId: string;
-  /**
-   * The member's epoch when the timer was armed. The timer has no effect when the epoch has
-   * changed.
-   */
+  /** The member epoch when the timer was armed. The timer is ignored if the epoch has changed. */
   readonly memberEpoch: number;
 }
 
 /** Separates the parts of a key. No group id or member id contains it in practice. */
 const SEPARATOR = "\u0000";
 
-/** The keys by which timers are replaced and cancelled. */
+/** Builds the keys that identify timers, for replacing and cancelling them. */
 export const timerKeys = {
   session: (groupId: string, memberId: string): string =>
     ["session", groupId, memberId].join(SEPARATOR),

@@ -25,14 +25,14 @@ import { describeGroup } from "./requests/describe-groups.ts";
 import { heartbeat } from "./requests/heartbeat.ts";
 import { leaveGroup } from "./requests/leave-group.ts";
 
-// Conversations with the coordinator of one group, `g`: commands, "----", and what came of them:
-// who was answered what, the group's way through its states, the records that were written.
+// Golden tests of the classic group `g`. Each block has commands, a "----" line and the expected
+// output: responses, the group's state changes, and the records written.
 const folder = new URL("./testdata/", import.meta.url);
 const GROUP = "g";
 
 type Command = (words: readonly string[], options: Options) => void | Promise<void>;
 
-/** One script under way: the members by their names, and what was heard since the last command. */
+/** A running script, with the member ids by name and the output of the current block. */
 class Conversation {
   readonly rig = new GroupRig();
   readonly heard: string[] = [];
@@ -43,7 +43,7 @@ class Conversation {
   async perform(line: string): Promise<void> {
     const { name, words, options } = commandIn(line);
     const command = this.#commands[name];
-    assert.ok(command !== undefined, `no command is called ${name}`);
+    assert.ok(command !== undefined, `unknown command: ${name}`);
     const before = this.rig.log.batches.length;
     await command(words, options);
     this.#noteState();
@@ -124,7 +124,7 @@ class Conversation {
     advance: ([ms]) => this.rig.clock.advance(Number(ms)),
     set: (_words, options) => {
       for (const [key, value] of Object.entries(options)) {
-        assert.ok(key in this.rig.config, `${key} is a key of the configuration`);
+        assert.ok(key in this.rig.config, `unknown configuration key: ${key}`);
         Object.assign(this.rig.config, { [key]: Number(value) });
       }
     },
@@ -297,7 +297,7 @@ function string(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString();
 }
 
-/** `orders-0=5` commits offset 5, `orders-0=5:m` with metadata. */
+/** Parses offsets to commit. `orders-0=5` commits offset 5, and `orders-0=5:m` adds metadata. */
 function topicsToCommit(options: Options) {
   return Object.entries(options)
     .filter(([key]) => key.includes("-"))

@@ -12,11 +12,11 @@ const PARTITIONS = 4;
 const clients = ["a", "b", "c"] as const;
 type Client = (typeof clients)[number];
 
-/** What one client believes. */
+/** One client's view of its membership. */
 interface Belief {
   memberId: string;
   generationId: number;
-  /** The members that it must divide among, while it leads. */
+  /** The members to assign partitions to, if this client is the leader. */
   others: readonly string[];
   owned: readonly number[];
 }
@@ -61,15 +61,17 @@ const actions: fc.Arbitrary<Action> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ kind: "restart" as const }) },
 );
 
-/** Clients that do as they are told, at times that nobody would choose. */
+/**
+ * Drives well-behaved clients with arbitrary timing, and checks the invariants after each action.
+ */
 class World {
-  /** Nothing expires here: a group that was forgotten would begin to count anew. */
+  /** Expiry is disabled, because an expired group would restart its generation count. */
   readonly rig = new GroupRig({ offsetsRetentionCheckIntervalMs: 1_000_000_000 });
   readonly #beliefs = new Map<Client, Belief>();
-  /** For each generation, who was given which partitions. */
+  /** The owner of each partition, by generation. */
   readonly #given = new Map<number, Map<number, string>>();
   #newestGeneration = 0;
-  /** Offsets that were committed, by whom in which generation. */
+  /** The offset of the latest commit attempt. Each attempt uses a new one. */
   #committed = 0;
 
   constructor() {
@@ -114,14 +116,14 @@ class World {
     const { memberId } = this.#beliefs.get(client)!;
     this.rig.join(client, { groupId: GROUP, memberId }, (response) => {
       const belief = this.#beliefs.get(client)!;
-      // A forgetful client does not hear what it asked for in an earlier life.
+      // A restarted client ignores responses to requests from its previous incarnation.
       if (belief.memberId !== memberId || how === "unheard") return;
       const error = errorOf(response);
       if (error === "MEMBER_ID_REQUIRED") belief.memberId = response.memberId;
       else if (error === "UNKNOWN_MEMBER_ID") Object.assign(belief, unborn());
       if (error !== "NONE") return;
       const generationId = response.generationId ?? -1;
-      // A generation that was never written down may be begun again after a restart.
+      // A generation that was never persisted can be repeated after a coordinator restart.
       const floor = Math.min(belief.generationId, this.#newestGeneration);
       assert.ok(generationId >= floor, "a member never goes back a generation");
       const others = response.members.map((member) => member.memberId);
@@ -141,7 +143,7 @@ class World {
       const belief = this.#beliefs.get(client)!;
       if (belief.memberId !== memberId || errorOf(response) !== "NONE") return;
       const group = this.rig.classicGroup(GROUP);
-      assert.equal(generationId, group?.generationId, "nobody is assigned what is of another");
+      assert.equal(generationId, group?.generationId, "an assignment is for the current generation");
       const text = Buffer.from(response.assignment).toString();
       const owned = text === "" ? [] : text.split(",").map(Number);
       for (const partition of owned) this.#give(generationId, partition, memberId);
@@ -149,7 +151,7 @@ class World {
     });
   }
 
-  /** No partition has two owners in one generation. */
+  /** Records an assignment, and asserts that no partition has two owners in one generation. */
   #give(generationId: number, partition: number, memberId: string): void {
     const owners = this.#given.get(generationId) ?? new Map<number, string>();
     this.#given.set(generationId, owners);
@@ -179,7 +181,7 @@ class World {
     );
   }
 
-  /** Accepted only of a member of the generation that holds. */
+  /** Commits an offset, and asserts that only a member of the current generation succeeds. */
   #commit(client: Client): void {
     const { memberId, generationId } = this.#beliefs.get(client)!;
     if (generationId < 0) return;
@@ -215,7 +217,7 @@ class World {
         failed: (error) => failedCommit(request, error),
         done: (response) => {
           const wasTaken = response.topics[0]!.partitions[0]!.errorCode === 0;
-          assert.ok(isCurrent || !wasTaken, "a stale member's commit is refused");
+          assert.ok(isCurrent || !wasTaken, "a stale member's commit is rejected");
           const stored = this.rig.state.offsets.find(GROUP, "t", 0)?.offset;
           assert.equal(stored === request.topics[0]!.partitions[0]!.committedOffset, wasTaken);
         },
@@ -229,7 +231,7 @@ class World {
     if (group === undefined) return;
     const isDurable = group.state === "Stable" || group.state === "Empty";
     if (isDurable) {
-      assert.ok(group.generationId >= this.#newestGeneration, "generations only grow");
+      assert.ok(group.generationId >= this.#newestGeneration, "generations never decrease");
       this.#newestGeneration = group.generationId;
     }
     for (const memberId of group.staticMembers.values()) assert.ok(group.members.has(memberId));
@@ -241,7 +243,7 @@ function unborn(): Belief {
   return { memberId: "", generationId: -1, others: [], owned: [] };
 }
 
-/** Two members in a stable group, from where everything can be reached. */
+/** Initial actions that leave two members in a stable group, as a useful starting state. */
 const begun: readonly Action[] = [
   { kind: "join", client: "a" },
   { kind: "join", client: "b" },
@@ -252,10 +254,10 @@ const begun: readonly Action[] = [
   { kind: "sync", client: "b" },
 ];
 
-// Goal: whatever clients do and whenever they do it, the promises of a classic group hold.
-// Method: three clients with random actions and pauses, lost responses, and restarts from the log;
-// after each action the state is compared with a replay of everything written.
-test("no partition has two owners, generations never decrease, and stale commits are refused", async () => {
+// Goal: the invariants of a classic group hold for any interleaving of client actions.
+// Method: three clients perform random actions, with pauses, lost responses and coordinator
+// restarts. After each action, the state is compared with a replay of the log.
+test("no partition has two owners, generations never decrease, and stale commits are rejected", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(actions, { minLength: 20, maxLength: 120, size: "max" }),

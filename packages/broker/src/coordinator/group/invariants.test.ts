@@ -6,7 +6,7 @@ import { groupEpochRecord } from "./consumer/consumer-group-records.ts";
 import { GroupRig } from "./group-rig.test.ts";
 import type { GroupRecord } from "./group-step.ts";
 
-/** Writes a record as a rule would. The rig throws what the shard reports to the operator. */
+/** Writes a record as a handler would. The rig throws any error that the shard logs. */
 function write(rig: GroupRig, record: GroupRecord): void {
   rig.ask<string>(
     ({ step }, to) => {
@@ -23,7 +23,7 @@ function classicRecord(change: (group: ClassicGroup) => void): GroupRecord {
   return groupRecord(group, 0);
 }
 
-// Goal: a defect in a rule does not reach the log. Method: write what no rule may write.
+// Goal: a bug in a handler does not corrupt the log. Method: write invalid records directly.
 describe("an operation that breaks an invariant of a group fails", () => {
   test("when a generation would decrease", () => {
     const rig = new GroupRig();

@@ -1,8 +1,8 @@
 import type { GroupShardState } from "./group-shard-state.ts";
 
 /**
- * Returns whether a member names a generation or epoch that its group has not reached here. It may
- * have received it from a newer coordinator.
+ * Returns whether a request's generation or epoch is ahead of the group's state on this
+ * coordinator. The member may have received it from a newer coordinator.
  */
 export function isMemberAhead(
   { groups }: GroupShardState,

@@ -7,10 +7,10 @@ import { ConsumerClient, type Wishes } from "./consumer/consumer-rig.test.ts";
 import { GroupRig, untagged } from "./group-rig.test.ts";
 import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
 
-// A batch that the topic would not take costs the shard its state: every group in it is read
-// again. What one client has made too large may cost only that client.
-describe("too large for a batch", () => {
-  test("are the assignments of a leader: the waiting members get an error and join again", async () => {
+// Appending an oversized batch fails and forces the shard to reload all its groups. An oversized
+// request must therefore be rejected up front, so that only its sender is affected.
+describe("data that exceeds the batch size", () => {
+  test("a leader's assignments fail the pending SyncGroup requests and start a rebalance", async () => {
     const rig = new GroupRig({ initialRebalanceDelayMs: 0 });
     const group = { groupId: "g", memberId: "" };
     let memberId = "";
@@ -33,11 +33,11 @@ describe("too large for a batch", () => {
     );
     assert.equal(rig.classicGroup("g")?.state, "PreparingRebalance");
     assert.match(rig.warnings.join(), /group g with 1 members is too large.*max\.message\.bytes/);
-    assert.equal(rig.state, state, "the shard was not read again");
+    assert.equal(rig.state, state, "the shard was not reloaded");
     rig.checkReplay();
   });
 
-  test("is a subscription: the member is refused, and the group does not change", () => {
+  test("a subscription is rejected and leaves the group unchanged", () => {
     const rig = new GroupRig();
     rig.topics.create("orders", 2);
     const { state } = rig;
@@ -51,12 +51,12 @@ describe("too large for a batch", () => {
     join("large", { topics: ["orders", ...names] });
     assert.deepEqual(errors, ["NONE", "UNKNOWN_SERVER_ERROR"]);
     assert.match(rig.warnings.join(), /member large of group g is too large/);
-    assert.equal(rig.state, state, "the shard was not read again");
+    assert.equal(rig.state, state, "the shard was not reloaded");
     assert.deepEqual([...rig.state.consumerGroupOf("g").members.keys()], ["small"]);
     rig.checkReplay();
   });
 
-  test("are offsets: a commit is limited by the batch size of the offsets topic", () => {
+  test("an offset commit fails with INVALID_COMMIT_OFFSET_SIZE", () => {
     for (const [batchBytesMax, fitting] of [
       [100, 0],
       [500, 5],
@@ -68,13 +68,13 @@ describe("too large for a batch", () => {
         const expected = count <= fitting ? "NONE" : "INVALID_COMMIT_OFFSET_SIZE";
         assert.deepEqual(commitErrors(rig, count), [expected]);
       }
-      assert.equal(rig.state, state, "the shard was not read again");
+      assert.equal(rig.state, state, "the shard was not reloaded");
       assert.equal(state.offsets.keysOf("g").length, fitting);
     }
   });
 });
 
-/** The errors, each once, of a commit for so many partitions. */
+/** Commits offsets for `count` partitions and returns the distinct errors. */
 function commitErrors(rig: GroupRig, count: number): string[] {
   const partitions = Array.from({ length: count }, (_, partitionIndex) => ({
     partitionIndex,

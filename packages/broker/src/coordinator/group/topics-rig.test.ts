@@ -1,6 +1,6 @@
 import type { SubscribedTopic, TopicsView } from "./topics-view.ts";
 
-/** Topics that a test makes, deletes and lets grow; each change is a new version. */
+/** Topic metadata that a test can create, expand and delete. Each change increments the version. */
 export class TopicsRig implements TopicsView {
   readonly #byName = new Map<string, SubscribedTopic>();
   version = 0;
@@ -18,7 +18,7 @@ export class TopicsRig implements TopicsView {
     return this.#byName.keys();
   }
 
-  /** A topic with an id that can be read in a golden file: its name, padded with A. */
+  /** Creates a topic. Its id is its name padded with "A", to keep golden files readable. */
   create(name: string, partitionCount: number): void {
     this.version += 1;
     this.newestTopicVersion = this.version;

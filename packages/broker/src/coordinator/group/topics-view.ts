@@ -9,7 +9,7 @@ export interface SubscribedTopic {
 
 /** The topics of the cluster, as the group coordinator sees them. */
 export interface TopicsView {
-  /** The version of the metadata. It grows with every change. */
+  /** The metadata version, which increases with every change. */
   readonly version: number;
   /** The version in which the newest topic was created. */
   readonly newestTopicVersion: number;

@@ -2,18 +2,20 @@ import type { ErrorName } from "@naru/protocol";
 
 /** Receives the content of a shard's log, from its start. */
 export interface LoadListener {
-  /** Whole batches, in the order of the log. The bytes are valid until this returns. */
+  /** Receives complete batches in log order. The bytes are valid only during the call. */
   batches(bytes: Uint8Array): void;
   /** The whole log has been read. */
   end(): void;
   failed(error: unknown): void;
 }
 
-/** The transaction that a batch is part of: its records count once the transaction is committed. */
+/**
+ * The transaction that a batch belongs to. Its records take effect when the transaction commits.
+ */
 export interface BatchTransaction {
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** The guard that the partition gave when the transaction was verified; 0 for none. */
+  /** The verification guard that the partition issued for this transaction, or 0 for none. */
   readonly verificationGuard: number | undefined;
 }
 
@@ -32,37 +34,38 @@ export type TransactionalWrite =
   | { readonly kind: "marker"; readonly marker: EndMarker };
 
 /**
- * A coordinator's partition, as its shard needs it. The implementation is the only part that
- * awaits.
+ * The log of a coordinator partition, as seen by its shard. All asynchronous I/O is behind this
+ * interface.
  */
 export interface CoordinatorLog {
-  /** The largest batch that the topic takes. */
+  /** The topic's maximum batch size. */
   readonly batchBytesMax: number;
   /**
-   * Reads the log in steps, and lets the event loop turn between them; an empty log is read at
-   * once. Returns a function that stops the load: the listener is not called any more.
+   * Reads the log in chunks and yields to the event loop between them. An empty log loads
+   * synchronously. Returns a function that cancels the load, after which the listener is not
+   * called.
    */
   load(listener: LoadListener): () => void;
   /**
-   * The error with which this write would be refused now, or NONE. A shard asks before it runs an
-   * operation, because an operation cannot be undone.
+   * Returns the error that this write would currently fail with, or NONE. A shard checks this
+   * before it runs an operation, because an operation cannot be rolled back.
    */
   writeError(write: TransactionalWrite): ErrorName;
   /** Whether enough replicas are in sync for an append. */
   readonly isWritable: boolean;
   /**
-   * How long a response waits for followers. Where this is set, an append with too few of them in
-   * sync is not refused, and waits until they are back.
+   * Maximum time a response waits for replication. If set, an append with too few in-sync replicas
+   * is not rejected, but waits for them to return.
    */
   readonly commitTimeoutMs?: number | undefined;
   /**
-   * Finds out whether the followers still follow this broker, which may have been deposed without
-   * knowing it. Without followers `done` is called at once.
+   * Checks with the followers that this broker is still the leader, since it may have been deposed
+   * without noticing. If there are no followers, `done` is called immediately.
    */
   confirmLeader(done: (isLeader: boolean) => void): void;
   /**
-   * Appends one batch. `done` is called once, when the batch is durable or was refused, in the
-   * order of the appends.
+   * Appends one batch. `done` is called exactly once, when the batch is durable or rejected.
+   * Callbacks run in append order.
    */
   append(batch: Uint8Array, done: (error: ErrorName) => void, write?: TransactionalWrite): void;
 }

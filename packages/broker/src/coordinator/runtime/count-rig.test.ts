@@ -10,7 +10,7 @@ export interface Seen {
 }
 export type CountStep = Step<Record, string, string>;
 
-/** Counts the records that it has seen; a timer adds one more. */
+/** A test machine that collects the records it replays. An expired timer writes one record. */
 export class CountMachine implements CoordinatorMachine<Seen, Record, string, string> {
   readonly state: Seen = { seen: [] };
 
@@ -36,7 +36,7 @@ export class CountMachine implements CoordinatorMachine<Seen, Record, string, st
   }
 
   loaded(step: CountStep): void {
-    if (this.state.seen.includes("poison")) throw new Error("nobody can go on from poison");
+    if (this.state.seen.includes("poison")) throw new Error("cannot resume after a poison record");
     step.note(`${this.state.seen.length} seen`);
   }
 
@@ -45,7 +45,7 @@ export class CountMachine implements CoordinatorMachine<Seen, Record, string, st
   }
 }
 
-/** A log whose loads and appends the test completes. */
+/** A log whose loads and appends stay pending until the test completes them. */
 export class AskedLog implements CoordinatorLog {
   readonly isWritable = true;
   readonly batchBytesMax = 1_000;

@@ -4,7 +4,7 @@ import type { CoordinatorMachine } from "./coordinator-machine.ts";
 const COMMIT_MARKER = 1;
 const MARKER_TYPE_AT = 3;
 
-/** Rebuilds a machine from the batches of its log, and counts the records of types not served. */
+/** Rebuilds a machine's state from its log, and counts skipped records of unsupported types. */
 export class LogReplay<State, Rec, Timer, Effect = never> {
   readonly #machine: CoordinatorMachine<State, Rec, Timer, Effect>;
   recordCount = 0;
@@ -39,7 +39,7 @@ export class LogReplay<State, Rec, Timer, Effect = never> {
     else this.#machine.replay(record, offset);
   }
 
-  /** The key of an end marker is a version and a type, two bytes each. */
+  /** Applies an end marker. Its key is an int16 version followed by an int16 type. */
   #marker(producerId: number, key: Uint8Array): void {
     const outcome = key[MARKER_TYPE_AT] === COMMIT_MARKER ? "COMMIT" : "ABORT";
     this.#machine.replayTransactionEnd(producerId, outcome);

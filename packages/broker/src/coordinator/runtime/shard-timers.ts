@@ -1,7 +1,7 @@
 import { scheduleExpiry, type Clock, type Timer as ClockTimer } from "@naru/runtime";
 import type { TimerRequest } from "./step.ts";
 
-/** The timers of a shard by key. Each calls back with its event when it is due. */
+/** A shard's timers, by key. An expired timer passes its event to the callback. */
 export class ShardTimers<Timer> {
   readonly #clock: Clock;
   readonly #expired: (timer: Timer) => void;

@@ -31,7 +31,7 @@ class Rig {
     this.log.finishLoad();
   }
 
-  /** Writes these records, and responds with the name and the number of records then. */
+  /** Writes the records, and responds with `name` and the number of records replayed so far. */
   write(name: string, ...records: Record[]): void {
     this.ask(name, (state, step) => {
       for (const record of records) step.write(record);
@@ -39,7 +39,7 @@ class Rig {
     });
   }
 
-  /** The same in a transaction of producer 7. */
+  /** Writes the records in a transaction of producer 7. */
   inTransaction(name: string, ...records: Record[]): void {
     this.shard.run<string>({
       transaction: { producerId: 7, producerEpoch: 0, verificationGuard: 0 },
@@ -70,7 +70,7 @@ class Rig {
 }
 
 describe("a shard", () => {
-  test("refuses requests until its log has been read", () => {
+  test("rejects requests until its log has been loaded", () => {
     const rig = new Rig({ loaded: false });
     rig.write("early", "a");
     rig.shard.load();
@@ -84,7 +84,7 @@ describe("a shard", () => {
     ]);
   });
 
-  test("responds once its records are durable, and reads wait for the records that they have seen", () => {
+  test("responds once records are durable, and makes reads wait for the records they have seen", () => {
     const rig = new Rig();
     rig.write("first", "a", "b");
     rig.ask("read", ({ seen }) => seen.length);
@@ -100,7 +100,7 @@ describe("a shard", () => {
     assert.equal(rig.responses.at(-1), "idle: 3");
   });
 
-  test("whose append fails fails all open requests, and loads again once no append is open", async () => {
+  test("fails all pending requests after a failed append, and reloads once no append is in flight", async () => {
     const rig = new Rig();
     rig.write("first", "a");
     rig.write("second", "b");
@@ -112,7 +112,7 @@ describe("a shard", () => {
       "read: COORDINATOR_NOT_AVAILABLE",
     ]);
     await rig.clock.advance(10_000);
-    assert.equal(rig.shard.state, "failed", "the second append is still open");
+    assert.equal(rig.shard.state, "failed", "the second append is still in flight");
     rig.write("meanwhile", "c");
     assert.equal(rig.responses.at(-1), "meanwhile: COORDINATOR_LOAD_IN_PROGRESS");
     rig.log.open[1]!("NONE");
@@ -123,7 +123,7 @@ describe("a shard", () => {
     assert.equal(rig.responses.at(-1), "again: b");
   });
 
-  test("refuses a batch that is too large for its topic, and drops the changes", async () => {
+  test("rejects a batch that is too large for its topic, and discards the changes", async () => {
     const rig = new Rig();
     rig.write("large", "x".repeat(2_000));
     assert.deepEqual(rig.responses, ["large: UNKNOWN_SERVER_ERROR"]);
@@ -133,7 +133,7 @@ describe("a shard", () => {
     assert.equal(rig.responses.at(-1), "after: 0");
   });
 
-  test("that is unloaded fails its open requests and cancels its timers", async () => {
+  test("fails its pending requests and cancels its timers when it is unloaded", async () => {
     const rig = new Rig();
     rig.ask("armed", (_state, step) => {
       step.arm("timer", 1_000, "expired");
@@ -168,11 +168,11 @@ describe("a shard", () => {
     assert.deepEqual(rig.shard.machine?.state.seen, ["second"]);
   });
 
-  test("that fails to load tries again after longer and longer delays", async () => {
+  test("retries a failed load with exponential backoff", async () => {
     const rig = new Rig({ loaded: false });
     rig.shard.load();
     for (const delayMs of [200, 400, 800]) {
-      rig.log.loading!.failed(new Error("the disk is away."));
+      rig.log.loading!.failed(new Error("the disk is unavailable."));
       assert.equal(rig.shard.state, "failed");
       await rig.clock.advance(delayMs - 1);
       assert.equal(rig.shard.state, "failed");
@@ -183,7 +183,7 @@ describe("a shard", () => {
     assert.equal(rig.shard.state, "active");
   });
 
-  test("whose first operation after a load fails tries again after longer and longer delays", async () => {
+  test("reloads with exponential backoff if the first operation after a load fails", async () => {
     const rig = new Rig({ loaded: false });
     rig.shard.load();
     rig.log.finishLoad();
@@ -212,7 +212,7 @@ describe("a shard", () => {
     assert.equal(rig.log.batches.length, 1);
   });
 
-  test("refuses a transactional operation before it runs, and keeps its state", async () => {
+  test("rejects an invalid transactional write before running it, and keeps its state", async () => {
     const rig = new Rig();
     rig.log.refusal = "INVALID_PRODUCER_EPOCH";
     rig.write("plain", "a");
@@ -247,7 +247,7 @@ describe("a shard", () => {
     assert.deepEqual(rig.responses, ["commit: 0", "ended: NONE", "later: 3"]);
   });
 
-  test("that cannot write a marker reports the error to the transaction coordinator", async () => {
+  test("reports a failed marker write to the transaction coordinator", async () => {
     const rig = new Rig();
     rig.end("ended");
     rig.log.open[0]!("KAFKA_STORAGE_ERROR");
@@ -276,7 +276,7 @@ describe("the effects of an operation", () => {
     assert.deepEqual(rig.responses, ["a: answered", "b: answered", "effect a", "effect b"]);
   });
 
-  test("are dropped when their records fail, and when the shard is unloaded", () => {
+  test("are dropped if the append fails or the shard is unloaded", () => {
     const rig = new Rig();
     withEffect(rig, "a");
     withEffect(rig, "b");
@@ -295,7 +295,7 @@ describe("the effects of an operation", () => {
 });
 
 describe("an operation that throws an exception", () => {
-  test("leaves no change behind", () => {
+  test("has its partial changes discarded", () => {
     const rig = new Rig();
     rig.write("before", "a");
     rig.ask("broken", (_state, step) => {
@@ -317,7 +317,7 @@ describe("an operation that throws an exception", () => {
 describe("the records of a divisible operation", () => {
   const big = (letter: string): string => letter.repeat(600);
 
-  test("are divided into several batches, and the response follows the last one", () => {
+  test("are split into several batches, and the response waits for the last one", () => {
     const rig = new Rig();
     rig.ask("all", (_state, step) => {
       step.isDivisible = true;
@@ -332,7 +332,7 @@ describe("the records of a divisible operation", () => {
     assert.deepEqual(rig.responses, ["all: done"]);
   });
 
-  test("are one batch when the operation is not divisible, and the batch is refused", () => {
+  test("form one oversized batch, which is rejected, if the operation is not marked divisible", () => {
     const rig = new Rig();
     rig.write("all", big("a"), big("b"));
     assert.deepEqual(rig.responses, ["all: UNKNOWN_SERVER_ERROR"]);

@@ -23,7 +23,7 @@ import { LogReplay } from "./log-replay.ts";
 import { ShardTimers } from "./shard-timers.ts";
 import { Step, type Reply, type ReplyTo } from "./step.ts";
 
-/** The states of a shard, each with the states it may be entered from. */
+/** The states of a shard, each with its valid previous states. */
 export const shardStatesEnteredFrom = {
   unloaded: ["loading", "active", "failed"],
   loading: ["unloaded", "failed"],
@@ -32,39 +32,38 @@ export const shardStatesEnteredFrom = {
 } as const satisfies Record<string, readonly string[]>;
 export type ShardState = keyof typeof shardStatesEnteredFrom;
 
-/**
- * How long a failed shard waits before it reads its log again. The delay doubles with each failure.
- */
+/** Exponential backoff before a failed shard reloads its log. */
 const RELOAD_BACKOFF = { initialMs: 100, maxMs: 60_000 };
 
-/** What an operation works with: the state, which it reads, and the step that takes its effects. */
+/** The context of an operation: the state that it reads and the step that collects its results. */
 export interface ShardContext<State, Step> {
   readonly state: State;
   readonly step: Step;
 }
 
-/** One request to a shard: its operation, and where the response goes. */
+/** A request to a shard: the operation to run and the callbacks for its response. */
 export interface ShardRequest<State, Rec, Timer, Response, Effect = never> {
   run(context: ShardContext<State, Step<Rec, Timer, Effect>>, to: ReplyTo<Response>): void;
-  /** The response when the shard cannot run the operation. */
+  /** Builds the response for a request that the shard cannot run or complete. */
   failed(error: ErrorName): Response;
-  /** Called once. */
+  /** Called exactly once with the response. */
   done(response: Response): void;
-  /** The transaction that the records are part of; undefined for none. */
+  /** The transaction that the records belong to, if any. */
   readonly transaction?: BatchTransaction | undefined;
   /**
-   * The operation is nothing but its records. Without enough replicas in sync it is refused before
-   * it runs.
+   * Whether the operation's only purpose is to write records. If so, it is rejected before it runs
+   * when too few replicas are in sync.
    */
   readonly onlyWrites?: boolean;
   /**
-   * The records that the response speaks of; left out for all. When the operation writes nothing,
-   * it waits for no others: heartbeats go on while commits wait for replicas.
+   * Selects the records that the response depends on. Defaults to all. An operation that writes
+   * nothing waits only for these, so heartbeats continue while offset commits wait for replication.
    */
   readonly dependsOn?: ((record: Rec) => boolean) | undefined;
   /**
-   * Whether the request speaks of something that the state lacks. A newer coordinator may have it,
-   * so the response leaves only once this broker is sure to lead.
+   * Returns whether the request refers to state that this shard lacks. A newer coordinator may have
+   * that state, so the response is sent only after this broker confirms that it is still the
+   * leader.
    */
   readonly isAhead?: ((state: State) => boolean) | undefined;
 }
@@ -80,18 +79,18 @@ export interface ShardOptions<State, Rec, Timer, Effect = never> {
 }
 
 /**
- * One partition of a coordinator's topic: a machine, and the log that it is rebuilt from.
+ * One partition of a coordinator's topic: a state machine and the log from which it is rebuilt.
  *
- * Operations run one after the other. The records of an operation are replayed at once and written
- * as one batch. Its replies and effects, and those of all later operations, wait until that batch
- * is durable. An operation cannot be undone: when an append fails, the machine is dropped and
+ * Operations run one at a time. An operation's records are replayed immediately and appended as one
+ * batch. Its responses and effects, and those of all later operations, wait until that batch is
+ * durable. Operations cannot be rolled back, so if an append fails, the machine is discarded and
  * rebuilt from the log.
  */
 export class Shard<State, Rec, Timer, Effect = never> {
   readonly #options: ShardOptions<State, Rec, Timer, Effect>;
   readonly #batches = new RecordBatchBuilder(1024);
   readonly #timers: ShardTimers<Timer>;
-  /** Requests without a response yet. */
+  /** Requests that have not received a response yet. */
   readonly #open = new Set<OpenRequest>();
   /**
    * Batches that are not durable yet, oldest first, with the replies and effects that wait for
@@ -102,9 +101,9 @@ export class Shard<State, Rec, Timer, Effect = never> {
   #machine: CoordinatorMachine<State, Rec, Timer, Effect>;
   #endLoad: (() => void) | undefined;
   #reloadTimer: ClockTimer | undefined;
-  /** Loads that have failed in a row. */
+  /** The number of consecutive failed loads. */
   #failedLoads = 0;
-  /** The error of the last append. It is logged once while it lasts. */
+  /** The outcome of the last append, so that a repeated error is logged only once. */
   #lastOutcome: ErrorName = "NONE";
 
   constructor(options: ShardOptions<State, Rec, Timer, Effect>) {
@@ -117,12 +116,12 @@ export class Shard<State, Rec, Timer, Effect = never> {
     return this.#state;
   }
 
-  /** The machine while the shard is active. What it shows may not be durable yet. */
+  /** The machine, if the shard is active. Its state may include records that are not durable. */
   get machine(): CoordinatorMachine<State, Rec, Timer, Effect> | undefined {
     return this.#state === "active" ? this.#machine : undefined;
   }
 
-  /** Reads the log, and then serves requests. Does nothing when the shard is loading or active. */
+  /** Loads the log and then becomes active. Does nothing if the shard is loading or active. */
   load(): void {
     if (this.#state !== "unloaded" && this.#state !== "failed") return;
     this.#to("loading");
@@ -153,7 +152,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     });
   }
 
-  /** Another broker leads the partition, or this one stops: open requests get NOT_COORDINATOR. */
+  /** Unloads the shard on leadership loss or shutdown. Pending requests get NOT_COORDINATOR. */
   unload(): void {
     if (this.#state === "unloaded") return;
     this.#reloadTimer?.cancel();
@@ -264,8 +263,8 @@ export class Shard<State, Rec, Timer, Effect = never> {
   }
 
   /**
-   * A rule threw an exception. It may have changed the state without a record, so the state is
-   * dropped and loaded again.
+   * Handles an exception from an operation. It may have changed the state without writing a record,
+   * so the state is discarded and reloaded.
    */
   #broken(error: unknown): void {
     const { name, logger } = this.#options;
@@ -274,7 +273,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     this.#fail("UNKNOWN_SERVER_ERROR");
   }
 
-  /** Replies at once, or when the newest batch that it depends on is durable. */
+  /** Sends responses and effects now, or once the latest batch they depend on is durable. */
   #send({ replies, effects }: Outgoing<Effect>, dependsOn?: (record: Rec) => boolean): void {
     const last = this.#appends.findLast(
       ({ records }) => dependsOn === undefined || records?.some(dependsOn),
@@ -288,7 +287,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     }
   }
 
-  /** The request fails when the replicas take too long. Its records stay, and may count later. */
+  /** Fails requests whose replication times out. Their records may still be committed later. */
   #limitWait(replies: readonly Reply[]): void {
     const { clock, log } = this.#options;
     const { commitTimeoutMs } = log;
@@ -306,7 +305,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     const last = batches.pop()!;
     for (const batch of batches) {
       this.#appendBatch(batch, { replies: [], effects: [] }, write);
-      // The append has failed already, and the state is dropped: the rest must not be written.
+      // The append failed synchronously and the state was discarded, so skip the remaining batches.
       if (this.#state !== "active") return;
     }
     this.#appendBatch(last, step, write);
@@ -327,7 +326,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
       }
       builder.append(record);
     }
-    // A copy in Node's pool: `build` would allocate memory outside the heap for each commit.
+    // Copy into Node's buffer pool, because `build` would allocate off-heap memory for each commit.
     batches.push(Buffer.from(builder.buildView()));
     return batches;
   }
@@ -372,7 +371,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   #deliver({ replies, effects }: Outgoing<Effect>): void {
     for (const { to, response } of replies) {
       const open = to as unknown as OpenRequest;
-      // A request that is no longer open got an error when the state was dropped.
+      // A request that is no longer pending has timed out or failed when the state was discarded.
       if (this.#open.delete(open)) open.respond(response);
     }
     for (const effect of effects) this.#options.perform?.(effect);
@@ -384,7 +383,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   }
 
   #reloadSoon(): void {
-    // A load must not read batches that may still fail: it waits for the open appends.
+    // Wait for in-flight appends, because a load must not read batches that may still fail.
     if (this.#appends.length > 0) return;
     const delayMs = exponentialBackoffMs(this.#failedLoads, RELOAD_BACKOFF);
     this.#reloadTimer = this.#options.clock.schedule(delayMs, () => {
@@ -418,7 +417,7 @@ function recordsIn(transaction: BatchTransaction): RecordsWrite {
   return { kind: "records", transaction };
 }
 
-/** Like Kafka's coordinators, begins each batch of a transaction with sequence 0. */
+/** Returns the options for a transactional batch. As in Kafka's coordinators, its sequence is 0. */
 function optionsOf({ producerId, producerEpoch }: BatchTransaction): BatchOptions {
   return { producerId, producerEpoch, baseSequence: 0, isTransactional: true };
 }
@@ -437,12 +436,12 @@ interface Append<Rec, Effect> extends Outgoing<Effect> {
 
 type Responder = Pick<ShardRequest<unknown, unknown, unknown, unknown>, "failed" | "done">;
 
-/** The object behind a `ReplyTo`. */
+/** A pending request, which handlers see as an opaque `ReplyTo`. */
 class OpenRequest {
   timeout: ClockTimer | undefined;
   /**
-   * Dropped with the response. The old tables of a Set still point to this object, and would keep
-   * every request alive until the next full garbage collection.
+   * Cleared on response. A Set's discarded backing tables still reference this object, and would
+   * keep every request alive until the next full garbage collection.
    */
   #request: Responder | undefined;
 
@@ -462,7 +461,7 @@ class OpenRequest {
   }
 }
 
-/** The coordinator's error for a failed append, as Kafka translates it. */
+/** Maps an append error to a coordinator error, as Kafka does. */
 function coordinatorError(outcome: ErrorName): ErrorName {
   switch (outcome) {
     case "NOT_LEADER_OR_FOLLOWER":

@@ -6,7 +6,7 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import { AskedLog, CountMachine, type Record, type Seen } from "./count-rig.test.ts";
 import { Shards } from "./shards.ts";
 
-/** A coordinator whose topic has two partitions; the key "a" belongs to one, "b" to the other. */
+/** Creates a coordinator with two partitions. The keys "a" and "b" map to different ones. */
 function rig() {
   const clock = new SimulatedClock();
   const shards = new Shards<Seen, Record, string, string>({
@@ -33,7 +33,7 @@ function batchWith(record: Record): Uint8Array {
 }
 
 describe("the shards of a coordinator", () => {
-  test("serve the keys of the partitions that this broker leads", () => {
+  test("handle only keys whose partition this broker leads", () => {
     const { shards, responses, ask, partition } = rig();
     const log = new AskedLog();
     shards.elected({ partition, leaderEpoch: 1 }, log);
@@ -46,7 +46,7 @@ describe("the shards of a coordinator", () => {
   });
 
   for (const trigger of ["timer", "request"]) {
-    test(`spread a large change, and continue it at the next ${trigger}`, async () => {
+    test(`defer part of a large change until the next ${trigger}`, async () => {
       const { clock, shards, ask, partition } = rig();
       for (const each of [1 - partition, partition]) {
         const log = new AskedLog();
@@ -65,14 +65,14 @@ describe("the shards of a coordinator", () => {
     });
   }
 
-  test("load the state anew in a new leader epoch, and only then", () => {
+  test("reload their state only when the leader epoch changes", () => {
     const { shards, responses, ask, partition } = rig();
     const log = new AskedLog();
     shards.elected({ partition, leaderEpoch: 1 }, log);
     log.finishLoad();
     shards.elected({ partition, leaderEpoch: 1 }, log);
     ask("a");
-    // Another leader has written to the partition meanwhile.
+    // Another leader has written to the partition in the meantime.
     log.batches.push(batchWith("written elsewhere"));
     shards.elected({ partition, leaderEpoch: 3 }, log);
     ask("a");

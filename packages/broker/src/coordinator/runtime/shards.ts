@@ -10,14 +10,14 @@ export interface ShardsOptions<State, Rec, Timer, Effect = never> {
   readonly topic: string;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** How many partitions the topic has; undefined before it exists. */
+  /** Returns the topic's partition count, or undefined if the topic does not exist yet. */
   partitionCount(): number | undefined;
   newMachine(leaderEpoch: number): CoordinatorMachine<State, Rec, Timer, Effect>;
   /** Called with each effect of a shard's operations, once their records are durable. */
   perform?(effect: Effect, shard: Shard<State, Rec, Timer, Effect>, partition: number): void;
 }
 
-/** A partition that this broker leads, and since which leader epoch. */
+/** A partition that this broker leads, and its leader epoch. */
 export interface PartitionLeader {
   readonly partition: number;
   readonly leaderEpoch: number;
@@ -35,7 +35,7 @@ export interface RequestToAll<Context, Response> {
   done(responses: Response[]): void;
 }
 
-/** `changeAll` yields to the event loop after a shard has brought it to this many records. */
+/** `changeAll` yields to the event loop once its shards have written this many records. */
 const RECORDS_PER_ITERATION = 1_000;
 
 /** The shards of a coordinator: one for each partition of its topic that this broker leads. */
@@ -57,15 +57,15 @@ export class Shards<State, Rec, Timer, Effect = never> {
     return this.#options.topic;
   }
 
-  /** The partition whose leader coordinates a group id or a transactional id. */
+  /** Returns the partition whose leader is the coordinator for a group id or transactional id. */
   partitionFor(key: string): number | undefined {
     const count = this.#options.partitionCount();
     return count === undefined ? undefined : coordinatorPartition(key, count);
   }
 
   /**
-   * This broker leads the partition. A new leader epoch loads the state anew: another broker may
-   * have led the partition, and written to it, since the epoch before.
+   * Called when this broker becomes the leader of a partition. A new leader epoch reloads the
+   * state, because another broker may have written to the partition since the previous epoch.
    */
   elected({ partition, leaderEpoch }: PartitionLeader, log: CoordinatorLog): void {
     if (this.#isClosed || this.#led.get(partition)?.leaderEpoch === leaderEpoch) return;
@@ -95,7 +95,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
     for (const partition of this.#led.keys()) this.resigned(partition);
   }
 
-  /** Unloads all shards and ignores later elections, which a stopping broker still applies. */
+  /** Unloads all shards and ignores later elections, which can still arrive during shutdown. */
   close(): void {
     this.#isClosed = true;
     this.resignAll();
@@ -147,7 +147,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
     return [...this.#led.values()].filter(({ shard }) => shard.state === state).length;
   }
 
-  /** The state of each active shard. What it shows may not be durable yet. */
+  /** Yields the state of each active shard, which may include records that are not durable. */
   *states(): Iterable<State> {
     for (const { shard } of this.#led.values()) {
       if (shard.machine !== undefined) yield shard.machine.state;
@@ -184,8 +184,8 @@ export class Shards<State, Rec, Timer, Effect = never> {
 }
 
 /**
- * Joins the lists of all shards. A shard that was just unloaded has nothing to list; one that is
- * still loading fails the whole list.
+ * Concatenates the results of all shards. A shard that was just unloaded is skipped. Any other
+ * error, such as from a shard that is still loading, fails the whole request.
  */
 export function listedByAll<Item>(
   shards: readonly (readonly Item[] | ErrorName)[],

@@ -1,6 +1,6 @@
 declare const answered: unique symbol;
 
-/** Where a response goes. A rule may keep it until the response is known. */
+/** An opaque handle for responding to a request. A handler can keep it and respond later. */
 export interface ReplyTo<Response> {
   readonly [answered]?: (response: Response) => void;
 }
@@ -10,7 +10,7 @@ export interface Reply {
   readonly response: unknown;
 }
 
-/** Arms a timer, in place of any with the same key. Without `event` it only cancels that one. */
+/** Arms a timer, replacing any timer with the same key. Without `event`, it only cancels. */
 export interface TimerRequest<Timer> {
   readonly key: string;
   readonly delayMs: number;
@@ -18,29 +18,28 @@ export interface TimerRequest<Timer> {
 }
 
 /**
- * One operation on a shard, and its results as data. The shard appends the records as one batch and
- * arms the timers in order. Once these records and all before them are durable, it sends the
+ * Collects the results of one shard operation as data. The shard appends the records as one batch
+ * and arms the timers in order. Once these and all earlier records are durable, it sends the
  * replies and performs the effects.
  */
 export class Step<Rec, Timer, Effect = never> {
   readonly nowMs: number;
-  /** The largest batch that the log takes. */
+  /** The log's maximum batch size. */
   readonly batchBytesMax: number;
   readonly records: Rec[] = [];
   readonly timers: TimerRequest<Timer>[] = [];
   readonly replies: Reply[] = [];
   /**
-   * Work outside the shard, begun once the records are durable. It is lost when the shard is
-   * unloaded.
+   * Work outside the shard that starts once the records are durable. It is dropped if the shard is
+   * unloaded first.
    */
   readonly effects: Effect[] = [];
-  /** Sentences for the broker's log. */
+  /** Messages for the broker's log. */
   readonly notes: string[] = [];
   /** The subject of a record that `fits` has rejected, and the size that its batch would have. */
   oversized: { readonly subject: string; readonly batchBytes: number } | undefined;
   /**
-   * True when each record is complete in itself: the records may then be divided into several
-   * batches.
+   * True if the records need not be written atomically, so they can be split into several batches.
    */
   isDivisible = false;
   readonly #replay: (record: Rec) => void;
@@ -62,9 +61,9 @@ export class Step<Rec, Timer, Effect = never> {
   }
 
   /**
-   * Whether the batch has room for this record beside those already written. Rules ask before they
-   * write a record whose size a client decides: a batch that is too large would cost the shard its
-   * state, which is then loaded again. The shard logs a rejection, with `subject`.
+   * Returns whether the record fits in the batch with those already written. Call this before
+   * writing a record whose size a client controls, because an oversized batch forces the shard to
+   * reload. If it does not fit, the shard logs a warning that names `subject`.
    */
   fits(record: Rec, subject: string): boolean {
     const batchBytes = this.#batchBytes([...this.records, record]);
@@ -73,7 +72,7 @@ export class Step<Rec, Timer, Effect = never> {
     return false;
   }
 
-  /** Writes a record and replays it at once: the rest of the operation sees the new state. */
+  /** Writes a record and replays it immediately, so the rest of the operation sees its effect. */
   write(record: Rec): void {
     this.#replay(record);
     this.records.push(record);

@@ -63,7 +63,7 @@ class Rig {
   }
 }
 
-test("the state is the latest snapshot plus the later updates, also after pruning", async () => {
+test("the state is the latest snapshot plus later updates, even after pruning", async () => {
   const rig = new Rig();
   for (const offset of [1, 2, 3, 5]) await rig.write({ stateBatches: [accepted(offset)] });
   assert.equal(
@@ -127,7 +127,7 @@ test("reversed ranges and state that would not fit in a snapshot are rejected", 
   assert.deepEqual(await rig.read(), [-1]);
 });
 
-test("an idle partition holds back pruning only until its snapshot is rewritten, once", async () => {
+test("an idle partition blocks pruning only until its snapshot is rewritten, which happens once", async () => {
   const rig = new Rig();
   const busy = { ...key, partition: 1 };
   await rig.coordinator.initialize(busy, { stateEpoch: 2, startOffset: 0 });

@@ -40,7 +40,7 @@ export interface ShareCoordinatorOptions extends ShareShardOptions {
   prune(partition: number, beforeOffset: number): void;
 }
 
-/** The share coordinator of this broker. Keys of other brokers fail with NOT_COORDINATOR. */
+/** The share coordinator of this broker. Keys that other brokers own fail with NOT_COORDINATOR. */
 export class ShareCoordinator implements ShareStatePersister {
   readonly shards: Shards<ShareShardState, ShareRecordDraft, ShareTimer, Prune>;
   /** Number of writes that partition leaders have requested. */

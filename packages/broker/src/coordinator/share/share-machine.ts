@@ -30,7 +30,7 @@ import { deleteStatesWhere, writeSnapshot } from "./share-state-rules.ts";
 /** Shared by all shards: an encoded record is copied into a batch before the next is encoded. */
 const writer = new Writer(1_024);
 
-/** Replays share state records, and runs the periodic tasks that keep the log short. */
+/** Replays share state records, and runs the periodic snapshot and pruning tasks. */
 export class ShareMachine implements CoordinatorMachine<
   ShareShardState,
   ShareRecordDraft,
@@ -113,7 +113,7 @@ export class ShareMachine implements CoordinatorMachine<
     }
   }
 
-  /** The last record is always kept, because the next load takes `lastOffset` from it. */
+  /** Returns the pruning point. The last record is kept so that a load can restore `lastOffset`. */
   #firstNeededOffset(): number {
     let offset = this.state.lastOffset;
     for (const { snapshotOffset } of this.state.partitions.values()) {

@@ -7,7 +7,7 @@ import { mergeStateBatches } from "./state-batches.ts";
 /** The value of an offset, an epoch or a count that is not set. */
 export const UNSET = -1;
 
-/** The broker's settings and metadata, as the share coordinator needs them. */
+/** The broker settings and metadata that the share coordinator uses. */
 export interface ShareShardOptions {
   readonly updatesPerSnapshot: number;
   readonly pruneIntervalMs: number;
@@ -52,7 +52,7 @@ export interface Prune {
 /** One operation on a shard of `__share_group_state`. */
 export type ShareStep = Step<ShareRecordDraft, ShareTimer, Prune>;
 
-/** The state and the step that a rule of the share coordinator works with. */
+/** The context passed to the share coordinator's handlers. */
 export type ShareContext = ShardContext<ShareShardState, ShareStep>;
 
 /** Returns the state after an update record. */

@@ -67,7 +67,7 @@ export interface ShareStatePersister {
   delete(key: SharePartitionKey): Promise<ShareStateResult>;
 }
 
-/** Returns the coordinator key of a share partition, as FindCoordinator takes it. */
+/** Returns the coordinator key of a share partition, in the format of FindCoordinator. */
 export function shareCoordinatorKey({ groupId, topicId, partition }: SharePartitionKey): string {
   return `${groupId}:${topicId}:${partition}`;
 }

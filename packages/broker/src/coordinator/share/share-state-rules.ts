@@ -137,7 +137,7 @@ export function writeSnapshot(
   step.write({ type: "ShareSnapshot", key, version: 0, value });
 }
 
-/** Returns the error for a key that names no partition of the cluster. */
+/** Returns an error if the key is invalid or its partition does not exist. */
 export function checkKey(
   { state }: ShareContext,
   key: SharePartitionKey,
@@ -153,7 +153,7 @@ function writeUpdate(
   { key, value: before, updateCount }: StoredPartition,
   update: ShareStateUpdate,
 ): void {
-  // A write that was overtaken must not move the start offset back: the batches there are gone.
+  // A reordered write must not move the start offset back, because those batches were discarded.
   const isOvertaken = update.startOffset !== UNSET && update.startOffset < before.startOffset;
   const startOffset = Math.max(update.startOffset, before.startOffset);
   const value = {
@@ -177,7 +177,7 @@ function fitsInSnapshot(
 ): boolean {
   const freeBytes = step.batchBytesMax - SNAPSHOT_OVERHEAD_BYTES - Buffer.byteLength(key.groupId);
   const countMax = freeBytes / STATE_BATCH_BYTES;
-  // Disjoint batches have at most two boundaries each, which spares most writes the merge.
+  // Skip the merge if even its worst case, two boundaries per batch, fits.
   if (2 * (value.stateBatches.length + update.stateBatches.length) <= countMax) return true;
   if (2 * update.stateBatches.length > countMax) return false;
   return applyUpdate(value, update).stateBatches.length <= countMax;

@@ -11,7 +11,7 @@ export function mergeStateBatches(
 ): StateBatch[] {
   const batches = [...stored];
   for (const update of updates) {
-    // Most updates are near the end.
+    // Search from the end, where most updates are.
     const from = batches.findLastIndex(({ lastOffset }) => lastOffset < update.firstOffset) + 1;
     const to = batches.findLastIndex(({ firstOffset }) => firstOffset <= update.lastOffset) + 1;
     batches.splice(from, to - from, ...overlay(batches.slice(from, to), update));

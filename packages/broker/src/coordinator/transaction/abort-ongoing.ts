@@ -13,10 +13,9 @@ import type { TransactionShardState } from "./transaction-shard-state.ts";
 import type { TransactionContext } from "./transaction-step.ts";
 
 /**
- * Aborts an open transaction that its producer has not ended: after its time-out, or because
- * another producer starts with the same id. The epoch is always bumped, so that late writes of the
- * old producer cannot reach a later transaction. Everything else follows the cluster's
- * transaction.version.
+ * Aborts an open transaction, because it timed out or another producer initialized with the same
+ * transactional id. The epoch is always bumped, so that late writes from the old producer cannot
+ * enter a later transaction. The other fields depend on the cluster's transaction.version.
  */
 export function abortOngoing(context: TransactionContext, transactionalId: string): ErrorName {
   const { state, step } = context;
@@ -32,7 +31,7 @@ export function abortOngoing(context: TransactionContext, transactionalId: strin
   return "NONE";
 }
 
-/** The epoch never exceeds the last one: the next producer then gets a new producer id. */
+/** Returns the bumped epoch, capped at the maximum. After that, a new producer id is assigned. */
 function nextEpoch({ producerEpoch }: TransactionMetadata): number {
   return Math.min(producerEpoch + 1, EPOCH_MAX);
 }

@@ -14,11 +14,13 @@ export interface AddPartitions {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly partitions: readonly TopicPartition[];
-  /** 2 when a broker adds them for its client (AddPartitionsToTxn 4 and later); else 0. */
+  /**
+   * 2 if a broker adds the partitions on the client's behalf (AddPartitionsToTxn v4+), or else 0.
+   */
   readonly clientTransactionVersion: number;
 }
 
-/** Adds all partitions to the transaction, or none. The first ones begin it. */
+/** Atomically adds partitions to a transaction. Adding the first ones starts the transaction. */
 export function addPartitions({ state, step }: TransactionContext, call: AddPartitions): ErrorName {
   const { transactionalId, partitions, clientTransactionVersion } = call;
   const metadata = state.transactions.get(transactionalId);
@@ -42,7 +44,7 @@ export function addPartitions({ state, step }: TransactionContext, call: AddPart
   return "NONE";
 }
 
-/** Checks whether the producer has added each of the partitions that it writes to. */
+/** Verifies that each partition has been added to the producer's transaction. */
 export function verifyPartitions(
   state: TransactionShardState,
   call: Omit<AddPartitions, "clientTransactionVersion">,
@@ -56,19 +58,19 @@ export function verifyPartitions(
   });
 }
 
-/** The partitions that a producer writes to, as their leader sends them to the coordinator. */
+/** The partitions that a producer writes to, as sent by their leader to the coordinator. */
 export interface WrittenPartitions {
   readonly transactionalId: string;
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly partitions: readonly TopicPartition[];
-  /** True for clients that add partitions themselves: the coordinator only checks that they did. */
+  /** True for clients that add partitions explicitly. The coordinator then only verifies them. */
   readonly verifyOnly: boolean;
 }
 
 /**
- * Adds the partitions, or verifies them. Returns one error for each, in the words of Produce, which
- * calls a fenced producer INVALID_PRODUCER_EPOCH.
+ * Adds or verifies the partitions, and returns one error for each. The errors are for a Produce
+ * response, so PRODUCER_FENCED becomes INVALID_PRODUCER_EPOCH.
  */
 export function addOrVerifyPartitions(
   context: TransactionContext,

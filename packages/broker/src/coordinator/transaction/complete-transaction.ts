@@ -10,14 +10,14 @@ import {
 import { isPrepared } from "./transaction-state.ts";
 import { timerKeys, type TransactionContext } from "./transaction-step.ts";
 
-/** How long to wait before a marker is sent again to a partition that could not write it. */
+/** Delay before retrying a marker that a partition failed to write. */
 const RETRY_DELAY_MS = 100;
 
 export interface MarkerResult {
   readonly transactionalId: string;
   readonly marker: EndMarker;
   readonly partition: TopicPartition;
-  /** GONE when the partition does not exist: it needs no marker. */
+  /** GONE if the partition no longer exists and therefore needs no marker. */
   readonly outcome: ErrorName | "GONE";
 }
 
@@ -29,7 +29,7 @@ export function handleMarkerResult(
   const { state, step } = context;
   const metadata = state.transactions.get(transactionalId);
   const pending = state.pendingMarkers.get(transactionalId);
-  // The result may belong to a marker that was sent before the state was loaded again.
+  // The result may be for a marker that was sent before the shard was reloaded.
   if (metadata === undefined || pending === undefined) return;
   if (!isMarkerOf(marker, metadata, state.coordinatorEpoch)) return;
   switch (outcome) {
@@ -70,7 +70,8 @@ export function completeWhenWritten(
 }
 
 /**
- * The state of the transaction after its markers are written. EndTxn 5 responds with it in advance.
+ * Returns the transaction's state after its markers are written. EndTxn v5 uses it to respond
+ * before then.
  */
 export function completed(prepared: TransactionMetadata, nowMs: number): TransactionMetadata {
   const { clientTransactionVersion, nextProducerId, state } = prepared;

@@ -3,8 +3,8 @@ import type { DescribeTransactionsResponseTransactionStateDraft as Described } f
 import type { TransactionShardState } from "./transaction-shard-state.ts";
 
 /**
- * Describes the transaction of one id. While it ends, only the partitions without a marker are
- * listed.
+ * Describes one transactional id. While the transaction is completing, only partitions with an
+ * unwritten marker are listed.
  */
 export function describeTransaction(
   state: TransactionShardState,

@@ -17,18 +17,19 @@ import { isIdle, isPrepared } from "./transaction-state.ts";
 import type { TransactionContext } from "./transaction-step.ts";
 
 /**
- * EndTxn 5 (transaction.version 2, KIP-890). Each end bumps the epoch, and the response carries the
- * new one. So the epoch in a request identifies its transaction, and a delayed request cannot end a
- * later one:
+ * Handles EndTxn v5 (transaction.version 2, KIP-890). Ending a transaction bumps the epoch, and the
+ * response contains the new one. A request's epoch therefore identifies its transaction, and a
+ * delayed request cannot end a later one. The result depends on the state, and on whether the
+ * request has the previous or the current epoch:
  *
- *   state           abort, epoch before   abort, epoch now   commit, before      commit, now
- *   Empty           PRODUCER_FENCED       ends an empty one  PRODUCER_FENCED     INVALID_TXN_STATE
- *   Ongoing         PRODUCER_FENCED       ends it            PRODUCER_FENCED     ends it
- *   CompleteAbort   a retry: NONE         ends an empty one  INVALID_TXN_STATE   INVALID_TXN_STATE
- *   CompleteCommit  INVALID_TXN_STATE     ends an empty one  a retry: NONE       INVALID_TXN_STATE
+ *   state           abort, previous    abort, current   commit, previous   commit, current
+ *   Empty           PRODUCER_FENCED    empty abort      PRODUCER_FENCED    INVALID_TXN_STATE
+ *   Ongoing         PRODUCER_FENCED    abort            PRODUCER_FENCED    commit
+ *   CompleteAbort   NONE (retry)       empty abort      INVALID_TXN_STATE  INVALID_TXN_STATE
+ *   CompleteCommit  INVALID_TXN_STATE  empty abort      NONE (retry)       INVALID_TXN_STATE
  *
- * A producer may abort a transaction without partitions, because it cannot know whether one was
- * added. That abort must give it a new epoch, too.
+ * A producer can abort an empty transaction, because it may not know whether a partition was added.
+ * That abort also bumps the epoch.
  */
 export function endTransactionV2(context: TransactionContext, call: EndTransaction): void {
   const { step } = context;
@@ -72,7 +73,8 @@ function prepare(
 }
 
 /**
- * A retry comes with the epoch before: the producer has not received the response with the new one.
+ * Returns whether the request is a retry, which has the previous epoch because the producer missed
+ * the response with the new one.
  */
 function isRetryOf(metadata: TransactionMetadata, call: EndTransaction): boolean {
   if (metadata.producerEpoch === call.producerEpoch + 1) return true;

@@ -20,9 +20,10 @@ export interface EndTransaction {
 }
 
 /**
- * EndTxn 0-4. The epoch stays the same, so a delayed request that arrives during the producer's
- * next transaction ends that one: nothing in the request tells the two apart. Kafka has the same
- * gap, which transaction.version 2 closes (KIP-890); see `end-transaction-v2.ts`.
+ * Handles EndTxn v0-4. The epoch does not change, so a delayed request that arrives during the
+ * producer's next transaction ends that transaction. Nothing in the request distinguishes the two.
+ * Kafka has the same flaw, which transaction.version 2 fixes (KIP-890, see
+ * `end-transaction-v2.ts`).
  */
 export function endTransaction(context: TransactionContext, call: EndTransaction): void {
   const { state, step } = context;
@@ -41,7 +42,7 @@ export function endTransaction(context: TransactionContext, call: EndTransaction
   step.reply(call.to, noIdentity(error));
 }
 
-/** NONE also when the transaction has already ended like this: then the request is a retry. */
+/** Validates the request. A retry of a transaction that ended with the same outcome gets NONE. */
 function endError(metadata: TransactionMetadata, call: EndTransaction): ErrorName {
   if (metadata.producerId !== call.producerId) return "INVALID_PRODUCER_ID_MAPPING";
   if (metadata.producerEpoch !== call.producerEpoch) return "PRODUCER_FENCED";

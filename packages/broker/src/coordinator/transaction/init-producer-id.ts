@@ -22,14 +22,16 @@ export interface InitProducerId {
   readonly transactionalId: string;
   readonly timeoutMs: number;
   /**
-   * The id and epoch of a producer that recovers from an error (KIP-360); undefined for a new one.
+   * The current id and epoch of a producer that is recovering from an error (KIP-360). Undefined
+   * for a new producer.
    */
   readonly expected: { readonly producerId: number; readonly producerEpoch: number } | undefined;
   readonly to: ReplyTo<ProducerIdentity>;
 }
 
 /**
- * Gives a transactional producer its producer id and a new epoch, which fences the producer before.
+ * Handles InitProducerId for a transactional producer. Returns its producer id and a new epoch,
+ * which fences the previous producer.
  */
 export function initProducerId(context: TransactionContext, call: InitProducerId): void {
   const { state, step } = context;
@@ -63,7 +65,7 @@ function initialized(
   if (isPrepared(metadata.state)) return "CONCURRENT_TRANSACTIONS";
   if (!isLastProducer(metadata, expected)) return "PRODUCER_FENCED";
   if (metadata.state === "Ongoing") {
-    // The client retries, and gets the epoch after the one that the abort used.
+    // The client retries after the abort, and then gets the next epoch.
     const error = abortOngoing(context, transactionalId);
     return error === "NONE" ? "CONCURRENT_TRANSACTIONS" : error;
   }
@@ -79,8 +81,9 @@ function initialized(
 }
 
 /**
- * Whether `expected` can be the last producer of this id. It may also have the producer id before
- * the present one, when that one's epochs were exhausted and the response with the new id was lost.
+ * Returns whether `expected` can be the latest producer of this transactional id. The previous
+ * producer id is accepted if its epochs were exhausted, because the response with the new id may
+ * have been lost.
  */
 function isLastProducer(
   metadata: TransactionMetadata,
@@ -105,7 +108,7 @@ function nextIdentity(
   const expectedEpoch = expected?.producerEpoch;
   const isPresent = expectedEpoch === undefined || expectedEpoch === producerEpoch;
   if (isEpochExhausted(metadata)) {
-    // Kafka has this bug, and so do we: a retry of the request that gave the last epoch fails.
+    // Matches a bug in Kafka: a retry of the request that reached the last epoch fails.
     if (!isPresent) return "UNKNOWN_SERVER_ERROR";
     const producerId = state.newProducerId();
     if (producerId === undefined) return "COORDINATOR_LOAD_IN_PROGRESS";
@@ -118,7 +121,7 @@ function nextIdentity(
   if (producerEpoch === NO_EPOCH || isPresent) {
     return { producerEpoch: producerEpoch + 1, lastProducerEpoch: producerEpoch };
   }
-  // The request is a retry: the response with the present epoch was lost.
+  // The request is a retry, because the response with the current epoch was lost.
   if (expectedEpoch === lastProducerEpoch) return { producerEpoch, lastProducerEpoch };
   return "PRODUCER_FENCED";
 }

@@ -8,8 +8,8 @@ interface Sender {
 }
 
 /**
- * Whether a producer may have its id or epoch from a newer coordinator. A deposed coordinator that
- * answered it from its own state would end it with PRODUCER_FENCED.
+ * Returns whether a producer may have got its id or epoch from a newer coordinator. A deposed
+ * coordinator that responded from its stale state would return a fatal PRODUCER_FENCED.
  */
 export function isProducerAhead(state: TransactionShardState, sender: Sender): boolean {
   const metadata = state.transactions.get(sender.transactionalId);
@@ -18,8 +18,9 @@ export function isProducerAhead(state: TransactionShardState, sender: Sender): b
 }
 
 /**
- * The same for EndTxn, whose transaction may also have begun at a newer coordinator. Before
- * transaction.version 2 a deposed one would take its commit for a retry, and acknowledge it.
+ * Like `isProducerAhead`, for EndTxn, whose transaction may also have started on a newer
+ * coordinator. Before transaction.version 2, a deposed coordinator would mistake the commit for a
+ * retry and acknowledge it.
  */
 export function isEndAhead(state: TransactionShardState, sender: Sender): boolean {
   const metadata = state.transactions.get(sender.transactionalId);

@@ -4,17 +4,17 @@ import type { TransactionMetadata } from "./transaction-metadata.ts";
 import type { TransactionShardState } from "./transaction-shard-state.ts";
 
 export interface TransactionFilter {
-  /** Empty for all. */
+  /** An empty set matches all producers. */
   readonly producerIds: ReadonlySet<number>;
-  /** Empty for all. A name that is no state matches nothing. */
+  /** An empty set matches all states. An unknown state name matches nothing. */
   readonly states: ReadonlySet<string>;
-  /** Only transactions that have been open for longer; negative for all. */
+  /** Matches transactions that started more than this long ago. A negative value matches all. */
   readonly durationMs: number;
-  /** undefined for all. */
+  /** A pattern for transactional ids. Undefined matches all. */
   readonly ids: NamePattern | undefined;
 }
 
-/** The transactional ids of a shard that match the filter. */
+/** Returns the transactional ids of a shard that match the filter. */
 export function listTransactions(
   { transactions }: TransactionShardState,
   filter: TransactionFilter,
@@ -30,7 +30,7 @@ export function listTransactions(
   return listed;
 }
 
-/** As in Kafka, an id that never began a transaction (start -1) is older than any duration. */
+/** Applies the filter. As in Kafka, an id with no start time (-1) exceeds any duration. */
 function passes(
   { producerId, state, startMs }: TransactionMetadata,
   { producerIds, states, durationMs }: TransactionFilter,

@@ -1,10 +1,10 @@
-/** A partition, named by its topic's name. */
+/** A partition, identified by topic name and index. */
 export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
 
-/** The partitions of a transaction: by topic, in the order in which they were added. */
+/** The partitions of a transaction by topic, in insertion order. */
 export type PartitionSet = ReadonlyMap<string, readonly number[]>;
 
 export const noPartitions: PartitionSet = new Map();

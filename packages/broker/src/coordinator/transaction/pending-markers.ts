@@ -23,7 +23,7 @@ export class PendingMarkers {
     if (waiting !== undefined) waiting.isOnItsWay = false;
   }
 
-  /** Returns the partitions whose marker failed, and counts them as sent again. */
+  /** Returns the partitions whose marker failed, and marks them as in flight again. */
   takeFailed(): TopicPartition[] {
     const failed = [...this.#waiting.values()].filter(({ isOnItsWay }) => !isOnItsWay);
     for (const waiting of failed) waiting.isOnItsWay = true;

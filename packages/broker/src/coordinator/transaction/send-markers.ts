@@ -12,7 +12,7 @@ export function sendMarkers(context: TransactionContext, transactionalId: string
   send(context, transactionalId, metadata, partitions);
 }
 
-/** Sends the marker again to the partitions that could not write it. */
+/** Retries the marker for the partitions that failed to write it. */
 export function sendMarkersAgain(context: TransactionContext, transactionalId: string): void {
   const { state } = context;
   const metadata = state.transactions.get(transactionalId);

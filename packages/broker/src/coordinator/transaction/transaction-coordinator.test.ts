@@ -7,7 +7,7 @@ import { TransactionRig } from "./transaction-rig.test.ts";
 
 const transactionalId = "t";
 
-/** The end of a transaction is written down, and its partition has not answered. */
+/** Returns a rig with a transaction in PrepareCommit whose marker is still unacknowledged. */
 function ending(): TransactionRig {
   const rig = new TransactionRig();
   rig.partitions.isHolding = true;
@@ -31,7 +31,7 @@ function ending(): TransactionRig {
   return rig;
 }
 
-test("a callback for the end of a transaction runs once all of its partitions have written their markers", () => {
+test("onceEnded calls back when all partitions have written their markers", () => {
   const rig = ending();
   const told: string[] = [];
   rig.coordinator.onceEnded(transactionalId, () => told.push("waits"));

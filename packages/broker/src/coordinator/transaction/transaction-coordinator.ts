@@ -32,7 +32,7 @@ export type TransactionRequest<Response> = ShardRequest<
 
 /** Writes end markers into the partitions of a transaction that was committed or aborted. */
 export interface MarkerWriter {
-  /** `done` is called once, when the marker is durable and applied, or was refused. */
+  /** Writes one marker. `done` is called once, when it is durable and applied, or rejected. */
   write(marker: EndMarker, partition: TopicPartition, done: (error: ErrorName) => void): void;
 }
 
@@ -40,10 +40,10 @@ export interface TransactionCoordinatorOptions extends TransactionShardOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly markers: MarkerWriter;
-  /** How many partitions `__transaction_state` has; undefined before there is any. */
+  /** Returns the partition count of `__transaction_state`, or undefined if it does not exist. */
   partitionCount(): number | undefined;
   exists(partition: TopicPartition): boolean;
-  /** Asks the broker that coordinates the transaction, when that is another one. */
+  /** Sends the request to the transaction's coordinator if that is on another broker. */
   askElsewhere?(
     coordinatorPartition: number,
     written: WrittenPartitions,
@@ -71,8 +71,9 @@ export class TransactionCoordinator {
   }
 
   /**
-   * A partition's leader calls this before it appends a transactional batch, as brokers send each
-   * other AddPartitionsToTxn 4 and later (KIP-890). `done` gets one error for each partition.
+   * Adds partitions to a transaction or verifies them, like AddPartitionsToTxn v4+ between brokers
+   * (KIP-890). A partition leader calls this before it appends a transactional batch. `done`
+   * receives one error per partition.
    */
   addOrVerifyPartitions(
     written: WrittenPartitions,
@@ -96,8 +97,8 @@ export class TransactionCoordinator {
   }
 
   /**
-   * Calls back once the transaction has no end under way, if this broker coordinates it. Returns
-   * how to cancel the callback.
+   * Calls back once the transaction is no longer in a prepare state. Never calls back if this
+   * broker is not its coordinator. Returns a function that cancels the callback.
    */
   onceEnded(transactionalId: string, callback: () => void): () => void {
     if (this.#hasEnded(transactionalId)) {
@@ -133,7 +134,7 @@ export class TransactionCoordinator {
           rule(context);
           context.step.reply(to, undefined);
         },
-        // After its next load the shard sends all markers again.
+        // The shard resends all markers after its next load.
         failed: () => {},
         done: () => {},
       });

@@ -10,8 +10,8 @@ import type { SendMarkers, TransactionStep, TransactionTimer } from "./transacti
 import { resumeTransactions, transactionTimerExpired } from "./transaction-timers.ts";
 
 /**
- * One partition of `__transaction_state`: replays records into its state, and calls the rules for
- * timers and for the end of a load. Requests call their rules themselves.
+ * The state machine for one partition of `__transaction_state`. It replays records, handles timers
+ * and resumes transactions after a load. Request handlers are called directly, not through it.
  */
 export class TransactionMachine implements CoordinatorMachine<
   TransactionShardState,
@@ -40,7 +40,7 @@ export class TransactionMachine implements CoordinatorMachine<
     if (metadata === null || !isPrepared(metadata.state)) pendingMarkers.delete(transactionalId);
   }
 
-  /** Never called with records of Kafka or ours: this topic has no transactional batches. */
+  /** Unused in practice. Neither Kafka nor Naru writes transactional batches to this topic. */
   replayInTransaction(record: TransactionRecord): void {
     this.replay(record);
   }

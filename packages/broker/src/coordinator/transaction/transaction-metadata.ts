@@ -8,10 +8,7 @@ export const NO_EPOCH = -1;
 export const NO_TIMESTAMP = -1;
 export const EPOCH_MAX = 32_767;
 
-/**
- * The first level of transaction.version in which every transaction ends with a new epoch
- * (KIP-890).
- */
+/** The first transaction.version that bumps the epoch after every transaction (KIP-890). */
 export const EPOCH_BUMP_VERSION = 2;
 
 /** The state of a transactional id. It is immutable: a transition returns a new one. */
@@ -19,10 +16,10 @@ export interface TransactionMetadata {
   readonly producerId: number;
   /** The producer id before the last transition. */
   readonly previousProducerId: number;
-  /** The producer id after this transaction, when it ends with the last epoch; else -1. */
+  /** The producer id to switch to if this transaction exhausts the epochs, or else -1. */
   readonly nextProducerId: number;
   readonly producerEpoch: number;
-  /** The epoch before, which a retry may still name. Not stored: -1 after a load. */
+  /** The previous epoch, which a retry may still use. Not persisted, so it is -1 after a load. */
   readonly lastProducerEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
@@ -33,7 +30,7 @@ export interface TransactionMetadata {
   readonly clientTransactionVersion: number;
 }
 
-/** A transactional id before its first record: it has no epoch yet. */
+/** Returns the initial state of a transactional id, which has no epoch yet. */
 export function newTransaction(producerId: number, timeoutMs: number): TransactionMetadata {
   return {
     producerId,
@@ -50,7 +47,7 @@ export function newTransaction(producerId: number, timeoutMs: number): Transacti
   };
 }
 
-/** The last epoch is reserved for an abort that fences the producer with the epoch before. */
+/** Returns whether the epochs are used up. The maximum is reserved for a fencing abort. */
 export function isEpochExhausted({ producerEpoch }: TransactionMetadata): boolean {
   return producerEpoch >= EPOCH_MAX - 1;
 }
@@ -60,8 +57,8 @@ export function bumpsEpoch(transactionVersion: number): boolean {
 }
 
 /**
- * Moves to the next state. Asserts that the state may follow, and that the epoch of a producer id
- * never decreases.
+ * Returns the metadata in its next state. Asserts that the transition is valid and that a producer
+ * id's epoch never decreases.
  */
 export function transition(
   from: TransactionMetadata,
@@ -77,9 +74,7 @@ export function transition(
   return to;
 }
 
-/**
- * The response of InitProducerId and EndTxn: the producer's id and epoch from now on, or an error.
- */
+/** The result of InitProducerId or EndTxn: the producer's new id and epoch, or an error. */
 export interface ProducerIdentity {
   readonly error: ErrorName;
   readonly producerId: number;
@@ -90,7 +85,7 @@ export function identityOf({ producerId, producerEpoch }: TransactionMetadata): 
   return { error: "NONE", producerId, producerEpoch };
 }
 
-/** The response to EndTxn 0-4, too: the producer keeps its id and epoch. */
+/** Returns a result without an id or epoch, for errors and for EndTxn v0-4. */
 export function noIdentity(error: ErrorName): ProducerIdentity {
   return { error, producerId: NO_PRODUCER_ID, producerEpoch: NO_EPOCH };
 }

@@ -16,7 +16,7 @@ const ongoing = transition({ ...newTransaction(7, 1_000), producerEpoch: 3 }, "O
 });
 
 describe("a record of the transaction topic", () => {
-  test("is decoded as it was encoded", () => {
+  test("survives an encode and decode round trip", () => {
     const record = { transactionalId: "t", metadata: ongoing };
     const { key, value } = encodeTransaction(record, 2);
     assert.deepEqual(decodeTransaction(key, value), record);
@@ -42,7 +42,7 @@ describe("a record of the transaction topic", () => {
     assert.equal(decodeTransaction(key, changed(value!, status, 8)), undefined);
   });
 
-  test("has one producer id only with transaction.version 0", () => {
+  test("omits the previous producer id and the client's version with transaction.version 0", () => {
     const { key, value } = encodeTransaction({ transactionalId: "t", metadata: ongoing }, 0);
     assert.equal(value![1], 0);
     const { metadata } = decodeTransaction(key, value)!;

@@ -13,7 +13,7 @@ import { noPartitions, type PartitionSet } from "./partition-set.ts";
 import { NO_EPOCH, type TransactionMetadata } from "./transaction-metadata.ts";
 import { transactionStateById, transactionStates } from "./transaction-state.ts";
 
-/** A record of `__transaction_state`: the whole state of an id, or null when the id is deleted. */
+/** A record of `__transaction_state`: the full state of an id, or null for a tombstone. */
 export interface TransactionRecord {
   readonly transactionalId: string;
   readonly metadata: TransactionMetadata | null;
@@ -25,7 +25,7 @@ const FLEXIBLE_VERSION = 1;
 /** Shared by all shards: an encoded record is copied into a batch before the next is encoded. */
 const writer = new Writer(8_192);
 
-/** Returns undefined for a type, version or state that only a later Kafka knows. */
+/** Decodes a record. Returns undefined for a type, version or state from a newer Kafka. */
 export function decodeTransaction(
   key: Uint8Array,
   value: Uint8Array | null,
@@ -39,7 +39,10 @@ export function decodeTransaction(
   return metadata === undefined ? undefined : { transactionalId, metadata };
 }
 
-/** transaction.version 0 has values that older brokers can read. They hold one producer id only. */
+/**
+ * Encodes a record. transaction.version 0 uses the old value format, which older brokers can read
+ * and which has only one producer id.
+ */
 export function encodeTransaction(
   { transactionalId, metadata }: TransactionRecord,
   transactionVersion: number,

@@ -17,19 +17,19 @@ import {
 import type { TransactionConfig, TransactionShardState } from "./transaction-shard-state.ts";
 import type { TransactionContext } from "./transaction-step.ts";
 
-/** A marker that a partition was handed, and has not answered. */
+/** A marker that a partition has received but not yet acknowledged. */
 export interface Handed {
   readonly marker: EndMarker;
   readonly partition: string;
   readonly done: (error: ErrorName) => void;
 }
 
-/** Partitions that write markers at once, or when the test says so. */
+/** Fake partitions that acknowledge markers immediately, unless the test holds them. */
 export class TestPartitions implements MarkerWriter {
   isHolding = false;
   handed: Handed[] = [];
   readonly deletedTopics = new Set<string>();
-  /** What the next marker of a partition is refused with. */
+  /** The error for the next marker, by partition. */
   readonly refusals = new Map<string, ErrorName>();
   onMarker: (marker: EndMarker, partition: string) => void = () => {};
 
@@ -69,11 +69,11 @@ export class TransactionRig {
     abortTimedOutIntervalMs: 10_000,
     removeExpiredIntervalMs: 30_000,
   };
-  /** Ids are given out from 10 on, as long as there are any. */
+  /** Producer ids start at 10, and are issued while `hasProducerIds` is true. */
   nextProducerId = 10;
   hasProducerIds = true;
   leaderEpoch = 0;
-  /** undefined while the shard does not serve. */
+  /** Undefined while the shard is not active. */
   #state: TransactionShardState | undefined;
   coordinator = this.#newCoordinator();
 
@@ -85,7 +85,7 @@ export class TransactionRig {
     this.coordinator.shards.elected({ partition: 0, leaderEpoch: this.leaderEpoch }, this.log);
   }
 
-  /** Another life of the coordinator, from the log. */
+  /** Restarts the coordinator in a new leader epoch and reloads it from the log. */
   restart(): void {
     this.coordinator.shards.close();
     this.leaderEpoch += 1;
@@ -113,10 +113,7 @@ export class TransactionRig {
     this.ask<ProducerIdentity>(run, { failed: noIdentity, done });
   }
 
-  /**
-   * Goal: what is durable of the live state is what the log gives.
-   * Method: replay the first `count` batches into a new machine.
-   */
+  /** Replays the first `count` batches into a new machine, for comparison with the live state. */
   replayed(count = this.log.batches.length): Map<string, TransactionMetadata> {
     const machine = new TransactionMachine(this.leaderEpoch, {
       config: () => this.config,
@@ -127,7 +124,7 @@ export class TransactionRig {
     return machine.state.transactions;
   }
 
-  /** The state of the shard that serves now. */
+  /** Returns the state of the shard, or undefined if it is not active. */
   state(): TransactionShardState | undefined {
     this.#state = undefined;
     this.ask<void>(({ step }, to) => step.reply(to, undefined), {
@@ -137,7 +134,7 @@ export class TransactionRig {
     return this.#state;
   }
 
-  /** The same as far as the log can give it: the last epoch is not stored. */
+  /** Returns the live state without the fields that are not persisted, such as the last epoch. */
   durable(): Map<string, TransactionMetadata> | undefined {
     const transactions = this.state()?.transactions;
     if (transactions === undefined) return undefined;

@@ -1,7 +1,7 @@
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 import type { PendingMarkers } from "./pending-markers.ts";
 
-/** What the transaction coordinator needs of the broker's configuration, and of its features. */
+/** The broker settings and feature levels that the transaction coordinator uses. */
 export interface TransactionConfig {
   /** The level of transaction.version that is finalized in the cluster. */
   readonly transactionVersion: number;
@@ -10,26 +10,26 @@ export interface TransactionConfig {
   readonly removeExpiredIntervalMs: number;
 }
 
-/** What the transaction coordinator needs of its broker. */
+/** The transaction coordinator's dependencies on the broker. */
 export interface TransactionShardOptions {
   config(): TransactionConfig;
-  /** undefined while the broker has none at hand: the client retries, as it does with Kafka. */
+  /** Returns undefined if no producer id is available yet. The client retries, as with Kafka. */
   newProducerId(): number | undefined;
 }
 
 /**
- * The transactional ids of one partition of `__transaction_state`. Rules read it; records that they
- * write change it (see `TransactionMachine.replay`).
+ * The transactional ids of one partition of `__transaction_state`. Handlers read this state and
+ * change it by writing records (see `TransactionMachine.replay`).
  *
- * Kafka keeps a pending state from the append of a record until the record is durable. Here the
- * record is replayed at once: later requests see the new state, and their responses wait until the
+ * Kafka keeps a pending state between appending a record and its becoming durable. Naru replays the
+ * record immediately instead. Later requests see the new state, and their responses wait until the
  * record is durable.
  */
 export class TransactionShardState {
   readonly transactions = new Map<string, TransactionMetadata>();
-  /** One for each prepared transaction. Not stored: after a load all markers are sent again. */
+  /** One entry per prepared transaction. Not persisted, so a load resends all markers. */
   readonly pendingMarkers = new Map<string, PendingMarkers>();
-  /** The leader epoch of the partition. Markers of a coordinator that was replaced are refused. */
+  /** The partition's leader epoch. It lets partitions reject markers from a deposed coordinator. */
   readonly coordinatorEpoch: number;
   readonly #options: TransactionShardOptions;
 

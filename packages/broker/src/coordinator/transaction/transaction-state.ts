@@ -1,14 +1,14 @@
 /**
- * The states of a transaction, with Kafka's number of each and the states it may be entered from.
+ * The transaction states, each with Kafka's id and its valid previous states.
  *
  *   Empty ──> Ongoing ──> PrepareCommit ──> CompleteCommit
  *     │          └──────> PrepareAbort ───> CompleteAbort
  *     └──────────────────────^  (an empty transaction of a version 2 client)
  *
- * From both Complete states the next transaction begins, or InitProducerId leads back to Empty.
+ * From either Complete state, the next transaction starts or InitProducerId returns to Empty.
  *
- * Dead (an expired id) and PrepareEpochFence (an open transaction that is being aborted with a new
- * epoch) are states of Kafka that last no longer than one operation here. They are never stored.
+ * Kafka's states Dead (an expired id) and PrepareEpochFence (an open transaction that is being
+ * aborted with a new epoch) never outlast one operation in Naru, and are never stored.
  */
 export const transactionStates = {
   Empty: { id: 0, enteredFrom: ["Empty", "CompleteCommit", "CompleteAbort"] },
@@ -41,14 +41,14 @@ export function mayBeEntered(next: TransactionState, from: TransactionState): bo
 }
 
 /**
- * The outcome is decided and the markers are being written. Requests for the transaction get
- * CONCURRENT_TRANSACTIONS until it is complete.
+ * Returns whether the outcome is decided and the markers are being written. Requests for the
+ * transaction get CONCURRENT_TRANSACTIONS until it is complete.
  */
 export function isPrepared(state: TransactionState): state is "PrepareCommit" | "PrepareAbort" {
   return state === "PrepareCommit" || state === "PrepareAbort";
 }
 
-/** No transaction is open. The id may begin one, get a new producer, or expire. */
+/** Returns whether no transaction is open, so the id can start one, be reinitialized or expire. */
 export function isIdle(state: TransactionState): boolean {
   return state === "Empty" || state === "CompleteCommit" || state === "CompleteAbort";
 }

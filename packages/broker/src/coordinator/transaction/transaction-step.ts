@@ -6,9 +6,9 @@ import type { TransactionShardState } from "./transaction-shard-state.ts";
 
 /** The timers of a shard of `__transaction_state`. */
 export type TransactionTimer =
-  /** Looks for transactions that have been open for longer than their producer allowed. */
+  /** Scans for transactions that have exceeded their timeout. */
   | { readonly kind: "find-timed-out" }
-  /** Aborts one of them, in an operation of its own as in Kafka. */
+  /** Aborts one timed-out transaction, in a separate operation as in Kafka. */
   | {
       readonly kind: "abort-timed-out";
       readonly transactionalId: string;
@@ -21,7 +21,7 @@ export type TransactionTimer =
 /** Separates the parts of a key. No transactional id contains it in practice. */
 const SEPARATOR = "\u0000";
 
-/** The keys by which timers are replaced and cancelled. */
+/** Builds the keys that identify timers, for replacing and cancelling them. */
 export const timerKeys = {
   findTimedOut: "find-timed-out",
   abortTimedOut: (transactionalId: string): string =>
@@ -31,7 +31,7 @@ export const timerKeys = {
   expireIds: "expire-ids",
 } as const;
 
-/** Sends a marker to these partitions. Each result returns to the shard. */
+/** The effect that sends a marker to these partitions. Each result is passed back to the shard. */
 export interface SendMarkers {
   readonly transactionalId: string;
   readonly marker: EndMarker;
@@ -41,10 +41,10 @@ export interface SendMarkers {
 /** One operation on a shard of `__transaction_state`. */
 export type TransactionStep = Step<TransactionRecord, TransactionTimer, SendMarkers>;
 
-/** What a rule of the transaction coordinator works with. */
+/** The context passed to the transaction coordinator's request and timer handlers. */
 export interface TransactionContext {
-  /** Read by the rule, and changed by the records that it writes to `step`. */
+  /** The shard's state. Records written to `step` are applied to it. */
   readonly state: TransactionShardState;
-  /** Takes the records, timers, replies and markers of the operation. */
+  /** Collects the records, timers, responses and markers of the operation. */
   readonly step: TransactionStep;
 }

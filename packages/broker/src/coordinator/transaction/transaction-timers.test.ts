@@ -6,7 +6,7 @@ import { TransactionRig } from "./transaction-rig.test.ts";
 
 const KAFKA_BATCH_BYTES = 16_384;
 
-// Goal: however many ids expire at once, no batch is larger than Kafka's, and all of them go.
+// Goal: when many ids expire at once, all are deleted and no batch exceeds Kafka's size.
 test("ids that expire together are deleted in batches of limited size", async () => {
   const rig = new TransactionRig();
   const ids = Array.from({ length: 1_000 }, (_, index) => `a-transactional-id-${index}`);

@@ -4,15 +4,15 @@ import type { TransactionMetadata } from "./transaction-metadata.ts";
 import { isIdle, isPrepared } from "./transaction-state.ts";
 import { timerKeys, type TransactionContext, type TransactionTimer } from "./transaction-step.ts";
 
-/** The time-out of two-phase commit (KIP-939): only the producer itself ends such a transaction. */
+/** The timeout that marks a two-phase commit transaction (KIP-939), which never times out. */
 const NEVER_MS = 2 ** 31 - 1;
 /** Tombstones of expired ids are written in batches of at most this size, as in Kafka. */
 const BATCH_BYTES_MAX = 16_384;
-/** What a record takes beside the text of its key: lengths, deltas, and the key's type. */
+/** The size of a record apart from its key string: lengths, deltas and the key's type. */
 const RECORD_OVERHEAD_BYTES = 16;
 const BYTES_PER_CHARACTER_MAX = 3;
 
-/** After a load: transactions that were being committed or aborted are completed. */
+/** Called after a load. Resends the markers of prepared transactions and arms the timers. */
 export function resumeTransactions(context: TransactionContext): void {
   for (const [transactionalId, { state }] of context.state.transactions) {
     if (isPrepared(state)) sendMarkers(context, transactionalId);
@@ -45,7 +45,7 @@ function armFindTimedOut({ state, step }: TransactionContext): void {
   step.arm(timerKeys.findTimedOut, delayMs, { kind: "find-timed-out" });
 }
 
-/** Arms a timer for each transaction that has been open for longer than its producer allowed. */
+/** Arms an abort timer for each transaction that has exceeded its timeout. */
 function findTimedOut({ state, step }: TransactionContext): void {
   for (const [transactionalId, metadata] of state.transactions) {
     if (!isTimedOut(metadata, step.nowMs)) continue;
@@ -59,7 +59,7 @@ function findTimedOut({ state, step }: TransactionContext): void {
   }
 }
 
-/** Aborts the transaction, unless it has ended since it was found. */
+/** Aborts a timed-out transaction, unless it has ended since the scan. */
 function abortTimedOut(
   context: TransactionContext,
   timer: Extract<TransactionTimer, { kind: "abort-timed-out" }>,
@@ -88,7 +88,7 @@ function armExpireIds(
   step.arm(timerKeys.expireIds, delayMs, { kind: "expire-ids" });
 }
 
-/** Deletes ids without a transaction for `transactional.id.expiration.ms`, one batch at a time. */
+/** Deletes one batch of ids that have been idle for `transactional.id.expiration.ms`. */
 function expireIds({ state, step }: TransactionContext): { readonly hasMore: boolean } {
   const beforeMs = step.nowMs - state.config.idExpirationMs;
   const due: string[] = [];

@@ -13,16 +13,15 @@ import type { ProducerIdentity } from "./transaction-metadata.ts";
 import { nameOf, partitionNamed, TransactionRig } from "./transaction-rig.test.ts";
 import { transactionStateById } from "./transaction-state.ts";
 
-// Conversations of producers with the coordinator of one transactional id, `t`: commands, "----",
-// and what came of them: who was answered what, the markers that were sent, the records that were
-// written. A producer speaks with the id and epoch that it was last given, unless `at=id/epoch`
-// says otherwise.
+// Golden tests of the transactional id `t`. Each block has commands, a "----" line and the expected
+// output: responses, the markers sent, and the records written. A producer uses the id and epoch
+// from its last response, unless `at=id/epoch` overrides them.
 const folder = new URL("./testdata/", import.meta.url);
 const ID = "t";
 
 type Identity = Pick<ProducerIdentity, "producerId" | "producerEpoch">;
 
-/** One script under way: the producers by their names, and what was heard meanwhile. */
+/** A running script, with the producer identities by name and the output of the current block. */
 class Conversation {
   readonly rig = new TransactionRig();
   readonly heard: string[] = [];
@@ -52,7 +51,7 @@ class Conversation {
 
   #say(name: string, [verb = "", ...partitions]: readonly string[], options: Options): void {
     const say = this.#verbs[verb];
-    assert.ok(say !== undefined, `no command is called ${verb}`);
+    assert.ok(say !== undefined, `unknown command: ${verb}`);
     say(name, partitions, options);
   }
 
@@ -62,7 +61,7 @@ class Conversation {
     advance: ([ms]) => this.rig.clock.advance(Number(ms)),
     set: (_words, options) => {
       for (const [key, value] of Object.entries(options)) {
-        assert.ok(key in this.rig.config, `${key} is a key of the configuration`);
+        assert.ok(key in this.rig.config, `unknown configuration key: ${key}`);
         Object.assign(this.rig.config, { [key]: Number(value) });
       }
     },
@@ -85,7 +84,7 @@ class Conversation {
     "delete-topic": ([topic = ""]) => {
       this.rig.partitions.deletedTopics.add(topic);
     },
-    /** As if the producer had ended 32766 transactions. */
+    /** Sets the epoch as if the producer had ended 32766 transactions. */
     exhaust: () => {
       this.rig.ask<void>(
         ({ state, step }, to) => {
@@ -141,7 +140,7 @@ class Conversation {
         (identity) => this.#identified(name, identity),
       );
     },
-    // AddPartitionsToTxn 0-3, or `version=5` for what a broker asks.
+    // Sends AddPartitionsToTxn v0-3, or with `version=5` the request that a broker sends.
     add: (name, partitions, { version = "3", at }) => {
       const call = {
         transactionalId: ID,
@@ -175,7 +174,7 @@ class Conversation {
     );
   }
 
-  /** EndTxn 5, or with `version=4` what older clients send. */
+  /** Sends EndTxn v5, or with `version=4` the request that older clients send. */
   #end(
     { name, outcome }: { readonly name: string; readonly outcome: "COMMIT" | "ABORT" },
     { version = "5", at }: Options,
@@ -225,7 +224,7 @@ function batchText(bytes: Uint8Array): string {
   return `batch: ${records.join("; ")}`;
 }
 
-/** Fields that are as they mostly are (previous id the same, no next id, times) are left out. */
+/** Formats a record value, omitting timestamps and fields that have their usual values. */
 function valueText(value: TransactionLogValue): string {
   const partitions = value.transactionPartitions?.flatMap(({ topic, partitionIds }) =>
     partitionIds.map((partition) => nameOf({ topic, partition })),

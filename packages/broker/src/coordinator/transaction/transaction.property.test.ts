@@ -38,7 +38,7 @@ const actions = fc.oneof(
     ...who,
     isV2,
     outcome: fc.constantFrom("COMMIT" as const, "ABORT" as const),
-    /** Of a request that was delayed: as many epochs ago. */
+    /** How many epochs old the request is, to simulate a delayed request. */
     epochsAgo: fc.constantFrom(0, 0, 0, 1, 2),
   }),
   fc.record({ kind: fc.constant("exhaust" as const), ...who }),
@@ -56,11 +56,13 @@ type Action = typeof actions extends fc.Arbitrary<infer A> ? A : never;
 type ActionOf<Kind extends Action["kind"]> = Extract<Action, { kind: Kind }>;
 type Transactions = ReadonlyMap<string, TransactionMetadata>;
 
-/** Producers that use two ids, and what they were told last. */
+/**
+ * Drives producers that share two transactional ids, and checks the invariants after each action.
+ */
 class World {
   readonly rig = new TransactionRig();
   readonly #told = new Map<string, Identity>();
-  /** What was live when the log had so many batches. */
+  /** The live state at each log length, in batches. */
   readonly #lived = new Map<number, Transactions>();
   /** How each transaction of a version 2 client ended, by its producer id and epoch. */
   readonly #outcomes = new Map<string, string>();
@@ -70,7 +72,7 @@ class World {
       if (marker.transactionVersion < 2) return;
       const transaction = `${marker.producerId}/${marker.producerEpoch}`;
       const outcome = this.#outcomes.get(transaction) ?? marker.outcome;
-      assert.equal(marker.outcome, outcome, `one outcome of ${transaction}`);
+      assert.equal(marker.outcome, outcome, `the markers of ${transaction} must agree`);
       this.#outcomes.set(transaction, outcome);
     };
   }
@@ -156,14 +158,14 @@ class World {
         assert.equal(
           context.state.transactions.get(id),
           before,
-          "another transaction's end ends none",
+          "a stale EndTxn must not end the current transaction",
         );
       },
       (identity) => this.#hear(id, producer, identity),
     );
   }
 
-  /** As if it had ended 32766 transactions. */
+  /** Sets the epoch as if the producer had ended 32766 transactions. */
   #exhaust({ id }: ActionOf<"exhaust">): void {
     this.rig.ask<void>(
       ({ state, step }, to) => {
@@ -187,14 +189,14 @@ class World {
     this.#told.set(`${producer} of ${id}`, { producerId, producerEpoch });
   }
 
-  /** What is ended without its producer is ended in an epoch that the producer does not have. */
+  /** Asserts that an abort by the coordinator fences the producer with a new epoch or id. */
   #checkFenced({ kind }: Action, before: Transactions): void {
     if (kind !== "advance" && kind !== "init") return;
     for (const [id, { state, producerId, producerEpoch }] of before) {
       const after = this.rig.state()?.transactions.get(id);
       if (state !== "Ongoing" || after === undefined || after.state === "Ongoing") continue;
       const isFenced = after.producerId !== producerId || after.producerEpoch > producerEpoch;
-      assert.ok(isFenced, `${id} was ended in epoch ${producerEpoch} of its producer`);
+      assert.ok(isFenced, `${id} was aborted without fencing epoch ${producerEpoch}`);
     }
   }
 
@@ -205,7 +207,7 @@ class World {
     assert.deepEqual(this.rig.replayed(), live);
   }
 
-  /** Every prefix of the log gives what was live then; each record follows from the one before. */
+  /** Asserts that each log prefix replays to the state at that time, through valid transitions. */
   checkHistory(): void {
     for (const [count, live] of this.#lived) assert.deepEqual(this.rig.replayed(count), live);
     let before: Transactions = new Map();
@@ -229,21 +231,21 @@ function checkStep(before: TransactionMetadata | undefined, after: TransactionMe
   if (sameText(before) === sameText(after)) return;
   const bumps = after.clientTransactionVersion === 2 && isPrepared(after.state);
   if (bumps) assert.equal(after.producerEpoch, before.producerEpoch + 1);
-  assert.ok(isPrepared(after.state) || after.nextProducerId === -1, "only the end has a next id");
+  assert.ok(isPrepared(after.state) || after.nextProducerId === -1, "next id outside a prepare state");
   assert.ok(mayBeEntered(after.state, before.state), `${before.state} to ${after.state}`);
   if (before.producerId === after.producerId) {
-    assert.ok(after.producerEpoch >= before.producerEpoch, "epochs only grow");
+    assert.ok(after.producerEpoch >= before.producerEpoch, "epochs never decrease");
   } else {
-    assert.ok(after.producerId > before.producerId, "producer ids are never given twice");
+    assert.ok(after.producerId > before.producerId, "producer ids are never reused");
     assert.equal(after.producerEpoch, 0);
   }
 }
 
-// Goal: whatever producers do, and whenever the coordinator is lost, epochs only grow, a
-// transaction goes through its states as they allow, its markers agree, and the log is the state.
-// Method: two producers share two ids; actions are random, some requests are old; partitions
-// write markers late, appends fail, coordinators restart; every prefix of the log is replayed.
-test("epochs never decrease, states follow the table, markers agree, and every prefix of the log can be replayed", async () => {
+// Goal: for any producer behaviour and coordinator failure, epochs never decrease, state
+// transitions are valid, a transaction's markers agree, and the log matches the live state.
+// Method: two producers share two ids and act randomly, with some stale requests. Markers are
+// delayed, appends fail and the coordinator restarts. Every prefix of the log is replayed.
+test("epochs never decrease, transitions are valid, markers agree, and every log prefix replays correctly", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(actions, { minLength: 20, maxLength: 80, size: "max" }),

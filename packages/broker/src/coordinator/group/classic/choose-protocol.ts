@@ -1,6 +1,9 @@
 import type { ClassicGroup } from "./classic-group.ts";
 
-/** Each member votes for the first of its protocols that all members support. */
+/**
+ * Returns the protocol with the most votes. Each member votes for its most preferred protocol that
+ * all members support.
+ */
 export function chooseProtocol(group: ClassicGroup): string | null {
   const votes = new Map<string, number>();
   for (const { protocols } of group.members.values()) {

@@ -6,7 +6,7 @@ import { metadataOf, type ClassicMember } from "./classic-member.ts";
 
 const VERSION = 3;
 
-/** The record of a group with its present members, and these assignments. */
+/** Creates the GroupMetadata record for the group's current members and the given assignments. */
 export function groupRecord(
   group: ClassicGroup,
   nowMs: number,
@@ -42,7 +42,8 @@ export function groupTombstone(group: string): GroupRecord {
 }
 
 /**
- * Replaces the durable state of a group. Records are written when a group becomes Empty or Stable.
+ * Replays a GroupMetadata record, which replaces the group's durable state. These records are
+ * written when a group becomes Empty or Stable.
  */
 export function replayClassicGroup(group: ClassicGroup, value: GroupMetadataValueDraft): void {
   const before = group.members;
@@ -67,8 +68,8 @@ export function replayClassicGroup(group: ClassicGroup, value: GroupMetadataValu
 }
 
 /**
- * A member that is already in memory keeps what records do not hold: its other protocols and open
- * requests.
+ * Updates an in-memory member from a record. The member keeps the state that records do not store:
+ * its other protocols and its pending requests.
  */
 function updated(live: ClassicMember, stored: ClassicMember): ClassicMember {
   const [protocol] = stored.protocols;
@@ -94,7 +95,7 @@ function storedMember(
     clientId,
     clientHost,
     sessionTimeoutMs: sessionTimeout,
-    // Records of version 0 have no rebalance time-out.
+    // Version 0 records have no rebalance timeout.
     rebalanceTimeoutMs: rebalanceTimeout === -1 ? sessionTimeout : rebalanceTimeout,
     protocols: protocol === null ? [] : [{ name: protocol, metadata: stored.subscription }],
     assignment: stored.assignment,

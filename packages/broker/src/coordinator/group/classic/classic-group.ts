@@ -2,7 +2,7 @@ import { assert } from "@naru/runtime";
 import type { ClassicMember, ClassicProtocol } from "./classic-member.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
-/** The states of a classic group, each with the states it may be entered from. */
+/** The states of a classic group, each with its valid previous states. */
 export const classicStatesEnteredFrom = {
   Empty: ["Empty", "PreparingRebalance", "Stable"],
   PreparingRebalance: ["Empty", "CompletingRebalance", "Stable"],
@@ -12,27 +12,27 @@ export const classicStatesEnteredFrom = {
 export type ClassicGroupState = keyof typeof classicStatesEnteredFrom;
 
 /**
- * A group of the classic protocol.
+ * A group that uses the classic rebalance protocol.
  *
  *   Empty ──join──► PreparingRebalance ──all joined──► CompletingRebalance ──assigned──► Stable
  *     ▲                │       ▲                              │                            │
- *     └──nobody left───┘       └────── join, leave, expiry ───┴────────────────────────────┘
+ *     └──no members────┘       └────── join, leave, expiry ───┴────────────────────────────┘
  *
- * `rebalance.ts` begins each generation: it changes generation, protocol and leader in memory. The
- * record at the end of a rebalance, when the group becomes Stable or Empty, makes them durable,
- * together with members and assignments. A load during a rebalance brings back the group as it was
- * before; its members then join again.
+ * `rebalance.ts` starts each generation by updating the generation id, protocol and leader in
+ * memory. The record written at the end of the rebalance, when the group becomes Stable or Empty,
+ * persists them with the members and assignments. If the coordinator reloads during a rebalance, it
+ * restores the previous generation and the members rejoin.
  *
- * Invariants, asserted with each new generation and each record:
+ * Invariants, asserted for each new generation and each record:
  *   generationId never decreases
- *   in CompletingRebalance and Stable: members is not empty, leaderId is one of them
- *   staticMembers holds exactly the members with a groupInstanceId
+ *   in CompletingRebalance and Stable, members is not empty and contains leaderId
+ *   staticMembers contains exactly the members that have a groupInstanceId
  */
 export class ClassicGroup {
   readonly type = "classic";
   readonly groupId: string;
   generationId = 0;
-  /** null until the first member joins; "" in records. */
+  /** Null until the first member joins. Records store null as "". */
   protocolType: string | null = null;
   protocolName: string | null = null;
   leaderId: string | null = null;
@@ -40,18 +40,18 @@ export class ClassicGroup {
   members = new Map<string, ClassicMember>();
   /** Member ids by groupInstanceId. */
   staticMembers = new Map<string, string>();
-  /** Member ids that were given out, and with which nobody has joined yet. */
+  /** Member ids returned with MEMBER_ID_REQUIRED whose clients have not rejoined yet. */
   readonly pendingMembers = new Set<string>();
   /** Members that have not sent SyncGroup in this generation. */
   readonly pendingSyncs = new Set<string>();
   /** True during the first rebalance of an empty group, which waits for more members. */
   isInitialRebalance = false;
-  /** True when a member has joined since that wait was last prolonged. */
+  /** True if a member has joined since the initial rebalance delay was last extended. */
   newMemberAdded = false;
-  /** True while the latest record is that of a conversion from a consumer group. */
+  /** True while the group's latest record is the one that downgraded it from a consumer group. */
   isDowngraded = false;
   #state: ClassicGroupState = "Empty";
-  /** The generation at the last check. */
+  /** The generation at the last invariant check. */
   #checkedGenerationId = 0;
   #subscribedTopics: ReadonlySet<string> | undefined;
 
@@ -103,7 +103,7 @@ export class ClassicGroup {
     return this.protocolType === "consumer";
   }
 
-  /** undefined when they are unknown: for another protocol type, or unreadable subscriptions. */
+  /** Undefined if the protocol type is not "consumer" or a subscription cannot be parsed. */
   get subscribedTopics(): ReadonlySet<string> | undefined {
     return this.#subscribedTopics;
   }
@@ -132,7 +132,7 @@ export class ClassicGroup {
     return this.pendingMembers.size === 0 && this.joiningCount === this.members.size;
   }
 
-  /** Whether a member with these protocols can join the present members. */
+  /** Returns whether a member with these protocols is compatible with the current members. */
   supports(protocolType: string, protocols: readonly ClassicProtocol[]): boolean {
     if (this.#state === "Empty") return protocolType !== "" && protocols.length > 0;
     return (
@@ -156,8 +156,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Removes a member, or an id that is only pending. The oldest remaining member becomes the
-   * leader.
+   * Removes a member or a pending member id. If it was the leader, the oldest remaining member
+   * becomes the leader.
    */
   remove(memberId: string): void {
     const member = this.members.get(memberId);

@@ -13,7 +13,7 @@ export interface ClassicMember {
   sessionTimeoutMs: number;
   protocols: readonly ClassicProtocol[];
   assignment: Uint8Array;
-  /** True until the member's first join completes. It does not send heartbeats before. */
+  /** True until the member's first join completes. It sends no heartbeats until then. */
   isNew: boolean;
   awaitingJoin: ReplyTo<JoinGroupResponseDraft> | undefined;
   awaitingSync: ReplyTo<SyncGroupResponseDraft> | undefined;
@@ -25,13 +25,13 @@ export interface ClassicProtocol {
 }
 
 /**
- * The metadata that a member sent with a protocol; empty for a protocol that it does not support.
+ * Returns a member's metadata for a protocol, or empty bytes if it does not support the protocol.
  */
 export function metadataOf({ protocols }: ClassicMember, protocol: string | null): Uint8Array {
   return protocols.find(({ name }) => name === protocol)?.metadata ?? EMPTY_BYTES;
 }
 
-/** Whether a member has exactly these protocols and metadata. */
+/** Returns whether a member has exactly these protocols and metadata. */
 export function hasProtocols(
   { protocols }: Pick<ClassicMember, "protocols">,
   others: readonly ClassicProtocol[],

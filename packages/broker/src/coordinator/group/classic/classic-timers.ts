@@ -11,7 +11,7 @@ import {
 } from "./rebalance.ts";
 import { armSession } from "./sessions.ts";
 
-/** After a load: every member gets a whole session. */
+/** Restarts a group's timers after the coordinator loads it. Each member gets a full session. */
 export function resumeClassicGroup(context: GroupContext, group: ClassicGroup): void {
   const { state, step } = context;
   for (const member of group.members.values()) armSession(step, group, member);
@@ -48,8 +48,8 @@ export function classicTimerExpired(
 function sessionExpired(context: GroupContext, group: ClassicGroup, memberId: string): void {
   const { step } = context;
   const member = group.members.get(memberId);
-  // A member with an open request cannot send heartbeats, so it stays. A new member has had a
-  // longer time-out.
+  // A member with a pending request cannot send heartbeats, so it does not expire. A new member
+  // does, because it has already had the longer NEW_MEMBER_JOIN_TIMEOUT_MS.
   if (member !== undefined && isWaiting(member) && !member.isNew) return;
   if (member === undefined && !group.pendingMembers.has(memberId)) return;
   step.note(`group ${group.groupId}: the session of ${memberId} has expired.`);
@@ -64,7 +64,7 @@ function isWaiting({ awaitingJoin, awaitingSync }: ClassicMember): boolean {
   return awaitingJoin !== undefined || awaitingSync !== undefined;
 }
 
-/** Removes members that have joined and not sent SyncGroup in time, and rebalances. */
+/** Removes members that joined but did not send SyncGroup in time, and starts a rebalance. */
 function syncExpired(context: GroupContext, group: ClassicGroup): void {
   const { step } = context;
   if (group.state !== "CompletingRebalance" && group.state !== "Stable") return;

@@ -21,12 +21,12 @@ import { replaceStaticMember } from "./replace-static-member.ts";
 import { armSession } from "./sessions.ts";
 
 /**
- * A new member cannot send heartbeats before its first JoinGroup is answered. With this time-out a
- * member that has gone away does not block rebalances for ever. (Kafka's constant.)
+ * The session timeout of a new member, which cannot send heartbeats until its first JoinGroup
+ * completes. It keeps a dead member from blocking rebalances forever. Kafka uses the same value.
  */
 const NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 
-/** JoinGroup to a classic group. */
+/** Handles JoinGroup for a classic group. */
 export function joinClassicGroup(context: GroupContext, group: ClassicGroup, call: JoinCall): void {
   const { state, step } = context;
   const { request, to } = call;
@@ -50,7 +50,7 @@ function hasRoomFor({ config }: GroupShardState, group: ClassicGroup, memberId: 
     case "Empty":
       return true;
     case "PreparingRebalance":
-      // Only joined members are counted, so that a limit that was lowered removes the last to join.
+      // Count only members that have rejoined, so that a lowered limit evicts the last to rejoin.
       return (
         group.members.get(memberId)?.awaitingJoin !== undefined || group.joiningCount < groupSizeMax
       );
@@ -91,12 +91,12 @@ function joinAgain(context: GroupContext, group: ClassicGroup, call: JoinCall): 
     case "PreparingRebalance":
       return rejoin(context, group, { call, member, reason: `${memberId} joins` });
     case "CompletingRebalance":
-      // The last response may have been lost: it is sent again.
+      // The member may have missed the previous response, so send it again.
       if (isSame) return step.reply(to, joinResponse(group, member));
       return rejoin(context, group, { call, member, reason: `${memberId} has changed` });
     case "Stable":
-      // The leader may know of a change, such as new partitions: its join always starts a
-      // rebalance.
+      // A leader's rejoin always triggers a rebalance, because the leader may have seen a metadata
+      // change such as new partitions.
       if (group.leaderId !== memberId && isSame) return step.reply(to, joinResponse(group, member));
       return rejoin(context, group, { call, member, reason: `${memberId} joins again` });
     case "Empty":
@@ -130,7 +130,7 @@ function rejoin(
   { call, member, reason }: Rejoin,
 ): void {
   const { step } = context;
-  // The member has sent JoinGroup again: its first request gets an error.
+  // This request supersedes any pending JoinGroup from the member, so fail that one.
   replyToJoin(step, member, failedJoin(member.memberId, "REBALANCE_IN_PROGRESS"));
   updateMember(member, call);
   if (group.state === "PreparingRebalance") completeIfAllJoined(step, group);

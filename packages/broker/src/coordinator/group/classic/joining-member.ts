@@ -4,7 +4,7 @@ import type { ReplyTo } from "../../runtime/step.ts";
 import type { TopicFilter } from "../consumer/pattern-search.ts";
 import type { ClassicMember } from "./classic-member.ts";
 
-/** The first version in which a new member gets its id first, and then joins with it (KIP-394). */
+/** The first JoinGroup version in which a new member must rejoin with its assigned id (KIP-394). */
 export const MEMBER_ID_FIRST_SINCE_VERSION = 4;
 
 /** A JoinGroup request and the client that sent it. */
@@ -13,12 +13,12 @@ export interface JoinCall {
   readonly apiVersion: number;
   readonly clientId: string;
   readonly clientHost: string;
-  /** The topics that the regular expressions of a consumer group may find. Default: all. */
+  /** Limits regex subscriptions to the topics that the client may describe. Defaults to all. */
   readonly mayDescribe?: TopicFilter;
   readonly to: ReplyTo<JoinGroupResponseDraft>;
 }
 
-/** Updates a member from its newest JoinGroup. */
+/** Updates a member from its latest JoinGroup request. */
 export function updateMember(member: ClassicMember, { request, to }: JoinCall): void {
   member.protocols = copiedProtocols(request.protocols);
   member.sessionTimeoutMs = request.sessionTimeoutMs;
@@ -46,7 +46,7 @@ export function newMember(
   };
 }
 
-/** JoinGroup 0 has no rebalance time-out: the session time-out is used. */
+/** Returns the rebalance timeout. JoinGroup v0 has none and uses the session timeout instead. */
 export function rebalanceTimeoutOf({
   rebalanceTimeoutMs,
   sessionTimeoutMs,
@@ -54,7 +54,7 @@ export function rebalanceTimeoutOf({
   return rebalanceTimeoutMs === -1 ? sessionTimeoutMs : rebalanceTimeoutMs;
 }
 
-/** Copies the metadata, whose bytes belong to the request's frame. */
+/** Copies the protocols, because their metadata bytes point into the request buffer. */
 export function copiedProtocols(
   protocols: JoinGroupRequest["protocols"],
 ): ClassicMember["protocols"] {

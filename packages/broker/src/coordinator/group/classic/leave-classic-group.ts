@@ -7,16 +7,14 @@ import { memberError } from "./member-error.ts";
 import { completeIfAllJoined, failedJoin, prepareRebalance, replyToJoin } from "./rebalance.ts";
 import { endSession } from "./sessions.ts";
 
-/** A member that leaves. */
+/** A member listed in a LeaveGroup request. */
 export interface Leaver {
-  /**
-   * "" for the static member with this instance id, whatever its member id. Administrators use it.
-   */
+  /** Empty when an admin client removes a static member by its instance id alone. */
   readonly memberId: string;
   readonly groupInstanceId: string | null;
 }
 
-/** LeaveGroup to a classic group: one rebalance for all members that leave. */
+/** Handles LeaveGroup for a classic group. All leaving members share one rebalance. */
 export function leaveClassicGroup(
   context: GroupContext,
   group: ClassicGroup,
@@ -59,7 +57,7 @@ function leaveOne(step: GroupStep, group: ClassicGroup, leaver: Leaver): ErrorNa
   return "NONE";
 }
 
-/** Removes a member. Its open requests get UNKNOWN_MEMBER_ID. */
+/** Removes a member and fails its pending requests with UNKNOWN_MEMBER_ID. */
 export function removeMember(step: GroupStep, group: ClassicGroup, memberId: string): void {
   const member = group.members.get(memberId);
   if (member !== undefined) {

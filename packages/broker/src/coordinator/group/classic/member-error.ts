@@ -1,7 +1,7 @@
 import type { ErrorName } from "@naru/protocol";
 import type { ClassicGroup } from "./classic-group.ts";
 
-/** The error for a request that does not come from a present member; undefined if it does. */
+/** Returns an error if the sender of a request is not a current member of the group. */
 export function memberError(
   group: ClassicGroup,
   sender: { readonly memberId: string; readonly groupInstanceId: string | null },

@@ -8,7 +8,9 @@ import type { ClassicGroup } from "./classic-group.ts";
 import { metadataOf, type ClassicMember } from "./classic-member.ts";
 import { armSession, endSession } from "./sessions.ts";
 
-/** Starts a rebalance, or completes the present one if this was the last member to join. */
+/**
+ * Starts a rebalance, or completes the join phase of the current one if all members have joined.
+ */
 export function rebalanceOrComplete(
   context: GroupContext,
   group: ClassicGroup,
@@ -19,8 +21,8 @@ export function rebalanceOrComplete(
 }
 
 /**
- * Starts a rebalance, in which all members join again. The first rebalance of a group has a delay,
- * so that more members can join.
+ * Starts a rebalance, in which all members must rejoin. The first rebalance of an empty group is
+ * delayed so that more members can join.
  */
 export function prepareRebalance(context: GroupContext, group: ClassicGroup, reason: string): void {
   const { config } = context.state;
@@ -45,7 +47,8 @@ export function prepareRebalance(context: GroupContext, group: ClassicGroup, rea
 }
 
 /**
- * The initial delay has passed. Waits once more if members have joined meanwhile and time is left.
+ * Handles the end of the initial rebalance delay. Extends the delay if a member joined during it
+ * and the rebalance timeout allows. Otherwise completes the join phase.
  */
 export function prolongOrComplete(
   context: GroupContext,
@@ -87,8 +90,8 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
     );
   }
   if (group.members.size > 0 && !electJoinedLeader(group)) {
-    // Only static members remain, and none has joined: the group waits until one joins or their
-    // sessions expire.
+    // Only static members remain and none has rejoined. Wait until one does or their sessions
+    // expire.
     armJoin(step, group);
     return;
   }
@@ -114,7 +117,10 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
   step.arm(timerKeys.sync(groupId), group.rebalanceTimeoutMs, event);
 }
 
-/** Keeps the leader if it has joined; else the oldest member that has joined becomes the leader. */
+/**
+ * Keeps the leader if it has rejoined, or else elects the oldest member that has. Returns false if
+ * no member has rejoined.
+ */
 function electJoinedLeader(group: ClassicGroup): boolean {
   const leader = group.leaderId === null ? undefined : group.members.get(group.leaderId);
   if (leader?.awaitingJoin !== undefined) return true;
@@ -126,10 +132,7 @@ function electJoinedLeader(group: ClassicGroup): boolean {
   return false;
 }
 
-/**
- * The JoinGroup response at the beginning of a generation. Only the leader gets the list of
- * members.
- */
+/** Returns the JoinGroup response for the current generation. Only the leader gets the members. */
 export function joinResponse(group: ClassicGroup, member: ClassicMember): JoinGroupResponseDraft {
   const { generationId, protocolType, protocolName, leaderId } = group;
   return {
@@ -166,10 +169,10 @@ export function replyToJoin(
   member.awaitingJoin = undefined;
 }
 
-/** Members that wait for an assignment get an error, and all assignments are cleared. */
+/** Fails all pending SyncGroup requests and clears all assignments. */
 export function failSyncs(step: GroupStep, group: ClassicGroup, error: ErrorName): void {
   for (const member of group.members.values()) {
-    // The assignment belongs to the generation before: DescribeGroups must not show it any more.
+    // DescribeGroups must not show an assignment from the previous generation.
     member.assignment = EMPTY_BYTES;
     if (member.awaitingSync === undefined) continue;
     step.reply(member.awaitingSync, { errorCode: codeOf(error), assignment: EMPTY_BYTES });

@@ -15,12 +15,13 @@ import {
 } from "./rebalance.ts";
 import { armSession, endSession } from "./sessions.ts";
 
-/** The first version in which a leader can be told to skip the assignment (KIP-814). */
+/** The first JoinGroup version with the `skipAssignment` response field (KIP-814). */
 const SKIP_ASSIGNMENT_SINCE_VERSION = 9;
 
 /**
- * A static member has restarted (KIP-345). It gets a new member id and keeps its assignment; the
- * old member id is fenced. A stable group does not rebalance, unless the protocol changes.
+ * Replaces a static member that has restarted (KIP-345). It gets a new member id and keeps its
+ * assignment, and the old member id is fenced. A stable group rebalances only if the protocol
+ * changes.
  */
 export function replaceStaticMember(
   context: GroupContext,
@@ -47,7 +48,7 @@ export function replaceStaticMember(
       }
       break;
     case "CompletingRebalance":
-      // The leader is computing assignments for the old member ids, so the members must join again.
+      // The leader is computing an assignment for the old member id, so all members must rejoin.
       prepareRebalance(context, group, `static member ${memberId} rejoined`);
       break;
     default:
@@ -97,8 +98,8 @@ function takeOver(
   step.write(record);
   const response = joinResponse(group, member);
   if (call.apiVersion < SKIP_ASSIGNMENT_SINCE_VERSION) {
-    // With the old leader id in the response the member does not take itself for the leader, and
-    // computes no assignment, which a stable group would ignore.
+    // Return the old leader id so that the member does not act as leader and compute an assignment,
+    // which a stable group would ignore.
     return replyToJoin(step, member, { ...response, leader: leaderBefore ?? "", members: [] });
   }
   const isLeader = group.leaderId === member.memberId;

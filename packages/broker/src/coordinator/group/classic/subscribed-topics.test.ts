@@ -5,7 +5,7 @@ import { encodeConsumerProtocolSubscription } from "@naru/protocol/messages/cons
 import type { ClassicMember } from "./classic-member.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
-/** A member whose subscription names one version and has the form of another. */
+/** Creates a member whose subscription declares version `named` but is encoded as `form`. */
 function member(topics: readonly string[], versions: { named: number; form: number }) {
   const writer = new Writer();
   writer.int16(versions.named);
@@ -13,10 +13,10 @@ function member(topics: readonly string[], versions: { named: number; form: numb
   return { protocols: [{ name: "range", metadata: writer.toBytes() }] } as unknown as ClassicMember;
 }
 
-test("the topics of a subscription are read whatever version it names", () => {
+test("subscribed topics are parsed regardless of the declared subscription version", () => {
   const members = [
     member(["orders"], { named: 0, form: 0 }),
-    // @platformatic/kafka up to 2.11 names version 1 and leaves out what that version added.
+    // @platformatic/kafka up to 2.11 declares version 1 but omits that version's fields.
     member(["payments"], { named: 1, form: 0 }),
     member(["refunds"], { named: 3, form: 3 }),
     member(["invoices"], { named: 9, form: 3 }),
@@ -25,7 +25,7 @@ test("the topics of a subscription are read whatever version it names", () => {
   assert.deepEqual([...(topics ?? [])], ["orders", "payments", "refunds", "invoices"]);
 });
 
-test("the topics are unknown when a member sends no subscription", () => {
+test("subscribed topics are unknown if a member's subscription cannot be parsed", () => {
   const silent = { protocols: [{ name: "range", metadata: new Uint8Array(1) }] };
   const members = [member(["orders"], { named: 0, form: 0 }), silent as unknown as ClassicMember];
   assert.equal(subscribedTopicsOf(members, "range"), undefined);

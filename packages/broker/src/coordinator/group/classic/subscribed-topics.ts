@@ -2,14 +2,15 @@ import { Reader } from "@naru/protocol";
 import { decodeConsumerProtocolSubscription } from "@naru/protocol/messages/consumer-protocol-subscription";
 import { metadataOf, type ClassicMember } from "./classic-member.ts";
 
-/** Every later version begins as this one, and only the topics matter here. */
+/** Version 0 is a prefix of all later versions, and only the topics are needed here. */
 const READ_AS_VERSION = 0;
 
 /**
- * The topics that the members say they read; undefined when one of them sends no subscription.
+ * Returns the topics that the members subscribe to, or undefined if a subscription cannot be
+ * parsed.
  *
- * The version that a member names is passed over, as Kafka does: there are clients that name a
- * version and send the form of an older one.
+ * As in Kafka, the declared version is ignored, because some clients declare one version but encode
+ * an older one.
  */
 export function subscribedTopicsOf(
   members: Iterable<ClassicMember>,
@@ -24,7 +25,7 @@ export function subscribedTopicsOf(
       for (const topic of subscription.topics) topics.add(topic);
     }
   } catch {
-    // The bytes come from the client and may be anything.
+    // The metadata comes from the client and may be malformed.
     return undefined;
   }
   return topics;

@@ -14,7 +14,7 @@ export interface SyncCall {
   readonly to: ReplyTo<SyncGroupResponseDraft>;
 }
 
-/** SyncGroup to a classic group. Followers are answered once the leader has sent assignments. */
+/** Handles SyncGroup for a classic group. Followers wait until the leader sends the assignments. */
 export function syncClassicGroup(
   context: GroupContext,
   group: ClassicGroup,
@@ -55,8 +55,8 @@ function syncError(group: ClassicGroup, request: SyncGroupRequest): ErrorName | 
 }
 
 /**
- * Writes the leader's assignments, which makes the group stable, and sends each waiting member its
- * own.
+ * Writes the leader's assignments, which makes the group Stable, and responds to each waiting
+ * member.
  */
 function assign(context: GroupContext, group: ClassicGroup, request: SyncGroupRequest): void {
   const { step } = context;

@@ -3,17 +3,17 @@ import type { SubscribedTopic } from "../topics-view.ts";
 /** Partitions by topic id. */
 export type PartitionsByTopic = ReadonlyMap<string, ReadonlySet<number>>;
 
-/** What an assignor knows of a member. */
+/** A group member, as input to an assignor. */
 export interface MemberToAssign {
   readonly instanceId: string | null;
   readonly rackId: string | null;
-  /** The ids of the topics that it subscribes to and that exist. */
+  /** The ids of the existing topics that the member subscribes to. */
   readonly topicIds: ReadonlySet<string>;
-  /** The target assignment until now. An assignor moves as few partitions as it can. */
+  /** The member's current target assignment. Assignors minimize changes to it. */
   readonly target: PartitionsByTopic;
 }
 
-/** A consumer group as an assignor sees it. */
+/** A consumer group, as input to an assignor. */
 export interface GroupToAssign {
   /** By member id. */
   readonly members: ReadonlyMap<string, MemberToAssign>;
@@ -23,13 +23,10 @@ export interface GroupToAssign {
   readonly isHomogeneous: boolean;
 }
 
-/**
- * Assigns the partitions of a group to its members on the broker's side (KIP-848). It is pure: the
- * same group always gets the same assignment.
- */
+/** A server-side partition assignor (KIP-848). It must be pure and deterministic. */
 export interface Assignor {
   /** The name in `group.consumer.assignors` and in heartbeats. */
   readonly name: string;
-  /** Returns the target assignment by member id. A member that is left out gets no partitions. */
+  /** Returns the target assignment by member id. An omitted member gets no partitions. */
   assign(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic>;
 }

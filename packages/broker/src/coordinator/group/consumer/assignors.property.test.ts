@@ -8,7 +8,7 @@ const assignors = [...servedAssignors.values()];
 const [uniform, range] = ["uniform", "range"].map((name) => servedAssignors.get(name)!);
 
 interface Members {
-  /** Whether each reads each topic. */
+  /** For each member, whether it subscribes to each topic. */
   readonly reads: readonly (readonly boolean[])[];
 }
 
@@ -65,7 +65,7 @@ function ownersOf(assignment: ReadonlyMap<string, PartitionsByTopic>): Map<strin
   return owners;
 }
 
-test("every partition of a subscribed topic goes to one of its subscribers", () => {
+test("every partition of a subscribed topic is assigned to exactly one subscriber", () => {
   fc.assert(
     fc.property(
       partitionCounts,
@@ -87,7 +87,7 @@ test("every partition of a subscribed topic goes to one of its subscribers", () 
   );
 });
 
-test("the uniform assignor keeps the numbers of partitions within one when all have the same subscription", () => {
+test("with equal subscriptions, the uniform assignor balances partition counts to within one", () => {
   fc.assert(
     fc.property(partitionCounts, members, members, (counts, before, after) => {
       const earlier = uniform!.assign(group(counts, sameFor(before)));
@@ -109,7 +109,7 @@ test("the uniform assignor moves no partition when nothing has changed", () => {
   );
 });
 
-test("the uniform assignor moves only the share of a new member when all have the same subscription", () => {
+test("with equal subscriptions, the uniform assignor moves partitions only to a new member", () => {
   fc.assert(
     fc.property(partitionCounts, members, (counts, all) => {
       const before = sameFor(all);
@@ -124,7 +124,7 @@ test("the uniform assignor moves only the share of a new member when all have th
   );
 });
 
-test("the range assignor assigns topics with the same number of partitions alike", () => {
+test("the range assignor co-partitions topics that have the same partition count", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 12 }), members, (count, all) => {
       const assignment = range!.assign(group([count, count], sameFor(all)));

@@ -2,7 +2,7 @@ import type { Assignor } from "./assignor.ts";
 import { rangeAssignor } from "./assignors/range.ts";
 import { uniformAssignor } from "./assignors/uniform.ts";
 
-/** The assignors that `group.consumer.assignors` may name. */
+/** The supported values of `group.consumer.assignors`, by name. */
 export const servedAssignors: ReadonlyMap<string, Assignor> = new Map(
   [uniformAssignor, rangeAssignor].map((assignor) => [assignor.name, assignor]),
 );

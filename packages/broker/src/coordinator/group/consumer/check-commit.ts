@@ -6,13 +6,13 @@ import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
 import { assignmentEpoch } from "./owned-partitions.ts";
 
-/** The first version in which a commit can fail with STALE_MEMBER_EPOCH. */
+/** The first OffsetCommit version that supports STALE_MEMBER_EPOCH. */
 const MEMBER_EPOCH_SINCE_VERSION = 9;
 
 /**
- * The error for an OffsetCommit to a consumer group; undefined if it is allowed. Only members may
- * commit. With an older member epoch a member may still commit partitions that it has owned since
- * that epoch (KIP-1251).
+ * Validates an OffsetCommit to a consumer group. Returns undefined if it is allowed. Only members
+ * can commit. A commit with an older member epoch is accepted for partitions that the member has
+ * owned since that epoch (KIP-1251).
  */
 export function consumerCommitError(
   { config }: GroupShardState,
@@ -30,8 +30,8 @@ export function consumerCommitError(
 }
 
 /**
- * The same for TxnOffsetCommit, whose `generationId` holds the member epoch. Requests without
- * member id and epoch are allowed.
+ * Validates a TxnOffsetCommit to a consumer group. Its `generationId` holds the member epoch.
+ * Requests without a member id and epoch are allowed.
  */
 export function consumerTransactionalCommitError(
   state: GroupShardState,
@@ -49,10 +49,7 @@ export function consumerTransactionalCommitError(
   return isStale(member, { epoch, topics }, state.config) ? staleError(member) : undefined;
 }
 
-/**
- * The error for an OffsetFetch from a member; undefined if it is allowed. Requests without member
- * id and epoch are allowed.
- */
+/** Validates the member id and epoch of an OffsetFetch. Requests without them are allowed. */
 export function consumerFetchError(
   { members }: ConsumerGroup,
   { memberId, memberEpoch }: { readonly memberId: string | null; readonly memberEpoch: number },
@@ -83,7 +80,7 @@ function isStale(
   if (epoch > member.memberEpoch) return true;
   return topics.some(({ topicId, partitions }) =>
     partitions.some(({ partitionIndex, committedMetadata }) => {
-      // Metadata that is too large is refused for its partition alone.
+      // Oversized metadata fails only its own partition, so skip that partition here.
       if ((committedMetadata ?? "").length > offsetMetadataBytesMax) return false;
       const since =
         assignmentEpoch(member.assigned, topicId, partitionIndex) ??

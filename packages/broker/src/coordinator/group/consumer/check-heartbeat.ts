@@ -2,10 +2,10 @@ import type { ApiError } from "@naru/protocol";
 import type { ConsumerGroupHeartbeatRequest } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from "./consumer-member.ts";
 
-/** The first version in which members choose their own ids. */
+/** The first version in which clients generate their own member ids. */
 const MEMBER_ID_SINCE_VERSION = 1;
 
-/** Checks the fields of a ConsumerGroupHeartbeat that are wrong for any group. */
+/** Validates the ConsumerGroupHeartbeat fields that do not depend on the group's state. */
 export function checkHeartbeat(
   request: ConsumerGroupHeartbeatRequest,
   { apiVersion, assignors }: { apiVersion: number; assignors: readonly string[] },

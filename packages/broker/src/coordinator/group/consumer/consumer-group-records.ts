@@ -5,7 +5,7 @@ import { memberStateCodes, type ConsumerMember } from "./consumer-member.ts";
 import { partitionsToRecord } from "./owned-partitions.ts";
 import type { ResolvedPattern } from "./pattern-search.ts";
 
-/** The version of all values of these records. */
+/** The value version of all consumer group records. */
 const VERSION = 0;
 
 /** Record type 5: a member and its subscription. */
@@ -28,7 +28,7 @@ export function memberRecord(groupId: string, member: ConsumerMember): GroupReco
   };
 }
 
-/** Record type 3: the group epoch, and a hash over the subscribed topics. */
+/** Record type 3: the group epoch and the metadata hash of the subscribed topics. */
 export function groupEpochRecord(
   groupId: string,
   epoch: number,
@@ -105,7 +105,7 @@ export function patternTombstone(groupId: string, pattern: string): GroupRecord 
   return { type: "ConsumerGroupRegularExpression", key, version: null, value: null };
 }
 
-/** Record type 4, which Kafka before 4.1 wrote. */
+/** Deletes the record of type 4, which Kafka wrote before 4.1. */
 export function partitionMetadataTombstone(groupId: string): GroupRecord {
   const key = { groupId };
   return { type: "ConsumerGroupPartitionMetadata", key, version: null, value: null };
@@ -120,7 +120,7 @@ export function memberTombstones(groupId: string, memberId: string): GroupRecord
   ];
 }
 
-/** Deletes a group, in Kafka's order: by type of record, not by member. */
+/** Returns the tombstones that delete a group, ordered by record type as in Kafka. */
 export function consumerGroupTombstones(group: ConsumerGroup): GroupRecord[] {
   const { groupId, members, resolvedPatterns } = group;
   const memberIds = [...members.keys()];

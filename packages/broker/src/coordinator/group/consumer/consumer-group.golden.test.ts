@@ -13,9 +13,9 @@ import { ConsumerClient, GROUP, type Wishes } from "./consumer-rig.test.ts";
 import { describeConsumerGroup } from "./describe-consumer-group.ts";
 import { topicsChanged } from "./group-epoch.ts";
 
-// Conversations with the consumer group `g`: commands, "----", and what came of them: who was
-// answered what, what the group is like, the records that were written, by the numbers of their
-// types. Members have what they are told and report it, unless a command says otherwise.
+// Golden tests of the consumer group `g`. Each block has commands, a "----" line and the expected
+// output: responses, the group's state, and the records written (by type number). Members adopt
+// their assignments and report them in heartbeats, unless a command overrides that.
 const folder = new URL("./testdata/", import.meta.url);
 
 type Command = (words: readonly string[], options: Options) => void | Promise<void>;
@@ -29,7 +29,7 @@ class Conversation {
   async perform(line: string): Promise<void> {
     const { name, words, options } = commandIn(line);
     const before = this.rig.log.batches.length;
-    assert.ok(Object.hasOwn(this.#commands, name), `no command is called ${name}`);
+    assert.ok(Object.hasOwn(this.#commands, name), `unknown command: ${name}`);
     await this.#commands[name]!(words, options);
     const state = groupText(this.rig.state.groups.get(GROUP));
     if (state !== this.#state) this.heard.push(`group: ${state}`);
@@ -169,7 +169,7 @@ class Conversation {
   }
 }
 
-/** Only the first `=` counts: a pattern may have more. */
+/** Converts a command's options to member settings. */
 function wishesOf(options: Options): Wishes {
   const { topics, pattern, assignor, instance, rebalance } = options;
   return {

@@ -10,7 +10,7 @@ import { topicsChanged } from "./group-epoch.ts";
 
 const names = ["a", "b", "c", "d"] as const;
 const topics = ["orders", "paid", "ordeal"] as const;
-/** Longer than any session, and as many heartbeats as any member needs. */
+/** Enough rounds to outlast any session and for every member to reconcile. */
 const SETTLING_ROUNDS = 12;
 type Name = (typeof names)[number];
 
@@ -90,7 +90,9 @@ const actions: fc.Arbitrary<Action> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ kind: "restart" as const }) },
 );
 
-/** Clients that do as they are told, at times that nobody would choose. */
+/**
+ * Drives well-behaved clients with arbitrary timing, and checks the invariants after each action.
+ */
 class World {
   readonly rig = new GroupRig({ offsetsRetentionCheckIntervalMs: 1_000_000_000 });
   readonly #clients = new Map<Name, ConsumerClient>();
@@ -120,7 +122,7 @@ class World {
     this.#check();
   }
 
-  /** Those that are there go on; those that are not are forgotten after their sessions. */
+  /** Sends heartbeats from live clients until dead members have expired and the group is stable. */
   async settle(): Promise<void> {
     if (this.#clients.size === 0) this.#join("a", { topics: ["orders"] });
     for (let round = 0; round < SETTLING_ROUNDS; round += 1) {
@@ -170,7 +172,7 @@ class World {
     }
   }
 
-  /** Heartbeats that are not as they should be. */
+  /** Sends an unusual heartbeat: with a lost response, without owned partitions, or a full one. */
   #say(
     kind: "unheard" | "unheard-silent" | "silent" | "full",
     name: Name,
@@ -197,7 +199,7 @@ class World {
     this.#clients.delete(name);
   }
 
-  /** In a new life, under a new id: c and d are static members. */
+  /** Joins as a new process with a new member id. c and d are static members. */
   #join(name: Name, wish: Wishes): void {
     this.#lives += 1;
     const instanceId = name === "c" || name === "d" ? name : null;
@@ -207,7 +209,7 @@ class World {
     client.join((response) => this.#heard(name, response));
   }
 
-  /** Only who is at its epoch, or at the one before, goes on. */
+  /** Sends a heartbeat and asserts that only the current or previous member epoch is accepted. */
   #beat(name: Name, client: ConsumerClient): void {
     const member = this.#group()?.members.get(client.memberId);
     const { epoch } = client;
@@ -219,11 +221,11 @@ class World {
   }
 
   #heard(name: Name, { errorCode }: ConsumerGroupHeartbeatResponseDraft): void {
-    // Fenced, unknown, or somebody else has its instance id: it is to begin anew.
+    // The member is fenced or unknown, or its instance id is taken. It must rejoin.
     if (errorCode !== 0) this.#clients.delete(name);
   }
 
-  /** Of the member's own partitions or not: clients may be wrong. */
+  /** Commits an offset for a partition that the member may or may not own. */
   #commit(client: ConsumerClient, partition: number): void {
     const topic = "orders";
     const topicId = this.rig.topics.byName(topic)?.id;
@@ -234,7 +236,7 @@ class World {
     const offset = this.#offset;
     client.commit({ topic, topicId, partition, offset }, (response) => {
       const wasTaken = errorOf(response.topics[0]!.partitions[0]!) === "NONE";
-      assert.equal(wasTaken, isAllowed, "no commit by a stale member");
+      assert.equal(wasTaken, isAllowed, "only valid commits are accepted");
       const stored = this.rig.state.offsets.find(GROUP, topic, partition)?.offset;
       assert.equal(stored === offset, wasTaken);
     });
@@ -249,8 +251,8 @@ class World {
     this.rig.checkReplay();
     const group = this.#group();
     if (group === undefined) return;
-    assert.ok(group.groupEpoch >= this.#epoch, "group epochs only grow");
-    assert.ok(group.assignmentEpoch >= this.#assignmentEpoch, "assignment epochs only grow");
+    assert.ok(group.groupEpoch >= this.#epoch, "group epochs never decrease");
+    assert.ok(group.assignmentEpoch >= this.#assignmentEpoch, "assignment epochs never decrease");
     assert.ok(group.assignmentEpoch <= group.groupEpoch);
     this.#epoch = group.groupEpoch;
     this.#assignmentEpoch = group.assignmentEpoch;
@@ -261,21 +263,21 @@ class World {
     for (const pattern of group.resolvedPatterns.keys()) assert.ok(group.patterns.of(pattern) > 0);
   }
 
-  /** What clients that are in the group believe to have, nobody else has, now or as it seems. */
+  /** Asserts that no two clients in the group believe that they own the same partition. */
   #checkClients({ members }: ConsumerGroup): void {
     const believed = new Map<string, string>();
     for (const { memberId, owned } of this.#clients.values()) {
       if (!members.has(memberId)) continue;
       for (const partition of named(owned)) {
         const other = believed.get(partition);
-        assert.equal(other, undefined, `${partition} is believed to be of two members`);
+        assert.equal(other, undefined, `two clients believe they own ${partition}`);
         believed.set(partition, memberId);
       }
     }
   }
 }
 
-/** Only of a member, at its epoch, or for what it has had since an epoch that it knows. */
+/** A member may commit at its current epoch, or at an older one if it owned the partition then. */
 function mayCommit(
   member: ConsumerMember | undefined,
   at: { topicId: string; partition: number; epoch: number },
@@ -300,7 +302,7 @@ function checkOwners({ members, targets, assignmentEpoch }: ConsumerGroup): void
           const key = `${topicId}-${partition}`;
           assert.equal(owners.get(key), undefined, `${key} has two owners`);
           owners.set(key, memberId);
-          assert.ok(epoch <= assignmentEpoch, "a partition is not owned since a later epoch");
+          assert.ok(epoch <= assignmentEpoch, "a partition's epoch is not in the future");
         }
       }
     }
@@ -320,7 +322,7 @@ function named(owned: Reported): string[] {
   return owned.flatMap(({ topicId, partitions }) => partitions.map((p) => `${topicId}-${p}`));
 }
 
-/** Two members that have their shares, from where everything can be reached. */
+/** Initial actions that leave two reconciled members, as a useful starting state. */
 const begun: readonly Action[] = [
   { kind: "join", name: "a", wish: 0 },
   { kind: "join", name: "b", wish: 0 },
@@ -330,11 +332,11 @@ const begun: readonly Action[] = [
   { kind: "beat", name: "b", wish: 0 },
 ];
 
-// Goal: whatever members do and whenever they do it, the promises of a consumer group hold.
-// Method: four clients, two of them static, with random actions and pauses, lost responses, topics
-// that are created, grow and are deleted, and restarts from the log; after each action the state is
-// compared with a replay of everything written until then.
-test("no partition has two owners, epochs never decrease, and stale commits are refused", async () => {
+// Goal: the invariants of a consumer group hold for any interleaving of member actions.
+// Method: four clients, two of them static, perform random actions. The run also includes pauses,
+// lost responses, topic creation, expansion and deletion, and coordinator restarts. After each
+// action, the state is compared with a replay of the log.
+test("no partition has two owners, epochs never decrease, and stale commits are rejected", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(actions, { minLength: 20, maxLength: 120, size: "max" }),
@@ -347,8 +349,9 @@ test("no partition has two owners, epochs never decrease, and stale commits are 
   );
 });
 
-// Goal: a group comes to rest. Method: after any history the members that are left send heartbeats
-// and nothing else happens: each then has its target, and every partition that is read is given.
+// Goal: a group converges.
+// Method: after a random history, the remaining members only send heartbeats. Each must reach its
+// target, and every subscribed partition must be assigned.
 test("members reach their target assignment after a few heartbeats", async () => {
   await fc.assert(
     fc.asyncProperty(

@@ -12,24 +12,24 @@ export const FIRST_EPOCH = 1;
 const noTarget: PartitionsByTopic = new Map();
 
 /**
- * A group of the consumer protocol (KIP-848). A change of its members reaches them in three steps:
+ * A group that uses the consumer rebalance protocol (KIP-848). A change propagates in three steps:
  *
- *   group epoch        grows with each change of members, subscriptions or subscribed topics
- *     └─ assignor ──►  target assignment: the partitions that each member is to own
- *          └─ heartbeats ──►  current assignment: the partitions that it owns, and must revoke
+ *   group epoch        increases with each change of members, subscriptions or subscribed topics
+ *     └─ assignor ──►  target assignment: the partitions that each member should own
+ *          └─ heartbeats ──►  current assignment: the partitions that it owns or must revoke
  *
  *   Empty        the group has no members
  *   Assigning    the group epoch is newer than the target assignment
  *   Reconciling  a member has not reached its target
  *   Stable       all members have reached their targets
  *
- * All of it is durable and changes by replay only, except `isMetadataStale`, `askedToJoin`,
- * `isResolving` and `search`, which a load resets.
+ * The state is durable and changes only by replay. The exceptions are `isMetadataStale`,
+ * `askedToJoin`, `isResolving` and `search`, which are reset when the group is loaded.
  *
- * Invariants; the first two are asserted with each record:
+ * Invariants (the first two are asserted for each record):
  *   memberEpoch <= assignmentEpoch <= groupEpoch
  *   groupEpoch and assignmentEpoch never decrease
- *   a partition is held by one member at a time, also while it is being revoked
+ *   a partition is held by at most one member, even while it is being revoked
  */
 export class ConsumerGroup {
   readonly type = "consumer";
@@ -40,7 +40,7 @@ export class ConsumerGroup {
   readonly staticMembers = new Map<string, string>();
   readonly targets = new Map<string, PartitionsByTopic>();
   readonly resolvedPatterns = new Map<string, ResolvedPattern>();
-  /** The regular expressions that members subscribe to, resolved or not. */
+  /** Subscriber counts by regular expression, whether or not it has been resolved. */
   readonly patterns = new Counts();
   readonly assignors = new Counts();
   readonly held = new PartitionEpochs();
@@ -49,24 +49,21 @@ export class ConsumerGroup {
   assignmentEpoch = FIRST_EPOCH;
   /** 0 before the first assignment, or when an older broker computed it. */
   assignmentTimestampMs = 0;
-  /**
-   * True when the log has a record of type 4, which Kafka before 4.1 wrote and which must be
-   * deleted.
-   */
+  /** True if the log has a record of type 4, which Kafka wrote before 4.1. It needs a tombstone. */
   hasPartitionMetadata = false;
   /** True when a subscribed topic may have changed since the hash was computed. */
   isMetadataStale = true;
-  /** Classic members that were told to join again, and have not yet. */
+  /** Classic members that have been asked to rejoin and have not done so yet. */
   readonly askedToJoin = new Set<string>();
-  /** True from when the patterns are due to be resolved until they are. */
+  /** True while resolution of the regular expressions is scheduled or running. */
   isResolving = false;
-  /** The search that resolves the patterns, while it runs. */
+  /** The regular expression search in progress, if any. */
   search: PatternSearch | undefined;
-  /** The topics that the member may describe whose heartbeat began the search. */
+  /** Limits the search to the topics that the member who triggered it may describe. */
   searchFilter: TopicFilter | undefined;
   readonly #topicNames = new Counts();
   #subscribedTopics: ReadonlySet<string> | undefined;
-  /** The epochs at the last check. */
+  /** The epochs at the last invariant check. */
   #checked = { groupEpoch: FIRST_EPOCH, assignmentEpoch: FIRST_EPOCH };
 
   constructor(groupId: string) {
@@ -82,7 +79,7 @@ export class ConsumerGroup {
     return "Stable";
   }
 
-  /** Asserts the invariants of the epochs, for one member or for the group alone. */
+  /** Asserts the epoch invariants of the group and, if given, of one member. */
   check(memberId: string | undefined): void {
     const { groupId, groupEpoch, assignmentEpoch } = this;
     const checked = this.#checked;
@@ -100,7 +97,7 @@ export class ConsumerGroup {
     this.#checked = { groupEpoch, assignmentEpoch };
   }
 
-  /** All topics that a member subscribes to, by name or by pattern. */
+  /** All topics that any member subscribes to, by name or by pattern. */
   get subscribedTopics(): ReadonlySet<string> {
     this.#subscribedTopics ??= new Set([
       ...this.#topicNames.names(),
@@ -139,7 +136,7 @@ export class ConsumerGroup {
     return new Set([...member.subscribedTopicNames, ...found]);
   }
 
-  /** Any of the resolved patterns: all of them are resolved at the same time. */
+  /** The latest resolution. Any entry will do, because all patterns are resolved together. */
   get lastResolved(): ResolvedPattern | undefined {
     return this.resolvedPatterns.values().next().value;
   }
@@ -185,7 +182,7 @@ export class ConsumerGroup {
     const member = this.members.get(memberId);
     if (member === undefined) return;
     const { instanceId } = member;
-    // Another member may have the instance id now.
+    // Another member may have taken over the instance id.
     if (instanceId !== null && this.staticMembers.get(instanceId) === memberId) {
       this.staticMembers.delete(instanceId);
     }

@@ -25,7 +25,7 @@ export interface ConsumerHeartbeatCall {
   readonly request: ConsumerGroupHeartbeatRequest;
   readonly clientId: string;
   readonly clientHost: string;
-  /** The topics that a regular expression may find for this client. Default: all. */
+  /** Limits regex subscriptions to the topics that the client may describe. Defaults to all. */
   readonly mayDescribe?: TopicFilter;
 }
 
@@ -33,13 +33,13 @@ export interface ConsumerHeartbeatCall {
 export interface CheckedHeartbeat {
   readonly call: ConsumerHeartbeatCall;
   readonly found: FoundMember;
-  /** The member with the fields of the request. */
+  /** The member, updated with the fields of the request. */
   readonly updated: ConsumerMember;
-  /** The partitions that the member says it owns; null when it does not say. */
+  /** The owned partitions that the member reported, or null if the request omits them. */
   readonly reported: PartitionsByTopic | null;
 }
 
-/** Checks a heartbeat of a member that joins or stays. Writes nothing. */
+/** Validates the heartbeat of a joining or existing member, without writing any records. */
 export function checkMember(
   { state, step }: GroupContext,
   group: ConsumerGroup,
@@ -60,9 +60,9 @@ export function checkMember(
 }
 
 /**
- * ConsumerGroupHeartbeat of a member that joins or stays. Each heartbeat updates, where needed, the
- * member's subscription, the group epoch, the target assignment, and the member's current
- * assignment by one step towards its target.
+ * Handles the ConsumerGroupHeartbeat of a joining or existing member. As needed, it updates the
+ * member's subscription, the group epoch and the target assignment, and then moves the member's
+ * current assignment one step towards its target.
  */
 export function consumerHeartbeat(
   context: GroupContext,
@@ -120,12 +120,12 @@ export function stepTowardsTarget(
 ): ConsumerMember {
   const { memberId, reported, hasSubscriptionChanged } = heartbeat;
   const member = group.members.get(memberId)!;
-  // Most heartbeats end here, without a look at the topics.
+  // Fast path: most heartbeats return here, without any topic lookup.
   if (!hasSubscriptionChanged && isReconciled(member, group.assignmentEpoch)) return member;
   const next = reconcile(member, {
     target: group.targetOf(memberId),
     targetEpoch: group.assignmentEpoch,
-    // Called only for assigned topics: a heartbeat must not walk the whole subscription.
+    // Called only for assigned topics, so that a heartbeat does not scan the whole subscription.
     isRead: (topicId) => {
       const topic = state.topics.byId(topicId);
       return topic !== undefined && group.isReadBy(member, topic.name);
@@ -151,7 +151,7 @@ function isSameProgress(a: ConsumerMember, b: ConsumerMember): boolean {
   );
 }
 
-/** A request with all fields: its response must have the whole assignment. */
+/** Returns whether the request sets all fields. Its response must then include the assignment. */
 function isFull(request: ConsumerGroupHeartbeatRequest): boolean {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex } = request;
   return (

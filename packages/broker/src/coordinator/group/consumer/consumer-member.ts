@@ -9,7 +9,7 @@ export const memberStateCodes = {
   UNREVOKED_PARTITIONS: 1,
   /** The member waits for partitions that other members still hold. */
   UNRELEASED_PARTITIONS: 2,
-  /** A state that only a later version knows. */
+  /** A state written by a newer version. */
   UNKNOWN: 127,
 } as const;
 export type MemberState = keyof typeof memberStateCodes;
@@ -21,9 +21,9 @@ export function memberStateOf(code: number): MemberState {
 
 /** The epoch with which a member joins. */
 export const JOIN_EPOCH = 0;
-/** The epoch with which a member leaves for good. */
+/** The epoch with which a member leaves permanently. */
 export const LEAVE_EPOCH = -1;
-/** The epoch with which a static member leaves for a while: it keeps its partitions. */
+/** The epoch with which a static member leaves temporarily and keeps its partitions. */
 export const STATIC_LEAVE_EPOCH = -2;
 
 /** A member of a consumer group. It is immutable: a change replaces it. */
@@ -39,7 +39,7 @@ export interface ConsumerMember {
   readonly rebalanceTimeoutMs: number;
   /** Sorted, without duplicates. */
   readonly subscribedTopicNames: readonly string[];
-  /** "" or null for none. */
+  /** Empty or null if the member has no regex subscription. */
   readonly subscribedTopicRegex: string | null;
   readonly serverAssignor: string | null;
   /** Set for a member that uses the classic protocol, in a converted group. */
@@ -68,14 +68,14 @@ export function newConsumerMember(memberId: string): ConsumerMember {
   };
 }
 
-/** The regular expression that a member subscribes to; undefined for none. */
+/** Returns the regular expression that a member subscribes to, if any. */
 export function patternOf({ subscribedTopicRegex }: ConsumerMember): string | undefined {
   return subscribedTopicRegex === null || subscribedTopicRegex === ""
     ? undefined
     : subscribedTopicRegex;
 }
 
-/** Whether a member has reached the target assignment of this epoch. */
+/** Returns whether a member has reached the target assignment of the given epoch. */
 export function isReconciled(member: ConsumerMember, assignmentEpoch: number): boolean {
   return member.state === "STABLE" && member.memberEpoch === assignmentEpoch;
 }

@@ -13,7 +13,7 @@ function groupOf(rig: GroupRig): ConsumerGroup {
 }
 
 describe("members of a consumer group", () => {
-  test("are not found by an earlier instance id", () => {
+  test("are indexed only by their latest instance id", () => {
     const rig = new GroupRig();
     new ConsumerClient(rig, "m", { topics: [], instanceId: "i1" }).join(() => {});
     new ConsumerClient(rig, "m", { topics: [], instanceId: "i2" }).join(() => {});
@@ -21,7 +21,7 @@ describe("members of a consumer group", () => {
     rig.checkReplay();
   });
 
-  test("cannot start a new search of the topics with each heartbeat by changing their pattern", async () => {
+  test("cannot force a topic search on every heartbeat by changing their pattern", async () => {
     const rig = new GroupRig();
     rig.topics.create("orders", 1);
     const client = new ConsumerClient(rig, "m", { pattern: "o.*" });
@@ -37,7 +37,7 @@ describe("members of a consumer group", () => {
     assert.deepEqual(resolved(), ["p.*"]);
   });
 
-  test("get an error each when they leave a group that does not exist", () => {
+  test("each get UNKNOWN_MEMBER_ID when leaving a group that does not exist", () => {
     const rig = new GroupRig();
     const leavers = [
       { memberId: "a", groupInstanceId: null },

@@ -13,13 +13,13 @@ import { checkHeartbeat } from "./check-heartbeat.ts";
 
 export const GROUP = "g";
 
-/** Topic ids with the partitions, as heartbeats have them. */
+/** Partitions by topic id, in the format of a heartbeat. */
 export type Reported = readonly {
   readonly topicId: string;
   readonly partitions: readonly number[];
 }[];
 
-/** What a member says with its first heartbeat; null is left out. */
+/** The settings that a member sends in its first heartbeat. Null fields are omitted. */
 export interface Wishes {
   readonly topics?: readonly string[] | null;
   readonly pattern?: string | null;
@@ -31,8 +31,8 @@ export interface Wishes {
 type Response = ConsumerGroupHeartbeatResponseDraft;
 
 /**
- * A member of the consumer protocol as clients behave: it has what it was last told, reports it,
- * and goes on from the epoch that it was last told.
+ * A test client for the consumer protocol. Like a real client, it adopts the epoch and assignment
+ * from its last response and reports them in its next heartbeat.
  */
 export class ConsumerClient {
   readonly memberId: string;
@@ -54,7 +54,7 @@ export class ConsumerClient {
     this.send({ ...said(this.wishes), rebalanceTimeoutMs: rebalanceMs, topicPartitions: [] }, done);
   }
 
-  /** It says other things of itself from now on. */
+  /** Sends a heartbeat with changed settings. */
   change(wishes: Wishes, done: (response: Response) => void): void {
     this.send({ ...said(wishes), topicPartitions: copied(this.owned) }, done);
   }
@@ -63,14 +63,14 @@ export class ConsumerClient {
     this.send({ topicPartitions: how.says === "nothing" ? null : copied(this.owned) }, done);
   }
 
-  /** Says all of itself, as clients do when they do not know what was heard. */
+  /** Sends a full heartbeat, as clients do after a request with an unknown outcome. */
   full(done: (response: Response) => void): void {
     const { rebalanceMs = 30_000 } = this.wishes;
     const topicPartitions = copied(this.owned);
     this.send({ ...said(this.wishes), rebalanceTimeoutMs: rebalanceMs, topicPartitions }, done);
   }
 
-  /** The response is lost. */
+  /** Sends a heartbeat whose response is lost, so the client's state does not change. */
   beatUnheard(done: (response: Response) => void, how: { says?: "owned" | "nothing" } = {}): void {
     const { epoch, owned } = this;
     this.beat((response) => {
@@ -113,7 +113,7 @@ export class ConsumerClient {
     );
   }
 
-  /** Commits offset `offset` of one partition. */
+  /** Commits an offset for one partition. */
   commit(
     at: { topicId: string; topic: string; partition: number; offset: number; epoch?: number },
     done: (response: OffsetCommitResponseDraft) => void,

@@ -3,7 +3,7 @@ import { timerKeys } from "../group-timer.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
 
-/** Renews the session of a member. A classic member has a session time-out of its own. */
+/** Renews a member's session. A classic member uses its own session timeout. */
 export function armConsumerSession(
   { state, step }: GroupContext,
   groupId: string,
@@ -22,7 +22,7 @@ export function armRevocation(
   { memberId, memberEpoch, state, rebalanceTimeoutMs, classic }: ConsumerMember,
 ): void {
   const key = timerKeys.revocation(groupId, memberId);
-  // Classic members have time limits for joining and syncing instead.
+  // Classic members have join and sync timeouts instead.
   if (state !== "UNREVOKED_PARTITIONS" || classic !== null) return step.cancel(key);
   step.arm(key, rebalanceTimeoutMs, { kind: "revocation", groupId, memberId, memberEpoch });
 }
@@ -48,7 +48,7 @@ export function cancelRejoin(
   step.cancel(timerKeys.memberJoin(groupId, memberId));
 }
 
-/** Limits the time in which a classic member that has joined must send SyncGroup. */
+/** Starts the timeout within which a classic member that has joined must send SyncGroup. */
 export function armSync(
   step: GroupStep,
   { groupId }: ConsumerGroup,

@@ -6,7 +6,7 @@ import { armConsumerSession, armRevocation } from "./consumer-sessions.ts";
 import { removeConsumerMembers } from "./leave-consumer-group.ts";
 import { resolvePatterns } from "./resolve-patterns.ts";
 
-/** After a load: every member gets a whole session, and its whole time to revoke partitions. */
+/** Restarts the session and revocation timers of all members after the coordinator loads. */
 export function resumeConsumerGroup(context: GroupContext, group: ConsumerGroup): void {
   const { step } = context;
   const { groupId } = group;
@@ -37,7 +37,7 @@ export function consumerTimerExpired(
     case "member-join":
     case "member-sync": {
       const member = group.members.get(timer.memberId);
-      // The member may use the consumer protocol now.
+      // The member may have since switched to the consumer protocol.
       if (member === undefined || member.classic === null) return;
       const what = timer.kind === "member-join" ? "join again" : "request its assignment";
       return expel(context, group, member, `did not ${what} in time`);

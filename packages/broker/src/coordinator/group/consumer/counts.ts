@@ -1,4 +1,4 @@
-/** Counts names. A name whose count is 0 is not in it. */
+/** A multiset of names. A name is removed when its count reaches 0. */
 export class Counts {
   readonly #counts = new Map<string, number>();
 
@@ -28,7 +28,7 @@ export class Counts {
     else this.#counts.delete(name);
   }
 
-  /** The name with the highest count; of several the one that was added first. */
+  /** Returns the name with the highest count. The name added first wins a tie. */
   mostFrequent(): string | undefined {
     let most: string | undefined;
     for (const [name, count] of this.#counts) {

@@ -81,7 +81,7 @@ function describedMember(
   };
 }
 
-/** Leaves out deleted topics, which have no name any more. */
+/** Describes a topic's partitions. Omits a deleted topic, whose name is no longer known. */
 function described(
   topics: TopicsView,
   topicId: string,

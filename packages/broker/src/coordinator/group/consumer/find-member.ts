@@ -15,7 +15,7 @@ export interface Sender {
   readonly memberId: string;
   readonly instanceId: string | null;
   readonly memberEpoch: number;
-  /** The partitions that the member says it owns; null when it does not say. */
+  /** The owned partitions that the member reported, or null if the request omits them. */
   readonly reported: PartitionsByTopic | null;
 }
 
@@ -32,7 +32,7 @@ export function findMember(group: ConsumerGroup, sender: Sender): FoundMember | 
   return found.replaces === undefined ? (epochError(found.member, sender) ?? found) : found;
 }
 
-/** The consumer group with this id, or the error that Kafka's tools print. */
+/** Returns the consumer group with this id, or GROUP_ID_NOT_FOUND with Kafka's message. */
 export function findConsumerGroup(
   { groups }: GroupShardState,
   groupId: string,
@@ -50,7 +50,7 @@ export function memberById(group: ConsumerGroup, memberId: string): ConsumerMemb
   return members.get(memberId) ?? { error: "UNKNOWN_MEMBER_ID", message };
 }
 
-/** Finds a static member. Another member id with the same instance id has been fenced. */
+/** Finds a static member. Returns FENCED_INSTANCE_ID if the instance has another member id. */
 export function memberByInstance(
   group: ConsumerGroup,
   instanceId: string,
@@ -69,7 +69,7 @@ export function memberByInstance(
   };
 }
 
-/** The member of the classic protocol that sends a JoinGroup; `isNew` when it has no id yet. */
+/** Finds or creates the classic member that sent a JoinGroup. `isNew` means it sent no id. */
 export function findClassicMember(
   group: ConsumerGroup,
   sender: {
@@ -108,8 +108,8 @@ function findStatic(
 }
 
 /**
- * Refuses a wrong member epoch. The epoch before the present one is allowed if the last response
- * may have been lost.
+ * Validates the member epoch. The previous epoch is accepted if the member may have missed the last
+ * response.
  */
 function epochError(
   member: ConsumerMember,

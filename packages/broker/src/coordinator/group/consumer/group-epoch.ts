@@ -5,7 +5,7 @@ import { groupEpochRecord, partitionMetadataTombstone } from "./consumer-group-r
 import type { ConsumerGroup } from "./consumer-group.ts";
 import { metadataHash } from "./metadata-hash.ts";
 
-/** The topics with these names that exist. */
+/** Returns the topics with these names, skipping any that do not exist. */
 export function existingTopics(
   { topics }: GroupShardState,
   names: Iterable<string>,
@@ -14,8 +14,9 @@ export function existingTopics(
 }
 
 /**
- * Starts a new group epoch when the members or their subscriptions have changed, or when the hash
- * over the subscribed topics has. The hash is computed only after one of these topics has changed.
+ * Bumps the group epoch if the members, their subscriptions or the metadata hash of the subscribed
+ * topics have changed. Call it only if one of them may have changed, because it recomputes the
+ * hash.
  */
 export function refreshGroupEpoch(
   { state, step }: GroupContext,
@@ -34,7 +35,7 @@ export function refreshGroupEpoch(
   group.isMetadataStale = false;
 }
 
-/** Topics were created, deleted or have grown: groups that read them compute their hash again. */
+/** Marks a group's metadata as stale if a subscribed topic was created, deleted or expanded. */
 export function topicsChanged({ groups }: GroupShardState, topics: ReadonlySet<string>): void {
   for (const group of groups.values()) {
     if (group.type === "classic" || group.isMetadataStale) continue;

@@ -14,7 +14,7 @@ import { findConsumerGroup, memberById, memberByInstance } from "./find-member.t
 import { refreshGroupEpoch } from "./group-epoch.ts";
 import { noPartitions, withEpoch } from "./owned-partitions.ts";
 
-/** The last ConsumerGroupHeartbeat of a member: with epoch -1 for good, with -2 for a while. */
+/** Handles a leave heartbeat. Epoch -1 leaves permanently, and -2 leaves temporarily. */
 export function lastHeartbeat(
   context: GroupContext,
   request: ConsumerGroupHeartbeatRequest,
@@ -39,8 +39,8 @@ export function lastHeartbeat(
 }
 
 /**
- * A static member keeps its partitions while it is away. Its session goes on: if it expires first,
- * the member is removed.
+ * Marks a static member as temporarily absent. It keeps its partitions and its session timer keeps
+ * running, so it is removed if it does not return in time.
  */
 function leaveForAWhile(step: GroupStep, group: ConsumerGroup, member: ConsumerMember): void {
   const away: ConsumerMember = {
@@ -53,8 +53,8 @@ function leaveForAWhile(step: GroupStep, group: ConsumerGroup, member: ConsumerM
 }
 
 /**
- * LeaveGroup to a consumer group, which administrators send to remove members. Returns an error for
- * each.
+ * Handles LeaveGroup for a consumer group, which admin clients send to remove members. Returns one
+ * error name per member.
  */
 export function leaveConsumerGroup(
   context: GroupContext,
@@ -78,8 +78,8 @@ function findLeaver(
 }
 
 /**
- * Removes members and gives the group a new epoch. The group becomes a classic group when all
- * members that remain use the classic protocol.
+ * Removes members and bumps the group epoch. Downgrades the group to a classic group if all
+ * remaining members use the classic protocol.
  */
 export function removeConsumerMembers(
   context: GroupContext,

@@ -13,8 +13,8 @@ function topic(fields: Partial<SubscribedTopic> = {}): SubscribedTopic {
   };
 }
 
-// The first is from a record that Apache Kafka 4.3.1 wrote; the suite group-rules of conformance
-// compares hundreds more with Kafka's own class.
+// The first value comes from a record written by Apache Kafka 4.3.1. The group-rules conformance
+// suite compares hundreds more against Kafka's implementation.
 test("the metadata hash of a group is the same as Kafka's", () => {
   assert.equal(metadataHash([topic()]), 8150317786384788323n);
   assert.equal(metadataHash([]), 0n);

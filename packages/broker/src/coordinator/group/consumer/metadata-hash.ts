@@ -6,15 +6,15 @@ import { xxh3 } from "./xxh3.ts";
 const TOPIC_HASH_VERSION = 0;
 
 /**
- * A hash over the topics that a group subscribes to, with their partitions and racks; 0n without
- * topics. When it changes, the group needs a new assignment. It is the same hash as Kafka's, so
- * that a group keeps its assignment when its coordinator changes from Naru to Kafka or back.
+ * Returns a hash of a group's subscribed topics, including their partitions and racks, or 0n if
+ * there are none. A change in the hash triggers a new assignment. The hash matches Kafka's, so a
+ * group keeps its assignment when its coordinator moves between Naru and Kafka.
  *
- *   group:  the hash of each topic (i64), in the order of the names
- *   topic:  i8 0 | id, two i64 | name | i32 partition count | partition ...
- *   partition:  i32 number | for each rack, sorted: i32 length | rack
+ *   group:      the hash of each topic (i64), sorted by topic name
+ *   topic:      i8 0 | id, two i64 | name | i32 partition count | partition ...
+ *   partition:  i32 index | for each rack, sorted: i32 length | rack
  *
- * All numbers are little-endian; a name is UTF-16LE and its length (i32) in UTF-16 units.
+ * All numbers are little-endian. A string is UTF-16LE, followed by its length (i32) in code units.
  */
 export function metadataHash(topics: Iterable<SubscribedTopic>): bigint {
   const inOrder = [...topics].toSorted((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
@@ -24,7 +24,7 @@ export function metadataHash(topics: Iterable<SubscribedTopic>): bigint {
   return BigInt.asIntN(64, xxh3(hashes));
 }
 
-/** The hashes of topics that were hashed before. A changed topic is another object. */
+/** Caches topic hashes by object identity. A topic that changes becomes a new object. */
 const knownHashes = new WeakMap<SubscribedTopic, bigint>();
 
 function topicHash(topic: SubscribedTopic): bigint {
@@ -55,7 +55,7 @@ function newTopicHash(topic: SubscribedTopic): bigint {
   return xxh3(new DataView(bytes.buffer, bytes.byteOffset, bytes.length));
 }
 
-/** The two halves of an id as little-endian numbers. */
+/** Encodes the two 64-bit halves of a UUID as little-endian numbers. */
 function halvesReversed(id: Uint8Array): Uint8Array {
   const [high, low] = [id.subarray(0, 8), id.subarray(8)];
   return Buffer.concat([high.toReversed(), low.toReversed()]);

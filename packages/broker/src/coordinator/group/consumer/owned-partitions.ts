@@ -1,15 +1,15 @@
 import type { PartitionsByTopic } from "./assignor.ts";
 
 /**
- * Partitions that a member owns or must revoke, by topic id. Each has its assignment epoch: the
- * member epoch in which the member got it. A commit with an older epoch belongs to an earlier
+ * The partitions that a member owns or must revoke, by topic id. Each maps to its assignment epoch,
+ * which is the member epoch at which it was assigned. A commit with an older epoch predates this
  * ownership (KIP-1251).
  */
 export type OwnedPartitions = ReadonlyMap<string, ReadonlyMap<number, number>>;
 
 export const noPartitions: OwnedPartitions = new Map();
 
-/** Whether both are the same partitions with the same epochs. */
+/** Returns whether both contain the same partitions with the same epochs. */
 export function samePartitions(a: OwnedPartitions, b: OwnedPartitions): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
@@ -23,7 +23,7 @@ export function samePartitions(a: OwnedPartitions, b: OwnedPartitions): boolean 
   return true;
 }
 
-/** The assignment epoch of a partition; undefined when it is not owned. */
+/** Returns the assignment epoch of a partition, or undefined if it is not owned. */
 export function assignmentEpoch(
   owned: OwnedPartitions,
   topicId: string,
@@ -32,7 +32,7 @@ export function assignmentEpoch(
   return owned.get(topicId)?.get(partition);
 }
 
-/** The same partitions, all with another epoch. */
+/** Returns the same partitions with every assignment epoch set to `epoch`. */
 export function withEpoch(owned: OwnedPartitions, epoch: number): OwnedPartitions {
   return new Map(
     Array.from(owned, ([topicId, partitions]) => [
@@ -42,14 +42,14 @@ export function withEpoch(owned: OwnedPartitions, epoch: number): OwnedPartition
   );
 }
 
-/** The partitions without their epochs. */
+/** Returns the partitions without their assignment epochs. */
 export function withoutEpochs(owned: OwnedPartitions): PartitionsByTopic {
   return new Map(
     Array.from(owned, ([topicId, partitions]) => [topicId, new Set(partitions.keys())] as const),
   );
 }
 
-/** Partitions that are all owned since one epoch. */
+/** Converts partitions to owned partitions that all have the given assignment epoch. */
 export function ownedSince(partitions: PartitionsByTopic, epoch: number): OwnedPartitions {
   return new Map(
     Array.from(partitions, ([topicId, indexes]) => [
@@ -66,8 +66,8 @@ interface StoredPartitions {
 }
 
 /**
- * Decodes partitions from a record. Records of Kafka before 4.3 have no epochs: the member epoch is
- * used.
+ * Decodes partitions from a record. Records written before Kafka 4.3 have no assignment epochs, so
+ * the member epoch is used instead.
  */
 export function partitionsFromRecord(
   stored: readonly StoredPartitions[],

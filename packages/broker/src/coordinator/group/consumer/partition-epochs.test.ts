@@ -14,7 +14,7 @@ test("a partition is held until its member has confirmed the revocation", () => 
   assert.ok(!epochs.isHeld("t", 0));
 });
 
-test("a partition that another member holds with a later epoch stays held", () => {
+test("a partition stays held while a member with a later epoch holds it", () => {
   const epochs = new PartitionEpochs();
   epochs.add(owned, 3);
   epochs.add(owned, 5);
@@ -22,5 +22,5 @@ test("a partition that another member holds with a later epoch stays held", () =
   assert.ok(epochs.isHeld("t", 0));
   epochs.add(owned, 4);
   epochs.remove(owned, 4);
-  assert.ok(epochs.isHeld("t", 0), "the newest owner counts");
+  assert.ok(epochs.isHeld("t", 0), "the latest owner still holds it");
 });

@@ -22,7 +22,9 @@ export class PartitionEpochs {
     }
   }
 
-  /** A partition with another epoch belongs to another member by now, and stays. */
+  /**
+   * Releases a member's partitions, except those that another member now holds at another epoch.
+   */
   remove(owned: OwnedPartitions, memberEpoch: number): void {
     for (const [topicId, partitions] of owned) {
       const epochs = this.#epochs.get(topicId);

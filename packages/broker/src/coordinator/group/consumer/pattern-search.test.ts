@@ -13,7 +13,7 @@ function view(names: readonly string[]): TopicsView {
   };
 }
 
-test("each pattern gets the topics that it matches, sorted, and the version of the metadata", () => {
+test("each pattern resolves to its matching topics, sorted, with the metadata version", () => {
   const search = new PatternSearch(["o.*", "("], view(["orders", "a", "offers"]), 5);
   assert.equal(search.runTurn(), true);
   assert.deepEqual(
@@ -25,8 +25,8 @@ test("each pattern gets the topics that it matches, sorted, and the version of t
   );
 });
 
-// Goal: a cluster of many topics does not hold up what else the broker does.
-test("many topics are searched in several turns of the event loop", () => {
+// Goal: a search over many topics does not block the event loop.
+test("a search over many topics is split across event-loop iterations", () => {
   const names = Array.from({ length: 5_000 }, (_, index) => `topic-${index}`);
   const search = new PatternSearch(["topic-.*9"], view(names), 0);
   const turns = [search.runTurn(), search.runTurn(), search.runTurn()];
@@ -34,8 +34,8 @@ test("many topics are searched in several turns of the event loop", () => {
   assert.equal(search.results.get("topic-.*9")?.topics.length, 500);
 });
 
-// Goal: nobody holds up the broker with a pattern that takes long, or with many.
-test("long patterns are compiled in several turns of the event loop", () => {
+// Goal: a client cannot block the event loop with long or numerous patterns.
+test("long patterns spread the search across event-loop iterations", () => {
   const names = Array.from({ length: 10 }, (_, index) => `topic-${index}`);
   const long = new PatternSearch(["a".repeat(20_000)], view(names), 0);
   assert.deepEqual([long.runTurn(), long.runTurn()], [false, false]);

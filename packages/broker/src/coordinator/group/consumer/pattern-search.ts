@@ -7,35 +7,35 @@ export type TopicFilter = (topic: string) => boolean;
 export interface ResolvedPattern {
   /** Sorted. */
   readonly topics: readonly string[];
-  /** The version of the metadata that was searched. */
+  /** The metadata version at which the search started. */
   readonly version: number;
   readonly timestampMs: number;
 }
 
 /**
- * How much one turn of the event loop does, counted in characters of patterns: RE2 takes time by
- * the length of a pattern, once to compile it and again for each name. For common patterns this is
- * a few milliseconds.
+ * The work budget of one event-loop iteration, in pattern characters. RE2's cost is proportional to
+ * the pattern length, once to compile and once per topic name. For typical patterns, this budget
+ * takes a few milliseconds.
  */
 const CHARACTERS_A_TURN = 50_000;
-/** The least that a pattern counts, however short it is. */
+/** The minimum cost of a pattern, regardless of its length. */
 const CHARACTERS_AT_LEAST = 20;
 
-/** Finds the topics that match the patterns of a group, in several turns of the event loop. */
+/** Matches a group's patterns against all topics, yielding to the event loop periodically. */
 export class PatternSearch {
   readonly #startMs: number;
   readonly #version: number;
   readonly #filter: TopicFilter;
   readonly #names: Iterator<string>;
-  /** Patterns that are not compiled yet, the next one last. */
+  /** The patterns that remain to be compiled, in reverse order. */
   readonly #unread: string[];
   readonly #found: {
     readonly pattern: string;
-    /** undefined for a pattern that an older version accepted and this one does not. */
+    /** Undefined for a stored pattern that this version cannot compile. */
     readonly compiled: NamePattern | undefined;
     readonly topics: string[];
   }[] = [];
-  /** What matching one name costs. */
+  /** The cost of matching one topic name against all compiled patterns. */
   #characters = 0;
 
   constructor(
@@ -51,7 +51,9 @@ export class PatternSearch {
     this.#unread = [...patterns].toReversed();
   }
 
-  /** Compiles patterns, then matches topics. Returns true when it has matched the last topic. */
+  /**
+   * Runs one iteration's budget of compiling and matching. Returns true when the search is done.
+   */
   runTurn(): boolean {
     let left = CHARACTERS_A_TURN;
     while (left > 0) {

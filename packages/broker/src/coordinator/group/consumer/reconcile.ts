@@ -2,25 +2,27 @@ import type { PartitionsByTopic } from "./assignor.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
 import { noPartitions, type OwnedPartitions } from "./owned-partitions.ts";
 
-/** What the next step of a member depends on. */
+/** The inputs to one reconciliation step of a member. */
 export interface ReconcileInputs {
   readonly target: PartitionsByTopic;
   readonly targetEpoch: number;
   readonly hasSubscriptionChanged: boolean;
-  /** The partitions that the member says it owns; null when it does not say. */
+  /** The owned partitions that the member reported, or null if the request omits them. */
   readonly reported: PartitionsByTopic | null;
   /** Whether the member subscribes to the topic, and the topic exists. */
   isRead(topicId: string): boolean;
-  /** Whether a member owns the partition, or has not confirmed its revocation. */
+  /** Whether any member owns the partition or has yet to confirm its revocation. */
   isHeld(topicId: string, partition: number): boolean;
 }
 
 /**
- * The next step of a member towards its target, one for each heartbeat:
+ * Computes a member's next reconciliation step towards its target, once per heartbeat:
  *
- *   1. UNREVOKED_PARTITIONS: it must revoke partitions outside the target, and keeps its old epoch
- *   2. once it has confirmed that, it gets the target's epoch and the partitions that are free
- *   3. UNRELEASED_PARTITIONS while other members hold the rest; STABLE when it owns all
+ * 1. The member revokes partitions that are not in its target. It stays at its old epoch, in
+ *    UNREVOKED_PARTITIONS.
+ * 2. Once it confirms the revocation, it moves to the target epoch and receives the target
+ *    partitions that are free.
+ * 3. It is in UNRELEASED_PARTITIONS while other members hold the rest, and STABLE once it owns all.
  */
 export function reconcile(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
   switch (member.state) {
@@ -33,7 +35,7 @@ export function reconcile(member: ConsumerMember, inputs: ReconcileInputs): Cons
     case "UNRELEASED_PARTITIONS":
       return towardsTarget(member, inputs);
     case "UNKNOWN":
-      // A member in an unknown state was accepted only because it owns nothing.
+      // A member in an unknown state passes validation only if it owns no partitions.
       return towardsTarget({ ...member, memberEpoch: inputs.targetEpoch }, inputs);
   }
 }
@@ -59,7 +61,7 @@ function towardsTarget(member: ConsumerMember, inputs: ReconcileInputs): Consume
   };
 }
 
-/** Revokes partitions of unsubscribed topics at once, before there is a new target. */
+/** Revokes partitions of unsubscribed topics immediately, without waiting for a new target. */
 function withoutUnread(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
   const { assigned, revoked } = split(member.assigned, (topicId) => inputs.isRead(topicId));
   if (revoked.size === 0) return member;
@@ -71,8 +73,8 @@ function withoutUnread(member: ConsumerMember, inputs: ReconcileInputs): Consume
 }
 
 /**
- * Adds to the kept partitions those of the target that no other member holds, with the target's
- * epoch.
+ * Returns the kept partitions plus the target partitions that no other member holds. The added
+ * partitions get the target epoch.
  */
 function withFreePartitions(
   member: ConsumerMember,
@@ -126,8 +128,8 @@ function merged(a: OwnedPartitions, b: OwnedPartitions): OwnedPartitions {
 }
 
 /**
- * Whether the member may still own one of these partitions. Without a report it may own all of
- * them.
+ * Returns whether the member may still own any of these partitions. If it did not report its
+ * partitions, it is assumed to own them.
  */
 function hasSome(owned: OwnedPartitions, reported: PartitionsByTopic | null): boolean {
   if (reported === null) return true;
@@ -139,7 +141,7 @@ function hasSome(owned: OwnedPartitions, reported: PartitionsByTopic | null): bo
   return false;
 }
 
-/** Remembers the epoch before, because the response with the new one may be lost. */
+/** Sets the member epoch and keeps the previous one, in case the response is lost. */
 function atEpoch(member: ConsumerMember, memberEpoch: number): ConsumerMember {
   return { ...member, memberEpoch, previousMemberEpoch: member.memberEpoch };
 }

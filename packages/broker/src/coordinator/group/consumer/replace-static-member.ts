@@ -10,17 +10,17 @@ import type { ConsumerGroup } from "./consumer-group.ts";
 import { STATIC_LEAVE_EPOCH, newConsumerMember, type ConsumerMember } from "./consumer-member.ts";
 import { endConsumerSession } from "./consumer-sessions.ts";
 
-/** The member that sends a request. */
+/** The member that sent a request. */
 export interface FoundMember {
   readonly member: ConsumerMember;
-  /** The static member that it replaces, most often under another member id; else undefined. */
+  /** The static member that it replaces, if any. That one usually has a different member id. */
   readonly replaces: ConsumerMember | undefined;
 }
 
 /**
- * A member joins with an instance id (KIP-345). If a static member with that id has left for a
- * while, or uses the classic protocol, the new one replaces it and takes over its partitions. If
- * that member is still there, the new one is refused.
+ * Resolves a join with an instance id (KIP-345). If the existing member with that id has left
+ * temporarily or uses the classic protocol, the new member replaces it and takes over its
+ * partitions. If it is still active, the join is rejected.
  */
 export function joinAsStaticMember(
   group: ConsumerGroup,
@@ -44,8 +44,8 @@ export function joinAsStaticMember(
 }
 
 /**
- * The same for a member that joins by the classic protocol. That protocol has no way to leave for a
- * while, so the new member always replaces the one that is there.
+ * Resolves a classic join with an instance id. The classic protocol has no temporary leave, so the
+ * new member always replaces the existing one.
  */
 export function joinAsClassicStaticMember(
   group: ConsumerGroup,
@@ -64,8 +64,9 @@ function replacementOf(replaced: ConsumerMember, memberId: string): FoundMember 
 }
 
 /**
- * Writes the new member in place of the one that it replaces, if any, with the same target and
- * current assignment. The group keeps its epoch, so the other members notice nothing.
+ * Writes the records that replace a static member, if there is one to replace. The new member
+ * inherits the target and current assignments. The group epoch is unchanged, so no rebalance
+ * occurs.
  */
 export function replaceStaticMember(
   step: GroupStep,

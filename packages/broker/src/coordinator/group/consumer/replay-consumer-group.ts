@@ -14,12 +14,12 @@ export function isConsumerGroupRecord(record: GroupRecord): record is ConsumerGr
   return record.type.startsWith("ConsumerGroup");
 }
 
-/** Whether the record deletes the group. Its other records have been deleted before. */
+/** Returns whether the record deletes the group. It follows the group's other tombstones. */
 export function removesConsumerGroup(record: ConsumerGroupRecord): boolean {
   return record.type === "ConsumerGroupMetadata" && record.value === null;
 }
 
-/** Applies a record to a consumer group. Durable state changes here only. */
+/** Applies a record to a consumer group. This is the only place where durable state changes. */
 export function replayConsumerGroup(group: ConsumerGroup, record: ConsumerGroupRecord): void {
   switch (record.type) {
     case "ConsumerGroupMetadata":
@@ -37,7 +37,7 @@ export function replayConsumerGroup(group: ConsumerGroup, record: ConsumerGroupR
   }
 }
 
-/** Applies a record of the whole group. */
+/** Applies a group-level record. */
 function replayGroup(
   group: ConsumerGroup,
   record: Exclude<
@@ -111,7 +111,7 @@ function replayCurrent(
     return;
   }
   const member = group.members.get(memberId);
-  // The tombstone of the member itself follows this one.
+  // The tombstone of the member's metadata record follows this one.
   if (member !== undefined) {
     const nothing = { assigned: noPartitions, pendingRevocation: noPartitions };
     group.put({ ...member, ...nothing, memberEpoch: -1, previousMemberEpoch: -1 });

@@ -6,15 +6,16 @@ import { refreshGroupEpoch } from "./group-epoch.ts";
 import { PatternSearch, type ResolvedPattern, type TopicFilter } from "./pattern-search.ts";
 
 /**
- * The shortest time between two searches, so that members that join together share one. (Kafka's
- * constant.)
+ * Minimum interval between searches, so that members that join together share one. Kafka uses the
+ * same value.
  */
 const RESOLVE_INTERVAL_MS = 10_000;
 
 /**
- * Resolves the patterns of a group soon after a heartbeat, which does not wait for it. This is due
- * when a pattern is new, when topics were created, and at regular intervals. `last` is from before
- * the heartbeat, so that a member which changes its only pattern each time is held back, too.
+ * Schedules the resolution of a group's patterns, without delaying the heartbeat. Resolution is due
+ * when a pattern is new, when topics have been created, and periodically. `last` is the resolution
+ * from before the heartbeat, so that the rate limit also applies to a member that changes the
+ * group's only pattern with every heartbeat.
  */
 export function resolvePatternsSoon(
   context: GroupContext,
@@ -30,7 +31,7 @@ export function resolvePatternsSoon(
   const { step } = context;
   const { groupId, patterns, resolvedPatterns } = group;
   if (patterns.size === 0 || group.isResolving) return;
-  // The clock may have been set back since.
+  // The clock may have gone backwards.
   const sinceMs = Math.abs(step.nowMs - (last?.timestampMs ?? -Infinity));
   if (sinceMs <= RESOLVE_INTERVAL_MS) return;
   const isDue =
@@ -45,8 +46,8 @@ export function resolvePatternsSoon(
 }
 
 /**
- * Continues the search, and writes the topics that each pattern matches when it is complete. The
- * group gets a new epoch if they have changed.
+ * Continues the search. When it completes, writes the topics that each pattern matches and bumps
+ * the group epoch if they have changed.
  */
 export function resolvePatterns(context: GroupContext, group: ConsumerGroup): void {
   const { state, step } = context;

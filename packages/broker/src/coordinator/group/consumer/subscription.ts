@@ -6,7 +6,7 @@ import { memberRecord, patternTombstone } from "./consumer-group-records.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import { patternOf, type ConsumerMember } from "./consumer-member.ts";
 
-/** The member with the fields of a heartbeat. Fields that are left out keep their values. */
+/** Returns the member updated from a heartbeat. Omitted fields keep their values. */
 export function subscribed(
   member: ConsumerMember,
   call: {
@@ -33,7 +33,7 @@ export function subscribed(
   };
 }
 
-/** Refuses an invalid regular expression. Patterns that the group has already are valid. */
+/** Returns an error for an invalid regular expression. Skips patterns already in the group. */
 export function patternError(
   { patterns }: ConsumerGroup,
   member: ConsumerMember,
@@ -55,8 +55,8 @@ export interface MemberUpdate {
 }
 
 /**
- * Refuses a subscription that does not fit in a batch. Writing it would cost the whole shard its
- * state.
+ * Returns an error if the member's record would not fit in a batch. Attempting to write it would
+ * force the whole shard to reload.
  */
 export function recordSizeError(
   step: GroupStep,
@@ -73,7 +73,7 @@ export function recordSizeError(
 /** How a heartbeat has changed a subscription. */
 export interface SubscriptionChange {
   readonly hasChanged: boolean;
-  /** True when the topics are known, too. Those of a new pattern are found later. */
+  /** True if the change takes effect now. A new pattern must be resolved to topics first. */
   readonly isResolved: boolean;
   readonly isNewPattern: boolean;
 }

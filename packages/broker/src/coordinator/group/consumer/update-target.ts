@@ -11,8 +11,8 @@ import { existingTopics } from "./group-epoch.ts";
 const nothing: PartitionsByTopic = new Map();
 
 /**
- * Computes a new target assignment when the group epoch is newer than the present one. Within the
- * assignment interval (KIP-1263) it waits, so that many changes lead to one assignment.
+ * Computes a new target assignment if the group epoch is ahead of the assignment epoch. Does
+ * nothing within the assignment interval (KIP-1263), so that many changes share one assignment.
  */
 export function updateTarget({ state, step }: GroupContext, group: ConsumerGroup): void {
   const { groupId, groupEpoch } = group;
@@ -32,7 +32,7 @@ export function updateTarget({ state, step }: GroupContext, group: ConsumerGroup
   step.write(targetEpochRecord(groupId, groupEpoch, step.nowMs));
 }
 
-/** The assignor that most members ask for, if it is allowed; else the first allowed one. */
+/** Returns the most requested assignor if it is enabled, or else the first enabled assignor. */
 export function chosenAssignor(
   { config }: GroupShardState,
   { assignors }: Pick<ConsumerGroup, "assignors">,
@@ -49,7 +49,8 @@ function isTooSoon(
 ): boolean {
   const { assignmentIntervalMs } = state.consumerGroupConfig(groupId);
   if (assignmentTimestampMs === 0 || assignmentIntervalMs === 0) return false;
-  // A clock that was set back, or is behind the last coordinator's, must not hold the group up.
+  // The clock may have gone backwards, or lag the previous coordinator's. That must not stall the
+  // group.
   return Math.abs(nowMs - assignmentTimestampMs) < assignmentIntervalMs;
 }
 

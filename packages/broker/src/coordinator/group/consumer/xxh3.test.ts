@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { xxh3 } from "./xxh3.ts";
 
-// Made with hash4j, the library that Kafka uses, over the bytes 0, 7, 14, ... modulo 256: a length
-// on both sides of every border between the ways of hashing.
+// Generated with hash4j, the library that Kafka uses, over the bytes 0, 7, 14, ... modulo 256. The
+// lengths cover both sides of every boundary between XXH3's code paths.
 const expected: readonly (readonly [length: number, hash: bigint])[] = [
   [0, 0x2d06800538d394c2n],
   [1, 0xc44bdff4074eecdbn],
@@ -36,7 +36,7 @@ const expected: readonly (readonly [length: number, hash: bigint])[] = [
   [4000, 0x39503079d27497d8n],
 ];
 
-test("each algorithm gives the known hashes for its shortest and longest inputs", () => {
+test("xxh3 matches hash4j at the boundaries of every input length range", () => {
   for (const [length, hash] of expected) {
     const bytes = Uint8Array.from({ length }, (_, index) => (index * 7) % 256);
     assert.equal(xxh3(new DataView(bytes.buffer)), hash, `${length} bytes`);

@@ -1,9 +1,9 @@
 /**
- * XXH3-64 with seed 0, which Kafka uses for the hash over a group's topics. It is written for
- * clarity: it runs when metadata changes, never for a record or a heartbeat.
+ * XXH3-64 with seed 0, which Kafka uses for a group's metadata hash. This implementation favours
+ * clarity over speed, because it runs only when metadata changes.
  *
- * There is one algorithm for inputs up to 16 bytes, and others for up to 128, up to 240 and more.
- * All mix 64-bit words of the input with words of a fixed secret. Numbers are unsigned; reads are
+ * There are separate code paths for inputs of up to 16, 128 and 240 bytes, and for longer ones. All
+ * mix 64-bit words of the input with words of a fixed secret. Numbers are unsigned, and reads are
  * little-endian.
  * https://github.com/Cyan4973/xxHash/blob/dev/doc/xxhash_spec.md
  */
@@ -33,10 +33,10 @@ const PRIME_MX1 = 0x165667919e3779f9n;
 const PRIME_MX2 = 0x9fb21c651e98df25n;
 
 const STRIPE_BYTES = 64;
-/** Each stripe of a block starts 8 bytes further in the secret, until its end is reached. */
+/** Stripes per block. Each stripe advances 8 bytes in the secret, until the secret's end. */
 const STRIPES_A_BLOCK = (SECRET.byteLength - STRIPE_BYTES) / 8;
 
-/** The hash of `input`, as an unsigned 64-bit number. */
+/** Returns the hash of `input` as an unsigned 64-bit integer. */
 export function xxh3(input: DataView): bigint {
   const length = input.byteLength;
   if (length === 0) return avalancheOfXxh64(word(SECRET, 56) ^ word(SECRET, 64));
@@ -75,7 +75,7 @@ function hashTo16(input: DataView): bigint {
   return avalanche(wrapped(BigInt(length) + bytesSwapped(low) + high + folded(low, high)));
 }
 
-/** Hashes 17 to 128 bytes, in pairs of 16 from both ends to the middle. */
+/** Hashes 17 to 128 bytes, as pairs of 16-byte chunks taken from both ends. */
 function hashTo128(input: DataView): bigint {
   const length = input.byteLength;
   let hash = BigInt(length) * PRIME64_1;
@@ -158,7 +158,7 @@ function mixed(input: DataView, at: number, secretAt: number): bigint {
   );
 }
 
-/** Multiplies to 128 bits and combines both halves. */
+/** Multiplies to 128 bits and XORs the two halves. */
 function folded(a: bigint, b: bigint): bigint {
   const product = a * b;
   return wrapped(product) ^ (product >> 64n);

@@ -13,11 +13,11 @@ import { assignmentBytes, subscriptionBytes } from "./conversion-rig.test.ts";
 const TOPIC = "orders";
 
 /**
- * An eager client of the classic protocol that does as it is told: it gives up all before it joins,
- * and as a leader it deals the partitions out one by one.
+ * A well-behaved test client for the classic protocol, with eager rebalancing. It revokes all
+ * partitions before it rejoins. As leader, it assigns partitions round-robin.
  */
 export class ClassicClient {
-  /** What it believes it has. */
+  /** The partitions that the client believes it owns. */
   owned: readonly number[] = [];
   readonly #rig: GroupRig;
   readonly #groupId: string;
@@ -30,7 +30,7 @@ export class ClassicClient {
     this.#groupId = groupId;
   }
 
-  /** A heartbeat, and what follows from it. */
+  /** Sends a heartbeat, and joins or rejoins the group if needed. */
   beat(): void {
     if (this.#isWaiting) return;
     if (this.#generationId < 0) return this.#join();

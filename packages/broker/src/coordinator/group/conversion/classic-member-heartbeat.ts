@@ -7,7 +7,8 @@ import type { GroupContext } from "../group-step.ts";
 import { classicMemberOf } from "./classic-member.ts";
 
 /**
- * Heartbeat of a classic member in a consumer group. REBALANCE_IN_PROGRESS tells it to join again.
+ * Handles a Heartbeat from a classic member of a consumer group. Returns REBALANCE_IN_PROGRESS if
+ * the member must rejoin.
  */
 export function heartbeatInConsumerGroup(
   context: GroupContext,
@@ -24,8 +25,8 @@ export function heartbeatInConsumerGroup(
 }
 
 /**
- * Whether the member must join again: for a newer assignment, to revoke partitions, or to get
- * partitions that are free now.
+ * Returns whether the member must rejoin: to get a newer assignment, to revoke partitions, or to
+ * receive partitions that are now free.
  */
 function mustRejoin(group: ConsumerGroup, member: ConsumerMember): boolean {
   if (member.memberEpoch < group.assignmentEpoch) return true;
@@ -33,7 +34,7 @@ function mustRejoin(group: ConsumerGroup, member: ConsumerMember): boolean {
   return member.state === "UNRELEASED_PARTITIONS" && !isTargetHeld(group, member);
 }
 
-/** Whether another member still holds a partition of this member's target. */
+/** Returns whether another member still holds a partition of this member's target. */
 function isTargetHeld(group: ConsumerGroup, { memberId, assigned }: ConsumerMember): boolean {
   for (const [topicId, partitions] of group.targetOf(memberId)) {
     for (const partition of partitions) {

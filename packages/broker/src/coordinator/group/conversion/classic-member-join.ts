@@ -26,8 +26,8 @@ import { partitionsById, readSubscription } from "./consumer-protocol.ts";
 import { canDowngrade, convertToClassicGroup } from "./downgrade.ts";
 
 /**
- * JoinGroup of a classic member to a consumer group. It is handled like a heartbeat of the consumer
- * protocol and answered at once: the group has no leader, and no member waits for others.
+ * Handles a classic JoinGroup to a consumer group. It is treated like a ConsumerGroupHeartbeat and
+ * completes immediately, because the group has no leader and members do not wait for each other.
  */
 export function joinConsumerGroup(
   context: GroupContext,
@@ -67,7 +67,7 @@ function join(
   const updated = describedBy(found.member, call, subscription);
   const tooLarge = recordSizeError(step, group, { before: found.member, updated });
   if (tooLarge !== undefined) return tooLarge;
-  // All checks have passed: records are written from here on only.
+  // All checks have passed. No records are written before this point.
   const member = applyJoin(context, group, { call, found, updated, subscription });
   return {
     errorCode: codeOf("NONE"),
@@ -103,7 +103,7 @@ function joinError(
   };
 }
 
-/** Whether all classic members of the group support one of these protocols. */
+/** Returns whether one of these protocols is supported by all classic members of the group. */
 function supportsSome(
   { members }: ConsumerGroup,
   protocolType: string,

@@ -8,7 +8,7 @@ import type { GroupContext } from "../group-step.ts";
 import { classicMemberOf, protocolOf } from "./classic-member.ts";
 import { writeAssignment } from "./consumer-protocol.ts";
 
-/** SyncGroup of a classic member in a consumer group: returns its current assignment. */
+/** Handles a SyncGroup from a classic member of a consumer group. Returns its assignment. */
 export function syncInConsumerGroup(
   context: GroupContext,
   group: ConsumerGroup,

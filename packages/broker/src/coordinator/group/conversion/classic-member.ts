@@ -34,7 +34,7 @@ export function classicMemberOf(
   return { ...member, classic };
 }
 
-/** The name of the member's preferred protocol, which responses carry. */
+/** Returns the name of the member's preferred protocol, for use in responses. */
 export function protocolOf({ classic }: ConsumerMember): string | null {
   return classic?.supportedProtocols[0]?.name ?? null;
 }

@@ -1,7 +1,7 @@
 /**
- * The subscriptions and assignments that classic members exchange as bytes. In a converted group
- * the coordinator reads and writes them. Each begins with its version; a newer version begins like
- * the newest known one.
+ * Codecs for the subscriptions and assignments that classic consumers embed as bytes. In a
+ * converted group, the coordinator reads and writes them itself. Each starts with its version. A
+ * newer version is decoded as the latest known one, which is a prefix of it.
  */
 import { Reader, Writer } from "@naru/protocol";
 import {
@@ -18,7 +18,7 @@ import type { TopicsView } from "../topics-view.ts";
 const VERSION_MAX = 3;
 const VERSION_BYTES = 2;
 
-/** Returns undefined for bytes that are no subscription: clients may send anything. */
+/** Decodes a subscription. Returns undefined if the client sent malformed bytes. */
 export function readSubscription(bytes: Uint8Array): ConsumerProtocolSubscription | undefined {
   return read(bytes, decodeConsumerProtocolSubscription);
 }
@@ -26,13 +26,11 @@ export function readSubscription(bytes: Uint8Array): ConsumerProtocolSubscriptio
 /** The assignment of a member of a classic group. */
 export interface ReadAssignment {
   readonly partitions: PartitionsByTopic;
-  /** True when the assignor has added data of its own. */
+  /** True if the assignor attached user data. */
   readonly hasUserData: boolean;
 }
 
-/**
- * Returns undefined for bytes that are no assignment. Partitions that do not exist are left out.
- */
+/** Decodes an assignment, omitting unknown partitions. Returns undefined if it is malformed. */
 export function readAssignment(bytes: Uint8Array, topics: TopicsView): ReadAssignment | undefined {
   if (bytes.length === 0) return { partitions: new Map(), hasUserData: false };
   const assignment = read(bytes, decodeConsumerProtocolAssignment);
@@ -42,7 +40,7 @@ export function readAssignment(bytes: Uint8Array, topics: TopicsView): ReadAssig
   return { partitions: partitionsById(assignedPartitions, topics), hasUserData };
 }
 
-/** Replaces topic names by ids, and leaves out topics and partitions that do not exist. */
+/** Maps topic names to ids, omitting topics and partitions that do not exist. */
 export function partitionsById(
   named: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
   topics: TopicsView,
@@ -62,8 +60,7 @@ export function writeAssignment(
   partitions: ReadonlyMap<string, Iterable<number>>,
   { topics, subscription }: { readonly topics: TopicsView; readonly subscription: Uint8Array },
 ): Uint8Array {
-  // The subscription may be unreadable: only that of the member's first protocol was checked when
-  // it joined.
+  // The subscription may be malformed, because a join validates only that of the first protocol.
   const isVersioned = subscription.length >= VERSION_BYTES;
   const version = isVersioned ? Math.max(versionOf(new Reader(subscription)), 0) : 0;
   const writer = new Writer();

@@ -14,7 +14,7 @@ import type { Group } from "../group.ts";
 
 const VERSION = 3;
 
-/** `orders:0,1;paid:0` by topic; "" for nothing. */
+/** Parses partitions in the form `orders:0,1;paid:0`. An empty string means none. */
 export function parsePartitions(text: string): { topic: string; partitions: number[] }[] {
   return text
     .split(";")
@@ -50,7 +50,7 @@ export function assignmentText(bytes: Uint8Array): string {
   return words.join(";") || "nothing";
 }
 
-/** Ids in these conversations are names that are padded. */
+/** Returns a topic's name. Topic ids in these tests are names padded with "A". */
 function nameOf(topicId: string): string {
   return topicId.replace(/A+$/, "");
 }
@@ -63,7 +63,7 @@ export function partitionsText(
   return words.join(";") || "nothing";
 }
 
-/** One line on the state of the group. */
+/** Formats the state of the group as one line. */
 export function groupText(group: Group | undefined): string {
   if (group === undefined) return "none";
   if (group.type === "share") return "share";
@@ -82,7 +82,7 @@ export function groupText(group: Group | undefined): string {
   return `consumer ${group.state}, ${epochs}: ${members.join(", ")}`;
 }
 
-/** The records of a batch, by the numbers of their types. */
+/** Formats the records of a batch, each identified by its type number. */
 export function batchText(batch: Uint8Array): string {
   return [...batchesIn(batch)]
     .flatMap(() => recordsOf(batch))

@@ -19,9 +19,9 @@ import {
   subscriptionBytes,
 } from "./conversion-rig.test.ts";
 
-// Conversations with a group `g` that members of both protocols join: commands, "----", and what
-// came of them. Members of the classic protocol join, sync, heartbeat and leave; those of the
-// consumer protocol beat, and quit. Records are written with the numbers of their types.
+// Golden tests of a group `g` with members of both protocols. Each block has commands, a "----"
+// line and the expected output. Classic members use the commands join, sync, heartbeat and leave.
+// Members of the consumer protocol use beat and quit. Records are shown by type number.
 const folder = new URL("./testdata/", import.meta.url);
 const GROUP = "g";
 const host = { clientHost: "/127.0.0.1" };
@@ -38,9 +38,9 @@ class Conversation {
     const { name: command, words, options } = commandIn(line);
     const before = this.rig.log.batches.length;
     const commands = this.#commands;
-    assert.ok(Object.hasOwn(commands, command), `no command is called ${command}`);
+    assert.ok(Object.hasOwn(commands, command), `unknown command: ${command}`);
     await commands[command]!(words[0] ?? "", options);
-    // What is due at once, such as the end of an initial delay of nothing.
+    // Fire timers that are already due, such as an initial rebalance delay of 0.
     await this.rig.clock.advance(0);
     const state = groupText(this.rig.state.groups.get(GROUP));
     if (state !== this.#state) this.heard.push(`group: ${state}`);

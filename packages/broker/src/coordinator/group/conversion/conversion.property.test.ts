@@ -9,7 +9,7 @@ const TOPIC = "orders";
 const PARTITIONS = 4;
 const names = ["a", "b", "c", "d"] as const;
 type Name = (typeof names)[number];
-/** As many heartbeats of all as any way from one division to the next takes. */
+/** Enough heartbeat rounds to get from any assignment to the next. */
 const SETTLING_ROUNDS = 16;
 const HEARTBEAT_MS = 3_000;
 
@@ -42,7 +42,7 @@ interface Client {
   readonly owned: readonly number[];
 }
 
-/** Clients of both protocols in one group, that come and go at times that nobody would choose. */
+/** A group in which clients of both protocols join and leave with arbitrary timing. */
 class World {
   readonly rig = new GroupRig({ initialRebalanceDelayMs: 0 });
   readonly #clients = new Map<Name, Client>();
@@ -82,7 +82,7 @@ class World {
     this.check();
   }
 
-  /** Those that are there go on, until those that are not are forgotten. */
+  /** Sends heartbeats from live clients until dead members have expired. */
   async settle(): Promise<void> {
     if (this.#clients.size === 0) await this.act({ kind: "classic", name: "a" });
     for (let round = 0; round < 2 * SETTLING_ROUNDS; round += 1) {
@@ -102,7 +102,7 @@ class World {
     const group = this.rig.state.groups.get(GROUP);
     this.rig.checkReplay();
     if (group === undefined || group.state === "Empty") {
-      // What comes after an empty group counts anew.
+      // The epoch can restart once the group has been empty.
       this.#epoch = 0;
       return;
     }
@@ -120,14 +120,14 @@ class World {
 
   #replace(name: Name, client: Client): void {
     this.#clients.get(name)?.leave();
-    // It may have been the last.
+    // The group may have become empty, which resets the expected epoch.
     this.check();
     this.#clients.set(name, client);
     client.beat();
   }
 }
 
-/** One of the consumer protocol, that joins again when it is refused. */
+/** Creates a consumer protocol client that rejoins after any error. */
 function consumer(rig: GroupRig, memberId: string): Client {
   const client = new ConsumerClient(rig, memberId, { topics: [TOPIC] });
   const heard = (response: { errorCode: number }): void => {
@@ -153,9 +153,10 @@ const expiresWhileSettling: Action[] = [
   { kind: "advance", ms: 20_000 },
 ];
 
-// Goal: a group that is converted while members come, go, die and are late keeps its promises.
-// Method: random clients of both protocols; after each action nothing is held twice, epochs only
-// grow, and the log gives the state that is live; in the end each partition is with one of them.
+// Goal: a group keeps its invariants through conversions while members join, leave, crash and lag.
+// Method: random clients of both protocols. After each action, no partition is held twice, epochs
+// never decrease, and a replay of the log matches the live state. At the end, each partition has
+// exactly one owner.
 test("a group with members of both protocols assigns each partition once, and becomes stable", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(actions, { maxLength: 40 }), async (script) => {

@@ -15,8 +15,8 @@ import type { GroupContext } from "../group-step.ts";
 import { writeAssignment } from "./consumer-protocol.ts";
 
 /**
- * Whether the group can become a classic group once `without` have left and `joiningCount` classic
- * members have joined.
+ * Returns whether the group can be downgraded to a classic group once the members in `without` have
+ * left and `joiningCount` classic members have joined.
  */
 export function canDowngrade(
   { config }: GroupShardState,
@@ -39,9 +39,9 @@ export function canDowngrade(
 }
 
 /**
- * Converts a group whose last member of the consumer protocol leaves. The group epoch becomes the
- * generation, and the target assignment the members' assignments. With a `reason` the group
- * rebalances at once.
+ * Downgrades a group to a classic group when its last consumer protocol member leaves. The group
+ * epoch becomes the generation id, and each member's target becomes its assignment. If `reason` is
+ * set, the group rebalances immediately.
  */
 export function convertToClassicGroup(
   context: GroupContext,
@@ -66,7 +66,7 @@ export function convertToClassicGroup(
   step.write(groupRecord(converted, step.nowMs, new Map(assignments)));
   const classic = state.classicGroupOf(groupId);
   for (const member of classic.members.values()) {
-    // The record holds one protocol of each member. The others are kept in memory for later
+    // The record stores only one protocol per member. Keep the others in memory for later
     // rebalances.
     member.protocols = converted.members.get(member.memberId)!.protocols;
     armSession(step, classic, member);

@@ -37,8 +37,8 @@ function join(rig: GroupRig, memberId: string, protocols: Protocols): string {
   return error;
 }
 
-// Only the first protocol of a member is read when it joins; the group may choose another one.
-test("a member whose second protocol has no valid subscription can be alone in a group", async () => {
+// A join validates only the member's first protocol, but a downgrade may select another one.
+test("a downgrade succeeds although the selected protocol of a member has a malformed subscription", async () => {
   for (const other of ["", "ff", "ffff", "7fff"]) {
     const rig = new GroupRig();
     rig.topics.create("orders", 2);

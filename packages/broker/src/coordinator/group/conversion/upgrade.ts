@@ -24,14 +24,14 @@ import type { GroupContext, GroupRecord } from "../group-step.ts";
 import { timerKeys } from "../group-timer.ts";
 import { readAssignment, readSubscription } from "./consumer-protocol.ts";
 
-/** The consumer group that a classic group becomes when a member of the consumer protocol joins. */
+/** A planned upgrade of a classic group, triggered when a consumer protocol member joins. */
 export interface Upgrade {
-  /** The group after the conversion. Nothing has been written yet. */
+  /** The group after the upgrade. No records have been written yet. */
   readonly group: ConsumerGroup;
   readonly records: readonly GroupRecord[];
 }
 
-/** Prepares the conversion of a classic group, or returns why it cannot be converted. */
+/** Plans the upgrade of a classic group, or returns the error that prevents it. */
 export function upgradeOf(state: GroupShardState, classic: ClassicGroup): Upgrade | ApiError {
   const { groupId } = classic;
   const members = problemOf(state, classic) ?? consumerMembers(state, classic);
@@ -40,7 +40,7 @@ export function upgradeOf(state: GroupShardState, classic: ClassicGroup): Upgrad
     return { error: "GROUP_ID_NOT_FOUND", message };
   }
   if (isAnyAssignedTwice(members)) {
-    // Kafka fails here, too, when it registers the owners of partitions.
+    // Kafka also fails in this case, when it registers the partition owners.
     const message = `Cannot upgrade classic group ${groupId} whose members share partitions.`;
     return { error: "UNKNOWN_SERVER_ERROR", message };
   }
@@ -52,8 +52,8 @@ export function upgradeOf(state: GroupShardState, classic: ClassicGroup): Upgrad
 }
 
 /**
- * Converts a classic group. Its members keep their assignments, with the generation as member
- * epoch; their next heartbeats tell them to join again.
+ * Upgrades a classic group to a consumer group. Its members keep their assignments, and the
+ * generation id becomes their member epoch. They are asked to rejoin through their heartbeats.
  */
 export function convertToConsumerGroup(
   context: GroupContext,
@@ -77,7 +77,7 @@ export function convertToConsumerGroup(
   step.note(`group ${groupId} was converted to a consumer group.`);
 }
 
-/** Returns why the group cannot be converted, in Kafka's words. */
+/** Returns Kafka's reason why the group cannot be upgraded, or undefined if it can. */
 function problemOf({ config }: GroupShardState, classic: ClassicGroup): string | undefined {
   const { consumerMigrationPolicy: policy } = config;
   if (policy !== "UPGRADE" && policy !== "BIDIRECTIONAL") return "online upgrade is disabled.";
@@ -91,8 +91,8 @@ function problemOf({ config }: GroupShardState, classic: ClassicGroup): string |
 }
 
 /**
- * Whether a partition is assigned to two members. The leader of a classic group may do that; a
- * consumer group cannot represent it.
+ * Returns whether a partition is assigned to two members. A classic group's leader can do that, but
+ * a consumer group cannot represent it.
  */
 function isAnyAssignedTwice(members: readonly ConsumerMember[]): boolean {
   const seen = new Set<string>();

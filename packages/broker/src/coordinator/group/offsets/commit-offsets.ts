@@ -13,9 +13,9 @@ import { consumerCommitError } from "../consumer/check-commit.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
 import type { GroupContext, GroupRecord, GroupStep } from "../group-step.ts";
 
-/** The first version with GROUP_ID_NOT_FOUND; before it was ILLEGAL_GENERATION. */
+/** The first version with GROUP_ID_NOT_FOUND. Earlier versions get ILLEGAL_GENERATION. */
 const GROUP_ID_NOT_FOUND_SINCE_VERSION = 9;
-/** An upper bound for a record without its texts. */
+/** An upper bound on the size of an offset record, excluding its strings. */
 const RECORD_BYTES = 80;
 
 export interface OffsetCommitCall {
@@ -25,8 +25,8 @@ export interface OffsetCommitCall {
 }
 
 /**
- * OffsetCommit: writes a record for each offset. The caller has removed unknown topics, and filled
- * in names and ids.
+ * Handles OffsetCommit by writing one record per offset. The caller must remove unknown topics and
+ * fill in both topic names and ids.
  */
 export function commitOffsets(context: GroupContext, call: OffsetCommitCall): void {
   const { state, step } = context;
@@ -54,9 +54,7 @@ export function commitOffsets(context: GroupContext, call: OffsetCommitCall): vo
   });
 }
 
-/**
- * A commit renews the member's session in a classic group. In a consumer group only heartbeats do.
- */
+/** Renews the member's session in a classic group. In a consumer group, only heartbeats do that. */
 function keepAlive(context: GroupContext, { groupId, memberId }: OffsetCommitRequest): void {
   const { groups } = context.state;
   const { step } = context;
@@ -65,7 +63,7 @@ function keepAlive(context: GroupContext, { groupId, memberId }: OffsetCommitReq
   if (group?.type === "classic" && member !== undefined) armSession(step, group, member);
 }
 
-/** A response with the same error for every partition of the request. */
+/** Returns a response with the same error for every partition of the request. */
 export function failedCommit(
   request: OffsetCommitRequest,
   error: ErrorName,
@@ -119,7 +117,7 @@ interface CommitToSize {
   }[];
 }
 
-/** Refuses a commit that does not fit in one batch: it is written completely or not at all. */
+/** Returns an error if the commit does not fit in one batch, which it must do to be atomic. */
 export function sizeError(
   { groupId, topics }: CommitToSize,
   { batchBytesMax }: Pick<GroupStep, "batchBytesMax">,

@@ -22,8 +22,9 @@ export interface TxnOffsetCommitCall {
 }
 
 /**
- * TxnOffsetCommit: writes offsets as part of a transaction, so that they count once it is
- * committed. The caller has verified that the offsets partition is part of the transaction.
+ * Handles TxnOffsetCommit. The offsets are written transactionally and take effect when the
+ * transaction commits. The caller must verify that the offsets partition is part of the
+ * transaction.
  */
 export function commitTransactionalOffsets(
   { state, step }: GroupContext,
@@ -46,7 +47,7 @@ export function commitTransactionalOffsets(
           return { partitionIndex, errorCode: codeOf("OFFSET_METADATA_TOO_LARGE") };
         }
         const { nowMs } = step;
-        // Kafka 4.3 writes no id here, and then cannot tell a recreated topic from the deleted one.
+        // Kafka 4.3 writes no topic id here, so it cannot detect a recreated topic.
         const topicId = state.topics.byName(name)?.id ?? ZERO_UUID;
         step.write(offsetRecord(request.groupId, { topic: name, topicId, partition, nowMs }));
         return { partitionIndex, errorCode: codeOf("NONE") };
@@ -55,7 +56,7 @@ export function commitTransactionalOffsets(
   });
 }
 
-/** A response with the same error for every partition of the request. */
+/** Returns a response with the same error for every partition of the request. */
 export function failedTxnOffsetCommit(
   request: Pick<TxnOffsetCommitRequest, "topics">,
   error: ErrorName,
@@ -72,8 +73,8 @@ export function failedTxnOffsetCommit(
 }
 
 /**
- * Requests before version 3 have neither member nor generation and are accepted. A rebalance does
- * not matter either: producers are fenced by their epoch.
+ * Validates the member and generation. Requests before version 3 have neither and are accepted.
+ * Commits are also allowed during a rebalance, because producers are fenced by their epoch.
  */
 function transactionalCommitError(
   state: GroupShardState,

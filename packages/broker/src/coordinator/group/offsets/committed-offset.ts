@@ -2,7 +2,7 @@ import { ZERO_UUID } from "@naru/protocol";
 import type { LegacyOffsetCommitValueDraft } from "@naru/protocol/messages/legacy-offset-commit-record";
 import type { OffsetCommitValueDraft } from "@naru/protocol/messages/offset-commit-record";
 
-/** The value of an offset's record, in the present form or in the oldest one. */
+/** The value of an offset commit record, in the current or the legacy format. */
 export type OffsetValue = OffsetCommitValueDraft | LegacyOffsetCommitValueDraft;
 
 /** The offset that a group has committed for one partition. */
@@ -12,11 +12,11 @@ export interface CommittedOffset {
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly commitTimestampMs: number;
-  /** Set only when the client asked for a retention of its own; else -1. */
+  /** -1 unless the client requested its own retention time. */
   readonly expireTimestampMs: number;
-  /** Zero in records that do not name their topic's id. */
+  /** The zero UUID if the record has no topic id. */
   readonly topicId: string;
-  /** Grows with the position in the log: of two commits the one with the higher order counts. */
+  /** Increases with the position in the log. Of two commits, the higher order wins. */
   readonly order: number;
 }
 

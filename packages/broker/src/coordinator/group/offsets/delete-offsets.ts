@@ -6,7 +6,7 @@ import type {
 import type { ReplyTo } from "../../runtime/step.ts";
 import type { GroupContext, GroupStep } from "../group-step.ts";
 
-/** OffsetDelete: deletes committed offsets, except of topics that members subscribe to. */
+/** Handles OffsetDelete. Offsets of topics that members subscribe to are not deleted. */
 export function deleteOffsets(
   { state, step }: GroupContext,
   request: OffsetDeleteRequest,

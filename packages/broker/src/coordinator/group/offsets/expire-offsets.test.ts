@@ -34,7 +34,7 @@ function commit(rig: GroupRig, partitionIndex: number, groupId = "g"): void {
   });
 }
 
-test("more offsets than a batch has room for expire at once", async () => {
+test("offsets expire even if their tombstones exceed one batch", async () => {
   const rig = rigWithOffsets();
   await rig.clock.advance(80_000);
   assert.equal(rig.state.offsets.keysOf("g").length, 0);
@@ -42,7 +42,7 @@ test("more offsets than a batch has room for expire at once", async () => {
   rig.checkReplay();
 });
 
-test("more offsets than a batch has room for are deleted with their topic", () => {
+test("offsets are deleted with their topic even if their tombstones exceed one batch", () => {
   const rig = rigWithOffsets();
   rig.ask<string>(
     (context, to) => {
@@ -55,7 +55,7 @@ test("more offsets than a batch has room for are deleted with their topic", () =
   rig.checkReplay();
 });
 
-test("many groups expire in one pass of short steps", async () => {
+test("expiry of many groups is split into short steps", async () => {
   const rig = new GroupRig();
   for (let index = 0; index < 500; index += 1) commit(rig, 0, `group-${index}`);
   const { groups } = rig.state;

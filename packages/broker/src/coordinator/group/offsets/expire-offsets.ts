@@ -17,11 +17,12 @@ export function armExpiry({ state, step }: GroupContext): void {
 }
 
 /**
- * Deletes offsets after `offsets.retention.minutes`, and empty groups that have no offsets left.
+ * Deletes offsets that are older than `offsets.retention.minutes`, and empty groups that have no
+ * offsets left.
  *
- * The retention of an offset begins with its commit. In a classic group that had members it begins
- * when the last member left, so that offsets are kept while the group is in use. Offsets of topics
- * that members subscribe to never expire. Neither do share groups.
+ * Retention is measured from the commit time. For a classic group that had members, it is measured
+ * from when the group became empty, so offsets are kept while the group is in use. Offsets of
+ * subscribed topics never expire, and neither do share groups.
  */
 export function expireOffsets(
   context: GroupContext,
@@ -60,7 +61,7 @@ function expireGroup({ state, step }: GroupContext, group: Group): void {
   if (isUseless && group.state === "Empty" && !isAwaited(group)) removeEmptyGroup(step, group);
 }
 
-/** Whether a new member has got its id and has not joined with it yet. */
+/** Returns whether the group has pending members, which have an id but have not joined yet. */
 function isAwaited(group: Group): boolean {
   return group.type === "classic" && group.pendingMembers.size > 0;
 }
@@ -77,7 +78,7 @@ function isExpired(
   return nowMs - sinceMs >= retentionMs;
 }
 
-/** When the retention of an offset began; undefined while it cannot expire. */
+/** Returns the start of an offset's retention period, or undefined if it cannot expire now. */
 function retentionBegin(
   group: ClassicGroup,
   { commitTimestampMs }: CommittedOffset,

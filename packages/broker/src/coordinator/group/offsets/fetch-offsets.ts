@@ -5,11 +5,11 @@ import type { CommittedOffset } from "./committed-offset.ts";
 
 export interface OffsetsQuery {
   readonly groupId: string;
-  /** null for all offsets of the group. */
+  /** Null requests all offsets of the group. */
   readonly topics: readonly TopicQuery[] | null;
   /**
-   * With true, an offset in an open transaction gets an error; else the last committed offset is
-   * returned.
+   * If true, a partition with a pending transactional commit returns UNSTABLE_OFFSET_COMMIT instead
+   * of the last committed offset.
    */
   readonly requireStable: boolean;
 }
@@ -32,7 +32,7 @@ export interface FetchedOffset {
   readonly errorCode: number;
 }
 
-/** The error for a request with a member id or epoch that the consumer group does not know. */
+/** Validates the group type and, for a consumer group, the request's member id and epoch. */
 export function fetchError(
   { groups }: GroupShardState,
   sender: {
@@ -46,13 +46,13 @@ export function fetchError(
   return group?.type === "consumer" ? consumerFetchError(group, sender) : undefined;
 }
 
-/** The committed offsets of a group; -1 where there is none. */
+/** Returns a group's committed offsets, with -1 for partitions that have none. */
 export function fetchOffsets(
   state: GroupShardState,
   { groupId, topics, requireStable }: OffsetsQuery,
 ): FetchedTopic[] {
   const { offsets } = state;
-  // A coordinator that was down during the deletion of a topic has not removed its offsets.
+  // Skip offsets of deleted topics, which remain if the coordinator was down during the deletion.
   const find = (name: string, index: number): CommittedOffset | undefined => {
     const found = offsets.find(groupId, name, index);
     if (found === undefined || found.topicId === ZERO_UUID) return found;

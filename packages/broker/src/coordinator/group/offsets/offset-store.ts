@@ -6,8 +6,8 @@ type ByPartition = Map<number, CommittedOffset>;
 const noTopics: ReadonlyMap<string, ByPartition> = new Map();
 
 /**
- * Committed offsets by group, topic and partition, and those of transactions that have not ended.
- * It changes by replay alone.
+ * Stores committed offsets by group, topic and partition, and the pending offsets of open
+ * transactions. It changes only by replay.
  */
 export class OffsetStore {
   readonly #byGroup = new Map<string, Map<string, ByPartition>>();
@@ -23,7 +23,7 @@ export class OffsetStore {
     return this.#byGroup.get(groupId) ?? noTopics;
   }
 
-  /** Whether an open transaction has committed an offset for this partition. */
+  /** Returns whether an open transaction has a pending offset for this partition. */
   isPending(group: string, topic: string, partition: number): boolean {
     return this.#pending.has({ group, topic, partition });
   }
@@ -32,7 +32,7 @@ export class OffsetStore {
     return this.#pending.hasGroup(groupId);
   }
 
-  /** Returns the groups that have offsets for these topics, or any in an open transaction. */
+  /** Returns the groups with offsets for these topics, plus all groups with pending offsets. */
   groupsOf(topics: Iterable<string>): Set<string> {
     const groups = new Set(this.#pending.groupIds());
     for (const topic of topics) {
@@ -41,7 +41,7 @@ export class OffsetStore {
     return groups;
   }
 
-  /** Each partition for which the group has an offset, committed or in an open transaction. */
+  /** Returns the partitions for which the group has a committed or pending offset. */
   keysOf(group: string): OffsetCommitKeyDraft[] {
     const keys: OffsetCommitKeyDraft[] = [];
     for (const [topic, partitions] of this.topicsOf(group)) {
@@ -74,7 +74,7 @@ export class OffsetStore {
     if (outcome === "ABORT") return [];
     for (const { key, offset } of ended) {
       const now = this.find(key.group, key.topic, key.partition);
-      // An offset that was committed later, outside the transaction, stays.
+      // A later commit from outside the transaction takes precedence.
       if (now === undefined || now.order < offset.order) this.#put(key, offset);
     }
     return ended.map(({ key }) => key.group);

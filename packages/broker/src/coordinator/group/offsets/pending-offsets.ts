@@ -6,12 +6,12 @@ export interface PendingOffset {
   readonly offset: CommittedOffset;
 }
 
-/** The offsets of one partition in open transactions, by producer id. */
+/** The pending offsets of one partition, by producer id. */
 type Held = Map<number, PendingOffset>;
 
-/** The offsets that were committed in open transactions. */
+/** The offsets committed by transactions that are still open. */
 export class PendingOffsets {
-  /** By group and `<partition>-<topic>`. Empty maps are removed. */
+  /** Keyed by group id, then by `<partition>-<topic>`. Empty maps are removed. */
   readonly #byGroup = new Map<string, Map<string, Held>>();
   /** The groups for which a producer's transaction has committed offsets, by producer id. */
   readonly #groups = new Map<number, Set<string>>();
@@ -28,7 +28,7 @@ export class PendingOffsets {
     return this.#byGroup.has(groupId);
   }
 
-  /** One key for each partition of a group with an offset in an open transaction. */
+  /** Yields one key for each partition of the group that has a pending offset. */
   *keysOf(groupId: string): Iterable<OffsetCommitKeyDraft> {
     for (const held of this.#byGroup.get(groupId)?.values() ?? []) {
       for (const { key } of held.values()) {
@@ -38,7 +38,7 @@ export class PendingOffsets {
     }
   }
 
-  /** Adds an offset, in place of an earlier one of the same transaction. */
+  /** Adds a pending offset, replacing any that the same transaction has for the partition. */
   add(producerId: number, pending: PendingOffset): void {
     const { group, topic, partition } = pending.key;
     let partitions = this.#byGroup.get(group);

@@ -27,7 +27,7 @@ const action = fc.oneof(
 );
 type Action = typeof action extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** The promises in the plainest form. Offsets rise with each commit, so they also say its order. */
+/** The reference model. Each commit uses a higher offset, so offsets also encode commit order. */
 class Model {
   readonly committed = new Map<number, number>();
   readonly held = new Map<number, Map<number, number>>();
@@ -65,7 +65,7 @@ class World {
             step.write(offsetTombstone(GROUP, TOPIC, act.partition));
             step.reply(to, undefined);
           },
-          { failed: () => assert.fail("the shard serves"), done() {} },
+          { failed: () => assert.fail("the shard must be active"), done() {} },
         );
         this.#model.committed.delete(act.partition);
         for (const offsets of this.#model.held.values()) offsets.delete(act.partition);
@@ -111,7 +111,7 @@ class World {
         step.write({ type: "OffsetCommit", key, version: 4, value });
         step.reply(to, undefined);
       },
-      { failed: () => assert.fail("the shard serves"), done() {} },
+      { failed: () => assert.fail("the shard must be active"), done() {} },
     );
     this.#model.committed.set(index, this.#offset);
   }

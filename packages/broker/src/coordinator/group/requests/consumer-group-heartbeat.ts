@@ -15,7 +15,7 @@ import type { GroupContext } from "../group-step.ts";
 
 type Response = ConsumerGroupHeartbeatResponseDraft;
 
-/** ConsumerGroupHeartbeat: a member of the consumer protocol joins, stays or leaves. */
+/** Handles ConsumerGroupHeartbeat, with which a member joins, stays in or leaves a group. */
 export function consumerGroupHeartbeat(
   context: GroupContext,
   call: ConsumerHeartbeatCall,
@@ -37,7 +37,7 @@ export function failedHeartbeat({ error, message }: ApiError): Response {
   };
 }
 
-/** A member that joins may create the group, or convert a classic one. */
+/** Handles a non-leave heartbeat. A join can create the group or upgrade a classic group. */
 function joinOrStay(context: GroupContext, call: ConsumerHeartbeatCall): Response | ApiError {
   const { groupId, memberEpoch } = call.request;
   const existing = context.state.groups.get(groupId);
@@ -56,7 +56,7 @@ function joinOrStay(context: GroupContext, call: ConsumerHeartbeatCall): Respons
   return "error" in upgrade ? upgrade : heartbeatIn(context, upgrade.group, call, upgrade);
 }
 
-/** Nothing is created or converted before the heartbeat has passed all checks. */
+/** Validates the heartbeat first, so that a rejected one neither creates nor converts a group. */
 function heartbeatIn(
   context: GroupContext,
   group: ConsumerGroup,

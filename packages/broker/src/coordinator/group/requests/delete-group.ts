@@ -3,7 +3,7 @@ import type { GroupContext } from "../group-step.ts";
 import { deleteAllOffsets } from "../offsets/delete-offsets.ts";
 import { removeEmptyGroup } from "../remove-empty-group.ts";
 
-/** DeleteGroups: deletes one group with its offsets. A group with members is refused. */
+/** Handles DeleteGroups for one group, including its offsets. Rejects a non-empty group. */
 export function deleteGroup(context: GroupContext, groupId: string): ErrorName {
   const { state, step } = context;
   const group = state.groups.get(groupId);

@@ -4,7 +4,7 @@ import type { ClassicGroup } from "../classic/classic-group.ts";
 import { metadataOf } from "../classic/classic-member.ts";
 import type { GroupShardState } from "../group-shard-state.ts";
 
-/** The first version with GROUP_ID_NOT_FOUND; before the group was described as Dead. */
+/** The first version with GROUP_ID_NOT_FOUND. Earlier ones describe an unknown group as Dead. */
 const NOT_FOUND_SINCE_VERSION = 6;
 
 /** DescribeGroups: describes one classic group. */
@@ -46,7 +46,7 @@ function membersOf(group: ClassicGroup, isStable: boolean): DescribedGroup["memb
     groupInstanceId: member.groupInstanceId,
     clientId: member.clientId,
     clientHost: member.clientHost,
-    // During a rebalance the group has no protocol, and the assignments are still the last ones.
+    // Member metadata is omitted during a rebalance, because no protocol has been settled.
     memberMetadata: isStable ? metadataOf(member, group.protocolName) : EMPTY_BYTES,
     memberAssignment: member.assignment,
   }));

@@ -7,7 +7,7 @@ import { armSession } from "../classic/sessions.ts";
 import { heartbeatInConsumerGroup } from "../conversion/classic-member-heartbeat.ts";
 import type { GroupContext, GroupStep } from "../group-step.ts";
 
-/** Heartbeat: renews the session of a member, and tells it whether it must join again. */
+/** Handles Heartbeat. Renews the member's session and reports whether it must rejoin. */
 export function heartbeat(
   context: GroupContext,
   { request, to }: { request: HeartbeatRequest; to: ReplyTo<HeartbeatResponseDraft> },

@@ -7,7 +7,7 @@ import { joinConsumerGroup } from "../conversion/classic-member-join.ts";
 import type { GroupContext } from "../group-step.ts";
 import { removeEmptyGroup } from "../remove-empty-group.ts";
 
-/** JoinGroup: a member of the classic protocol asks to be in the next generation. */
+/** Handles JoinGroup, with which a classic member joins the next generation. */
 export function joinGroup(context: GroupContext, call: JoinCall): void {
   const { groupId, memberId } = call.request;
   const existing = context.state.groups.get(groupId);
@@ -22,7 +22,10 @@ export function joinGroup(context: GroupContext, call: JoinCall): void {
   else joinClassicGroup(context, group, call);
 }
 
-/** Like Kafka, writes a record for the new group at once. It replaces an empty consumer group. */
+/**
+ * Creates a classic group and, like Kafka, writes its record at once. Replaces an empty consumer
+ * group with the same id.
+ */
 function newClassicGroup(
   { state, step }: GroupContext,
   { request }: JoinCall,

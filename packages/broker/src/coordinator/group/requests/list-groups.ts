@@ -2,12 +2,12 @@ import type { ListGroupsResponseListedGroupDraft as ListedGroup } from "@naru/pr
 import type { GroupShardState } from "../group-shard-state.ts";
 
 export interface GroupFilter {
-  /** Names in lower case; an empty set matches all. */
+  /** State names in lower case. An empty set matches all states. */
   readonly states: ReadonlySet<string>;
   readonly types: ReadonlySet<string>;
 }
 
-/** ListGroups: the groups of a shard that match the filter. */
+/** Handles ListGroups for one shard, and returns the groups that match the filter. */
 export function listGroups(
   { groups }: GroupShardState,
   { states, types }: GroupFilter,

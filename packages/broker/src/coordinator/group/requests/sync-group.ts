@@ -2,7 +2,7 @@ import { failedSync, syncClassicGroup, type SyncCall } from "../classic/sync-cla
 import { syncInConsumerGroup } from "../conversion/classic-member-sync.ts";
 import type { GroupContext } from "../group-step.ts";
 
-/** SyncGroup: the leader sends the assignments, the other members ask for theirs. */
+/** Handles SyncGroup. The leader submits the assignments, and each member receives its own. */
 export function syncGroup(context: GroupContext, call: SyncCall): void {
   const { state, step } = context;
   const group = state.groups.get(call.request.groupId);

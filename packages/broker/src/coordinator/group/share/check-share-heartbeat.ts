@@ -8,7 +8,7 @@ import type { ShareMember } from "./share-group.ts";
 /** Partition leaders reject longer ids. */
 const MEMBER_ID_LENGTH_MAX = 36;
 
-/** Returns why a heartbeat is invalid for any group. */
+/** Validates the heartbeat fields that do not depend on the group. Returns the error message. */
 export function shareHeartbeatProblem(request: Request): string | undefined {
   const { groupId, memberId, memberEpoch, rackId, subscribedTopicNames } = request;
   if (memberId.trim() === "") return "MemberId can't be empty.";

@@ -40,7 +40,7 @@ export function assignmentDelayMs({ state, step }: GroupContext, group: ShareGro
   return Math.max(0, state.shareGroupConfig(group.groupId).assignmentIntervalMs - elapsedMs);
 }
 
-/** Updates the target assignment if it is due, and returns the member with its part of it. */
+/** Updates the target assignment if it is due, and moves the member to its own target. */
 export function reconcile(
   context: GroupContext,
   group: ShareGroup,

@@ -6,7 +6,7 @@ import type { ShareMember, StateTopic } from "./share-group.ts";
 const STABLE = 0;
 const tombstone = { version: null, value: null } as const;
 
-/** Returns an assignment as records and responses list it. */
+/** Converts an assignment to the list format of records and responses. */
 export function partitionLists(
   assignment: PartitionsByTopic,
 ): { topicId: string; partitions: number[] }[] {

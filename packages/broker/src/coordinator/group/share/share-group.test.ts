@@ -155,14 +155,14 @@ test("a lost response is repeated, other epochs are fenced, and the group size i
   assert.equal(rig.heartbeat("a", 0), "[0], next in 5000");
 });
 
-test("a session expires after a reload, and the empty group does not", async () => {
+test("sessions still expire after a reload, but the empty group is kept", async () => {
   const rig = withMember();
   rig.restart();
   await rig.clock.advance(600_000);
   assert.equal(rig.state.groups.get(groupId)?.state, "Empty");
 });
 
-test("an initialization outlives the member that started it, and delays a deletion", () => {
+test("an initialization continues after its member leaves, and blocks a group deletion", () => {
   const rig = new Rig();
   rig.heartbeat("a");
   assert.equal(rig.heartbeat("a", -1), "unchanged, next in 0");
@@ -204,7 +204,7 @@ function startOffsets({ operations }: Rig): string {
     .join();
 }
 
-test("a new coordinator still starts existing partitions at the end, and added ones at 0", () => {
+test("after a failover, existing partitions still start at the latest offset and added ones at 0", () => {
   const rig = new Rig();
   rig.heartbeat("a");
   assert.equal(startOffsets(rig), "latest,latest");

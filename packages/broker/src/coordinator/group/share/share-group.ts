@@ -42,7 +42,7 @@ export class ShareGroup {
   assignmentEpoch = 1;
   assignmentTimestampMs = 0;
 
-  // The remaining fields are not stored.
+  // The remaining fields are not persisted.
 
   /** Whether the next heartbeat must compare the group with the cluster's topics. */
   isMetadataStale = true;

@@ -79,7 +79,7 @@ export function refreshGroup(context: GroupContext, group: ShareGroup): void {
   group.isMetadataStale = false;
 }
 
-/** Responds to the waiting joins with the partitions that are initialized by now. */
+/** Responds to the waiting joins with the partitions that have been initialized so far. */
 export function completeJoins(context: GroupContext, group: ShareGroup): void {
   context.step.cancel(timerKeys.join(group.groupId));
   for (const [memberId, to] of group.waitingJoins) {
@@ -140,7 +140,7 @@ function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError
   return undefined;
 }
 
-/** A null field of a heartbeat means that the value is unchanged. */
+/** Merges a heartbeat into the member's metadata. A null field means unchanged. */
 function metadataOf(
   { request, clientId, clientHost }: ShareHeartbeatCall,
   before: ShareMember | undefined,

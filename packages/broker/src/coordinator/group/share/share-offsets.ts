@@ -30,7 +30,7 @@ export function alterShareOffsets(
   startOperation(context, group, { kind: "initialize", partitions, to });
 }
 
-/** DeleteShareGroupOffsets: topics for which the group has no state get no results. */
+/** Handles DeleteShareGroupOffsets. Topics without state in the group produce no results. */
 export function deleteShareOffsets(
   context: GroupContext,
   { groupId, topicIds }: { groupId: string; topicIds: ReadonlySet<string> },

@@ -38,7 +38,7 @@ function namesOf(assignment: PartitionsByTopic): string[] {
   );
 }
 
-test("every subscribed partition has a member, and every member has one of its partitions", () => {
+test("every subscribed partition is assigned, and every member gets partitions of its own topics", () => {
   const subscriptions = fc.array(fc.subarray(TOPICS, { minLength: 1 }), { minLength: 1 });
   const property = fc.property(fc.array(fc.tuple(subscriptions, topics)), (changes) => {
     let targets: Targets = new Map();
@@ -55,7 +55,7 @@ test("every subscribed partition has a member, and every member has one of its p
   fc.assert(property, runs);
 });
 
-test("members with one subscription have balanced loads, and keep them if nothing changes", () => {
+test("members with equal subscriptions get balanced assignments, which are stable if nothing changes", () => {
   const property = fc.property(
     fc.array(fc.tuple(fc.integer({ min: 1, max: 25 }), topics)),
     (changes) => {

@@ -1,15 +1,16 @@
-// How the group coordinator creates and deletes state at the share coordinator.
+// The group coordinator's operations that create and delete state on the share coordinator.
 //
 //   (none) -> initializing -> initialized -> deleting -> (none)
 //
-// The intent is durable before a request is sent, so a group lists every topic that may have
+// The intent is persisted before a request is sent, so a group lists every topic that may have
 // state. Initialization discards acknowledgements. It is therefore retried only for partitions that
 // were never assigned, and a group has one operation in flight at a time. A delayed initialization
-// is fenced by a later state epoch. A delayed deletion is not: Kafka's request carries no epoch.
+// is fenced by a later state epoch. A delayed deletion is not, because Kafka's request has no
+// epoch.
 //
-// `initializing` has only the partitions that existed when the group subscribed to their topic.
-// They start by `share.auto.offset.reset`. All records of any other partition are newer than the
-// subscription, so it starts at offset 0. The distinction survives retries and failovers.
+// `initializing` contains only the partitions that existed when the group subscribed to their
+// topic. Their start offset comes from `share.auto.offset.reset`. Any other partition is newer than
+// the subscription, so it starts at offset 0. The distinction survives retries and failovers.
 import { groupBy } from "@naru/runtime";
 import { UNSET } from "../../share/share-shard-state.ts";
 import { existingTopics } from "../consumer/group-epoch.ts";
@@ -31,7 +32,7 @@ export function partitionsOf({ id, name, partitionCount }: SubscribedTopic): Ope
   }));
 }
 
-/** Lists topics that the group is about to use, with the partitions that they already have. */
+/** Adds topics that the group is about to subscribe to, with their existing partitions. */
 export function addExistingTopics(
   context: GroupContext,
   group: ShareGroup,
@@ -45,7 +46,7 @@ export function addExistingTopics(
   );
 }
 
-/** Lists the topics that were created after the group had subscribed to them. */
+/** Adds topics that were created after the group subscribed to them. */
 export function addCreatedTopics(context: GroupContext, group: ShareGroup): void {
   const topics = existingTopics(context.state, group.subscribedTopics)
     .filter(({ id }) => !group.stateTopics.has(id))
@@ -58,7 +59,7 @@ export function initializeNewPartitions(context: GroupContext, group: ShareGroup
   addCreatedTopics(context, group);
   if (group.operation !== undefined || group.isBackingOff) return;
   const { state } = context;
-  // Resolved now. The first fetch would skip the records that are produced until then.
+  // Resolve "latest" now. Doing so at the first fetch would skip the records produced until then.
   const reset =
     state.shareGroupConfig(group.groupId).autoOffsetReset === "latest" ? "latest" : UNSET;
   const partitions = existingTopics(state, group.subscribedTopics)
@@ -109,7 +110,8 @@ export function recordResults(
       const initialized = new Set([...topic.initialized, ...done]);
       topics.set(topicId, stateTopic(topic.topicName, [...topic.initializing], initialized));
     } else if (done.length === ofTopic.length && !group.isSubscribedTo(topic.topicName)) {
-      // The topic of a member that joined meanwhile stays listed, or it would count as created.
+      // Keep a topic that a new member subscribes to. Otherwise it would be treated as newly
+      // created.
       topics.delete(topicId);
     }
   }

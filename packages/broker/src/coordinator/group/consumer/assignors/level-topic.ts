@@ -1,17 +1,17 @@
 import { MemberLoads } from "./member-loads.ts";
 
-/** A topic that is being assigned. Members are numbered by their position in the group. */
+/** The assignment of one topic in progress. Members are identified by their index in the group. */
 export interface DividedTopic {
   readonly id: string;
-  /** The members that subscribe to it, in the group's order. */
+  /** The members that subscribe to the topic, in group order. */
   readonly readers: readonly number[];
   /** The owner of each partition, or NOBODY. */
   readonly owners: Int32Array;
 }
 
 /**
- * Moves partitions of one topic from members with more partitions to members with fewer. Returns
- * how many it moved.
+ * Balances one topic by moving its partitions from the most loaded members to the least loaded.
+ * Returns the number of partitions moved.
  */
 export function levelTopic({ readers, owners }: DividedTopic, loads: Int32Array): number {
   const memberLoads = new MemberLoads(readers, loads);
@@ -23,7 +23,7 @@ export function levelTopic({ readers, owners }: DividedTopic, loads: Int32Array)
     if (from === undefined) break;
     const partition = movable.get(from)!.pop()!;
     const to = memberLoads.nextLeast();
-    // `nextLeast` may have found that the loads are level.
+    // `nextLeast` may have discovered that the loads are already balanced.
     if (memberLoads.isLevel) break;
     owners[partition] = to;
     loads[from]! -= 1;
@@ -33,7 +33,7 @@ export function levelTopic({ readers, owners }: DividedTopic, loads: Int32Array)
   return movedCount;
 }
 
-/** The member with the most partitions that can give one of this topic. */
+/** Returns the most loaded member that still has a movable partition of this topic. */
 function nextGiver(
   memberLoads: MemberLoads,
   movable: ReadonlyMap<number, readonly number[]>,
@@ -45,7 +45,7 @@ function nextGiver(
   }
 }
 
-/** The partitions by owner before any has moved. A partition moves at most once. */
+/** Groups the partitions by their owner before balancing, so that each moves at most once. */
 function partitionsByOwner(owners: Int32Array): Map<number, number[]> {
   const partitions = new Map<number, number[]>();
   for (const [partition, owner] of owners.entries()) {

@@ -1,13 +1,13 @@
 /**
- * The subscribers of one topic, ordered by their number of partitions (their load), while
- * partitions move from the members with the most to those with the least.
+ * The subscribers of one topic, sorted by load (their number of assigned partitions). Supplies the
+ * next member to lose a partition and the next member to gain one during balancing.
  *
  *   sorted:   [ least loaded ...          | ...            | ... most loaded | excluded ]
  *              0         next    leastEnd   mostStart  next           mostEnd
  *
- * The members of a range at either end have the same load when it is formed. Each of them gains or
- * loses one partition; then the range grows by the members with the load that it has reached. So
- * the time to level a topic is linear in members and partitions.
+ * All members in the range at either end start with the same load. Once each has gained or lost one
+ * partition, the range expands to include the members at that new load. After the initial sort,
+ * balancing a topic is therefore linear in the number of members and partitions.
  */
 export class MemberLoads {
   /** The difference between the highest and the lowest load. */
@@ -22,7 +22,7 @@ export class MemberLoads {
   #mostNext: number;
   #mostLoad: number;
 
-  /** `loads` has all members of the group. The caller changes it, and it is read each time. */
+  /** `loads` covers all members of the group. The caller updates it as partitions move. */
   constructor(readers: readonly number[], loads: Int32Array) {
     this.#loads = loads;
     this.#sorted = readers.toSorted((a, b) => loads[a]! - loads[b]! || a - b);
@@ -40,7 +40,7 @@ export class MemberLoads {
     return this.#mostLoad - this.#leastLoad <= 1;
   }
 
-  /** The next member to get a partition. */
+  /** Returns the next member to receive a partition. */
   nextLeast(): number {
     if (this.#leastNext >= this.#leastEnd) {
       this.#leastLoad += 1;
@@ -51,7 +51,7 @@ export class MemberLoads {
     return this.#sorted[this.#leastNext - 1]!;
   }
 
-  /** The next member to give up a partition; undefined when none is left. */
+  /** Returns the next member to lose a partition, or undefined if none is left. */
   nextMost(): number | undefined {
     if (this.#mostNext < this.#mostStart) {
       const isEmptyRange = this.#mostEnd <= this.#mostStart && this.#mostStart > 0;
@@ -64,7 +64,7 @@ export class MemberLoads {
     return this.#sorted[this.#mostNext + 1]!;
   }
 
-  /** Excludes the last member of `nextMost`, which has no partition to give. */
+  /** Excludes the member that `nextMost` last returned, because it has no movable partition. */
   excludeLastMost(): void {
     const place = this.#mostNext + 1;
     const last = this.#mostEnd - 1;

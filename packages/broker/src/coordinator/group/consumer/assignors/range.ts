@@ -1,14 +1,14 @@
 import type { Assignor, GroupToAssign, MemberToAssign, PartitionsByTopic } from "../assignor.ts";
 
 /**
- * Each member gets one range of each topic; the first members get one partition more if the numbers
- * do not divide evenly. Topics with the same number of partitions and the same subscribers are
- * assigned alike, so that records with the same key go to the same member. Earlier targets play no
- * role.
+ * Assigns each member one contiguous range of each topic. If the partitions do not divide evenly,
+ * the first members get one extra. Topics with the same partition count and the same subscribers
+ * are co-partitioned, so records with the same key go to the same member. The previous target
+ * assignment is ignored.
  */
 export const rangeAssignor: Assignor = { name: "range", assign };
 
-/** How much of a topic has been assigned. */
+/** The progress of assigning one topic's ranges. */
 interface Handout {
   readonly partitionCount: number;
   readonly rangeSize: number;
@@ -65,7 +65,7 @@ function compareMembers([idA, a]: Entry, [idB, b]: Entry): number {
   return compareText(a.instanceId, b.instanceId);
 }
 
-/** Compares by UTF-16 units, like Java. */
+/** Compares strings by UTF-16 code units, as Java does. */
 function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

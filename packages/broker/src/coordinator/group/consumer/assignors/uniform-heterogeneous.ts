@@ -6,13 +6,13 @@ import { MemberLoads } from "./member-loads.ts";
 
 export const NOBODY = -1;
 
-/** The number of rounds over all topics after which the balancing stops. (Kafka's constant.) */
+/** Maximum number of balancing rounds over all topics. Kafka uses the same limit. */
 const ROUNDS_MAX = 16;
 
 /**
- * The uniform assignment for members with different subscriptions. Members keep their partitions;
- * the unassigned ones go to the members with the fewest. Then, topic by topic, partitions move from
- * the member with the most to the one with the fewest, until a whole round has moved none.
+ * Computes the uniform assignment for members with different subscriptions. Members keep their
+ * current partitions, and unassigned partitions go to the least loaded members. Then each topic is
+ * balanced in turn, until a full round moves no partition.
  */
 export function divideAmongReaders(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic> {
   const memberIds = [...group.members.keys()];
@@ -29,7 +29,7 @@ export function divideAmongReaders(group: GroupToAssign): ReadonlyMap<string, Pa
   return assignmentOf(memberIds, topics);
 }
 
-/** The topics, beginning with the one that has the most partitions for each subscriber. */
+/** Returns the subscribed topics, sorted by descending number of partitions per subscriber. */
 function dividedTopics({ members, topics }: GroupToAssign): DividedTopic[] {
   const readers = new Map<string, number[]>();
   let place = 0;
@@ -118,7 +118,7 @@ function uuidBits(id: string): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
-/** Compares like Java, as two signed halves. */
+/** Compares UUIDs as two signed 64-bit halves, as Java does. */
 function compareUuids(a: DataView, b: DataView): number {
   for (const at of [0, 8]) {
     const [left, right] = [a.getBigInt64(at), b.getBigInt64(at)];

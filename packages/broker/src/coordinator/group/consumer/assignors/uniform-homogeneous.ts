@@ -9,16 +9,16 @@ interface Loose {
 
 interface Share {
   readonly memberId: string;
-  /** The part of its target that the member keeps. */
+  /** The part of the current target assignment that the member keeps. */
   readonly kept: PartitionsByTopic;
-  /** How many more partitions it gets. */
+  /** The number of additional partitions that the member needs. */
   readonly missing: number;
 }
 
 /**
- * The uniform assignment for members with the same subscription. In their order, members keep as
- * much of their target as they may; the rest, and partitions without an owner, go to members with
- * room.
+ * Computes the uniform assignment for members with the same subscription. Each member in turn keeps
+ * its current partitions, up to its quota. The excess and the unassigned partitions go to members
+ * that are below their quota.
  */
 export function divideEvenly(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic> {
   const { members, topics } = group;
@@ -67,8 +67,8 @@ function keep(
     const room = least + (mayHaveExtra ? 1 : 0);
     const { kept, count } = keepOf(target, { topicIds, room, loose });
     let missing = room - count;
-    // An extra partition is left for a later member, which may own one already, while there are
-    // more members than extras.
+    // While more members than extra partitions remain, leave the extra for a later member that may
+    // already own one. This avoids moving a partition.
     if (missing > 0 && mayHaveExtra && membersLeft > extras) {
       missing -= 1;
       mayHaveExtra = false;
@@ -80,9 +80,7 @@ function keep(
   return shares;
 }
 
-/**
- * The part of its target that a member keeps, at most `room` partitions. The rest loses its owner.
- */
+/** Returns up to `quota` partitions of a member's target, and adds the rest to `unassigned`. */
 function keepOf(
   target: PartitionsByTopic,
   options: { topicIds: ReadonlySet<string>; room: number; loose: Loose[] },

@@ -3,8 +3,8 @@ import { divideAmongReaders } from "./uniform-heterogeneous.ts";
 import { divideEvenly } from "./uniform-homogeneous.ts";
 
 /**
- * The numbers of partitions of any two members differ by one at most, as far as subscriptions
- * allow. Members keep their partitions where that is possible.
+ * Balances partitions so that any two members differ by at most one, as far as their subscriptions
+ * allow. The assignment is sticky: members keep their partitions where possible.
  */
 export const uniformAssignor: Assignor = { name: "uniform", assign };
 
