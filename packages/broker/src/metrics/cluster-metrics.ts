@@ -3,8 +3,8 @@ import { PartitionCounts } from "./partition-counts.ts";
 import { families, type Family } from "./prometheus-text.ts";
 
 /**
- * A broker's view of the cluster, for controllers that are not scraped. The names differ from the
- * controller's, because dashboards for Apache Kafka sum those over all nodes.
+ * Cluster metrics as seen by a broker, for deployments that do not scrape the controllers. The
+ * names differ from the controller's, because dashboards for Apache Kafka sum those over all nodes.
  */
 export class ClusterMetrics {
   readonly #controller: ControllerChannel;

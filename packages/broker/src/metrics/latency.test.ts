@@ -13,7 +13,7 @@ test("quantiles are accurate to 4% from microseconds to minutes", () => {
   }
 });
 
-test("a duration leaves the quantiles after two windows, and stays in the count", () => {
+test("a duration drops out of the quantiles after two windows but stays in the count", () => {
   const latency = new Latency();
   const families = latencyFamilies("a_seconds", "A.", [[labels({ name: '"\\\n' }), latency]]);
   const text = (): string => [...prometheusText(families)].join("");

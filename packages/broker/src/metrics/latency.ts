@@ -1,6 +1,6 @@
 import type { Family, Sample } from "./prometheus-text.ts";
 
-/** Each doubling of the duration has 16 buckets, so a quantile is accurate to about 3%. */
+/** Each power of two has 16 buckets, so a quantile is accurate to about 3%. */
 const SUB_BUCKET_BITS = 4;
 const MICROSECONDS_MAX = 2 ** 31 - 1;
 const BUCKET_COUNT = (32 - SUB_BUCKET_BITS) << SUB_BUCKET_BITS;
@@ -9,7 +9,7 @@ const QUANTILES = ["0.50", "0.75", "0.95", "0.98", "0.99", "0.999"];
 
 /** A histogram of recent durations. Quantiles cover the current and the previous window. */
 export class Latency {
-  /** The number of durations since startup. */
+  /** The number of durations recorded since startup. */
   count = 0;
   readonly #current = new Uint32Array(BUCKET_COUNT);
   readonly #previous = new Uint32Array(BUCKET_COUNT);

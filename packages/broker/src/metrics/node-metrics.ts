@@ -29,7 +29,10 @@ export class NodeMetrics {
   readonly sources: { families(): Iterable<Family> }[];
   /** Returns whether the cluster metadata lists this broker as fenced or unregistered. */
   isFenced = (): boolean => false;
-  /** Readiness ignores this, because brokers keep serving during a controller outage. */
+  /**
+   * The time since a controller accepted a heartbeat. Readiness ignores it, because brokers keep
+   * serving during a controller outage.
+   */
   heartbeatAgeSeconds = (): number | undefined => undefined;
   readonly #process: ProcessMetrics;
   readonly #isBroker: boolean;
@@ -49,7 +52,7 @@ export class NodeMetrics {
     this.#state = state;
   }
 
-  /** "ready", or the reason why the node is not. */
+  /** "ready", or the reason why the node is not ready. */
   get readiness(): string {
     if (this.#state !== "running") return this.#state;
     return this.isFenced() ? "fenced" : "ready";

@@ -6,7 +6,7 @@ import { NO_LEADER, type PartitionImage } from "../metadata/partition-image.ts";
 export class PartitionCounts {
   total = 0;
   offline = 0;
-  /** Partitions that their preferred replica does not lead. */
+  /** Partitions whose leader is not the preferred replica. */
   imbalanced = 0;
   uncleanElections = 0;
 

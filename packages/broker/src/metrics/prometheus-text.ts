@@ -1,7 +1,7 @@
 /** Formatted labels, as `labels` returns them, and a value. An undefined value is omitted. */
 export type Sample = readonly [labels: string, value: number | undefined];
 
-/** One metric name. It is read only if a scrape includes it. */
+/** A Prometheus metric family. Its values are read only if a scrape includes it. */
 export interface Family {
   readonly name: string;
   readonly help: string;
@@ -9,7 +9,7 @@ export interface Family {
   readonly read: () => Iterable<Sample> | number | undefined;
 }
 
-/** Definitions of families by the end of their names. */
+/** Metric family definitions, keyed by name suffix. */
 export type FamilyTable = Readonly<Record<string, readonly [help: string, read: Family["read"]]>>;
 
 const CHUNK_CHARACTERS = 32_768;
@@ -37,7 +37,7 @@ export function labels(values: Readonly<Record<string, string | number>>): strin
   return pairs.join(",");
 }
 
-/** Formats families in Prometheus's text format, in chunks that each take little time. */
+/** Formats families in the Prometheus text format, in small chunks so that callers can yield. */
 export function* prometheusText(all: Iterable<Family>): Generator<string> {
   for (const { name, help, type, read } of all) {
     const found = read();

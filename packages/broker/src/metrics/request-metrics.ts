@@ -14,8 +14,8 @@ const phases = {
 } as const;
 
 /**
- * Separating local from remote time takes another clock reading, so a busy API is sampled. The
- * interval is a prime, which does not align with a client's number of requests in flight.
+ * Separating local from remote time costs an extra clock read, so busy APIs are sampled. The
+ * interval is prime so that it does not align with a client's number of in-flight requests.
  */
 const SAMPLE_AFTER_COUNT = 1_000;
 const SAMPLE_INTERVAL = 17;
@@ -82,7 +82,7 @@ export class RequestMetrics implements RequestObserver {
     series.record(call, nowMs);
     forEachErrorCode(api, response, series.countError);
     if (api.key !== FETCH_KEY) return;
-    // As in Kafka, a Fetch also counts under the kind of its sender.
+    // As in Kafka, a Fetch is also counted as FetchConsumer or FetchFollower.
     const isConsumer = api.isFromNode?.(call.body) === false;
     (isConsumer ? this.#consumerFetches : this.#followerFetches).record(call, nowMs);
   }

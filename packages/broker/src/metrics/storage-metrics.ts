@@ -77,7 +77,7 @@ export class StorageMetrics {
     });
   }
 
-  /** undefined in memory mode, and while the directory does not exist. */
+  /** Returns the volume's space, or undefined in memory mode or if the directory is missing. */
   #space(): DiskSpace | undefined {
     try {
       const space = this.#disk.space(this.#path);

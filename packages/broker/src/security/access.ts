@@ -3,24 +3,24 @@ import { configResourceTypes } from "../metadata/configs-image.ts";
 import { CLUSTER_NAME, type AclOperation, type ResourceType } from "./acl-codes.ts";
 import type { Action } from "./acl-decision.ts";
 
-/** What one principal may do from one address. It follows changes of the ACLs. */
+/** The permissions of one principal from one host. They reflect later ACL changes. */
 export interface Access {
-  /** Decides without a line in the log: for lists that leave items out, and for bit fields. */
+  /** Authorizes without logging a denial, for filtering lists and for authorized operations. */
   allows(operation: AclOperation, resourceType: ResourceType, resourceName: string): boolean;
-  /** Whether there may be a topic that the principal can write to. */
+  /** Returns whether the principal may be able to write to at least one topic. */
   allowsWritingSomeTopic(): boolean;
-  /** Reports that a request of this API was refused an action. */
+  /** Reports that an action was denied to a request of the given API. */
   refused(action: Action, apiName: string): void;
 }
 
-/** The access of superusers, and of everybody when there is no authorizer. */
+/** Allows everything. Used for super users, and for all clients if there is no authorizer. */
 export const fullAccess: Access = {
   allows: () => true,
   allowsWritingSomeTopic: () => true,
   refused() {},
 };
 
-/** The access of a connection before its login. */
+/** Denies everything. Used for a connection that has not authenticated yet. */
 export const noAccess: Access = {
   allows: () => false,
   allowsWritingSomeTopic: () => false,
@@ -33,7 +33,7 @@ export interface Caller {
   readonly apiName: string;
 }
 
-/** Decides whether the sender of a request may do something, and reports a refusal. */
+/** Returns whether the caller is authorized for an operation, and reports a denial. */
 export function may(
   caller: Caller,
   operation: AclOperation,
@@ -46,7 +46,7 @@ export function may(
   return false;
 }
 
-/** CREATE and DELETE on the cluster hold for every topic. */
+/** Authorizes CREATE or DELETE on a topic. The same permission on the cluster covers all topics. */
 export function mayOnClusterOrTopic(
   caller: Caller,
   operation: "CREATE" | "DELETE",
@@ -58,7 +58,7 @@ export function mayOnClusterOrTopic(
   );
 }
 
-/** The error of a refusal on each type of resource that APIs check, with Kafka's message. */
+/** The authorization error for each resource type that APIs check, with Kafka's message. */
 export const authorizationErrors = {
   TOPIC: { error: "TOPIC_AUTHORIZATION_FAILED", message: "Topic authorization failed." },
   GROUP: { error: "GROUP_AUTHORIZATION_FAILED", message: "Group authorization failed." },
@@ -69,7 +69,10 @@ export const authorizationErrors = {
   },
 } as const satisfies Partial<Record<ResourceType, ApiError>>;
 
-/** The refusal for a configuration. Those of brokers and loggers belong to the cluster. */
+/**
+ * Authorizes access to a configuration and returns the error if it is denied. Broker and logger
+ * configurations require the permission on the cluster resource.
+ */
 export function configRefusal(
   caller: Caller,
   operation: "DESCRIBE_CONFIGS" | "ALTER_CONFIGS",

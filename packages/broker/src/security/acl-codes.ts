@@ -1,6 +1,6 @@
 import type { Acl } from "../metadata/acls-image.ts";
 
-/** The operations of ACLs, by their number in the protocol. */
+/** The ACL operations and their protocol codes. */
 export const aclOperations = {
   ALL: 2,
   READ: 3,
@@ -32,10 +32,10 @@ export type ResourceType = keyof typeof resourceTypes;
 export const patternTypes = { LITERAL: 3, PREFIXED: 4 } as const;
 export const permissionTypes = { DENY: 2, ALLOW: 3 } as const;
 
-/** The name of the one resource of type CLUSTER. */
+/** The name of the only resource of type CLUSTER. */
 export const CLUSTER_NAME = "kafka-cluster";
 
-/** The name of a number in one of these tables; undefined when it has none. */
+/** Returns the name of a code in one of these tables, or undefined if the code is unknown. */
 export function nameOfCode(
   table: Readonly<Record<string, number>>,
   code: number,
@@ -43,7 +43,7 @@ export function nameOfCode(
   return Object.keys(table).find((name) => table[name] === code);
 }
 
-/** An ACL with names in place of numbers, in the order in which Kafka prints it. */
+/** Returns an ACL with its codes replaced by names, in the field order that Kafka prints. */
 export function namedAcl(acl: Acl): Record<keyof Acl, string | undefined> {
   return {
     resourceType: nameOfCode(resourceTypes, acl.resourceType),

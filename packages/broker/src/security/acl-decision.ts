@@ -1,10 +1,11 @@
 /**
- * The decision of Kafka's StandardAuthorizer for a principal that is no superuser:
+ * The authorization logic of Kafka's StandardAuthorizer, for a principal that is not a super user.
+ * The first condition that holds determines the result:
  *
- *   1. an ACL that applies denies                     denied
- *   2. an ACL that applies allows                     allowed
- *   3. any ACL names the resource, for anybody        denied
- *   4. no ACL names it                                allow.everyone.if.no.acl.found
+ *   1. a matching ACL denies the operation            denied
+ *   2. a matching ACL allows the operation            allowed
+ *   3. the resource has any ACL, for any principal    denied
+ *   4. the resource has no ACL                        allow.everyone.if.no.acl.found
  */
 import type { Acl, AclsImage, ResourcePattern } from "../metadata/acls-image.ts";
 import {
@@ -17,7 +18,7 @@ import {
 } from "./acl-codes.ts";
 import { hostMatches } from "./cidr.ts";
 
-/** A principal (`User:alice`) and the address that it comes from. */
+/** A principal, such as `User:alice`, and the address that it connects from. */
 export interface Requestor {
   readonly principal: string;
   readonly host: string;
@@ -30,22 +31,22 @@ export interface Action {
   readonly resourceName: string;
 }
 
-/** The ACL that decides, or why none does: steps 3 and 4 above. */
+/** The ACL that determines the result, or the reason why there is none (cases 3 and 4 above). */
 export type AclFinding<Entry = Acl> = Entry | "none-applies" | "no-acl-found";
 
-/** An ACL without its resource. */
+/** An ACL without its resource pattern. */
 type AclEntry = Omit<Acl, keyof ResourcePattern>;
 
 const { LITERAL, PREFIXED } = patternTypes;
 const { ALL, READ, WRITE, DELETE, ALTER, ALTER_CONFIGS } = aclOperations;
 
-/** The operations whose ALLOW includes another one. A DENY includes none. */
+/** For an operation, the other operations whose ALLOW implies it. A DENY implies nothing. */
 const impliedBy: Partial<Record<AclOperation, readonly number[]>> = {
   DESCRIBE: [READ, WRITE, DELETE, ALTER],
   DESCRIBE_CONFIGS: [ALTER_CONFIGS],
 };
 
-/** Finds the ACL that decides, among those that name a resource. */
+/** Finds the ACL that determines the result, among the ACLs of one resource. */
 export function decidingAcl<Entry extends AclEntry>(
   acls: Iterable<Entry>,
   who: Requestor,
@@ -67,7 +68,7 @@ export function decidingAcl<Entry extends AclEntry>(
   return finding;
 }
 
-/** The ACLs that name a resource: by `*`, by a prefix, or by its whole name. */
+/** Yields the ACLs whose pattern matches a resource: by wildcard, by prefix or by literal name. */
 export function* aclsNaming(acls: AclsImage, action: Action): Generator<Acl> {
   const resourceType = resourceTypes[action.resourceType];
   const { resourceName } = action;
@@ -80,7 +81,10 @@ export function* aclsNaming(acls: AclsImage, action: Action): Generator<Acl> {
   yield* acls.of({ resourceType, patternType: LITERAL, resourceName });
 }
 
-/** Whether some ACL allows WRITE on topics that no DENY covers: `authorizeByResourceType`. */
+/**
+ * Returns whether an ACL allows WRITE on some topic that no DENY covers, like Kafka's
+ * `authorizeByResourceType`.
+ */
 export function hasWritableTopic(acls: AclsImage, who: Requestor): boolean {
   const applies = (acl: Acl): boolean => isFor(acl, who) && hasOperation(acl, "WRITE");
   for (const { record: allow } of acls.records()) {
@@ -96,7 +100,7 @@ export function isDeny({ permissionType }: AclEntry): boolean {
   return permissionType !== permissionTypes.ALLOW;
 }
 
-/** Whether a DENY that matches the name of an ALLOW leaves no topic of that ALLOW. */
+/** Returns whether a DENY that matches an ALLOW's resource name covers all of its topics. */
 function covers(deny: Acl, allow: Acl): boolean {
   if (isWildcard(deny)) return true;
   return !isWildcard(allow) && (deny.patternType === PREFIXED || allow.patternType === LITERAL);

@@ -1,7 +1,7 @@
 import type { Acl, AclsImage } from "../metadata/acls-image.ts";
 import { patternTypes } from "./acl-codes.ts";
 
-/** A filter of DescribeAcls and DeleteAcls. null and the number 1 match everything. */
+/** A DescribeAcls or DeleteAcls filter. Null and the code 1 (ANY) match everything. */
 export interface AclFilter {
   readonly resourceTypeFilter: number;
   readonly resourceNameFilter: string | null;
@@ -13,10 +13,10 @@ export interface AclFilter {
 }
 
 const ANY = 1;
-/** The pattern type that finds all ACLs which concern a name: `*` and prefixes, too. */
+/** The filter pattern type that matches all ACLs affecting a name, even wildcards and prefixes. */
 const MATCH = 2;
 
-/** The ACLs that a filter matches, with their ids. */
+/** Returns the ACLs that match a filter, with their ids. */
 export function filterAcls(acls: AclsImage, filter: AclFilter): (Acl & { readonly id: string })[] {
   const isCode = (wanted: number, code: number): boolean => wanted === ANY || wanted === code;
   return Array.from(acls.records(), ({ record }) => record).filter(

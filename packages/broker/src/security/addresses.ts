@@ -1,9 +1,9 @@
-/** An address as Java prints it, which is the text that ACLs have: `::1` is `0:0:0:0:0:0:0:1`. */
+/** Formats an address as Java does, which is the form in ACLs. `::1` becomes `0:0:0:0:0:0:0:1`. */
 export function javaAddress(address: string): string {
   return address.includes(":") ? addressText(addressBytes(address)) : address;
 }
 
-/** The 4 or 16 bytes of an IP address, for an Envelope; 0.0.0.0 for any other text. */
+/** Converts an IP address to 4 or 16 bytes for an Envelope request. Other text gives 0.0.0.0. */
 export function addressBytes(address: string): Uint8Array {
   const dotted = /^(?:::ffff:)?(\d+\.\d+\.\d+\.\d+)$/i.exec(address)?.[1];
   if (dotted !== undefined) return Uint8Array.from(dotted.split("."), Number);
@@ -20,7 +20,7 @@ export function addressBytes(address: string): Uint8Array {
   );
 }
 
-/** The text of an address of 4 or 16 bytes, as Java prints it. */
+/** Formats a 4-byte or 16-byte address as Java does. */
 export function addressText(bytes: Uint8Array): string {
   if (bytes.length !== 16) return bytes.subarray(0, 4).join(".");
   const groups = Array.from({ length: 8 }, (_, at) => (bytes[2 * at]! << 8) | bytes[2 * at + 1]!);

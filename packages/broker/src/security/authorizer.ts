@@ -20,19 +20,19 @@ export interface AuthorizerOptions {
   readonly onRefusal: (refusal: Refusal) => void;
 }
 
-/** An action that was refused, and the ACL that denied it, if one did. */
+/** A denied action, with the DENY ACL that caused it, if any. */
 export interface Refusal extends Requestor, Action {
   readonly apiName: string;
   readonly deniedBy: Acl | undefined;
 }
 
-/** The most decisions that are remembered, of all principals together: some megabytes. */
+/** Maximum number of cached decisions across all principals, which take a few megabytes. */
 const DECISIONS_MAX = 100_000;
-/** Decisions on longer names are not remembered. No topic has a longer one. */
+/** Decisions for longer resource names are not cached. No topic name is longer. */
 const NAME_LENGTH_MAX = 249;
 const ACCESSES_MAX = 10_000;
 
-/** Kafka's StandardAuthorizer: gives each principal its access, by the ACLs of the cluster. */
+/** Authorizes principals against the cluster's ACLs, like Kafka's StandardAuthorizer. */
 export class Authorizer {
   readonly #shared: SharedDecisions;
   readonly #accesses = new Map<string, Access>();
@@ -41,7 +41,7 @@ export class Authorizer {
     this.#shared = new SharedDecisions(options);
   }
 
-  /** Decides by these ACLs from now on, also for accesses that were given out before. */
+  /** Switches to a new set of ACLs, which also applies to existing `Access` objects. */
   follow(acls: AclsImage): void {
     if (acls === this.#shared.acls) return;
     this.#shared.acls = acls;
@@ -61,7 +61,7 @@ export class Authorizer {
   }
 }
 
-/** The ACLs that all accesses decide by, and the bound on what they remember together. */
+/** The ACLs that all `Access` objects share, and the limit on their combined decision caches. */
 class SharedDecisions {
   readonly options: AuthorizerOptions;
   acls = AclsImage.none;
@@ -72,7 +72,7 @@ class SharedDecisions {
     this.options = options;
   }
 
-  /** Makes room for one more decision of an access. */
+  /** Accounts for one more cached decision, and clears all caches first if the limit is reached. */
   reserve(access: AclAccess): void {
     if (this.#count >= DECISIONS_MAX) this.forgetAll();
     this.#count += 1;
@@ -89,7 +89,7 @@ class SharedDecisions {
 class AclAccess implements Access {
   readonly #shared: SharedDecisions;
   readonly #who: Requestor;
-  /** Decisions by resource name, in a slot for each type of resource and operation. */
+  /** Cached decisions by resource name, with one map per resource type and operation. */
   #decisions: (Map<string, AclFinding> | undefined)[] = [];
   #writesSomeTopic: boolean | undefined;
 
@@ -105,7 +105,7 @@ class AclAccess implements Access {
   }
 
   allowsWritingSomeTopic(): boolean {
-    // Kafka asks for a topic of this name first, which lets allow.everyone.if.no.acl.found count.
+    // Like Kafka, check a topic with this name first, so allow.everyone.if.no.acl.found applies.
     if (this.allows("WRITE", "TOPIC", "hardcode")) return true;
     return (this.#writesSomeTopic ??= hasWritableTopic(this.#shared.acls, this.#who));
   }

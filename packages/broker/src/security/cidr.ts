@@ -19,7 +19,7 @@ const IPV4 = /^\d{1,3}(\.\d{1,3}){3}$/;
 const IPV4_RANGE = /^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/;
 const IPV6_GROUPS = 8;
 
-/** Returns whether the host of an ACL is meant as a range, valid or not. */
+/** Returns whether the host of an ACL uses CIDR notation, valid or not. */
 export function isCidr(host: string): boolean {
   return host.includes("/");
 }

@@ -1,28 +1,28 @@
 import { ClientQuotasImage, type QuotaEntity } from "../metadata/client-quotas-image.ts";
 import { SampledRate, TokenBucket, type QuotaWindow } from "./rates.ts";
 
-/** A client, as quotas tell it from others. */
+/** The identity of a client for quota purposes. */
 export interface QuotaClient {
   readonly principal: string;
   readonly clientId: string | null;
 }
 
-/** The quota that holds for a client, with the meter that it shares with others under it. */
+/** The quota that applies to a client, and the meter shared by all clients under that quota. */
 interface Metered<Meter> {
   readonly perSecond: number;
   readonly meter: Meter;
 }
 
-/** The bound on clients whose quota is remembered, and on meters, for each kind of quota. */
+/** Maximum number of cached quota lookups, and of meters, for each kind of quota. */
 const CLIENTS_MAX = 10_000;
-/** Client ids count by their beginning, so that huge ones cannot fill the memory. */
+/** Client ids are truncated to this length, so that huge ids cannot exhaust memory. */
 const CLIENT_ID_LENGTH_MAX = 512;
 
 /** The client quotas of one node (KIP-13, KIP-55, KIP-124, KIP-599). Times are monotonic. */
 export class ClientQuotas {
-  /** False while no user and no client id has a quota: requests then need no measuring. */
+  /** False if no user or client id has a quota, in which case requests need not be measured. */
   isActive = false;
-  /** `connection_creation_rate` (KIP-612) by address or host name, and of all other addresses. */
+  /** `connection_creation_rate` (KIP-612) by address or host name. The default rate follows. */
   readonly connectionRates = new Map<string, number>();
   defaultConnectionRate: number | undefined;
   readonly window: QuotaWindow;
@@ -63,12 +63,15 @@ export class ClientQuotas {
     }
   }
 
-  /** Counts the bytes of a Produce request; returns the throttle time. */
+  /** Records the bytes of a Produce request and returns the throttle time. */
   produced(client: QuotaClient, bytes: number, nowMs: number): number {
     return charge(this.#produced.of(client), bytes, nowMs);
   }
 
-  /** Counts fetched bytes, unless it returns a throttle time: the response is then sent empty. */
+  /**
+   * Records fetched bytes and returns the throttle time. A throttled response is sent empty, so its
+   * bytes are not counted.
+   */
   fetched(client: QuotaClient, bytes: number, nowMs: number): number {
     const quota = this.#fetched.of(client);
     const throttleMs = charge(quota, bytes, nowMs);
@@ -76,25 +79,25 @@ export class ClientQuotas {
     return throttleMs;
   }
 
-  /** Counts fetched bytes that are sent even if the client is over its quota. */
+  /** Records fetched bytes that are sent even if the client is over its quota. */
   delivered(client: QuotaClient, bytes: number, nowMs: number): number {
     return charge(this.#fetched.of(client), bytes, nowMs);
   }
 
-  /** The most bytes that one Fetch can have without being throttled for ever. */
+  /** Returns the largest Fetch response that would not be throttled indefinitely. */
   fetchBytesMax(client: QuotaClient): number {
     const perSecond = this.#fetched.of(client)?.perSecond ?? Number.POSITIVE_INFINITY;
     const { sampleCount, sampleMs } = this.window;
     return Math.floor((perSecond * Math.max(1, sampleCount - 1) * sampleMs) / 1_000);
   }
 
-  /** Counts time of the event loop; returns the throttle time, which is one sample at most. */
+  /** Records event-loop time and returns the throttle time, which is capped at one sample. */
   worked(client: QuotaClient, busyMs: number, nowMs: number): number {
-    // 10 ms in each second are one percent.
+    // 10 ms per second is one percent.
     return Math.min(charge(this.#time.of(client), busyMs / 10, nowMs), this.window.sampleMs);
   }
 
-  /** Counts partitions that are created or deleted; returns how long the quota stays overdrawn. */
+  /** Records created or deleted partitions and returns the throttle time. */
   mutated(client: QuotaClient, partitionCount: number, nowMs: number): number {
     const quota = this.#mutations.of(client);
     return quota?.meter.take(partitionCount, { perSecond: quota.perSecond, nowMs }) ?? 0;
@@ -106,14 +109,14 @@ function charge(quota: Metered<SampledRate> | undefined, amount: number, nowMs: 
   return quota?.meter.throttleMs(quota.perSecond, nowMs) ?? 0;
 }
 
-/** The quotas of one key, and their meters. */
+/** The quotas for one quota key, such as `producer_byte_rate`, and their meters. */
 class QuotaKind<Meter> {
   readonly #key: string;
   readonly #newMeter: () => Meter;
   readonly #byClient = new Map<string, Metered<Meter> | null>();
-  /** The least recently looked up first. */
+  /** In least recently used order. */
   readonly #meters = new Map<string, Meter>();
-  /** undefined while no entity has a quota of this key. */
+  /** Undefined if no entity has a quota with this key. */
   #image: ClientQuotasImage | undefined;
 
   constructor(key: string, newMeter: () => Meter) {
@@ -141,14 +144,17 @@ class QuotaKind<Meter> {
     return found ?? undefined;
   }
 
-  /** Kafka's order: the user by name, by default (null), or not at all; within each the client. */
+  /**
+   * Finds a client's quota with Kafka's precedence: the named user, the default user (null), then
+   * no user. Within each, the client id is tried in the same order.
+   */
   #lookUp(image: ClientQuotasImage, who: { user: string; client: string }): Metered<Meter> | null {
     for (const user of [who.user, null, undefined]) {
       for (const client of [who.client, null, undefined]) {
         const entity = [...partOf("user", user), ...partOf("client-id", client)];
         const perSecond = image.get(entity, this.#key);
         if (perSecond === undefined) continue;
-        // A default quota holds for each user or client by itself.
+        // A default quota is metered separately for each user or client id.
         const sharedBy = [user !== undefined && who.user, client !== undefined && who.client];
         return { perSecond, meter: this.#meterOf(JSON.stringify(sharedBy)) };
       }

@@ -1,18 +1,19 @@
 import { TextDecoder } from "@naru/runtime";
 
 /**
- * The name of a certificate as Java's X500Principal prints it (RFC 2253), read from its DER:
+ * Formats a certificate's distinguished name as Java's X500Principal does (RFC 2253), by parsing
+ * the DER encoding:
  *
  *   Certificate  = SEQUENCE { SEQUENCE { [0] version?, serial, algorithm, issuer, validity, Name
  *   Name         = SEQUENCE OF SET OF SEQUENCE { OBJECT IDENTIFIER, value }
  *
- * Node's own text has another order, other escapes and other keywords.
+ * Node's own formatting differs in order, escaping and keywords.
  */
 
 interface DerValue {
   readonly tag: number;
   readonly content: Uint8Array;
-  /** With tag and length. */
+  /** The complete encoding, including the tag and length. */
   readonly whole: Uint8Array;
 }
 
@@ -40,7 +41,7 @@ const encodings: ReadonlyMap<number, string> = new Map([
 
 const VERSION_TAG = 0xa0;
 
-/** The subject of a certificate; throws when the bytes are not one. */
+/** Returns the subject of a DER certificate. Throws if the bytes are malformed. */
 export function subjectOf(certificate: Uint8Array): string {
   const fields = valuesIn(valueAt(valueAt(certificate, 0).content, 0).content);
   const subject = fields[fields[0]?.tag === VERSION_TAG ? 5 : 4];
@@ -48,7 +49,7 @@ export function subjectOf(certificate: Uint8Array): string {
   return distinguishedName(subject.whole);
 }
 
-/** The text of a DER-encoded name. */
+/** Formats a DER-encoded distinguished name. */
 export function distinguishedName(name: Uint8Array): string {
   return valuesIn(valueAt(name, 0).content)
     .map(({ content }) => valuesIn(content).map(attributeText).join("+"))
@@ -64,7 +65,7 @@ function attributeText({ content }: DerValue): string {
   if (keyword === undefined || encoding === undefined) {
     return `${keyword ?? oid}=#${Buffer.from(value.whole).toString("hex")}`;
   }
-  // Two different names must never give one text: nothing is replaced or dropped.
+  // Decode strictly, so that two different names never produce the same string.
   const text = new TextDecoder(encoding, { fatal: true, ignoreBOM: true }).decode(value.content);
   const escaped = text
     .replaceAll(/[,=+<>#;"\\]/g, "\\$&")
@@ -82,7 +83,7 @@ function oidText(bytes: Uint8Array): string {
     arcs.push(arc);
     arc = 0n;
   }
-  // The first number holds two arcs.
+  // The first number encodes two arcs.
   const [both = 0n, ...rest] = arcs;
   const first = both < 80n ? both / 40n : 2n;
   return [first, both - 40n * first, ...rest].join(".");

@@ -2,10 +2,10 @@ import { fullAccess, type Access } from "./access.ts";
 import { ClientQuotas } from "./client-quotas.ts";
 import type { QuotaWindow } from "./rates.ts";
 
-/** The principal of a connection that nobody has logged in on. */
+/** The principal of an unauthenticated connection. */
 export const ANONYMOUS = "User:ANONYMOUS";
 
-/** One change by an admin request. `before` is null for a new thing, `after` for a deleted one. */
+/** One change made by an admin request. `before` is null on creation, and `after` on deletion. */
 export interface AuditedChange {
   readonly what: string;
   readonly name: string;
@@ -20,20 +20,20 @@ export interface ChangeAuthor {
   readonly apiName: string;
 }
 
-/** The permissions, quotas and audit of one node, as its listeners and its controller use them. */
+/** A node's authorization, quotas and audit log, as used by its listeners and its controller. */
 export interface Guard {
   readonly hasAuthorizer: boolean;
   readonly hasAuditFile: boolean;
   readonly quotas: ClientQuotas;
   accessOf(principal: string, address: string): Access;
-  /** Writes changes to the audit file. Without that file `changes` is not iterated. */
+  /** Writes changes to the audit log. If there is no audit log, `changes` is not iterated. */
   changed(author: ChangeAuthor, changes: Iterable<AuditedChange>): void;
 }
 
-/** Kafka's default for all quotas. */
+/** Kafka's default window for all quotas. */
 export const defaultQuotaWindow: QuotaWindow = { sampleCount: 11, sampleMs: 1_000 };
 
-/** The guard of a node that checks nobody. */
+/** A guard that allows everything, for a node without an authorizer. */
 export const openGuard: Guard = {
   hasAuthorizer: false,
   hasAuditFile: false,

@@ -4,27 +4,27 @@ import { CLUSTER_NAME, type AclOperation } from "./acl-codes.ts";
 
 type CheckedType = keyof typeof authorizationErrors;
 
-/** A permission that an API asks for. `docs/reference/permissions.md` is written from these. */
+/** A permission that an API requires. `docs/reference/permissions.md` is generated from these. */
 export interface Need<Request> {
   readonly operation: AclOperation;
   readonly resourceType: CheckedType;
-  /** Names the resource of a whole request, which is then checked before its handler runs. */
+  /** Extracts the resource name from the request. If set, the check precedes the handler. */
   readonly nameIn?: (request: Request) => string;
-  /** When it is needed, where that is not always; for the documentation. */
+  /** For the documentation: the condition under which the permission is required. */
   readonly note?: string | undefined;
 }
 
-/** A permission on the cluster, without which the whole request is refused. */
+/** Requires a permission on the cluster. Without it, the whole request is rejected. */
 export function onCluster(operation: AclOperation): Need<unknown> {
   return { operation, resourceType: "CLUSTER", nameIn: () => CLUSTER_NAME };
 }
 
-/** A permission on the request's group, without which the whole request is refused. */
+/** Requires a permission on the request's group. Without it, the whole request is rejected. */
 export function onGroup(operation: AclOperation): Need<{ readonly groupId: string }> {
   return { operation, resourceType: "GROUP", nameIn: ({ groupId }) => groupId };
 }
 
-/** A permission on the request's transactional id, without which the whole request is refused. */
+/** Requires a permission on the transactional id. Without it, the whole request is rejected. */
 export function onTransactionalId(
   operation: AclOperation,
 ): Need<{ readonly transactionalId: string }> {
@@ -35,7 +35,7 @@ export function onTransactionalId(
   };
 }
 
-/** A permission that the handler checks itself: for each item, or on a condition. */
+/** Declares a permission that the handler checks itself, per item or conditionally. */
 export function inHandler(
   operation: AclOperation,
   resourceType: CheckedType,
@@ -44,7 +44,7 @@ export function inHandler(
   return { operation, resourceType, note };
 }
 
-/** The error for the first need of the whole request that its sender does not meet. */
+/** Returns the error for the first request-level permission that the caller lacks, if any. */
 export function unmetNeed<Request>(
   needs: readonly Need<Request>[],
   request: Request,

@@ -1,13 +1,14 @@
 import { RE2JS } from "re2js";
 
-/** The user's name for the name of a certificate; undefined when no rule matches. */
+/** Maps a certificate's distinguished name to a user name, or undefined if no rule matches. */
 export type PrincipalMapping = (distinguishedName: string) => string | undefined;
 
 const RULE = /\s*(?:DEFAULT|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,\s*|$)/gy;
 
 /**
- * Reads `ssl.principal.mapping.rules` (KIP-371): `RULE:pattern/replacement/[LU]` and `DEFAULT`, by
- * commas. Patterns have RE2's syntax and take linear time. Throws when a rule cannot be read.
+ * Parses `ssl.principal.mapping.rules` (KIP-371), a comma-separated list of
+ * `RULE:pattern/replacement/[LU]` and `DEFAULT`. Patterns use RE2 syntax and match in linear time.
+ * Throws if a rule is invalid.
  */
 export function principalMapping(text: string): PrincipalMapping {
   const found = [...text.matchAll(RULE)];
@@ -29,7 +30,8 @@ export function principalMapping(text: string): PrincipalMapping {
 }
 
 /**
- * Java's `replaceAll`, except that `$7` stays as it is where there is no such group, as in Kafka.
+ * Like Java's `replaceAll`, but keeps a reference such as `$7` literally if there is no such group,
+ * as Kafka does.
  */
 function replaceAll(name: string, pattern: RE2JS, replacement: string): string {
   const matcher = pattern.matcher(name);

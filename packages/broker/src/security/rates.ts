@@ -1,20 +1,20 @@
-/** The samples over which a quota is measured: `quota.window.num`, `quota.window.size.seconds`. */
+/** The sampling window of a quota: `quota.window.num` and `quota.window.size.seconds`. */
 export interface QuotaWindow {
   readonly sampleCount: number;
   readonly sampleMs: number;
 }
 
-/** A rate over the last samples, as Kafka measures it for quotas. Times are monotonic. */
+/** A rate over a window of recent samples, as in Kafka's quotas. Times are monotonic. */
 export class SampledRate {
   readonly #window: QuotaWindow;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly #samples: { readonly startMs: number; lastMs: number; sum: number }[] = [];
 
   constructor(window: QuotaWindow) {
     this.#window = window;
   }
 
-  /** Counts an amount. A negative one takes back what was counted just before. */
+  /** Records an amount. A negative amount reverts one that was just recorded. */
   record(amount: number, nowMs: number): void {
     const current = this.#samples.at(-1);
     if (current === undefined || nowMs - current.startMs >= this.#window.sampleMs) {
@@ -26,12 +26,12 @@ export class SampledRate {
     current.lastMs = nowMs;
   }
 
-  /** The pause after which the rate is down to `perSecond`; 0 when it is not above. */
+  /** Returns the delay that brings the rate down to `perSecond`, or 0 if it is within the limit. */
   throttleMs(perSecond: number, nowMs: number): number {
     this.#expire(nowMs);
     const { sampleCount, sampleMs } = this.#window;
     const elapsedMs = nowMs - (this.#samples[0]?.startMs ?? nowMs);
-    // A young rate counts as if the missing samples were empty, which allows a first burst.
+    // Missing samples count as empty, which allows an initial burst.
     const missingCount = Math.max(0, sampleCount - 1 - Math.floor(elapsedMs / sampleMs));
     const sum = this.#samples.reduce((total, sample) => total + sample.sum, 0);
     return asThrottleMs((sum / perSecond) * 1_000 - elapsedMs - missingCount * sampleMs);
@@ -43,7 +43,10 @@ export class SampledRate {
   }
 }
 
-/** The bucket of KIP-599: it fills at the quota's rate up to one window, and may be overdrawn. */
+/**
+ * The token bucket of KIP-599. It refills at the quota rate, holds at most one window's worth of
+ * tokens, and can go negative.
+ */
 export class TokenBucket {
   readonly #windowSeconds: number;
   #tokens = Number.POSITIVE_INFINITY;
@@ -53,7 +56,7 @@ export class TokenBucket {
     this.#windowSeconds = (sampleCount * sampleMs) / 1_000;
   }
 
-  /** Takes tokens, and returns the time until the bucket is no longer overdrawn. */
+  /** Takes tokens and returns the time until the balance is no longer negative. */
   take(count: number, { perSecond, nowMs }: { perSecond: number; nowMs: number }): number {
     const filled = this.#tokens + (perSecond * (nowMs - this.#lastMs)) / 1_000;
     this.#tokens = Math.min(filled, perSecond * this.#windowSeconds) - count;

@@ -5,7 +5,7 @@ import { sizeOf, type OffsetRange } from "./record-window.ts";
 const acknowledgeTypes = ["gap", "accept", "release", "reject", "renew"] as const;
 type AcknowledgeType = (typeof acknowledgeTypes)[number];
 
-/** A range as a request has it: with one type for all offsets, or one type per offset. */
+/** An acknowledgement batch from a request, with one type for all offsets or one per offset. */
 export interface AcknowledgementBatch extends OffsetRange {
   readonly acknowledgeTypes: readonly number[];
 }

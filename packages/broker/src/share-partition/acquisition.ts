@@ -1,8 +1,8 @@
 import { sizeOf, type OffsetRange, type RecordRun } from "./record-window.ts";
 
 /**
- * The most records that one fetch acquires from a partition, even inside one record batch. It keeps
- * the stored state of a window with alternating acknowledgements below the size limit of a record.
+ * Maximum records that one fetch acquires from a partition, even within one record batch. It keeps
+ * the stored state below the record size limit, even if acknowledgement types alternate.
  */
 const ACQUIRED_RECORDS_MAX = 20_000;
 
@@ -12,7 +12,7 @@ export interface LogRange extends OffsetRange {
   readonly isDeliverable: boolean;
 }
 
-/** How many records a member asks for. */
+/** The limits that a member's fetch request sets. */
 export interface AcquireLimits {
   readonly maxRecords: number;
   /** Acquired ranges are cut at the first batch boundary after this many records. */
@@ -35,7 +35,7 @@ export interface WindowLimits {
   readonly deliveryCountLimit: number;
 }
 
-/** Chooses the records that one fetch acquires, lowest offset first. It changes no state. */
+/** Chooses the records that one fetch acquires, lowest offset first, without changing any state. */
 export class Acquisition {
   readonly acquired: AcquiredRange[] = [];
   /** Available offsets that have no record to deliver. */

@@ -60,7 +60,7 @@ export class Archiver implements UnprocessedRecords {
     this.#options.onExhausted(sizeOf(range));
   }
 
-  /** Starts to write the dead letters that are due, unless earlier ones are still in progress. */
+  /** Starts writing pending dead letters, unless an earlier write is still in progress. */
   writeDeadLetters(state: SharePartitionState): void {
     const ranges = this.isBusy ? [] : state.archivingRanges();
     if (ranges.length > 0) void this.#write(state, ranges);

@@ -11,10 +11,10 @@ import { ShareRead } from "./share-read.ts";
 const READ_BYTES_MIN = 16_384;
 /** The estimate before the first read. */
 const INITIAL_BYTES_PER_RECORD = 2_048;
-/** Reads this much more than the estimate, because record sizes vary. */
+/** The factor by which a read exceeds the size estimate, because record sizes vary. */
 const READ_MARGIN = 1.25;
 
-/** What a ShareFetch request can still take. Deliveries from its partitions reduce it. */
+/** The remaining capacity of a ShareFetch request. Each partition's delivery reduces it. */
 export interface FetchBudget extends AcquireLimits {
   maxRecords: number;
   maxBytes: number;
@@ -27,7 +27,7 @@ export interface FetchBudget extends AcquireLimits {
 export interface Delivery {
   readonly acquired: readonly AcquiredRange[];
   readonly records: readonly Uint8Array[];
-  /** Holds the memory of `records`. */
+  /** Owns the buffers behind `records`. */
   readonly read: Pick<ReadResult, "release">;
 }
 
@@ -35,7 +35,7 @@ export interface Delivery {
 export interface QueuedFetch {
   readonly memberId: string;
   readonly budget: Readonly<FetchBudget>;
-  /** Returns whether records should be acquired now that so many bytes are available. */
+  /** Returns whether to acquire records now, given the number of bytes available. */
   accepts(availableBytes: number): boolean;
   deliver(delivery: Delivery): void;
   fail(error: ApiError): void;
@@ -123,12 +123,13 @@ export class FetchQueue {
     const wakeCount = this.#wakeCount;
     return () => {
       this.#coldRead = undefined;
-      // Starting over without a reason would repeat the read for a fetch that declined it.
+      // Restart from the head only after a wake-up. Otherwise a fetch that declined this read would
+      // repeat it.
       this.#serve(wakeCount === this.#wakeCount ? rest : undefined);
     };
   }
 
-  /** Reads about as much as can be acquired. Clients allow 50 MB for a few hundred records. */
+  /** Reads roughly what can be acquired, since clients allow 50 MB for a few hundred records. */
   #read(offsets: OffsetRange, budget: FetchBudget): ReadResult | Promise<ReadResult> {
     const estimate = (sizeOf(offsets) * this.#bytesPerRecord + this.#bytesPerBatch) * READ_MARGIN;
     const wantedBytes = Math.max(READ_BYTES_MIN, budget.minBytes, Math.ceil(estimate));
@@ -142,7 +143,7 @@ export class FetchQueue {
 
   #offer(fetch: QueuedFetch, result: ReadResult, { firstOffset }: OffsetRange): void {
     const { isEmpty, maxBytes } = fetch.budget;
-    // During a cold read, the fetch may have ended or received records of another partition.
+    // During a disk read, the fetch may have ended or received records from another partition.
     const isWanted = this.#fetches.has(fetch) && (isEmpty || result.bytes <= maxBytes);
     let delivery: Delivery | undefined;
     try {

@@ -135,7 +135,7 @@ export class RecordWindow {
 }
 
 function canMerge(left: RecordRun, right: RecordRun): boolean {
-  // The two final states differ only in the stored state.
+  // The two final states are equivalent in memory. Only the stored state distinguishes them.
   if (isFinal(left.state)) return isFinal(right.state);
   return (
     left.state === right.state &&

@@ -6,11 +6,13 @@ import type { Log } from "../log/log.ts";
 import { deliveryStates, sizeOf } from "./record-window.ts";
 
 /**
- * Returns the offset to restart at, if the stored state covers offsets that the log has lost, as
- * after an unclean election. New records get those offsets and would count as finished.
+ * Returns the offset to restart at if the stored state covers offsets that the log has lost, for
+ * example after an unclean election. New records reuse those offsets and would be treated as
+ * finished.
  *
  * The log may have grown again since. `before` has the epoch of the leader that stored the state,
- * and the state cannot extend past the end of that epoch. An initial state has no such leader.
+ * and valid state cannot extend past the end of that epoch. A newly initialized state has no such
+ * leader.
  */
 export function rewindOffset(
   log: Pick<Log, "logEndOffset" | "endOffsetForEpoch">,

@@ -193,7 +193,7 @@ const event = fc.record({
   outcome: fc.constantFrom("stored", "stored", "stored", "failed", "timed out"),
 });
 
-test("a share partition agrees with a model of single records, and finishes them all", () => {
+test("a share partition matches a per-offset model and eventually finishes every record", () => {
   const property = fc.property(fc.array(event, { maxLength: 150, size: "max" }), (events) => {
     const model = new Model();
     model.reload();

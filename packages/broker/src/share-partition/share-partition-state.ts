@@ -66,10 +66,10 @@ export interface MemberEvent {
   readonly nowMs: number;
 }
 
-/** Decides and observes the outcome of records that are not processed. */
+/** Callbacks for records that are rejected or reach the delivery limit. */
 export interface UnprocessedRecords {
   usesDeadLetters(): boolean;
-  /** Called without dead letters. It precedes the write, which may fail or never return. */
+  /** Called if dead letters are disabled. It precedes the state write, which may fail or hang. */
   onExhausted(range: OffsetRange): void;
 }
 
@@ -112,7 +112,7 @@ export class SharePartitionState {
     return this.#window.runs.reduce((ms, run) => Math.min(ms, expiryOf(run)), Infinity);
   }
 
-  /** Returns the offsets that contain the next available records. undefined if there are none. */
+  /** Returns the offset range of the next available records, or undefined if there are none. */
   nextRead(maxRecords: number): OffsetRange | undefined {
     const available = this.#available();
     if (available.length === 0) return undefined;
@@ -126,7 +126,7 @@ export class SharePartitionState {
     return { firstOffset: available[0]!.firstOffset, lastOffset };
   }
 
-  /** Locks available records of a part of the log, and archives offsets without a record. */
+  /** Locks available records in the given log ranges, and archives offsets that have no record. */
   acquire(log: readonly LogRange[], limits: AcquireLimits, event: MemberEvent): AcquiredRange[] {
     const window = this.#window;
     const { acquired, skipped } = new Acquisition(limits, {
@@ -186,7 +186,7 @@ export class SharePartitionState {
     this.expireLocks(-Infinity);
   }
 
-  /** Returns the records whose state `archiving` is stored, and which need dead letters now. */
+  /** Returns the records whose `archiving` state is durable, which are ready for dead letters. */
   archivingRanges(): ArchivingRange[] {
     return this.#window.runs
       .filter(({ state, pending }) => state === "archiving" && pending === undefined)
@@ -214,8 +214,8 @@ export class SharePartitionState {
   }
 
   /**
-   * Schedules a write if the lag of a stored summary differs from that of the loaded state. A write
-   * that timed out may have been applied, and the count of the next one then omitted its records.
+   * Schedules a write if the stored summary implies a different lag than the loaded state. This
+   * happens when a timed-out write was applied, and the next write's count omitted its records.
    */
   checkSummary({ startOffset, deliveryCompleteCount }: Omit<StateWrite, "stateBatches">): void {
     const finishedCount = this.#window.startOffset + this.#completeCount();
@@ -240,7 +240,8 @@ export class SharePartitionState {
       else if (run.state === "archiving") this.#changeNow(run, "archiving");
       else run.pending = undefined;
     }
-    // Records may have been archived without waiting. The start offset past them is stored again.
+    // Records may have been archived without waiting for the write, so store the start offset
+    // again.
     if (outcome === "failed") this.#unwritten ??= [];
     this.#window.compact();
   }
@@ -280,7 +281,7 @@ export class SharePartitionState {
     }
   }
 
-  /** The available runs, followed by the rest of the log if the window is not full. */
+  /** Returns the available runs, followed by the rest of the log if the window is not full. */
   #available(): RecordRun[] {
     const available = this.#window.runs.filter(({ state }) => state === "available");
     if (this.#freeCount() > 0) available.push(undelivered(this.#window.endOffset, Infinity));
@@ -302,7 +303,7 @@ export class SharePartitionState {
     return this.#giveUp(run, "exhausted");
   }
 
-  /** Returns the next state of unprocessed records that are not delivered again. */
+  /** Returns the next state of unprocessed records that will not be redelivered. */
   #giveUp(run: RecordRun, cause: DeadLetterCause): DeliveryState {
     run.cause = cause;
     if (this.#unprocessed?.usesDeadLetters() === true) return "archiving";

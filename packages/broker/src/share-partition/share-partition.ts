@@ -23,7 +23,7 @@ const notLeader: ApiError = { error: "NOT_LEADER_OR_FOLLOWER", message: null };
 /** The result of an operation that succeeded. */
 export const noError: ApiError = { error: "NONE", message: null };
 
-/** The share coordinator's errors that invalidate the loaded state, and what clients receive. */
+/** Maps share coordinator errors that invalidate the loaded state to the errors for clients. */
 const fatalErrors: Partial<Record<ErrorName, ErrorName>> = {
   FENCED_LEADER_EPOCH: "NOT_LEADER_OR_FOLLOWER",
   FENCED_STATE_EPOCH: "NOT_LEADER_OR_FOLLOWER",
@@ -50,7 +50,7 @@ interface SharePartitionOptions {
   onExhausted(count: number): void;
 }
 
-/** Loads, stores and times the state of one share partition, during one leader epoch. */
+/** Handles the loading, persistence and lock timers of one share partition for one leader epoch. */
 export class SharePartition implements PartitionWaiter {
   readonly key: SharePartitionKey;
   readonly partition: Partition;
@@ -60,7 +60,7 @@ export class SharePartition implements PartitionWaiter {
   readonly #options: SharePartitionOptions;
   readonly #leaderEpoch: number;
   readonly #archiver: Archiver;
-  /** The stored state before this leader's first read, which replaces the leader epoch in it. */
+  /** The stored summary from before this leader's first read, which overwrites its leader epoch. */
   #inherited: ShareStateSummary | undefined;
   #state: SharePartitionState | undefined;
   #stateEpoch = -1;
@@ -129,7 +129,7 @@ export class SharePartition implements PartitionWaiter {
     this.fetches.wake();
   }
 
-  /** Resolves once the acknowledgements are durable, or have failed together. */
+  /** Resolves once the acknowledgements are durable. They succeed or fail together. */
   acknowledge(memberId: string, ranges: readonly Acknowledgement[]): ApiError | Promise<ApiError> {
     if (this.#state === undefined) return notAcquired(ranges[0]!.firstOffset);
     const nowMs = this.#options.clock.monotonicMs();
@@ -181,7 +181,7 @@ export class SharePartition implements PartitionWaiter {
     return startOffset === undefined ? stored : this.#rewind({ ...stored, startOffset });
   }
 
-  /** A write cannot lower the start offset, so the state is initialized again. */
+  /** Reinitializes the state at a lower start offset, because a write cannot lower it. */
   async #rewind({ stateEpoch, startOffset }: StoredShareState): Promise<LoadedState> {
     const { persister, logger, groupId, partition } = this.#options;
     const initialized = await persister.initialize(this.key, { stateEpoch, startOffset });
@@ -201,7 +201,7 @@ export class SharePartition implements PartitionWaiter {
       (error: unknown) => this.unload({ error: this.partition.errorOf(error), message: null }),
     );
     if (startOffset === undefined) return stored;
-    // Stored at once. With `latest`, the next load would skip the records produced in between.
+    // Store it now. With `latest`, the next load would otherwise skip the records produced since.
     const initial = { startOffset, stateBatches: [], deliveryCompleteCount: 0 };
     const written = await this.#persist(initial, stored.stateEpoch);
     return written.error === "NONE" ? { ...stored, startOffset, isReset: true } : written;
@@ -210,7 +210,7 @@ export class SharePartition implements PartitionWaiter {
   #stateChanged(): void {
     this.#scheduleLockTimer();
     if (this.#state !== undefined) this.#archiver.writeDeadLetters(this.#state);
-    // After a failure, only an acknowledgement writes before the backoff has passed.
+    // During the backoff after a failure, only an acknowledgement triggers a write.
     if (this.#isWriting || (this.#retryTimer !== undefined && this.#waiting.length === 0)) return;
     const write = this.#state?.takeWrite();
     if (write !== undefined) void this.#write(this.#state!, write);
@@ -240,7 +240,7 @@ export class SharePartition implements PartitionWaiter {
     return this.#options.persister.write(this.key, update);
   }
 
-  /** While the coordinator is unavailable, fetches wait instead of failing. */
+  /** Handles a share coordinator error. If it is retriable, fetches wait instead of failing. */
   #failed(failure: ShareStateFailure): void {
     const isFatal = failure.error in fatalErrors || !this.#options.isInUse();
     if (isFatal) return this.unload(clientError(failure));

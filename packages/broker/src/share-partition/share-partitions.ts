@@ -20,8 +20,8 @@ interface SharePartitionsOptions {
 }
 
 /**
- * The share partitions that this broker leads: Kafka's SharePartitionManager. They stay loaded only
- * while their group has a session here, or while dead letters are written.
+ * The share partitions that this broker leads, like Kafka's SharePartitionManager. They stay loaded
+ * only while their group has a session on this broker or dead letters are being written.
  */
 export class SharePartitions {
   readonly sessions: ShareSessions;
@@ -73,7 +73,7 @@ export class SharePartitions {
     return created;
   }
 
-  /** Applies at least one acknowledgement now, and resolves when the result is durable. */
+  /** Applies a non-empty list of acknowledgements now, and resolves when the result is durable. */
   async acknowledge(
     { groupId, memberId }: ShareMember,
     partition: Partition,

@@ -15,7 +15,10 @@ import type { Partition } from "../partition/partition.ts";
 import type { LogRange } from "./acquisition.ts";
 import type { OffsetRange } from "./record-window.ts";
 
-/** A larger batch would block the event loop. Clients acknowledge its removed offsets as gaps. */
+/**
+ * Maximum decompressed size of a batch, to avoid blocking the event loop. A larger batch is not
+ * split at its records, and clients acknowledge its removed offsets as gaps.
+ */
 export const DECOMPRESSED_BYTES_MAX = 4 * 1024 * 1024;
 
 interface LocatedRange extends LogRange {
@@ -95,7 +98,10 @@ export class ShareRead {
   }
 }
 
-/** Returns undefined for an unreadable batch, so that no record of it is archived by mistake. */
+/**
+ * Splits a batch into records and gaps. Returns undefined if the batch is unreadable, so that none
+ * of its records is archived by mistake.
+ */
 function splitAtRecords(batch: RecordBatch): LogRange[] | undefined {
   if (!batch.crcIsValid) return undefined;
   const ranges: LogRange[] = [];

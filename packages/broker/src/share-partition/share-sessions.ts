@@ -22,7 +22,7 @@ export interface SessionPartition {
   lastError: ErrorName;
 }
 
-/** The state of one member on this broker. */
+/** A member's share session on this broker. */
 export interface ShareSession extends ShareMember {
   readonly connectionId: string;
   /** Keyed by `<topic id>:<index>`. */

@@ -8,7 +8,7 @@ import { utf8 } from "./sasl-exchange.ts";
 
 export type ScramKeys = Pick<ScramCredential, "salt" | "iterations" | "storedKey" | "serverKey">;
 
-/** What a client sees of a credential besides its salt's bytes. Java's tools make salts of text. */
+/** The credential parameters that a client can observe. Java's tools generate text salts. */
 interface Shape {
   readonly mechanism: number;
   readonly iterations: number;
@@ -22,8 +22,9 @@ const usualShape = { iterations: 4_096, saltBytes: 25, isText: true };
 const shapesByImage = new WeakMap<ScramCredentialsImage, readonly Shape[]>();
 
 /**
- * A credential for an unknown user, which no password fits. It is the same at each login and has
- * the shape of a real one, so the server's first message does not tell who exists.
+ * Returns a fake credential for an unknown user, which no password matches. It is deterministic and
+ * has the same parameters as a real credential, so the server-first message does not reveal whether
+ * the user exists.
  */
 export function decoyCredential(
   server: {
@@ -48,7 +49,9 @@ export function decoyCredential(
   return { salt, iterations, storedKey: key, serverKey: key };
 }
 
-/** Each shape once and sorted, so that one more user of a known shape changes no decoy. */
+/**
+ * Returns the distinct shapes, sorted, so that adding a user with a known shape changes no decoy.
+ */
 function shapesOf(credentials: ScramCredentialsImage): readonly Shape[] {
   const known = shapesByImage.get(credentials);
   if (known !== undefined) return known;

@@ -5,12 +5,12 @@ import {
   type SaslStep,
 } from "./sasl-exchange.ts";
 
-/** Resolves to the identity in a valid token, or to the reason why it is not valid. */
+/** Resolves to the identity in a valid token, or to the reason why the token is invalid. */
 export type VerifyToken = (token: string) => Promise<Identity | string>;
 
 const INVALID_TOKEN = '{"status":"invalid_token"}';
 
-/** OAUTHBEARER (RFC 7628): `n,[a=USER], ^A auth=Bearer TOKEN ^A ^A`. Extensions are not used. */
+/** Handles OAUTHBEARER (RFC 7628): `n,[a=USER], ^A auth=Bearer TOKEN ^A ^A`. Ignores extensions. */
 export function oauthBearerExchange(verify: VerifyToken): SaslExchange {
   return (message) => {
     const [header = "", ...pairs] = message.split("\u0001", 100);
@@ -25,7 +25,7 @@ export function oauthBearerExchange(verify: VerifyToken): SaslExchange {
 
 function stepOf(found: Identity | string, authorizationId: string): SaslStep {
   if (typeof found === "string") {
-    // RFC 7628 sends this text first without an error. Some clients take that for success.
+    // RFC 7628 sends this as a challenge before failing, but some clients mistake that for success.
     return { kind: "failure", message: INVALID_TOKEN, reason: found };
   }
   const isOther = authorizationId !== "" && authorizationId !== found.user;

@@ -6,12 +6,12 @@ import {
   type SaslFailure,
 } from "./sasl-exchange.ts";
 
-/** PLAIN (RFC 4616): `authorization id NUL user NUL password`, against passwords by user. */
+/** Handles PLAIN (RFC 4616), whose message is `authorization id NUL user NUL password`. */
 export function plainExchange(
   passwords: ReadonlyMap<string, string>,
   crypto: Crypto,
 ): SaslExchange {
-  // Digests are compared, so that the time does not tell a password's length.
+  // Compare digests, so that timing does not reveal a password's length.
   const digestOf = (password: string): Uint8Array => crypto.hash("sha256", utf8(password));
   const digests = new Map(Array.from(passwords, ([user, password]) => [user, digestOf(password)]));
   const ofNobody = digestOf("");

@@ -1,22 +1,22 @@
 import { TextEncoder } from "@naru/runtime";
 
-/** Whom a login has proven the client to be. */
+/** The identity of an authenticated client. */
 export interface Identity {
   readonly user: string;
-  /** The wall time at which its token expires, in milliseconds. */
+  /** The wall-clock time at which its token expires, in milliseconds. */
   readonly expiresAtMs?: number;
-  /** Whether the credential that it has logged in by was deleted since. */
+  /** Returns whether the credential that it authenticated with has since been deleted. */
   readonly isRevoked?: () => boolean;
 }
 
-/** A refused login. Neither text holds a secret. */
+/** A failed authentication. Neither `message` nor `reason` contains a secret. */
 export interface SaslFailure {
   readonly kind: "failure";
-  /** For the client; undefined for Kafka's sentence on invalid credentials. */
+  /** The message for the client. Undefined selects Kafka's message for invalid credentials. */
   readonly message?: string;
-  /** For the operator. */
+  /** The reason, for the broker's log. */
   readonly reason: string;
-  /** Whom the client said it is. */
+  /** The user name that the client claimed. */
   readonly user?: string;
 }
 
@@ -25,10 +25,10 @@ export type SaslStep =
   | { readonly kind: "success"; readonly reply: string; readonly identity: Identity }
   | SaslFailure;
 
-/** The server's side of a SASL mechanism: takes one message of the client. */
+/** One server-side step of a SASL mechanism, which processes one client message. */
 export type SaslExchange = (message: string) => SaslStep | Promise<SaslStep>;
 
-/** The failure of a client that asks to act as somebody else (CVE-2017-12610). */
+/** Returns the failure for a client that requests another authorization id (CVE-2017-12610). */
 export function otherAuthorizationId(user: string): SaslFailure {
   const message =
     "Authentication failed: Client requested an authorization id that is different from username";

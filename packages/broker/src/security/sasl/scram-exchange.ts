@@ -1,12 +1,12 @@
 /**
- * The server's side of SCRAM (RFC 5802), without channel binding.
+ * The server side of SCRAM (RFC 5802), without channel binding.
  *
  *   client  n,[a=USER],n=USER,r=NONCE
  *   server  r=NONCE+MORE,s=SALT,i=ITERATIONS
  *   client  c=biws,r=NONCE+MORE,p=PROOF
  *   server  v=SIGNATURE
  *
- * An unknown user goes through the same steps with a decoy, and fails where a wrong password does.
+ * An unknown user gets a decoy credential and fails at the same step as a wrong password.
  */
 import type { Crypto, Random } from "@naru/runtime";
 import {
@@ -28,28 +28,28 @@ export interface ScramServer {
   readonly crypto: Crypto;
   readonly random: Pick<Random, "bytes">;
   readonly credentials: () => ScramCredentialsImage;
-  /** A secret of this node, from which the salts of unknown users are made. */
+  /** A secret of this node, from which the decoy credentials of unknown users are derived. */
   readonly decoyKey: () => Uint8Array;
 }
 
-/** What the first two messages have settled. */
+/** The state after the client-first and server-first messages. */
 interface Begun {
   readonly user: string;
   readonly header: string;
   readonly nonces: readonly string[];
   readonly credential: ScramKeys;
-  /** The beginning of the text that both sides sign. */
+  /** The start of the AuthMessage that both sides sign. */
   readonly talk: string;
 }
 
 const CLIENT_FIRST = /^(n,(?:a=([^,]+))?,)(n=([^,]+),r=([\x21-\x2b\x2d-\x7e]+)(?:,.*)?)$/s;
 const CLIENT_FINAL = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s;
-/** The first message is kept until the second one comes. */
+/** Limits memory use, because the client-first message is retained until the final one arrives. */
 const MESSAGE_LENGTH_MAX = 4_096;
 const NONCE_BYTES = 24;
 const malformed: SaslFailure = { kind: "failure", reason: "a malformed message" };
 
-/** Takes the client's first message. */
+/** Returns a SCRAM exchange that expects the client-first message. */
 export function scramExchange(server: ScramServer): SaslExchange {
   return (message) => {
     const first = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FIRST.exec(message);
@@ -60,13 +60,13 @@ export function scramExchange(server: ScramServer): SaslExchange {
     if ((authorizationId ?? name) !== name) return otherAuthorizationId(user);
     if (message.includes(",tokenauth=true"))
       return { kind: "failure", reason: "delegation tokens are not served", user };
-    // Made for known users, too, so that both take the same time.
+    // Computed for known users too, so that timing does not reveal whether a user exists.
     const decoy = decoyCredential(server, user);
     const credential = server.credentials().get(user, server.mechanism) ?? decoy;
     const nonce =
       clientNonce + Buffer.from(server.random.bytes(new Uint8Array(NONCE_BYTES))).toString("hex");
     const reply = `r=${nonce},s=${base64(credential.salt)},i=${credential.iterations}`;
-    // librdkafka before 2.6.1 puts its own nonce before the whole one. Ours is in both, whole.
+    // librdkafka before 2.6.1 prepends its own nonce again. Both forms contain the server's nonce.
     const nonces = [nonce, clientNonce + nonce];
     const begun = { user, header, nonces, credential, talk: `${bare},${reply}` };
     return { kind: "challenge", reply, next: (last) => finish(server, begun, last) };
@@ -86,7 +86,7 @@ function finish(server: ScramServer, begun: Begun, message: string): SaslStep {
   const talk = utf8(`${begun.talk},${withoutProof}`);
   const signature = crypto.hmac(digest, credential.storedKey, talk);
   const clientKey = Buffer.from(proof, "base64").map((byte, at) => byte ^ (signature[at] ?? 0));
-  // Looked up again: the password may have been changed since the first message.
+  // Look the credential up again, because the password may have changed since the first message.
   const { storedKey } = server.credentials().get(user, mechanism) ?? credential;
   const isProven = crypto.isEqual(crypto.hash(digest, clientKey), storedKey);
   const isRevoked = (): boolean => !server.credentials().has(user, mechanism);

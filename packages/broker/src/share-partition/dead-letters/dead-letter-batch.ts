@@ -4,10 +4,10 @@ import type { ArchivingRange, DeadLetterCause } from "../record-window.ts";
 import { DECOMPRESSED_BYTES_MAX } from "../share-read.ts";
 import { SourceRecords } from "./source-records.ts";
 
-/** Only a batch with a single record is larger. */
+/** Maximum size of a dead-letter batch, unless it has a single record. */
 const BATCH_BYTES_MAX = 1024 * 1024;
 
-/** Apache Kafka's texts for the header `__dlq.errors.message`. */
+/** Apache Kafka's values for the `__dlq.errors.message` header. */
 const messages = {
   rejected: "Offset rejected by client.",
   exhausted: "Offset delivery count exceeded the threshold.",
@@ -27,7 +27,7 @@ interface BatchSettings {
   readonly maxMessageBytes: number;
 }
 
-/** The dead letters of the first records of a source. */
+/** A batch of dead letters for the first records of a source. */
 export interface DeadLetterBatch {
   readonly bytes: Uint8Array;
   readonly count: number;

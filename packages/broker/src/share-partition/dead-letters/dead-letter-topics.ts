@@ -2,7 +2,7 @@
 export interface DeadLetterFailure {
   /** `records`: the topic rejected the batch, and may accept other records. */
   readonly kind: "retriable" | "permanent" | "records";
-  /** Complete sentences, for the broker's log. */
+  /** The message for the broker's log, in complete sentences. */
   readonly message: string;
 }
 

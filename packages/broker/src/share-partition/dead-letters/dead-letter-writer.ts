@@ -67,7 +67,7 @@ export class DeadLetterWriter {
     return false;
   }
 
-  /** Writes dead letters in offset order. After "cancelled", some records are not finished. */
+  /** Writes dead letters in offset order. If it returns "cancelled", some remain unwritten. */
   async write(write: DeadLetterWrite): Promise<"finished" | "cancelled"> {
     let { ranges } = write;
     let recordsMax = Infinity;
@@ -137,12 +137,12 @@ export class DeadLetterWriter {
   }
 }
 
-/** A failure of the topic, unlike that of one record, also applies to the remaining records. */
+/** Returns the last offset that an attempt settles. A topic-level failure settles all of them. */
 function lastFinishedOffset({ batch, failure }: Attempt): number {
   return failure === undefined || failure.kind === "records" ? batch!.lastOffset : Infinity;
 }
 
-/** Returns the parts of sorted ranges up to an offset, and after it. */
+/** Splits sorted ranges into the part up to and including an offset, and the rest. */
 function splitAfter(
   ranges: readonly ArchivingRange[],
   offset: number,

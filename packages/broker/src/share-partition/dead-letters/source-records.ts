@@ -7,12 +7,12 @@ const READ_BYTES = 256 * 1024;
 /** The part of a record that a dead letter copies. */
 export type KeyAndValue = Pick<RecordToWrite, "key" | "value">;
 
-/** Reads the records of ascending offsets. It holds one read and one decompressed batch. */
+/** Reads records at ascending offsets. Holds at most one read result and one decompressed batch. */
 export class SourceRecords {
   readonly #partition: Pick<Partition, "read" | "endFor">;
   readonly #decompressedBytesMax: number;
   #read: ReadResult | undefined;
-  /** The remaining batches of the read, last first. */
+  /** The remaining batches of the current read, in reverse order. */
   #batches: RecordBatch[] = [];
   /** undefined before the first batch is opened, and null if that batch is unreadable. */
   #reader: RecordReader | null | undefined;
@@ -22,7 +22,7 @@ export class SourceRecords {
     this.#decompressedBytesMax = decompressedBytesMax;
   }
 
-  /** Returns views that are valid until the next call, or undefined without a record. */
+  /** Returns views that are valid until the next call, or undefined if there is no such record. */
   async at(offset: number): Promise<KeyAndValue | undefined> {
     try {
       while ((this.#batches.at(-1)?.lastOffset ?? Infinity) < offset) {
