@@ -4,8 +4,8 @@
  *   leader epoch      fences a former leader that has not yet seen the leader change
  *   partition epoch   increases with every change. A request based on older state is rejected, so
  *                     that two in-flight changes cannot overwrite each other
- *   broker epoch      identifies a replica's incarnation. A broker that restarted and lost data must
- *                     not join the ISR based on the progress of its previous incarnation
+ *   broker epoch      identifies a replica's incarnation. A broker that restarted and lost data
+ *                     must not join the ISR based on its previous incarnation's progress
  *
  * A replica on a fenced or shutting-down broker cannot join the ISR, because it could not become
  * leader. The response contains the new partition state, so the leader does not have to wait for
