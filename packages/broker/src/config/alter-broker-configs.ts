@@ -11,7 +11,7 @@ import {
 } from "./alter-configs.ts";
 import { resolveBrokerConfig } from "./broker-config.ts";
 import { brokerConfigTable } from "./broker-configs.ts";
-import { brokenChecks, foreignCordons } from "./config-checks.ts";
+import { failedChecks, cordonedDirsError } from "./config-checks.ts";
 import { listenerConfigBase, type BrokerConfigLayers, type ConfigTexts } from "./config-layers.ts";
 import { isListenerKey, isLoginKey, isStoreKey } from "./listener-config.ts";
 
@@ -50,7 +50,7 @@ export function wrongCordons(
 ): ApiError | undefined {
   const { name, value = null } = updates.find((each) => each.name === "cordoned.log.dirs") ?? {};
   if (name === undefined || value === null) return undefined;
-  const message = foreignCordons(
+  const message = cordonedDirsError(
     resolveBrokerConfig({ ...layers, broker: new Map([[name, value]]) }),
   );
   return message === undefined ? undefined : { error: "INVALID_REQUEST", message };
@@ -69,7 +69,7 @@ export function alterBrokerConfigs(
         ? `Config value ${operation.toLowerCase()} is not allowed for config key: ${name}`
         : `Unknown config name: ${name}`,
   });
-  return checked(layers, scope, changed);
+  return validateChanges(layers, scope, changed);
 }
 
 /**
@@ -81,10 +81,10 @@ export function replaceBrokerConfigs(
   scope: BrokerConfigScope,
   entries: readonly ConfigUpdate[],
 ): AlterResult {
-  return checked(layers, scope, replaceAll(entries));
+  return validateChanges(layers, scope, replaceAll(entries));
 }
 
-function checked(
+function validateChanges(
   layers: BrokerConfigLayers,
   scope: BrokerConfigScope,
   changed: ChangedConfigs,
@@ -93,17 +93,17 @@ function checked(
   const updates = updatesBetween(layers[scope], changed.configs);
   const names = [...changed.configs.keys()];
   const message =
-    notAllowed(names, scope) ??
-    firstWrongValue(changed.configs) ??
-    firstNewlyBroken(layers, scope, changed.configs);
+    scopeError(names, scope) ??
+    firstInvalidValue(changed.configs) ??
+    firstNewViolation(layers, scope, changed.configs);
   if (message !== undefined) return { error: "INVALID_REQUEST", message };
-  const refusal = updates.map(refused).find((found) => found !== undefined);
+  const refusal = updates.map(unsupportedError).find((found) => found !== undefined);
   if (refusal !== undefined) return { error: "INVALID_CONFIG", message: refusal };
   return { updates, notes: updates.flatMap(notesOn) };
 }
 
 /** Checks, in Kafka's order, that each key can be updated dynamically in this scope. */
-function notAllowed(names: readonly string[], scope: BrokerConfigScope): string | undefined {
+function scopeError(names: readonly string[], scope: BrokerConfigScope): string | undefined {
   const fixed = names.filter((name) => brokerConfigTable.has(name) && !isDynamic(name));
   if (fixed.length > 0) return `Cannot update these configs dynamically: [${fixed.join(", ")}]`;
   const security = names.filter(isStoreKey);
@@ -136,7 +136,7 @@ function definitionOf(name: string): ConfigDefinition | undefined {
   return brokerConfigTable.get(name) ?? brokerConfigTable.get(listenerConfigBase(name) ?? "");
 }
 
-function firstWrongValue(configs: ConfigTexts): string | undefined {
+function firstInvalidValue(configs: ConfigTexts): string | undefined {
   for (const [name, text] of configs) {
     const definition = definitionOf(name);
     const problem = definition && parseConfigValue(name, definition, text).problem;
@@ -146,29 +146,29 @@ function firstWrongValue(configs: ConfigTexts): string | undefined {
 }
 
 /** Returns the first cross-key check that this change violates. Ignores existing violations. */
-function firstNewlyBroken(
+function firstNewViolation(
   layers: BrokerConfigLayers,
   scope: BrokerConfigScope,
   configs: ConfigTexts,
 ): string | undefined {
   const after = resolveBrokerConfig({ ...layers, [scope]: configs });
-  const before = brokenChecks(resolveBrokerConfig(layers), { dynamic: true });
+  const before = failedChecks(resolveBrokerConfig(layers), { dynamic: true });
   const known = new Set(before.map(({ problem }) => problem));
-  return brokenChecks(after, { dynamic: true }).find(({ problem }) => !known.has(problem))?.problem;
+  return failedChecks(after, { dynamic: true }).find(({ problem }) => !known.has(problem))?.problem;
 }
 
-function refused({ name, value }: ConfigUpdate): string | undefined {
+function unsupportedError({ name, value }: ConfigUpdate): string | undefined {
   const definition = definitionOf(name);
   if (value === null || definition === undefined) return undefined;
   const parsed = parseConfigValue(name, definition, value);
   return (
-    fixedKey(name, definition) ??
+    staticOnlyError(name, definition) ??
     (parsed.problem === undefined ? notServed(name, definition, parsed.text) : undefined)
   );
 }
 
 /** Returns an error message if the key is dynamic in Kafka but cannot be changed in Naru. */
-function fixedKey(name: string, definition: ConfigDefinition): string | undefined {
+function staticOnlyError(name: string, definition: ConfigDefinition): string | undefined {
   const base = listenerConfigBase(name) ?? name;
   const applies = definition.state !== "does-not-apply";
   if (applies && base !== name && !isListenerKey(base))

@@ -49,7 +49,7 @@ export function applyChanges(
     readonly notAList: (name: string, operation: "APPEND" | "SUBTRACT") => string;
   },
 ): ChangedConfigs {
-  const refusal = wrongRequest(changes);
+  const refusal = requestError(changes);
   if (refusal !== undefined) return refusal;
   const configs = new Map(current);
   for (const { name, operation, value } of changes) {
@@ -83,7 +83,7 @@ function overlongValue(configs: ConfigTexts): ApiError | undefined {
 /** Builds the configuration for AlterConfigs, whose entries replace all existing values. */
 export function replaceAll(entries: readonly ConfigUpdate[]): ChangedConfigs {
   const changes = entries.map(({ name, value }) => ({ name, value, operation: "SET" as const }));
-  const refusal = wrongRequest(changes);
+  const refusal = requestError(changes);
   if (refusal !== undefined) return refusal;
   return { configs: new Map(entries.map(({ name, value }) => [name, value ?? ""])) };
 }
@@ -98,7 +98,7 @@ export function updatesBetween(before: ConfigTexts, after: ConfigTexts): ConfigU
   ];
 }
 
-function wrongRequest(changes: readonly ConfigChange[]): ApiError | undefined {
+function requestError(changes: readonly ConfigChange[]): ApiError | undefined {
   if (new Set(changes.map(({ name }) => name)).size < changes.length) {
     return { error: "INVALID_REQUEST", message: "Error due to duplicate config keys" };
   }

@@ -30,7 +30,7 @@ export function alterGroupConfigs(
     notAList: (name, operation) =>
       `Can't ${operation} to key ${name} because its type is not LIST.`,
   });
-  return checked(group, changed);
+  return validateChanges(group, changed);
 }
 
 /** Applies AlterConfigs to a group. Keys that the request omits revert to the broker defaults. */
@@ -38,10 +38,10 @@ export function replaceGroupConfigs(
   group: ConfiguredGroup,
   entries: readonly ConfigUpdate[],
 ): AlterResult {
-  return checked(group, replaceAll(entries));
+  return validateChanges(group, replaceAll(entries));
 }
 
-function checked(
+function validateChanges(
   { groupId, current, layers }: ConfiguredGroup,
   changed: ChangedConfigs,
 ): AlterResult {
@@ -50,7 +50,7 @@ function checked(
     return { error: "INVALID_REQUEST", message: "Default group resources are not allowed." };
   }
   const updates = updatesBetween(current, changed.configs);
-  const message = wrongConfigs(changed.configs, layers) ?? refusedKey(updates);
+  const message = configsError(changed.configs, layers) ?? unsupportedKeyError(updates);
   return message === undefined ? { updates, notes: [] } : { error: "INVALID_CONFIG", message };
 }
 
@@ -58,7 +58,7 @@ function checked(
  * Validates the configuration in Kafka's order and with Kafka's messages: names, values, bounds,
  * then cross-key checks.
  */
-function wrongConfigs(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {
+function configsError(configs: ConfigTexts, layers: BrokerConfigLayers): string | undefined {
   const unknown = [...configs.keys()].find((name) => !groupConfigTable.has(name));
   if (unknown !== undefined) return `Unknown group config name: ${unknown}`;
   for (const [name, definition] of groupConfigTable) {
@@ -107,7 +107,7 @@ function outOfBounds(configs: ConfigTexts, layers: BrokerConfigLayers): string |
  * Rejects updates that set an unsupported key. A data directory written by Apache Kafka may already
  * contain such keys, so existing values are not checked.
  */
-function refusedKey(updates: readonly ConfigUpdate[]): string | undefined {
+function unsupportedKeyError(updates: readonly ConfigUpdate[]): string | undefined {
   for (const { name, value } of updates) {
     const definition = groupConfigTable.get(name);
     if (value !== null && definition?.state === "not-yet") {

@@ -11,39 +11,39 @@ import type { ConfigTexts } from "./config-layers.ts";
 import { topicConfigTable, validateTopicConfigs } from "./validate-topic-configs.ts";
 
 /**
- * Applies IncrementalAlterConfigs to a topic. `wrongName` is the error message if the topic name is
+ * Applies IncrementalAlterConfigs to a topic. `nameError` is the error message if the topic name is
  * invalid.
  */
 export function alterTopicConfigs(
   current: ConfigTexts,
   changes: readonly ConfigChange[],
-  wrongName?: string,
+  nameError?: string,
 ): AlterResult {
   const changed = applyChanges(current, changes, {
     definitionOf: (name) => topicConfigTable.get(name),
     notAList: (name, operation) =>
       `Can't ${operation} to key ${name} because its type is not LIST.`,
   });
-  return checked(current, changed, wrongName);
+  return validateChanges(current, changed, nameError);
 }
 
 /** Applies AlterConfigs to a topic. Keys that the request omits revert to their defaults. */
 export function replaceTopicConfigs(
   current: ConfigTexts,
   entries: readonly ConfigUpdate[],
-  wrongName?: string,
+  nameError?: string,
 ): AlterResult {
-  return checked(current, replaceAll(entries), wrongName);
+  return validateChanges(current, replaceAll(entries), nameError);
 }
 
-function checked(
+function validateChanges(
   current: ConfigTexts,
   changed: ChangedConfigs,
-  wrongName: string | undefined,
+  nameError: string | undefined,
 ): AlterResult {
   if (changed.error !== undefined) return changed;
   // Kafka validates the topic name after the request's structure and before the values.
-  if (wrongName !== undefined) return { error: "INVALID_TOPIC_EXCEPTION", message: wrongName };
+  if (nameError !== undefined) return { error: "INVALID_TOPIC_EXCEPTION", message: nameError };
   const updates = updatesBetween(current, changed.configs);
   const names = updates.map(({ name }) => name);
   const message = validateTopicConfigs(changed.configs, names)[0];

@@ -11,7 +11,7 @@ import { isLoopbackHost } from "./listeners.ts";
 interface ConfigCheck {
   readonly keys: readonly [BrokerConfigKey, ...BrokerConfigKey[]];
   /** Returns the error message, which matches Kafka's if Kafka has the rule, or undefined. */
-  readonly broken: (config: BrokerConfig) => string | undefined;
+  readonly problemOf: (config: BrokerConfig) => string | undefined;
 }
 
 /** Advice for a controller whose configuration lists voters other than itself. */
@@ -26,38 +26,38 @@ const noPerIp =
 const generalChecks: readonly ConfigCheck[] = [
   {
     keys: ["log.roll.ms"],
-    broken: ({ logRollMs }) =>
+    problemOf: ({ logRollMs }) =>
       logRollMs < 1 ? "log.roll.ms must be greater than or equal to 1" : undefined,
   },
   {
     keys: ["log.roll.jitter.ms"],
-    broken: ({ logRollJitterMs }) =>
+    problemOf: ({ logRollJitterMs }) =>
       logRollJitterMs < 0 ? "log.roll.jitter.ms must be greater than or equal to 0" : undefined,
   },
   {
     keys: ["log.retention.ms", "log.retention.minutes", "log.retention.hours"],
-    broken: ({ logRetentionMs }) =>
+    problemOf: ({ logRetentionMs }) =>
       logRetentionMs === 0
         ? "log.retention.ms must be unlimited (-1) or, greater than or equal to 1"
         : undefined,
   },
   {
     keys: ["max.connections.per.ip"],
-    broken: ({ maxConnectionsPerIp, maxConnectionsPerIpOverrides }) =>
+    problemOf: ({ maxConnectionsPerIp, maxConnectionsPerIpOverrides }) =>
       maxConnectionsPerIp === 0 && maxConnectionsPerIpOverrides === ""
         ? `${noPerIp} property is set.`
         : undefined,
   },
   {
     keys: ["max.connections.per.ip.overrides"],
-    broken: ({ maxConnectionsPerIpOverrides: text }) =>
+    problemOf: ({ maxConnectionsPerIpOverrides: text }) =>
       parseConnectionOverrides(text) === undefined
         ? `max.connections.per.ip.overrides: found '${text}', expected address:count,address:count.`
         : undefined,
   },
   {
     keys: ["queued.max.request.bytes", "socket.request.max.bytes"],
-    broken: ({ queuedMaxRequestBytes, socketRequestMaxBytes }) =>
+    problemOf: ({ queuedMaxRequestBytes, socketRequestMaxBytes }) =>
       queuedMaxRequestBytes > 0 && queuedMaxRequestBytes < socketRequestMaxBytes
         ? "queued.max.request.bytes must be larger or equal to socket.request.max.bytes"
         : undefined,
@@ -73,7 +73,7 @@ const groupChecks: readonly ConfigCheck[] = [
       const keys = [`group.${key}`, ...boundKeys[key]] as const;
       return {
         keys,
-        broken: (config) =>
+        problemOf: (config) =>
           outOfBounds(keys, [
             numberOf(config, keys[0]),
             numberOf(config, keys[1]),
@@ -83,14 +83,14 @@ const groupChecks: readonly ConfigCheck[] = [
     }),
   {
     keys: ["group.consumer.heartbeat.interval.ms", "group.consumer.session.timeout.ms"],
-    broken: ({ groupConsumerHeartbeatIntervalMs, groupConsumerSessionTimeoutMs }) =>
+    problemOf: ({ groupConsumerHeartbeatIntervalMs, groupConsumerSessionTimeoutMs }) =>
       groupConsumerHeartbeatIntervalMs >= groupConsumerSessionTimeoutMs
         ? "group.consumer.heartbeat.interval.ms must be less than group.consumer.session.timeout.ms"
         : undefined,
   },
   {
     keys: ["group.coordinator.rebalance.protocols"],
-    broken: ({ groupCoordinatorRebalanceProtocols: protocols }) =>
+    problemOf: ({ groupCoordinatorRebalanceProtocols: protocols }) =>
       protocols.includes("classic")
         ? undefined
         : "Disabling the 'classic' protocol is not supported.",
@@ -111,17 +111,17 @@ function outOfBounds(
 }
 
 /** Checks that run only at startup, mostly for setups that Kafka allows but Naru does not. */
-const servedChecks: readonly ConfigCheck[] = [
+const startupChecks: readonly ConfigCheck[] = [
   {
     keys: ["naru.scram.initial.users"],
-    broken: ({ naruScramInitialUsers: text }) =>
+    problemOf: ({ naruScramInitialUsers: text }) =>
       parseInitialUsers(text) === undefined
         ? 'naru.scram.initial.users: expected names and passwords as JSON, such as {"alice":"password"}.'
         : undefined,
   },
   {
     keys: ["controller.quorum.bootstrap.servers", "process.roles"],
-    broken: (config) =>
+    problemOf: (config) =>
       hasRemoteController(config) &&
       config.controllerQuorumBootstrapServers.length + config.controllerQuorumVoters.length === 0
         ? "process.roles is broker, so controller.quorum.bootstrap.servers must be set to the addresses of the controllers."
@@ -129,7 +129,7 @@ const servedChecks: readonly ConfigCheck[] = [
   },
   {
     keys: ["log.dirs", "log.dir"],
-    broken: ({ logDirs }) =>
+    problemOf: ({ logDirs }) =>
       logDirs.length > 1
         ? `log.dirs: found ${logDirs.length} directories (${logDirs.join(", ")}), expected one. ` +
           "Multiple log directories are not supported yet. Add a new broker to the cluster and " +
@@ -138,40 +138,40 @@ const servedChecks: readonly ConfigCheck[] = [
   },
   {
     keys: ["naru.cluster.id"],
-    broken: ({ naruClusterId: id }) =>
+    problemOf: ({ naruClusterId: id }) =>
       id === null || /^[\w+/=.-]{1,255}$/.test(id)
         ? undefined
         : `naru.cluster.id: found '${id}', expected an ID such as 'naru kafka-storage random-uuid' prints.`,
   },
-  { keys: ["metadata.log.dir"], broken: separateMetadataLog },
-  { keys: ["cordoned.log.dirs"], broken: foreignCordons },
-  { keys: ["listeners", "controller.listener.names"], broken: missingControllerListener },
-  { keys: ["controller.quorum.voters"], broken: foreignVoters },
-  { keys: ["controller.quorum.bootstrap.servers"], broken: foreignBootstrapServers },
+  { keys: ["metadata.log.dir"], problemOf: separateMetadataLog },
+  { keys: ["cordoned.log.dirs"], problemOf: cordonedDirsError },
+  { keys: ["listeners", "controller.listener.names"], problemOf: missingControllerListener },
+  { keys: ["controller.quorum.voters"], problemOf: votersError },
+  { keys: ["controller.quorum.bootstrap.servers"], problemOf: bootstrapServersError },
 ];
 
 /** A failed check and the keys that it involves. */
-export interface BrokenCheck {
+export interface FailedCheck {
   readonly keys: readonly BrokerConfigKey[];
   readonly problem: string;
 }
 
 /** Returns all cross-key checks that the configuration fails. */
-export function brokenChecks(
+export function failedChecks(
   config: BrokerConfig,
   { dynamic }: { readonly dynamic: boolean },
-): BrokenCheck[] {
+): FailedCheck[] {
   // Static-only keys were already checked at startup.
   const always = [...generalChecks, ...groupChecks];
-  const checks = dynamic ? always : [...always, ...servedChecks];
-  return checks.flatMap(({ keys, broken }) => {
-    const problem = broken(config);
+  const checks = dynamic ? always : [...always, ...startupChecks];
+  return checks.flatMap(({ keys, problemOf }) => {
+    const problem = problemOf(config);
     return problem === undefined ? [] : [{ keys, problem }];
   });
 }
 
 /** Validates `cordoned.log.dirs`. Only the broker that owns the directories can run this check. */
-export function foreignCordons({ cordonedLogDirs, logDirs }: BrokerConfig): string | undefined {
+export function cordonedDirsError({ cordonedLogDirs, logDirs }: BrokerConfig): string | undefined {
   const missing = cordonedLogDirs.filter((path) => !logDirs.includes(path));
   if (missing.length === 0 || cordonedLogDirs.join() === "*") return undefined;
   return (
@@ -204,7 +204,7 @@ function missingControllerListener(config: BrokerConfig): string | undefined {
   return `listeners: a combined node needs a controller listener with a fixed port, such as ${name}://:9093.`;
 }
 
-function foreignVoters(config: BrokerConfig): string | undefined {
+function votersError(config: BrokerConfig): string | undefined {
   const key = "controller.quorum.voters";
   const { controllerQuorumVoters: voters, nodeId } = config;
   const malformed = voters.find((voter) => !/^\d+@.+:\d+$/.test(voter));
@@ -224,7 +224,7 @@ function foreignVoters(config: BrokerConfig): string | undefined {
   );
 }
 
-function foreignBootstrapServers(config: BrokerConfig): string | undefined {
+function bootstrapServersError(config: BrokerConfig): string | undefined {
   const key = "controller.quorum.bootstrap.servers";
   const { controllerQuorumBootstrapServers: servers } = config;
   const malformed = servers.find((server) => !/^.+:\d+$/.test(server));

@@ -39,13 +39,13 @@ export function listenerOverrides(
   mechanism?: string,
 ): Partial<BrokerConfig> {
   const prefix = `listener.name.${listenerName.toLowerCase()}.`;
-  const own = valuesBehind(prefix, layers);
+  const own = valuesWithPrefix(prefix, layers);
   return mechanism === undefined
     ? own
-    : { ...own, ...valuesBehind(`${prefix}${mechanism.toLowerCase()}.`, layers) };
+    : { ...own, ...valuesWithPrefix(`${prefix}${mechanism.toLowerCase()}.`, layers) };
 }
 
-function valuesBehind(prefix: string, layers: BrokerConfigLayers): Partial<BrokerConfig> {
+function valuesWithPrefix(prefix: string, layers: BrokerConfigLayers): Partial<BrokerConfig> {
   const values: Record<string, unknown> = {};
   for (const layer of [layers.fixed, layers.clusterDefault, layers.broker]) {
     for (const [name, text] of layer) {

@@ -70,10 +70,10 @@ export function resolveListeners(
   const isController = (endpoint: Endpoint): boolean =>
     controllerNames.includes(endpoint.listenerName);
   const listeners = all.filter((endpoint) => !isController(endpoint));
-  const told = config.advertisedListeners
+  const allAdvertised = config.advertisedListeners
     ? readEndpoints("advertised.listeners", config.advertisedListeners, reader)
     : all;
-  const advertised = told.filter((endpoint) => !isController(endpoint));
+  const advertised = allAdvertised.filter((endpoint) => !isController(endpoint));
   const controllerListeners = all.filter(isController);
   const [first] = controllerListeners;
   checkRoles(config.processRoles, { listeners, controllerListeners }, problems);
@@ -84,7 +84,8 @@ export function resolveListeners(
     listeners,
     advertised,
     controllerListeners,
-    advertisedController: told.find((each) => each.listenerName === first?.listenerName) ?? first,
+    advertisedController:
+      allAdvertised.find((each) => each.listenerName === first?.listenerName) ?? first,
     protocols,
     interBrokerListenerName: isBroker ? interBrokerName(config, advertised, problems) : "",
   };

@@ -14,7 +14,7 @@ import {
   KAFKA_CONTROLLER_KEY,
   quorumConfigOf,
 } from "./combined-node.ts";
-import { brokenChecks } from "./config-checks.ts";
+import { failedChecks } from "./config-checks.ts";
 import { emptyLayers, listenerConfigBase, type BrokerConfigLayers } from "./config-layers.ts";
 import { isListenerKey } from "./listener-config.ts";
 import { resolveListeners, type BrokerListeners, type ListenerProblem } from "./listeners.ts";
@@ -37,7 +37,7 @@ type Finding = SettingFinding & { readonly unknown?: ConfigProblem };
 export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBrokerConfig {
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   const isCombined = isCombinedNode(quorumConfigOf((key) => byKey.get(key)?.value));
-  const findings = [...byKey.values()].map((entry) => judge(entry, { isCombined }));
+  const findings = [...byKey.values()].map((entry) => validateEntry(entry, { isCombined }));
   const problems = findings.flatMap(({ problem }) => problem ?? []);
   const notes = findings.flatMap(({ note }) => note ?? []);
 
@@ -52,8 +52,8 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   };
 
   for (const { keys, problem } of [
-    ...clashes(given),
-    ...brokenChecks(config, { dynamic: false }),
+    ...conflicts(given),
+    ...failedChecks(config, { dynamic: false }),
   ]) {
     blame(keys, problem);
   }
@@ -98,16 +98,19 @@ function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<strin
 }
 
 /** Validates one setting in isolation. */
-function judge(entry: ConfigEntry, { isCombined }: { readonly isCombined: boolean }): Finding {
+function validateEntry(
+  entry: ConfigEntry,
+  { isCombined }: { readonly isCombined: boolean },
+): Finding {
   const definition = brokerConfigTable.get(entry.key);
   const isKnown = definition !== undefined && !definition.dynamicOnly;
-  if (!isKnown) return judgeOther(entry);
+  if (!isKnown) return validateOtherEntry(entry);
   const isPassedOn = isCombined && KAFKA_CONTROLLER_KEY.test(entry.key);
   return judgeSetting(entry, isPassedOn ? { ...definition, state: "has-effect" } : definition);
 }
 
 /** Validates a key that is not a static broker key: either listener-prefixed or unknown. */
-function judgeOther(entry: ConfigEntry): Finding {
+function validateOtherEntry(entry: ConfigEntry): Finding {
   const { key, source } = entry;
   const base = listenerConfigBase(key);
   const definition = base === undefined ? undefined : brokerConfigTable.get(base);
@@ -120,17 +123,17 @@ function judgeOther(entry: ConfigEntry): Finding {
       unknown: { key, source, problem: `${found}.${hint}` },
     };
   }
-  const isServed = isListenerKey(base ?? "") || definition.state === "does-not-apply";
-  if (isServed && key === key.toLowerCase()) return judgeSetting(entry, definition);
+  const isSupported = isListenerKey(base ?? "") || definition.state === "does-not-apply";
+  if (isSupported && key === key.toLowerCase()) return judgeSetting(entry, definition);
   // Kafka silently ignores an upper-case prefix, which can leave the listener unprotected.
-  const problem = isServed
+  const problem = isSupported
     ? `${key}: found capitals, expected ${key.toLowerCase()}.`
     : `Configuration ${key} cannot be set for one listener. Set ${base} for all of them.`;
   return { problem: { key, source, problem } };
 }
 
 /** Returns errors for keys that are mutually exclusive or must have the same value. */
-function clashes(fixed: ReadonlyMap<string, string>): { keys: string[]; problem: string }[] {
+function conflicts(fixed: ReadonlyMap<string, string>): { keys: string[]; problem: string }[] {
   const found: { keys: string[]; problem: string }[] = [];
   const [nodeId, brokerId] = [fixed.get("node.id"), fixed.get("broker.id")];
   if (nodeId !== undefined && brokerId !== undefined && nodeId !== brokerId) {

@@ -98,14 +98,20 @@ export function validateTopicConfigs(
       continue;
     }
     if (definition.type === "long") numbers.set(key, BigInt(parsed.text));
-    const refusal = isChanged.has(key) ? refused(key, definition, parsed.text) : undefined;
-    if (refusal !== undefined) notYet.push(refusal);
+    const unsupported = isChanged.has(key)
+      ? unsupportedError(key, definition, parsed.text)
+      : undefined;
+    if (unsupported !== undefined) notYet.push(unsupported);
   }
   const conflict = compactionLagConflict(numbers);
   return conflict === undefined ? [...errors, ...notYet] : [...errors, conflict, ...notYet];
 }
 
-function refused(key: string, definition: ConfigDefinition, text: string): string | undefined {
+function unsupportedError(
+  key: string,
+  definition: ConfigDefinition,
+  text: string,
+): string | undefined {
   if (key === "remote.storage.enable" && text === "true") {
     // The message of a Kafka broker without remote storage.
     return "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage.";

@@ -42,7 +42,7 @@ export function alterClientQuotas(
     const isRepeated =
       outcomes.has(name) || new Set(change.ops.map(({ key }) => key)).size < change.ops.length;
     const outcome = isRepeated
-      ? refused(`Ignoring duplicate entity ClientQuotaEntity(entries={${name}})`)
+      ? invalidRequest(`Ignoring duplicate entity ClientQuotaEntity(entries={${name}})`)
       : changesOf(view, entity, change.ops);
     if ("error" in outcome) {
       outcomes.set(name, { entity, error: outcome });
@@ -74,7 +74,7 @@ function nameOf(entity: QuotaEntity): string {
   return entity.map(({ entityType, entityName }) => `${entityType}=${entityName}`).join(", ");
 }
 
-function refused(message: string): ApiError {
+function invalidRequest(message: string): ApiError {
   return { error: "INVALID_REQUEST", message };
 }
 
@@ -83,14 +83,14 @@ function changesOf(
   entity: QuotaEntity,
   changes: EntityChange["ops"],
 ): ApiError | MetadataRecordDraft[] {
-  const fault = faultIn(entity);
-  if (fault !== undefined) return refused(fault);
+  const invalidEntity = entityProblem(entity);
+  if (invalidEntity !== undefined) return invalidRequest(invalidEntity);
   const isAddress = entity[0]?.entityType === "ip";
   const records: MetadataRecordDraft[] = [];
   for (const { key, value, remove } of changes) {
     const before = image.clientQuotas.get(entity, key);
-    const problem = remove ? undefined : faultInValue(isAddress, key, value);
-    if (problem !== undefined) return refused(problem);
+    const problem = remove ? undefined : valueProblem(isAddress, key, value);
+    if (problem !== undefined) return invalidRequest(problem);
     if (remove ? before === undefined : Object.is(before, value)) continue;
     const record = { entity, key, value: remove ? 0 : value, remove };
     records.push(draftRecord("ClientQuotaRecord", 0, record));
@@ -98,7 +98,7 @@ function changesOf(
   return records;
 }
 
-function faultIn(entity: QuotaEntity): string | undefined {
+function entityProblem(entity: QuotaEntity): string | undefined {
   if (entity.length === 0) return "Invalid empty client quota entity";
   for (const { entityType, entityName } of entity) {
     if (!["user", "client-id", "ip"].includes(entityType)) {
@@ -117,7 +117,7 @@ function faultIn(entity: QuotaEntity): string | undefined {
     : `${entityName} is not a valid IP or resolvable host.`;
 }
 
-function faultInValue(isAddress: boolean, key: string, value: number): string | undefined {
+function valueProblem(isAddress: boolean, key: string, value: number): string | undefined {
   const type = (isAddress ? addressQuotas : clientQuotas).get(key);
   if (type === undefined) return `Invalid configuration key ${key}`;
   if (value <= 0) return `Quota ${key} must be greater than 0`;

@@ -59,8 +59,8 @@ const twice: ApiError = {
 };
 
 function deleted({ image }: ControllerView, { name, mechanism }: Deletion): Outcome {
-  const fault = faultIn(name, mechanism);
-  if (fault !== undefined) return fault;
+  const invalid = credentialError(name, mechanism);
+  if (invalid !== undefined) return invalid;
   if (!image.scramCredentials.has(name, mechanism)) {
     const message = "Attempt to delete a user credential that does not exist";
     return { error: "RESOURCE_NOT_FOUND", message };
@@ -70,8 +70,8 @@ function deleted({ image }: ControllerView, { name, mechanism }: Deletion): Outc
 
 function upserted(crypto: Crypto, upsertion: Upsertion): Outcome {
   const { name, mechanism, iterations, saltedPassword } = upsertion;
-  const fault = faultIn(name, mechanism);
-  if (fault !== undefined) return fault;
+  const invalid = credentialError(name, mechanism);
+  if (invalid !== undefined) return invalid;
   if (iterations < ITERATIONS_MIN) return unacceptable("Too few iterations");
   if (iterations > ITERATIONS_MAX) return unacceptable("Too many iterations");
   if (saltedPassword.length === 0) return unacceptable("The salted password is empty");
@@ -98,7 +98,7 @@ export function scramCredentialRecord(
   });
 }
 
-function faultIn(user: string, mechanism: number): ApiError | undefined {
+function credentialError(user: string, mechanism: number): ApiError | undefined {
   if (user === "") return unacceptable("Username must not be empty");
   return scramDigests.has(mechanism) ? undefined : unknownMechanism;
 }

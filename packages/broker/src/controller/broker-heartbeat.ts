@@ -62,9 +62,9 @@ export function brokerHeartbeat(
   assert(allowed.includes(state), `broker ${brokerId} cannot go from ${state} to ${next}`);
   const records = next === state ? [] : recordsFor(view, brokerId, next);
   records.push(...cordonRecords(image, broker, request.cordonedLogDirs));
-  sessions.heardOf(brokerId, { metadataOffset: currentMetadataOffset, nowMs });
+  sessions.recordHeartbeat(brokerId, { metadataOffset: currentMetadataOffset, nowMs });
   if (next === "CONTROLLED_SHUTDOWN") {
-    sessions.leaving(brokerId, view.nextOffset + records.length - 1);
+    sessions.beginControlledShutdown(brokerId, view.nextOffset + records.length - 1);
   }
   return { records, response: response("NONE", next, isCaughtUp) };
 }
@@ -108,7 +108,7 @@ function nextOfUnfenced(
   state: BrokerState,
 ): BrokerState {
   if (state === "CONTROLLED_SHUTDOWN") {
-    const mayStop = !hasLeaderships(image, brokerId) && sessions.mayLeave(image, brokerId);
+    const mayStop = !hasLeaderships(image, brokerId) && sessions.canShutDown(image, brokerId);
     return mayStop ? "SHUTDOWN_NOW" : "CONTROLLED_SHUTDOWN";
   }
   if (wantFence) return wantShutDown ? "SHUTDOWN_NOW" : "FENCED";

@@ -57,7 +57,10 @@ export class BrokerSessions {
     });
   }
 
-  heardOf(id: number, { metadataOffset, nowMs }: { metadataOffset: number; nowMs: number }): void {
+  recordHeartbeat(
+    id: number,
+    { metadataOffset, nowMs }: { metadataOffset: number; nowMs: number },
+  ): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
     session.lastContactMs = nowMs;
@@ -102,7 +105,7 @@ export class BrokerSessions {
     return session !== undefined && !fenced && session.lastContactMs + this.#timeoutMs >= nowMs;
   }
 
-  leaving(id: number, offset: number): void {
+  beginControlledShutdown(id: number, offset: number): void {
     const session = this.#sessions.get(id);
     if (session !== undefined && session.controlledShutdownOffset < 0) {
       session.controlledShutdownOffset = offset;
@@ -113,7 +116,7 @@ export class BrokerSessions {
    * Returns whether all other active brokers have replayed the records that moved this broker's
    * leaderships.
    */
-  mayLeave(image: MetadataImage, id: number): boolean {
+  canShutDown(image: MetadataImage, id: number): boolean {
     const from = this.#sessions.get(id)?.controlledShutdownOffset ?? -1;
     for (const [other, session] of this.#sessions) {
       const broker = image.brokers.get(other);

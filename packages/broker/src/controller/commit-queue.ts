@@ -141,9 +141,9 @@ export class CommitQueue {
       try {
         const outcome = values.length === 0 ? "committed" : await this.#options.log.append(values);
         if (outcome === "committed") this.#publish(group);
-        else this.#refuse(group);
+        else this.#rollBack(group);
       } catch (error) {
-        this.#break(group, error);
+        this.#failPermanently(group, error);
       }
     }
     this.#isWriting = false;
@@ -161,7 +161,7 @@ export class CommitQueue {
   }
 
   /** Fails a group and all later operations, which were computed from its changes. */
-  #refuse(group: readonly Pending[]): void {
+  #rollBack(group: readonly Pending[]): void {
     this.#replay = new MetadataReplay(this.#committed);
     this.#nextOffset = this.#options.log.endOffset;
     for (const pending of [...group, ...this.#queue.splice(0)]) {
@@ -178,7 +178,7 @@ export class CommitQueue {
     return this.#queue.splice(0, count);
   }
 
-  #break(group: readonly Pending[], error: unknown): void {
+  #failPermanently(group: readonly Pending[], error: unknown): void {
     this.#broken = error;
     for (const pending of [...group, ...this.#queue.splice(0)]) pending.broken(error);
     this.#options.broken(error);

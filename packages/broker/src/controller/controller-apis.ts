@@ -17,7 +17,7 @@ import { deleteTopics } from "./delete-topics.ts";
 import {
   describeQuorum,
   listPartitionReassignments,
-  refuseVoterChange,
+  rejectVoterChange,
 } from "./describe-quorum.ts";
 import { electLeaders } from "./elect-leaders.ts";
 import { reassignPartitions } from "./reassign-partitions.ts";
@@ -238,13 +238,13 @@ const controllerApis: { readonly [Name in keyof Calls]: ApiOf<Calls[Name]> } = {
   },
   addRaftVoter: {
     needs: [onCluster("ALTER")],
-    rule: refuseVoterChange,
+    rule: rejectVoterChange,
     notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
     isPublished: false,
   },
   removeRaftVoter: {
     needs: [onCluster("ALTER")],
-    rule: refuseVoterChange,
+    rule: rejectVoterChange,
     notCommitted: (_, failure) => ({ ...THROTTLE, ...failure }),
     isPublished: false,
   },

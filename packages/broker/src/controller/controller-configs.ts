@@ -33,7 +33,7 @@ import { configRefusal } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { layersOf } from "./controller-step.ts";
 import { invalidTopicName } from "./topic-names.ts";
-import { cordonRefusal } from "./cordons.ts";
+import { cordonedDirsError } from "./cordons.ts";
 
 /** One resource of a request, with a function that computes the result of its changes. */
 interface ResourceChange {
@@ -136,18 +136,19 @@ function alterResource(
     const current = image.configs.of(type, name);
     return alter.group({ groupId: name, current, layers: layersOf(view) });
   }
-  if (type !== configResourceTypes.BROKER) return typeRefusal(type);
+  if (type !== configResourceTypes.BROKER) return resourceTypeError(type);
   // Use the named broker's dynamic configuration. It may not be the controller's own node.
   const layers = { ...layersOf(view), broker: image.configs.of(type, name) };
   const result = alter.broker(layers, name === "" ? "clusterDefault" : "broker");
   if (result.error !== undefined) return result;
-  const refusal = minIsrRefusal(view, name, result.updates) ?? cordonRefusal(image, result.updates);
+  const refusal =
+    minIsrError(view, name, result.updates) ?? cordonedDirsError(image, result.updates);
   if (refusal !== undefined) return refusal;
   if (name === "" || image.brokers.has(Number(name))) return result;
   return { error: "BROKER_ID_NOT_REGISTERED", message: `No broker with id ${name} found.` };
 }
 
-function typeRefusal(type: number): ApiError {
+function resourceTypeError(type: number): ApiError {
   const message =
     type === configResourceTypes.CLIENT_METRICS
       ? "Client metrics are not supported yet."
@@ -159,7 +160,7 @@ function typeRefusal(type: number): ApiError {
  * With ELR enabled, the controller and all leaders must use the same min.insync.replicas (KIP-966),
  * so it cannot be set per broker or removed from the cluster-wide defaults.
  */
-function minIsrRefusal(
+function minIsrError(
   { image }: ControllerView,
   broker: string,
   updates: readonly { readonly name: string; readonly value: string | null }[],

@@ -24,7 +24,7 @@ interface ItemResult {
   readonly errorMessage?: string | null;
 }
 
-function said(what: string, result: ItemResult): string {
+function resultLine(what: string, result: ItemResult): string {
   const message = result.errorMessage ? `: ${result.errorMessage}` : "";
   return `${what} <- ${errorByCode(result.errorCode)}${message}`;
 }
@@ -72,7 +72,7 @@ const alterIsr: Command = (rig, [name = "", index], options) => {
     (view) => alterPartition(view, { brokerId: leader, brokerEpoch, topics }),
     (response) =>
       response.topics.flatMap(({ partitions }) =>
-        partitions.map((result) => said(`${name}-${index}`, result)),
+        partitions.map((result) => resultLine(`${name}-${index}`, result)),
       ),
   );
 };
@@ -126,7 +126,7 @@ const commands: Record<string, Command> = {
         response.topics.map((topic) =>
           topic.errorCode === 0
             ? `${topic.name} <- ${topic.numPartitions} partitions, factor ${topic.replicationFactor}`
-            : said(topic.name, topic),
+            : resultLine(topic.name, topic),
         ),
     );
   },
@@ -137,14 +137,14 @@ const commands: Record<string, Command> = {
     return run(
       rig,
       (view) => createPartitions(view, request),
-      (response) => response.results.map((result) => said(result.name, result)),
+      (response) => response.results.map((result) => resultLine(result.name, result)),
     );
   },
   delete: (rig, names) =>
     run(
       rig,
       (view) => deleteTopics(view, { topicNames: [...names], timeoutMs: 0 }),
-      (response) => response.responses.map((result) => said(result.name ?? "?", result)),
+      (response) => response.responses.map((result) => resultLine(result.name ?? "?", result)),
     ),
   isr: alterIsr,
   config: (rig, [type, name = ""], options) => {
@@ -158,7 +158,7 @@ const commands: Record<string, Command> = {
     return run(
       rig,
       (view) => incrementalAlterConfigs(view, { resources: [resource], validateOnly: false }),
-      (response) => response.responses.map((result) => said(`${type} ${name}`, result)),
+      (response) => response.responses.map((result) => resultLine(`${type} ${name}`, result)),
     );
   },
   feature: (rig, words, options) => {
@@ -175,14 +175,14 @@ const commands: Record<string, Command> = {
     return run(
       rig,
       (view) => updateFeatures(view, { featureUpdates, validateOnly }),
-      (response) => [said(levels.map(([name]) => name).join(" "), response)],
+      (response) => [resultLine(levels.map(([name]) => name).join(" "), response)],
     );
   },
   unregister: (rig, [id]) =>
     run(
       rig,
       (view) => unregisterBroker(view, { brokerId: Number(id) }),
-      (response) => [said(`b${id}`, response)],
+      (response) => [resultLine(`b${id}`, response)],
     ),
   show: (rig, [name = ""]) =>
     [...(rig.image.topics.byName(name)?.partitions ?? [])].map(([index, partition]) => {

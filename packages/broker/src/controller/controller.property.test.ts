@@ -91,7 +91,7 @@ function administer(rig: ControllerRig, operation: Operation): void {
 }
 
 /** Returns the contents of an image as comparable data. */
-function told(image: MetadataImage): unknown {
+function contentsOf(image: MetadataImage): unknown {
   return [...recordsOf(image)].map((record) => [record.type, record.version, record.record]);
 }
 
@@ -111,7 +111,7 @@ test("replaying any prefix of the log reproduces the image at that offset", () =
         offset += values.length;
         const records = values.map((value) => decodeMetadataRecord(value));
         replay.batch(records, { lastOffset: offset - 1, epoch: 1 });
-        assert.deepEqual(told(replay.image), told(image));
+        assert.deepEqual(contentsOf(replay.image), contentsOf(image));
       }
     }),
     { numRuns: 60 },
@@ -127,7 +127,7 @@ test("an image is unchanged by a round trip through a snapshot", () => {
         decodeMetadataRecord(encodeMetadataRecord(record)),
       );
       replay.batch(records, { lastOffset: image.offset, epoch: image.epoch });
-      assert.deepEqual(told(replay.image), told(image));
+      assert.deepEqual(contentsOf(replay.image), contentsOf(image));
     }),
   );
 });

@@ -21,7 +21,7 @@ export function cordonRecords(
 }
 
 /** Returns Kafka's error if `cordoned.log.dirs` is set and metadata.version is too low for it. */
-export function cordonRefusal(
+export function cordonedDirsError(
   { features }: MetadataImage,
   updates: readonly { readonly name: string; readonly value: string | null }[],
 ): { readonly error: "INVALID_CONFIG"; readonly message: string } | undefined {

@@ -61,8 +61,10 @@ export function createTopics(
   const repeated = repeatedIn(request.topics.map((topic) => topic.name));
   const { caller } = view;
   const once = request.topics.filter((topic) => !repeated.has(topic.name));
-  const refused = new Set(once.filter(({ name }) => !mayOnClusterOrTopic(caller, "CREATE", name)));
-  const single = once.filter((topic) => !refused.has(topic));
+  const unauthorized = new Set(
+    once.filter(({ name }) => !mayOnClusterOrTopic(caller, "CREATE", name)),
+  );
+  const single = once.filter((topic) => !unauthorized.has(topic));
   const partitions = single.reduce((sum, topic) => sum + partitionCount(view, topic), 0);
   const records: MetadataRecordDraft[] = [];
   const accepted: Accepted = { records, names: new Map(), descriptions: new Map() };
@@ -82,7 +84,7 @@ export function createTopics(
   for (const name of repeated) {
     topics.push(failed(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." }));
   }
-  for (const { name } of refused) {
+  for (const { name } of unauthorized) {
     topics.push(
       failed(name, { error: "TOPIC_AUTHORIZATION_FAILED", message: "Authorization failed." }),
     );
@@ -129,7 +131,7 @@ function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | un
   const message =
     withoutValue.length > 0
       ? `Null value not supported for topic configs: ${withoutValue.map((config) => config.name).join(",")}`
-      : validateTopicConfigs(configsOf(topic), valuesToServe(topic))[0];
+      : validateTopicConfigs(configsOf(topic), keysToCheckForSupport(topic))[0];
   return message === undefined ? undefined : { error: "INVALID_CONFIG", message };
 }
 
@@ -153,7 +155,7 @@ function caseCollision(
  * internal topics, which Kafka sets on `__transaction_state`. It has no effect there, because
  * coordinators never compress their records.
  */
-function valuesToServe({ name, configs }: TopicDraft): string[] {
+function keysToCheckForSupport({ name, configs }: TopicDraft): string[] {
   const asOthers = configs.filter(
     (config) =>
       !(

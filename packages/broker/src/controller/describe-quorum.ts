@@ -95,7 +95,7 @@ function unknownPartition(partitionIndex: number): QuorumPartition {
 }
 
 /** Rejects AddRaftVoter and RemoveRaftVoter with the error code of a static Kafka quorum. */
-export function refuseVoterChange(): ControllerStep<AddRaftVoterResponse> {
+export function rejectVoterChange(): ControllerStep<AddRaftVoterResponse> {
   const errorMessage =
     "Naru's built-in controller is the only voter of its quorum. To add or remove voters, " +
     "move the cluster to Apache Kafka's controllers with 'naru quorum start --from DIR'.";

@@ -125,14 +125,14 @@ suite("the embedded controller", () => {
     const world = await started(2);
     await up(world);
     await world.sim.run(create(world.controller, "early"));
-    const told: string[] = [];
+    const events: string[] = [];
     world.controller.subscribe((delta: MetadataDelta) => {
-      told.push(...delta.topics.created.map((topic) => topic.name));
+      events.push(...delta.topics.created.map((topic) => topic.name));
     });
-    assert.deepEqual(told, ["early"]);
-    const answered = create(world.controller, "late").then(() => told.push("answered"));
+    assert.deepEqual(events, ["early"]);
+    const answered = create(world.controller, "late").then(() => events.push("answered"));
     await world.sim.run(answered);
-    assert.deepEqual(told, ["early", "late", "answered"]);
+    assert.deepEqual(events, ["early", "late", "answered"]);
   });
 
   test("fences a broker after the session timeout without a heartbeat, and not earlier", async () => {

@@ -19,7 +19,11 @@ import { ControllerCaller } from "./controller-caller.ts";
 import type { ControllerChannel, RequestOrigin } from "./controller-channel.ts";
 import type { ControllerLog } from "./controller-log.ts";
 import type { ControllerConfig, ControllerView, SingleVoter } from "./controller-step.ts";
-import { electWhereDue, PeriodicElections, type ElectionIntervals } from "./periodic-elections.ts";
+import {
+  runPeriodicElections,
+  PeriodicElections,
+  type ElectionIntervals,
+} from "./periodic-elections.ts";
 import { minIsrRecords } from "./update-features.ts";
 
 export interface EmbeddedControllerOptions {
@@ -85,7 +89,9 @@ export class EmbeddedController implements ControllerChannel {
     });
     this.#elections = new PeriodicElections(runtime.clock, options.elections, (type) =>
       // A log failure has already been reported through `onFailure`.
-      this.#commits.commit(electWhereDue(this.#view(), type), () => false).catch(() => false),
+      this.#commits
+        .commit(runPeriodicElections(this.#view(), type), () => false)
+        .catch(() => false),
     );
     this.#armExpiry();
     this.#armSnapshots();

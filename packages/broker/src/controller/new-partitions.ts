@@ -40,7 +40,7 @@ export function automaticAssignment(
 
 const MANUAL = "The manual partition assignment includes";
 
-function refused(message: string): ApiError {
+function invalidAssignment(message: string): ApiError {
   return { error: "INVALID_REPLICA_ASSIGNMENT", message };
 }
 
@@ -49,14 +49,14 @@ export function manualReplicasError(
   image: MetadataImage,
   replicas: readonly number[],
 ): ApiError | undefined {
-  if (replicas.length === 0) return refused(`${MANUAL} an empty replica list.`);
+  if (replicas.length === 0) return invalidAssignment(`${MANUAL} an empty replica list.`);
   const sorted = replicas.toSorted((a, b) => a - b);
   for (const [index, id] of sorted.entries()) {
     if (!image.brokers.has(id)) {
-      return refused(`${MANUAL} broker ${id}, but no such broker is registered.`);
+      return invalidAssignment(`${MANUAL} broker ${id}, but no such broker is registered.`);
     }
     if (index > 0 && sorted[index - 1] === id) {
-      return refused(`${MANUAL} the broker ${id} more than once.`);
+      return invalidAssignment(`${MANUAL} the broker ${id} more than once.`);
     }
   }
   return undefined;
@@ -72,13 +72,13 @@ export function manualAssignmentError(
   if (error !== undefined) return error;
   const expected = at.replicationFactor ?? replicas.length;
   if (replicas.length !== expected) {
-    return refused(
+    return invalidAssignment(
       `${MANUAL} a partition with ${replicas.length} replica(s), but this is not consistent with ` +
         `previous partitions, which have ${expected} replica(s).`,
     );
   }
   if (hasActive(image, replicas)) return undefined;
-  return refused(
+  return invalidAssignment(
     "All brokers specified in the manual partition assignment for partition " +
       `${at.partition} are fenced or in controlled shutdown.`,
   );

@@ -24,7 +24,7 @@ import { draftRecord, type MetadataRecordDraft } from "../metadata/metadata-reco
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import { NO_LEADER, NO_LEADER_CHANGE, recoveryStateNumber } from "../metadata/partition-image.ts";
 import type { LeaderRecoveryState } from "../metadata/partition-image.ts";
-import { whenComplete, type Placement } from "./reassignment.ts";
+import { maybeCompleteReassignment, type Placement } from "./reassignment.ts";
 
 /** The target state of a partition. */
 export interface PartitionTarget {
@@ -56,7 +56,7 @@ export function partitionChange(
   target: PartitionTarget,
   rules: ElectionRules,
 ): Change | undefined {
-  const { next, isr: wantedIsr } = afterMove(partition, target, rules);
+  const { next, isr: wantedIsr } = afterReassignment(partition, target, rules);
   const elected = afterElection(next, { ...target, isr: wantedIsr }, rules);
   const { isr, elr, leader, isUnclean } = elected;
   const change = placementChange(partition, next);
@@ -76,12 +76,16 @@ export function partitionChange(
 /**
  * Applies the target assignment and completes the reassignment if possible, before the election.
  */
-function afterMove(
+function afterReassignment(
   partition: PartitionImage,
   target: PartitionTarget,
   { minIsr }: ElectionRules,
 ): { readonly next: PartitionImage; readonly isr: readonly number[] } {
-  const { placement, isr } = whenComplete(target.placement ?? partition, target.isr, minIsr);
+  const { placement, isr } = maybeCompleteReassignment(
+    target.placement ?? partition,
+    target.isr,
+    minIsr,
+  );
   return { next: { ...partition, ...placement }, isr };
 }
 
@@ -159,8 +163,13 @@ function elect(
   const clean = [...preferred, partition.leader, ...partition.replicas].find(isClean);
   if (clean !== undefined) return { leader: clean, isUnclean: false };
   const [lastKnown, ...more] = partition.lastKnownElr;
-  const nobodyElse = isr.length === 0 && elr.length === 0 && more.length === 0;
-  if (rules.elrEnabled && nobodyElse && lastKnown !== undefined && rules.isAcceptable(lastKnown)) {
+  const hasNoOtherCandidate = isr.length === 0 && elr.length === 0 && more.length === 0;
+  if (
+    rules.elrEnabled &&
+    hasNoOtherCandidate &&
+    lastKnown !== undefined &&
+    rules.isAcceptable(lastKnown)
+  ) {
     return { leader: lastKnown, isUnclean: true };
   }
   const unclean = rules.uncleanElection ? partition.replicas.find(rules.isAcceptable) : undefined;

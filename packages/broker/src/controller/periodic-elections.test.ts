@@ -3,14 +3,14 @@ import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { alterPartition } from "./alter-partition.ts";
 import { incrementalAlterConfigs } from "./controller-configs.ts";
-import { electWhereDue, PeriodicElections } from "./periodic-elections.ts";
+import { runPeriodicElections, PeriodicElections } from "./periodic-elections.ts";
 import { placeOf, rigWith } from "./placement-rig.test.ts";
 
 test("leadership returns to the preferred replica automatically once it is in sync", () => {
   const rig = rigWith([1, 2]);
   rig.beat(1, { wantFence: true });
   rig.beat(1);
-  rig.run((view) => electWhereDue(view, "PREFERRED"));
+  rig.run((view) => runPeriodicElections(view, "PREFERRED"));
   assert.equal(placeOf(rig), "2 of 1,2, isr 2", "broker 1 is not in sync yet");
   const topic = rig.image.topics.byName("orders")!;
   const { leaderEpoch, partitionEpoch } = topic.partitions.get(0)!;
@@ -18,7 +18,7 @@ test("leadership returns to the preferred replica automatically once it is in sy
   const brokerEpoch = rig.image.brokers.get(2)!.epoch;
   const topics = [{ topicId: topic.id, partitions: [partition] }];
   rig.run((view) => alterPartition(view, { brokerId: 2, brokerEpoch, topics }));
-  rig.run((view) => electWhereDue(view, "PREFERRED"));
+  rig.run((view) => runPeriodicElections(view, "PREFERRED"));
   assert.equal(placeOf(rig), "1 of 1,2, isr 1,2");
 });
 
@@ -27,12 +27,12 @@ test("a leaderless partition gets a leader once its topic allows unclean electio
   rig.beat(2, { wantFence: true });
   rig.beat(1, { wantFence: true });
   rig.beat(2);
-  rig.run((view) => electWhereDue(view, "UNCLEAN"));
+  rig.run((view) => runPeriodicElections(view, "UNCLEAN"));
   assert.equal(placeOf(rig), "-1 of 1,2, isr 1");
   const allowed = { name: "unclean.leader.election.enable", configOperation: 0, value: "true" };
   const resources = [{ resourceType: 2, resourceName: "orders", configs: [allowed] }];
   rig.run((view) => incrementalAlterConfigs(view, { resources, validateOnly: false }));
-  rig.run((view) => electWhereDue(view, "UNCLEAN"));
+  rig.run((view) => runPeriodicElections(view, "UNCLEAN"));
   assert.equal(placeOf(rig), "2 of 1,2, isr 2");
 });
 

@@ -14,8 +14,8 @@ export interface ElectionIntervals {
 }
 
 /** Maximum elections per round, as in Kafka. The rest follow after a short delay. */
-const ELECTIONS_AT_ONCE = 1_000;
-const MOMENT_MS = 100;
+const ELECTIONS_PER_ROUND_MAX = 1_000;
+const NEXT_ROUND_DELAY_MS = 100;
 
 /**
  * Runs one type of election for all partitions that need it. `PREFERRED` returns leadership to
@@ -23,14 +23,17 @@ const MOMENT_MS = 100;
  * whose topic allows it, even if the setting was enabled after the failure. The response is true if
  * more partitions may remain.
  */
-export function electWhereDue(view: ControllerView, type: ElectionType): ControllerStep<boolean> {
+export function runPeriodicElections(
+  view: ControllerView,
+  type: ElectionType,
+): ControllerStep<boolean> {
   const records: MetadataRecordDraft[] = [];
   for (const topic of view.image.topics.all()) {
     for (const [partitionId, { leader, replicas }] of topic.partitions) {
       if (type === "PREFERRED" ? leader === replicas[0] : leader !== NO_LEADER) continue;
       if (type === "UNCLEAN" && !mayBeUnclean(view, topic.name)) break;
       electLeader(view, { topic: topic.name, partitionId, type, records });
-      if (records.length === ELECTIONS_AT_ONCE) return { records, response: true };
+      if (records.length === ELECTIONS_PER_ROUND_MAX) return { records, response: true };
     }
   }
   return { records, response: false };
@@ -46,7 +49,7 @@ export class PeriodicElections {
   readonly #elect: (type: ElectionType) => Promise<boolean>;
   readonly #timers = new Map<ElectionType, Timer>();
 
-  /** `elect` runs `electWhereDue`. */
+  /** `elect` runs `runPeriodicElections`. */
   constructor(
     clock: Clock,
     { balanceMs, uncleanMs }: ElectionIntervals,
@@ -66,7 +69,8 @@ export class PeriodicElections {
   #arm(type: ElectionType, delayMs: number, intervalMs: number): void {
     const timer = this.#clock.schedule(delayMs, () => {
       void this.#elect(type).then((hasMore) => {
-        if (this.#timers.has(type)) this.#arm(type, hasMore ? MOMENT_MS : intervalMs, intervalMs);
+        if (this.#timers.has(type))
+          this.#arm(type, hasMore ? NEXT_ROUND_DELAY_MS : intervalMs, intervalMs);
       });
     });
     this.#timers.set(type, timer);

@@ -20,7 +20,7 @@ import {
   partitionChangeRecord,
   type PartitionTarget,
 } from "./partition-change.ts";
-import { isMoving, movedBack, movedTo } from "./reassignment.ts";
+import { isReassigning, originalReplicas, startReassignment } from "./reassignment.ts";
 
 /** The requested reassignment of one partition. Null `replicas` cancels the reassignment. */
 interface Wanted {
@@ -79,7 +79,7 @@ function reassignOne(
   const target =
     wanted.replicas === null
       ? targetOfCancel(view, { topic, partition, wanted })
-      : targetOfMove(view, partition, { ...wanted, replicas: wanted.replicas });
+      : targetOfReassignment(view, partition, { ...wanted, replicas: wanted.replicas });
   if ("error" in target) return target;
   const rules = electionRules(view, { topic, partition });
   const change = partitionChange(partition, target, rules);
@@ -88,7 +88,7 @@ function reassignOne(
   return { records: [partitionChangeRecord(at, change)] };
 }
 
-function targetOfMove(
+function targetOfReassignment(
   view: ControllerView,
   partition: PartitionImage,
   wanted: Wanted & { readonly replicas: readonly number[] },
@@ -101,7 +101,7 @@ function targetOfMove(
     const message = `The replication factor is changed from ${count} to ${replicas.length}`;
     return { error: "INVALID_REPLICATION_FACTOR", message };
   }
-  const moved = movedTo(partition, replicas);
+  const moved = startReassignment(partition, replicas);
   const directories = directoriesOf(view, partition, moved.replicas);
   return { isr: partition.isr, placement: { ...moved, directories } };
 }
@@ -118,8 +118,8 @@ function targetOfCancel(
     wanted,
   }: { readonly topic: TopicImage; readonly partition: PartitionImage; readonly wanted: Wanted },
 ): PartitionTarget | ApiError {
-  if (!isMoving(partition)) return { error: "NO_REASSIGNMENT_IN_PROGRESS", message: null };
-  const replicas = movedBack(partition);
+  if (!isReassigning(partition)) return { error: "NO_REASSIGNMENT_IN_PROGRESS", message: null };
+  const replicas = originalReplicas(partition);
   const isr = partition.isr.filter((id) => replicas.includes(id));
   const mayLose = electionRules(view, { topic, partition }).uncleanElection;
   if (isr.length === 0 && !mayLose) {

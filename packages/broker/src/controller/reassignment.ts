@@ -20,11 +20,11 @@ export type Placement = Pick<PartitionImage, "replicas" | "directories" | "addin
  * in progress. The adding replicas of that one are kept if they are in the new target. Otherwise
  * they are dropped immediately, unless they are already in the ISR or ELR.
  */
-export function movedTo(
+export function startReassignment(
   current: Pick<PartitionImage, "replicas" | "adding" | "isr" | "elr">,
   target: readonly number[],
 ): Omit<Placement, "directories"> {
-  const original = movedBack(current);
+  const original = originalReplicas(current);
   const needed = new Set([...original, ...current.isr, ...current.elr]);
   const removing = [...needed].filter((id) => !target.includes(id)).toSorted((a, b) => a - b);
   const adding = target.filter((id) => !original.includes(id)).toSorted((a, b) => a - b);
@@ -32,19 +32,19 @@ export function movedTo(
 }
 
 /** Returns the replicas from before the reassignment in progress. */
-export function movedBack({
+export function originalReplicas({
   replicas,
   adding,
 }: Pick<Placement, "replicas" | "adding">): readonly number[] {
   return replicas.filter((id) => !adding.includes(id));
 }
 
-export function isMoving({ adding, removing }: Placement): boolean {
+export function isReassigning({ adding, removing }: Placement): boolean {
   return adding.length + removing.length > 0;
 }
 
 /** Returns the placement and ISR with the reassignment completed, or unchanged if it cannot be. */
-export function whenComplete(
+export function maybeCompleteReassignment(
   placement: Placement,
   isr: readonly number[],
   minIsr = 1,
@@ -55,7 +55,7 @@ export function whenComplete(
   const replicasLeft = replicas.filter(stays);
   const awaited = adding.length < removing.length ? replicasLeft : adding;
   const isComplete =
-    isMoving(placement) &&
+    isReassigning(placement) &&
     isrLeft.length >= Math.min(minIsr, replicasLeft.length) &&
     awaited.every((id) => isrLeft.includes(id));
   if (!isComplete) return { placement, isr };

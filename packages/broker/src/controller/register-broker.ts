@@ -42,8 +42,8 @@ export function registerBroker(
   const { image, nextOffset, nowMs, sessions } = view;
   const { brokerId, incarnationId } = request;
   const existing = image.brokers.get(brokerId);
-  const refusal = refusalOf(view, request);
-  if (refusal !== undefined) return refused(refusal);
+  const failure = registrationError(view, request);
+  if (failure !== undefined) return rejected(failure);
   const same = existing?.incarnationId === incarnationId ? existing : undefined;
   const wasClean = !elrEnabled(image.features) || request.previousBrokerEpoch === existing?.epoch;
   // A broker that was unregistered may still be in an ELR, and may return with an empty disk.
@@ -85,14 +85,14 @@ function registrationRecord(
   });
 }
 
-function refused(error: ErrorName): RegistrationStep {
+function rejected(error: ErrorName): RegistrationStep {
   return {
     records: [],
     response: { throttleTimeMs: 0, errorCode: codeOf(error), brokerEpoch: -1 },
   };
 }
 
-function refusalOf(
+function registrationError(
   { image, nowMs, sessions, config }: ControllerView,
   request: BrokerRegistrationRequestDraft,
 ): ErrorName | undefined {
@@ -108,12 +108,12 @@ function refusalOf(
     return "DUPLICATE_BROKER_REGISTRATION";
   }
   if (request.isMigratingZkBroker === true) return "BROKER_ID_NOT_REGISTERED";
-  if (!directoriesFit(image, brokerId, logDirs)) return "INVALID_REGISTRATION";
-  return featuresFit(request, { image, config }) ? undefined : "UNSUPPORTED_VERSION";
+  if (!areDirectoriesValid(image, brokerId, logDirs)) return "INVALID_REGISTRATION";
+  return supportsFinalizedFeatures(request, { image, config }) ? undefined : "UNSUPPORTED_VERSION";
 }
 
 /** Returns whether the directory ids are valid and unique across the cluster. */
-function directoriesFit(
+function areDirectoriesValid(
   image: MetadataImage,
   brokerId: number,
   directories: readonly string[],
@@ -133,7 +133,7 @@ function directoriesFit(
  * Kafka and preserve the state of those features, without registering a version range that it
  * lacks.
  */
-function featuresFit(
+function supportsFinalizedFeatures(
   request: BrokerRegistrationRequestDraft,
   { image, config }: Pick<ControllerView, "image" | "config">,
 ): boolean {

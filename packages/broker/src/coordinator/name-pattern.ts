@@ -13,7 +13,7 @@ export interface NamePattern {
 const PATTERN_LENGTH_MAX = 32_768;
 
 /** Maps error messages to the wording of RE2/J, which Kafka uses, where the two differ. */
-const wordsOfRe2j: Readonly<Record<string, string>> = {
+const re2jMessages: Readonly<Record<string, string>> = {
   "unexpected )": "regexp/syntax: internal error",
 };
 
@@ -26,7 +26,7 @@ export function compilePattern(pattern: string): NamePattern | { readonly proble
   } catch (error) {
     if (error instanceof RE2JSSyntaxException) {
       const description = error.getDescription();
-      return { problem: wordsOfRe2j[description] ?? description };
+      return { problem: re2jMessages[description] ?? description };
     }
     if (error instanceof RE2JSException) return { problem: error.message };
     throw error;

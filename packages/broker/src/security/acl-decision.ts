@@ -69,7 +69,7 @@ export function decidingAcl<Entry extends AclEntry>(
 }
 
 /** Yields the ACLs whose pattern matches a resource: by wildcard, by prefix or by literal name. */
-export function* aclsNaming(acls: AclsImage, action: Action): Generator<Acl> {
+export function* aclsForResource(acls: AclsImage, action: Action): Generator<Acl> {
   const resourceType = resourceTypes[action.resourceType];
   const { resourceName } = action;
   yield* acls.of({ resourceType, patternType: LITERAL, resourceName: "*" });
@@ -90,7 +90,11 @@ export function hasWritableTopic(acls: AclsImage, who: Requestor): boolean {
   for (const { record: allow } of acls.records()) {
     if (allow.resourceType !== resourceTypes.TOPIC || isDeny(allow) || !applies(allow)) continue;
     const { resourceName } = allow;
-    const others = aclsNaming(acls, { operation: "WRITE", resourceType: "TOPIC", resourceName });
+    const others = aclsForResource(acls, {
+      operation: "WRITE",
+      resourceType: "TOPIC",
+      resourceName,
+    });
     if (![...others].some((acl) => isDeny(acl) && applies(acl) && covers(acl, allow))) return true;
   }
   return false;

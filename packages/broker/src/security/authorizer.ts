@@ -2,7 +2,7 @@ import { AclsImage, type Acl } from "../metadata/acls-image.ts";
 import { fullAccess, type Access } from "./access.ts";
 import { aclOperations, resourceTypes, type AclOperation, type ResourceType } from "./acl-codes.ts";
 import {
-  aclsNaming,
+  aclsForResource,
   decidingAcl,
   hasWritableTopic,
   isDeny,
@@ -45,7 +45,7 @@ export class Authorizer {
   follow(acls: AclsImage): void {
     if (acls === this.#shared.acls) return;
     this.#shared.acls = acls;
-    this.#shared.forgetAll();
+    this.#shared.clearCaches();
   }
 
   accessOf(principal: string, address: string): Access {
@@ -65,7 +65,7 @@ export class Authorizer {
 class SharedDecisions {
   readonly options: AuthorizerOptions;
   acls = AclsImage.none;
-  readonly #remembering = new Set<AclAccess>();
+  readonly #caching = new Set<AclAccess>();
   #count = 0;
 
   constructor(options: AuthorizerOptions) {
@@ -74,14 +74,14 @@ class SharedDecisions {
 
   /** Accounts for one more cached decision, and clears all caches first if the limit is reached. */
   reserve(access: AclAccess): void {
-    if (this.#count >= DECISIONS_MAX) this.forgetAll();
+    if (this.#count >= DECISIONS_MAX) this.clearCaches();
     this.#count += 1;
-    this.#remembering.add(access);
+    this.#caching.add(access);
   }
 
-  forgetAll(): void {
-    for (const access of this.#remembering) access.forget();
-    this.#remembering.clear();
+  clearCaches(): void {
+    for (const access of this.#caching) access.clearCache();
+    this.#caching.clear();
     this.#count = 0;
   }
 }
@@ -116,7 +116,7 @@ class AclAccess implements Access {
     this.#shared.options.onRefusal({ ...this.#who, ...action, apiName, deniedBy });
   }
 
-  forget(): void {
+  clearCache(): void {
     this.#decisions = [];
     this.#writesSomeTopic = undefined;
   }
@@ -125,7 +125,7 @@ class AclAccess implements Access {
     const slot = resourceTypes[resourceType] * 16 + aclOperations[operation];
     const known = this.#decisions[slot]?.get(resourceName);
     if (known !== undefined) return known;
-    const acls = aclsNaming(this.#shared.acls, { operation, resourceType, resourceName });
+    const acls = aclsForResource(this.#shared.acls, { operation, resourceType, resourceName });
     const finding = decidingAcl(acls, this.#who, operation);
     if (resourceName.length <= NAME_LENGTH_MAX) {
       this.#shared.reserve(this);

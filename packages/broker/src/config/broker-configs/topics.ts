@@ -1,10 +1,10 @@
 import type { ConfigDefinition } from "@naru/config";
 
 const LZ4_LEVEL_MAX = 17;
-const LZ4_LEVEL_SERVED = "9";
+const LZ4_LEVEL_SUPPORTED = "9";
 
-const lz4LevelsNotServed = Array.from({ length: LZ4_LEVEL_MAX }, (_, at) => `${at + 1}`).filter(
-  (level) => level !== LZ4_LEVEL_SERVED,
+const unsupportedLz4Levels = Array.from({ length: LZ4_LEVEL_MAX }, (_, at) => `${at + 1}`).filter(
+  (level) => level !== LZ4_LEVEL_SUPPORTED,
 );
 
 /** Configuration keys for topic creation and deletion, and broker-wide topic defaults. */
@@ -112,7 +112,7 @@ export const topicCreationConfigs = {
     type: "int",
     default: "9",
     valid: { kind: "range", min: 1, max: 17 },
-    notYetValues: lz4LevelsNotServed,
+    notYetValues: unsupportedLz4Levels,
     importance: "medium",
     state: "does-not-apply",
     dynamic: "cluster-wide",

@@ -26,7 +26,7 @@ import type { StateOperation } from "./share/operation-effect.ts";
  * The supported record types: offsets (legacy and current), and classic, consumer and share groups.
  * Type 4 is only read and deleted.
  */
-const servedTypes: ReadonlySet<number> = new Set([
+const supportedTypes: ReadonlySet<number> = new Set([
   0, 1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 12, 13, 14, 15, 16,
 ]);
 /** Record types whose decoded value retains classic member bytes, so the input must be copied. */
@@ -55,7 +55,7 @@ export class GroupMachine implements CoordinatorMachine<
 
   decode(key: Uint8Array, value: Uint8Array | null): GroupRecord | undefined {
     const typeId = groupRecordTypeId(key);
-    if (!servedTypes.has(typeId)) return undefined;
+    if (!supportedTypes.has(typeId)) return undefined;
     const keepsBytes = typesWithBytes.has(typeId) && value !== null;
     return decodeGroupRecord(key, keepsBytes ? new Uint8Array(value) : value);
   }

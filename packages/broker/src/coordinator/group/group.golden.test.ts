@@ -10,7 +10,7 @@ import {
 } from "@naru/protocol";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
 import type { TxnOffsetCommitResponseDraft } from "@naru/protocol/messages/txn-offset-commit";
-import { commandIn, testConversations, type Options } from "../conversation-rig.golden.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../script-rig.golden.test.ts";
 import { errorOf, GroupRig, recordsOf, untagged } from "./group-rig.test.ts";
 import type { GroupRecord } from "./group-step.ts";
 import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
@@ -33,9 +33,9 @@ const GROUP = "g";
 type Command = (words: readonly string[], options: Options) => void | Promise<void>;
 
 /** A running script, with the member ids by name and the output of the current block. */
-class Conversation {
+class GoldenScript {
   readonly rig = new GroupRig();
-  readonly heard: string[] = [];
+  readonly output: string[] = [];
   readonly #ids = new Map<string, string>();
   readonly #generations = new Map<string, number>();
   #state = "";
@@ -78,7 +78,9 @@ class Conversation {
         outcome: outcome === "commit" ? ("COMMIT" as const) : ("ABORT" as const),
         transactionVersion: 2,
       };
-      this.rig.shard.endTransaction(marker, (error) => this.#hear(`end of ${producer}`, error));
+      this.rig.shard.endTransaction(marker, (error) =>
+        this.#onResponse(`end of ${producer}`, error),
+      );
     },
     fetch: ([how, ...names]) => {
       const topics = fetchOffsets(this.rig.state, {
@@ -89,10 +91,10 @@ class Conversation {
       for (const { name, partitions } of topics) {
         for (const { partitionIndex, committedOffset, metadata, errorCode } of partitions) {
           const what = errorCode === 0 ? `${committedOffset} ${metadata}` : errorByCode(errorCode);
-          this.heard.push(`${name}-${partitionIndex}: ${what}`.trimEnd());
+          this.output.push(`${name}-${partitionIndex}: ${what}`.trimEnd());
         }
       }
-      if (topics.length === 0) this.heard.push("nothing is committed");
+      if (topics.length === 0) this.output.push("nothing is committed");
     },
     "delete-offsets": ([topic = "", index]) => {
       const partitions = [{ partitionIndex: Number(index), ...untagged }];
@@ -102,7 +104,7 @@ class Conversation {
         failed: failedOffsetDelete,
         done: (response) => {
           const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;
-          this.heard.push(`delete-offsets <- ${errorByCode(code)}`);
+          this.output.push(`delete-offsets <- ${errorByCode(code)}`);
         },
       });
     },
@@ -116,7 +118,7 @@ class Conversation {
         ({ memberId, memberAssignment }) => `${memberId}:${string(memberAssignment)}`,
       );
       const message = group.errorMessage ?? "";
-      this.heard.push(
+      this.output.push(
         `${errorOf(group)} ${message}`.trimEnd() +
           `: ${group.groupState} '${group.protocolType}' '${group.protocolData}' [${members.join(", ")}]`,
       );
@@ -163,11 +165,12 @@ class Conversation {
         const error = errorOf(response);
         if (error === "NONE" || error === "MEMBER_ID_REQUIRED")
           this.#ids.set(name, response.memberId);
-        if (error !== "NONE") return this.#hear(name, `${error} ${response.memberId}`.trimEnd());
+        if (error !== "NONE")
+          return this.#onResponse(name, `${error} ${response.memberId}`.trimEnd());
         this.#generations.set(name, response.generationId ?? -1);
         const others = response.members.map(({ memberId: id }) => id).join(", ");
         const skip = response.skipAssignment === true ? ", nothing to assign" : "";
-        this.#hear(
+        this.#onResponse(
           name,
           `generation ${response.generationId} ${response.protocolName}, id ${response.memberId}, ` +
             `leader ${response.leader}${others === "" ? "" : ` of [${others}]`}${skip}`,
@@ -187,7 +190,7 @@ class Conversation {
       { groupId: GROUP, ...who, instanceId: groupInstanceId },
       assignments,
       (response) =>
-        this.#hear(
+        this.#onResponse(
           name,
           response.errorCode === 0
             ? `assigned '${string(response.assignment)}'`
@@ -215,7 +218,7 @@ class Conversation {
         failed: (error) => failedCommit(request, error),
         done: (response) => {
           const errors = response.topics.flatMap(({ partitions }) => partitions.map(errorOf));
-          this.#hear(name, errors.join(", "));
+          this.#onResponse(name, errors.join(", "));
         },
       },
     );
@@ -238,7 +241,7 @@ class Conversation {
       failed: (error) => failedTxnOffsetCommit(request, error),
       done: (response) => {
         const errors = response.topics.flatMap(({ partitions }) => partitions.map(errorOf));
-        this.#hear(`${name} in ${producer}`, errors.join(", "));
+        this.#onResponse(`${name} in ${producer}`, errors.join(", "));
       },
     });
   }
@@ -259,13 +262,13 @@ class Conversation {
       failed: (error) => ({ errorCode: codeOf(error) }),
       done: (response) => {
         const each = response.members?.map((member) => errorOf(member)) ?? [];
-        this.#hear(name, [errorOf(response), ...each].join(", "));
+        this.#onResponse(name, [errorOf(response), ...each].join(", "));
       },
     });
   }
 
-  #hear(name: string, what: string): void {
-    this.heard.push(`${name} <- ${what}`);
+  #onResponse(name: string, what: string): void {
+    this.output.push(`${name} <- ${what}`);
   }
 
   #noteState(): void {
@@ -275,13 +278,13 @@ class Conversation {
       group === undefined
         ? `group: ${isServing ? "none" : this.rig.shard.state}`
         : `group: ${group.state}, generation ${group.generationId}, [${[...group.members.keys()].join(", ")}]`;
-    if (state !== this.#state) this.heard.push(state);
+    if (state !== this.#state) this.output.push(state);
     this.#state = state;
   }
 
   #noteRecords(before: number): void {
     for (const batch of this.rig.log.batches.slice(before)) {
-      this.heard.push(`  ${batchText(batch)}`);
+      this.output.push(`  ${batchText(batch)}`);
     }
   }
 }
@@ -344,4 +347,4 @@ function textOf(record: GroupRecord): string {
   return `OffsetCommit ${topic}-${partition} ${value}`;
 }
 
-testConversations(folder, () => new Conversation());
+testGoldenScripts(folder, () => new GoldenScript());

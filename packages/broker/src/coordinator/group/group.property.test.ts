@@ -13,7 +13,7 @@ const clients = ["a", "b", "c"] as const;
 type Client = (typeof clients)[number];
 
 /** One client's view of its membership. */
-interface Belief {
+interface ClientView {
   memberId: string;
   generationId: number;
   /** The members to assign partitions to, if this client is the leader. */
@@ -67,7 +67,7 @@ const actions: fc.Arbitrary<Action> = fc.oneof(
 class World {
   /** Expiry is disabled, because an expired group would restart its generation count. */
   readonly rig = new GroupRig({ offsetsRetentionCheckIntervalMs: 1_000_000_000 });
-  readonly #beliefs = new Map<Client, Belief>();
+  readonly #views = new Map<Client, ClientView>();
   /** The owner of each partition, by generation. */
   readonly #given = new Map<number, Map<number, string>>();
   #newestGeneration = 0;
@@ -75,7 +75,7 @@ class World {
   #committed = 0;
 
   constructor() {
-    for (const client of clients) this.#beliefs.set(client, unborn());
+    for (const client of clients) this.#views.set(client, initialView());
   }
 
   async act(action: Action): Promise<void> {
@@ -87,7 +87,7 @@ class World {
         this.rig.restart();
         break;
       case "forget":
-        this.#beliefs.set(action.client, unborn());
+        this.#views.set(action.client, initialView());
         break;
       default:
         this.#ask(action.kind, action.client);
@@ -113,26 +113,26 @@ class World {
   }
 
   #join(client: Client, how: "heard" | "unheard" = "heard"): void {
-    const { memberId } = this.#beliefs.get(client)!;
+    const { memberId } = this.#views.get(client)!;
     this.rig.join(client, { groupId: GROUP, memberId }, (response) => {
-      const belief = this.#beliefs.get(client)!;
+      const view = this.#views.get(client)!;
       // A restarted client ignores responses to requests from its previous incarnation.
-      if (belief.memberId !== memberId || how === "unheard") return;
+      if (view.memberId !== memberId || how === "unheard") return;
       const error = errorOf(response);
-      if (error === "MEMBER_ID_REQUIRED") belief.memberId = response.memberId;
-      else if (error === "UNKNOWN_MEMBER_ID") Object.assign(belief, unborn());
+      if (error === "MEMBER_ID_REQUIRED") view.memberId = response.memberId;
+      else if (error === "UNKNOWN_MEMBER_ID") Object.assign(view, initialView());
       if (error !== "NONE") return;
       const generationId = response.generationId ?? -1;
       // A generation that was never persisted can be repeated after a coordinator restart.
-      const floor = Math.min(belief.generationId, this.#newestGeneration);
+      const floor = Math.min(view.generationId, this.#newestGeneration);
       assert.ok(generationId >= floor, "a member never goes back a generation");
       const others = response.members.map((member) => member.memberId);
-      Object.assign(belief, { generationId, others, owned: [] });
+      Object.assign(view, { generationId, others, owned: [] });
     });
   }
 
   #sync(client: Client): void {
-    const { memberId, generationId, others } = this.#beliefs.get(client)!;
+    const { memberId, generationId, others } = this.#views.get(client)!;
     if (generationId < 0) return;
     const shares = new Map(others.map((other) => [other, [] as number[]]));
     for (let index = 0; index < PARTITIONS && others.length > 0; index += 1) {
@@ -140,14 +140,18 @@ class World {
     }
     const assignments = new Map([...shares].map(([other, share]) => [other, share.join()]));
     this.rig.sync({ groupId: GROUP, memberId, generationId }, assignments, (response) => {
-      const belief = this.#beliefs.get(client)!;
-      if (belief.memberId !== memberId || errorOf(response) !== "NONE") return;
+      const view = this.#views.get(client)!;
+      if (view.memberId !== memberId || errorOf(response) !== "NONE") return;
       const group = this.rig.classicGroup(GROUP);
-      assert.equal(generationId, group?.generationId, "an assignment is for the current generation");
+      assert.equal(
+        generationId,
+        group?.generationId,
+        "an assignment is for the current generation",
+      );
       const text = Buffer.from(response.assignment).toString();
       const owned = text === "" ? [] : text.split(",").map(Number);
       for (const partition of owned) this.#give(generationId, partition, memberId);
-      if (belief.generationId === generationId) belief.owned = owned;
+      if (view.generationId === generationId) view.owned = owned;
     });
   }
 
@@ -160,20 +164,20 @@ class World {
   }
 
   #heartbeat(client: Client): void {
-    const { memberId, generationId } = this.#beliefs.get(client)!;
+    const { memberId, generationId } = this.#views.get(client)!;
     const request = { groupId: GROUP, memberId, generationId, groupInstanceId: null, ...untagged };
     this.rig.ask<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
       failed: () => ({ errorCode: 14 }),
       done: (response) => {
-        const belief = this.#beliefs.get(client)!;
+        const view = this.#views.get(client)!;
         const isGone = errorOf(response) === "UNKNOWN_MEMBER_ID";
-        if (isGone && belief.memberId === memberId) Object.assign(belief, unborn());
+        if (isGone && view.memberId === memberId) Object.assign(view, initialView());
       },
     });
   }
 
   #leave(client: Client): void {
-    const { memberId } = this.#beliefs.get(client)!;
+    const { memberId } = this.#views.get(client)!;
     const leavers = [{ memberId, groupInstanceId: null }];
     this.rig.ask<{ errorCode: number }>(
       (context, to) => leaveGroup(context, { groupId: GROUP, leavers, to }),
@@ -183,7 +187,7 @@ class World {
 
   /** Commits an offset, and asserts that only a member of the current generation succeeds. */
   #commit(client: Client): void {
-    const { memberId, generationId } = this.#beliefs.get(client)!;
+    const { memberId, generationId } = this.#views.get(client)!;
     if (generationId < 0) return;
     const group = this.rig.classicGroup(GROUP);
     this.#committed += 1;
@@ -239,7 +243,7 @@ class World {
   }
 }
 
-function unborn(): Belief {
+function initialView(): ClientView {
   return { memberId: "", generationId: -1, others: [], owned: [] };
 }
 

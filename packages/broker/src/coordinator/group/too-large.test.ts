@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import { ZERO_UUID, errorByCode } from "@naru/protocol";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
 import type { SyncGroupResponseDraft } from "@naru/protocol/messages/sync-group";
-import { ConsumerClient, type Wishes } from "./consumer/consumer-rig.test.ts";
+import { ConsumerClient, type MemberSettings } from "./consumer/consumer-rig.test.ts";
 import { GroupRig, untagged } from "./group-rig.test.ts";
 import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
 
@@ -42,8 +42,8 @@ describe("data that exceeds the batch size", () => {
     rig.topics.create("orders", 2);
     const { state } = rig;
     const errors: string[] = [];
-    const join = (memberId: string, wishes: Wishes): void =>
-      new ConsumerClient(rig, memberId, wishes).join(({ errorCode }) =>
+    const join = (memberId: string, settings: MemberSettings): void =>
+      new ConsumerClient(rig, memberId, settings).join(({ errorCode }) =>
         errors.push(errorByCode(errorCode ?? 0)),
       );
     join("small", { topics: ["orders"] });

@@ -46,7 +46,7 @@ export class CountMachine implements CoordinatorMachine<Seen, Record, string, st
 }
 
 /** A log whose loads and appends stay pending until the test completes them. */
-export class AskedLog implements CoordinatorLog {
+export class ManualLog implements CoordinatorLog {
   readonly isWritable = true;
   readonly batchBytesMax = 1_000;
   readonly batches: Uint8Array[] = [];

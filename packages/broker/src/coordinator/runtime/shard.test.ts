@@ -4,7 +4,7 @@ import { RecordBatch } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
 import {
-  AskedLog,
+  ManualLog,
   CountMachine,
   type CountStep,
   type Record,
@@ -14,7 +14,7 @@ import { Shard } from "./shard.ts";
 
 class Rig {
   readonly clock = new SimulatedClock();
-  readonly log = new AskedLog();
+  readonly log = new ManualLog();
   readonly responses: string[] = [];
   readonly shard: Shard<Seen, Record, string, string> = new Shard({
     name: "shard",

@@ -162,9 +162,9 @@ export class Shard<State, Rec, Timer, Effect = never> {
   run<Response>(request: ShardRequest<State, Rec, Timer, Response, Effect>): void {
     const { transaction } = request;
     const write = transaction === undefined ? undefined : recordsIn(transaction);
-    const isRefused = request.onlyWrites === true && !this.#options.log.isWritable;
+    const isRejected = request.onlyWrites === true && !this.#options.log.isWritable;
     const error = this.#requestError(write);
-    if (error !== "NONE" || isRefused) {
+    if (error !== "NONE" || isRejected) {
       request.done(request.failed(error === "NONE" ? "COORDINATOR_NOT_AVAILABLE" : error));
       return;
     }
@@ -245,7 +245,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
       operation(step);
       for (const record of step.records) machine.check?.(record);
     } catch (error) {
-      return this.#broken(error);
+      return this.#onOperationError(error);
     }
     for (const note of step.notes) logger.info(`${name}: ${note}`);
     if (step.oversized !== undefined) this.#warnOversized(step.oversized);
@@ -266,7 +266,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
    * Handles an exception from an operation. It may have changed the state without writing a record,
    * so the state is discarded and reloaded.
    */
-  #broken(error: unknown): void {
+  #onOperationError(error: unknown): void {
     const { name, logger } = this.#options;
     const what = isError(error) ? (error.stack ?? error.message) : String(error);
     logger.error(`${name}: an operation failed: ${what} Reloading the state from the log.`);

@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import { RecordBatchBuilder } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
-import { AskedLog, CountMachine, type Record, type Seen } from "./count-rig.test.ts";
+import { ManualLog, CountMachine, type Record, type Seen } from "./count-rig.test.ts";
 import { Shards } from "./shards.ts";
 
 /** Creates a coordinator with two partitions. The keys "a" and "b" map to different ones. */
@@ -35,7 +35,7 @@ function batchWith(record: Record): Uint8Array {
 describe("the shards of a coordinator", () => {
   test("handle only keys whose partition this broker leads", () => {
     const { shards, responses, ask, partition } = rig();
-    const log = new AskedLog();
+    const log = new ManualLog();
     shards.elected({ partition, leaderEpoch: 1 }, log);
     log.finishLoad();
     ask("a");
@@ -49,7 +49,7 @@ describe("the shards of a coordinator", () => {
     test(`defer part of a large change until the next ${trigger}`, async () => {
       const { clock, shards, ask, partition } = rig();
       for (const each of [1 - partition, partition]) {
-        const log = new AskedLog();
+        const log = new ManualLog();
         shards.elected({ partition: each, leaderEpoch: 1 }, log);
         log.finishLoad();
       }
@@ -67,7 +67,7 @@ describe("the shards of a coordinator", () => {
 
   test("reload their state only when the leader epoch changes", () => {
     const { shards, responses, ask, partition } = rig();
-    const log = new AskedLog();
+    const log = new ManualLog();
     shards.elected({ partition, leaderEpoch: 1 }, log);
     log.finishLoad();
     shards.elected({ partition, leaderEpoch: 1 }, log);

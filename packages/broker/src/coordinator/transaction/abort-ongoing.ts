@@ -22,8 +22,8 @@ export function abortOngoing(context: TransactionContext, transactionalId: strin
   const metadata = state.transactions.get(transactionalId)!;
   const { transactionVersion } = state.config;
   const fenced = bumpsEpoch(transactionVersion)
-    ? fencedByNewRules(state, metadata, transactionVersion)
-    : fencedByOldRules(metadata);
+    ? fenceV2(state, metadata, transactionVersion)
+    : fenceV1(metadata);
   if (fenced === undefined) return "COORDINATOR_LOAD_IN_PROGRESS";
   const prepared = transition(metadata, "PrepareAbort", { ...fenced, lastUpdateMs: step.nowMs });
   step.write({ transactionalId, metadata: prepared });
@@ -36,7 +36,7 @@ function nextEpoch({ producerEpoch }: TransactionMetadata): number {
   return Math.min(producerEpoch + 1, EPOCH_MAX);
 }
 
-function fencedByOldRules(metadata: TransactionMetadata): Partial<TransactionMetadata> {
+function fenceV1(metadata: TransactionMetadata): Partial<TransactionMetadata> {
   return {
     producerEpoch: nextEpoch(metadata),
     lastProducerEpoch: NO_EPOCH,
@@ -45,7 +45,7 @@ function fencedByOldRules(metadata: TransactionMetadata): Partial<TransactionMet
   };
 }
 
-function fencedByNewRules(
+function fenceV2(
   state: TransactionShardState,
   metadata: TransactionMetadata,
   transactionVersion: number,

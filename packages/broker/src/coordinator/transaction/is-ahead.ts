@@ -24,6 +24,6 @@ export function isProducerAhead(state: TransactionShardState, sender: Sender): b
  */
 export function isEndAhead(state: TransactionShardState, sender: Sender): boolean {
   const metadata = state.transactions.get(sender.transactionalId);
-  const isUnbegun = metadata?.producerEpoch === sender.producerEpoch && isIdle(metadata.state);
-  return isUnbegun || isProducerAhead(state, sender);
+  const isNotStarted = metadata?.producerEpoch === sender.producerEpoch && isIdle(metadata.state);
+  return isNotStarted || isProducerAhead(state, sender);
 }

@@ -2,11 +2,11 @@ import { partitionSet, type PartitionSet, type TopicPartition } from "./partitio
 
 /** The partitions of a prepared transaction that have not written its marker yet. */
 export class PendingMarkers {
-  readonly #waiting = new Map<string, TopicPartition & { isOnItsWay: boolean }>();
+  readonly #waiting = new Map<string, TopicPartition & { isInFlight: boolean }>();
 
   constructor(partitions: Iterable<TopicPartition>) {
     for (const { topic, partition } of partitions) {
-      this.#waiting.set(key({ topic, partition }), { topic, partition, isOnItsWay: true });
+      this.#waiting.set(key({ topic, partition }), { topic, partition, isInFlight: true });
     }
   }
 
@@ -20,13 +20,13 @@ export class PendingMarkers {
 
   failed(partition: TopicPartition): void {
     const waiting = this.#waiting.get(key(partition));
-    if (waiting !== undefined) waiting.isOnItsWay = false;
+    if (waiting !== undefined) waiting.isInFlight = false;
   }
 
   /** Returns the partitions whose marker failed, and marks them as in flight again. */
   takeFailed(): TopicPartition[] {
-    const failed = [...this.#waiting.values()].filter(({ isOnItsWay }) => !isOnItsWay);
-    for (const waiting of failed) waiting.isOnItsWay = true;
+    const failed = [...this.#waiting.values()].filter(({ isInFlight }) => !isInFlight);
+    for (const waiting of failed) waiting.isInFlight = true;
     return failed.map(({ topic, partition }) => ({ topic, partition }));
   }
 

@@ -13,7 +13,7 @@ export function sendMarkers(context: TransactionContext, transactionalId: string
 }
 
 /** Retries the marker for the partitions that failed to write it. */
-export function sendMarkersAgain(context: TransactionContext, transactionalId: string): void {
+export function retryMarkers(context: TransactionContext, transactionalId: string): void {
   const { state } = context;
   const metadata = state.transactions.get(transactionalId);
   const partitions = state.pendingMarkers.get(transactionalId)?.takeFailed() ?? [];

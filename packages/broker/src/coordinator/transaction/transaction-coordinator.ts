@@ -120,7 +120,7 @@ export class TransactionCoordinator {
     return metadata !== undefined && !isPrepared(metadata.state);
   }
 
-  #tellEnd(transactionalId: string): void {
+  #notifyEnded(transactionalId: string): void {
     const waiting = this.#waiting.get(transactionalId);
     if (waiting === undefined || !this.#hasEnded(transactionalId)) return;
     this.#waiting.delete(transactionalId);
@@ -138,7 +138,7 @@ export class TransactionCoordinator {
         failed: () => {},
         done: () => {},
       });
-      this.#tellEnd(transactionalId);
+      this.#notifyEnded(transactionalId);
     };
     if (partitions.length === 0) {
       runInShard((context) => completeWhenWritten(context, transactionalId));

@@ -18,7 +18,7 @@ import type { TransactionConfig, TransactionShardState } from "./transaction-sha
 import type { TransactionContext } from "./transaction-step.ts";
 
 /** A marker that a partition has received but not yet acknowledged. */
-export interface Handed {
+export interface HeldMarker {
   readonly marker: EndMarker;
   readonly partition: string;
   readonly done: (error: ErrorName) => void;
@@ -27,7 +27,7 @@ export interface Handed {
 /** Fake partitions that acknowledge markers immediately, unless the test holds them. */
 export class TestPartitions implements MarkerWriter {
   isHolding = false;
-  handed: Handed[] = [];
+  held: HeldMarker[] = [];
   readonly deletedTopics = new Set<string>();
   /** The error for the next marker, by partition. */
   readonly refusals = new Map<string, ErrorName>();
@@ -38,13 +38,13 @@ export class TestPartitions implements MarkerWriter {
     this.onMarker(marker, partition);
     const refusal = this.refusals.get(partition) ?? "NONE";
     this.refusals.delete(partition);
-    if (this.isHolding) this.handed.push({ marker, partition, done });
+    if (this.isHolding) this.held.push({ marker, partition, done });
     else done(refusal);
   }
 
   respond(partition: string, error: ErrorName): void {
-    const answered = this.handed.filter((handed) => handed.partition === partition);
-    this.handed = this.handed.filter((handed) => handed.partition !== partition);
+    const answered = this.held.filter((held) => held.partition === partition);
+    this.held = this.held.filter((held) => held.partition !== partition);
     for (const { done } of answered) done(error);
   }
 }

@@ -1,5 +1,5 @@
 import { abortOngoing } from "./abort-ongoing.ts";
-import { sendMarkers, sendMarkersAgain } from "./send-markers.ts";
+import { sendMarkers, retryMarkers } from "./send-markers.ts";
 import type { TransactionMetadata } from "./transaction-metadata.ts";
 import { isIdle, isPrepared } from "./transaction-state.ts";
 import { timerKeys, type TransactionContext, type TransactionTimer } from "./transaction-step.ts";
@@ -32,7 +32,7 @@ export function transactionTimerExpired(
     case "abort-timed-out":
       return abortTimedOut(context, timer);
     case "send-markers":
-      return sendMarkersAgain(context, timer.transactionalId);
+      return retryMarkers(context, timer.transactionalId);
     case "expire-ids": {
       const { hasMore } = expireIds(context);
       return armExpireIds(context, hasMore ? 0 : undefined);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { batchesIn, readRecords, type ErrorName } from "@naru/protocol";
 import type { TransactionLogValue } from "@naru/protocol/messages/transaction-log-record";
 import { decodeTransactionRecord } from "@naru/protocol/messages/transaction-records";
-import { commandIn, testConversations, type Options } from "../conversation-rig.golden.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../script-rig.golden.test.ts";
 import { addPartitions } from "./add-partitions.ts";
 import { describeTransaction } from "./describe-transaction.ts";
 import { endTransactionV2 } from "./end-transaction-v2.ts";
@@ -22,9 +22,9 @@ const ID = "t";
 type Identity = Pick<ProducerIdentity, "producerId" | "producerEpoch">;
 
 /** A running script, with the producer identities by name and the output of the current block. */
-class Conversation {
+class GoldenScript {
   readonly rig = new TransactionRig();
-  readonly heard: string[] = [];
+  readonly output: string[] = [];
   readonly #identities = new Map<string, Identity>();
   #batches = 0;
 
@@ -32,7 +32,7 @@ class Conversation {
     this.rig.partitions.onMarker = ({ outcome, ...marker }, partition) => {
       const { producerId, producerEpoch, coordinatorEpoch, transactionVersion } = marker;
       this.#noteRecords();
-      this.heard.push(
+      this.output.push(
         `  marker ${outcome} ${producerId}/${producerEpoch} to ${partition}, ` +
           `coordinator ${coordinatorEpoch}, version ${transactionVersion}`,
       );
@@ -110,7 +110,7 @@ class Conversation {
           const text = `${found.transactionState} ${who} [${partitions.join(", ")}]`;
           step.reply(to, found.errorCode === 0 ? text : `error ${found.errorCode}`);
         },
-        { failed: (error) => error, done: (state) => this.heard.push(`t is ${state}`) },
+        { failed: (error) => error, done: (state) => this.output.push(`t is ${state}`) },
       ),
     list: (states, { longer = "-1" }) =>
       this.rig.ask<string>(
@@ -125,7 +125,7 @@ class Conversation {
           const text = listed.map((each) => `${each.transactionalId} ${each.transactionState}`);
           step.reply(to, `[${text.join(", ")}]`);
         },
-        { failed: (error) => error, done: (listed) => this.heard.push(`listed: ${listed}`) },
+        { failed: (error) => error, done: (listed) => this.output.push(`listed: ${listed}`) },
       ),
   };
 
@@ -152,7 +152,7 @@ class Conversation {
         (context, to) => context.step.reply(to, addPartitions(context, call)),
         {
           failed: (error) => error,
-          done: (error) => this.heard.push(`${name} <- ${error}`),
+          done: (error) => this.output.push(`${name} <- ${error}`),
         },
       );
     },
@@ -170,7 +170,7 @@ class Conversation {
     const who = { transactionalId: ID, ...this.#who(name, at), verifyOnly };
     this.rig.coordinator.addOrVerifyPartitions(
       { ...who, partitions: partitions.map(partitionNamed) },
-      (errors) => this.heard.push(`${name} <- ${errors.join(", ")}`),
+      (errors) => this.output.push(`${name} <- ${errors.join(", ")}`),
     );
   }
 
@@ -191,7 +191,7 @@ class Conversation {
     const { producerId, producerEpoch } = identity;
     if (producerId >= 0) this.#identities.set(name, identity);
     const now = producerId < 0 ? "" : `, now ${producerId}/${producerEpoch}`;
-    this.heard.push(`${name} <- ${error}${now}`);
+    this.output.push(`${name} <- ${error}${now}`);
   }
 
   #who(name: string, at: string | undefined): Identity {
@@ -201,7 +201,7 @@ class Conversation {
 
   #noteRecords(): void {
     for (const batch of this.rig.log.batches.slice(this.#batches)) {
-      this.heard.push(`  ${batchText(batch)}`);
+      this.output.push(`  ${batchText(batch)}`);
     }
     this.#batches = this.rig.log.batches.length;
   }
@@ -240,4 +240,4 @@ function valueText(value: TransactionLogValue): string {
   ].join("");
 }
 
-testConversations(folder, () => new Conversation());
+testGoldenScripts(folder, () => new GoldenScript());

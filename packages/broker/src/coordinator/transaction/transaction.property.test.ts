@@ -61,9 +61,9 @@ type Transactions = ReadonlyMap<string, TransactionMetadata>;
  */
 class World {
   readonly rig = new TransactionRig();
-  readonly #told = new Map<string, Identity>();
+  readonly #identities = new Map<string, Identity>();
   /** The live state at each log length, in batches. */
-  readonly #lived = new Map<number, Transactions>();
+  readonly #liveStates = new Map<number, Transactions>();
   /** How each transaction of a version 2 client ended, by its producer id and epoch. */
   readonly #outcomes = new Map<string, string>();
 
@@ -125,7 +125,7 @@ class World {
     const call = { transactionalId: id, timeoutMs: 30_000, expected };
     this.rig.identify(
       (context, to) => initProducerId(context, { ...call, to }),
-      (identity) => this.#hear(id, producer, identity),
+      (identity) => this.#onResponse(id, producer, identity),
     );
   }
 
@@ -161,7 +161,7 @@ class World {
           "a stale EndTxn must not end the current transaction",
         );
       },
-      (identity) => this.#hear(id, producer, identity),
+      (identity) => this.#onResponse(id, producer, identity),
     );
   }
 
@@ -181,12 +181,16 @@ class World {
   }
 
   #identityOf(id: string, producer: Producer): Identity {
-    return this.#told.get(`${producer} of ${id}`) ?? { producerId: -1, producerEpoch: -1 };
+    return this.#identities.get(`${producer} of ${id}`) ?? { producerId: -1, producerEpoch: -1 };
   }
 
-  #hear(id: string, producer: Producer, { error, producerId, producerEpoch }: ProducerIdentity) {
+  #onResponse(
+    id: string,
+    producer: Producer,
+    { error, producerId, producerEpoch }: ProducerIdentity,
+  ) {
     if (error !== "NONE" || producerId < 0) return;
-    this.#told.set(`${producer} of ${id}`, { producerId, producerEpoch });
+    this.#identities.set(`${producer} of ${id}`, { producerId, producerEpoch });
   }
 
   /** Asserts that an abort by the coordinator fences the producer with a new epoch or id. */
@@ -203,13 +207,13 @@ class World {
   #check(): void {
     const live = this.rig.durable();
     if (live === undefined) return;
-    this.#lived.set(this.rig.log.batches.length, live);
+    this.#liveStates.set(this.rig.log.batches.length, live);
     assert.deepEqual(this.rig.replayed(), live);
   }
 
   /** Asserts that each log prefix replays to the state at that time, through valid transitions. */
   checkHistory(): void {
-    for (const [count, live] of this.#lived) assert.deepEqual(this.rig.replayed(count), live);
+    for (const [count, live] of this.#liveStates) assert.deepEqual(this.rig.replayed(count), live);
     let before: Transactions = new Map();
     for (let count = 1; count <= this.rig.log.batches.length; count += 1) {
       const after = this.rig.replayed(count);
@@ -231,7 +235,10 @@ function checkStep(before: TransactionMetadata | undefined, after: TransactionMe
   if (sameText(before) === sameText(after)) return;
   const bumps = after.clientTransactionVersion === 2 && isPrepared(after.state);
   if (bumps) assert.equal(after.producerEpoch, before.producerEpoch + 1);
-  assert.ok(isPrepared(after.state) || after.nextProducerId === -1, "next id outside a prepare state");
+  assert.ok(
+    isPrepared(after.state) || after.nextProducerId === -1,
+    "next id outside a prepare state",
+  );
   assert.ok(mayBeEntered(after.state, before.state), `${before.state} to ${after.state}`);
   if (before.producerId === after.producerId) {
     assert.ok(after.producerEpoch >= before.producerEpoch, "epochs never decrease");

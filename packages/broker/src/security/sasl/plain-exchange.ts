@@ -14,7 +14,7 @@ export function plainExchange(
   // Compare digests, so that timing does not reveal a password's length.
   const digestOf = (password: string): Uint8Array => crypto.hash("sha256", utf8(password));
   const digests = new Map(Array.from(passwords, ([user, password]) => [user, digestOf(password)]));
-  const ofNobody = digestOf("");
+  const unknownUserDigest = digestOf("");
   return (message) => {
     const tokens = message.split("\0", 4);
     if (tokens.length !== 3)
@@ -22,7 +22,7 @@ export function plainExchange(
     const [authorizationId, user, password] = tokens as [string, string, string];
     if (user === "") return malformed("Authentication failed: username not specified");
     if (password === "") return malformed("Authentication failed: password not specified");
-    if (!crypto.isEqual(digestOf(password), digests.get(user) ?? ofNobody)) {
+    if (!crypto.isEqual(digestOf(password), digests.get(user) ?? unknownUserDigest)) {
       const reason = digests.has(user) ? "wrong password" : "unknown user";
       return {
         kind: "failure",

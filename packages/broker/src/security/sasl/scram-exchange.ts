@@ -33,13 +33,13 @@ export interface ScramServer {
 }
 
 /** The state after the client-first and server-first messages. */
-interface Begun {
+interface ExchangeState {
   readonly user: string;
   readonly header: string;
   readonly nonces: readonly string[];
   readonly credential: ScramKeys;
   /** The start of the AuthMessage that both sides sign. */
-  readonly talk: string;
+  readonly authMessage: string;
 }
 
 const CLIENT_FIRST = /^(n,(?:a=([^,]+))?,)(n=([^,]+),r=([\x21-\x2b\x2d-\x7e]+)(?:,.*)?)$/s;
@@ -68,23 +68,23 @@ export function scramExchange(server: ScramServer): SaslExchange {
     const reply = `r=${nonce},s=${base64(credential.salt)},i=${credential.iterations}`;
     // librdkafka before 2.6.1 prepends its own nonce again. Both forms contain the server's nonce.
     const nonces = [nonce, clientNonce + nonce];
-    const begun = { user, header, nonces, credential, talk: `${bare},${reply}` };
-    return { kind: "challenge", reply, next: (last) => finish(server, begun, last) };
+    const exchange = { user, header, nonces, credential, authMessage: `${bare},${reply}` };
+    return { kind: "challenge", reply, next: (last) => finish(server, exchange, last) };
   };
 }
 
-function finish(server: ScramServer, begun: Begun, message: string): SaslStep {
+function finish(server: ScramServer, exchange: ExchangeState, message: string): SaslStep {
   const { crypto, mechanism } = server;
-  const { user, credential } = begun;
+  const { user, credential } = exchange;
   const failure = (reason: string): SaslFailure => ({ kind: "failure", reason, user });
   const last = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FINAL.exec(message);
   if (last === null) return malformed;
   const [, withoutProof, binding, nonce = "", proof = ""] = last;
-  if (!begun.nonces.includes(nonce)) return failure("the nonce of another login");
-  if (binding !== base64(utf8(begun.header))) return malformed;
+  if (!exchange.nonces.includes(nonce)) return failure("the nonce of another login");
+  if (binding !== base64(utf8(exchange.header))) return malformed;
   const digest = scramDigests.get(mechanism)!;
-  const talk = utf8(`${begun.talk},${withoutProof}`);
-  const signature = crypto.hmac(digest, credential.storedKey, talk);
+  const authMessage = utf8(`${exchange.authMessage},${withoutProof}`);
+  const signature = crypto.hmac(digest, credential.storedKey, authMessage);
   const clientKey = Buffer.from(proof, "base64").map((byte, at) => byte ^ (signature[at] ?? 0));
   // Look the credential up again, because the password may have changed since the first message.
   const { storedKey } = server.credentials().get(user, mechanism) ?? credential;
@@ -92,7 +92,7 @@ function finish(server: ScramServer, begun: Begun, message: string): SaslStep {
   const isRevoked = (): boolean => !server.credentials().has(user, mechanism);
   if (isRevoked()) return failure("unknown user");
   if (!isProven) return failure("wrong password");
-  const reply = `v=${base64(crypto.hmac(digest, credential.serverKey, talk))}`;
+  const reply = `v=${base64(crypto.hmac(digest, credential.serverKey, authMessage))}`;
   return { kind: "success", reply, identity: { user, isRevoked } };
 }
 

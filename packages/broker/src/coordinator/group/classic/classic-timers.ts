@@ -7,7 +7,7 @@ import {
   completeIfAllJoined,
   completeJoin,
   prepareRebalance,
-  prolongOrComplete,
+  extendOrCompleteInitialDelay,
 } from "./rebalance.ts";
 import { armSession } from "./sessions.ts";
 
@@ -35,7 +35,7 @@ export function classicTimerExpired(
     case "join":
       return completeJoin(step, group);
     case "initial-join":
-      return prolongOrComplete(context, group, timer);
+      return extendOrCompleteInitialDelay(context, group, timer);
     case "sync":
       if (timer.generationId === group.generationId) syncExpired(context, group);
       return;

@@ -50,7 +50,7 @@ export function prepareRebalance(context: GroupContext, group: ClassicGroup, rea
  * Handles the end of the initial rebalance delay. Extends the delay if a member joined during it
  * and the rebalance timeout allows. Otherwise completes the join phase.
  */
-export function prolongOrComplete(
+export function extendOrCompleteInitialDelay(
   context: GroupContext,
   group: ClassicGroup,
   { delayMs, remainingMs }: { delayMs: number; remainingMs: number },

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { errorByCode } from "@naru/protocol";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { commandIn, testConversations, type Options } from "../../conversation-rig.golden.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../../script-rig.golden.test.ts";
 import { batchText, groupText, parsePartitions } from "../conversion/conversion-rig.test.ts";
 import { GroupRig, errorOf, untagged } from "../group-rig.test.ts";
 import { deleteOffsets, failedOffsetDelete } from "../offsets/delete-offsets.ts";
@@ -9,7 +9,7 @@ import { fetchError, fetchOffsets } from "../offsets/fetch-offsets.ts";
 import { deleteGroup } from "../requests/delete-group.ts";
 import { describeGroup } from "../requests/describe-groups.ts";
 import { listGroups } from "../requests/list-groups.ts";
-import { ConsumerClient, GROUP, type Wishes } from "./consumer-rig.test.ts";
+import { ConsumerClient, GROUP, type MemberSettings } from "./consumer-rig.test.ts";
 import { describeConsumerGroup } from "./describe-consumer-group.ts";
 import { topicsChanged } from "./group-epoch.ts";
 
@@ -20,9 +20,9 @@ const folder = new URL("./testdata/", import.meta.url);
 
 type Command = (words: readonly string[], options: Options) => void | Promise<void>;
 
-class Conversation {
+class GoldenScript {
   readonly rig = new GroupRig();
-  readonly heard: string[] = [];
+  readonly output: string[] = [];
   readonly #clients = new Map<string, ConsumerClient>();
   #state = "";
 
@@ -32,10 +32,10 @@ class Conversation {
     assert.ok(Object.hasOwn(this.#commands, name), `unknown command: ${name}`);
     await this.#commands[name]!(words, options);
     const state = groupText(this.rig.state.groups.get(GROUP));
-    if (state !== this.#state) this.heard.push(`group: ${state}`);
+    if (state !== this.#state) this.output.push(`group: ${state}`);
     this.#state = state;
     for (const batch of this.rig.log.batches.slice(before)) {
-      this.heard.push(`  batch: ${batchText(batch)}`);
+      this.output.push(`  batch: ${batchText(batch)}`);
     }
     this.rig.checkReplay();
   }
@@ -44,19 +44,23 @@ class Conversation {
     topic: ([name = "", count]) => this.#topic(name, () => this.#make(name, Number(count))),
     drop: ([name = ""]) => this.#topic(name, () => this.rig.topics.delete(name)),
     join: ([name = ""], options) => {
-      const client = new ConsumerClient(this.rig, name, wishesOf(options));
+      const client = new ConsumerClient(this.rig, name, settingsOf(options));
       this.#clients.set(name, client);
-      client.join((response) => this.#hear(name, response));
+      client.join((response) => this.#onResponse(name, response));
     },
     change: ([name = ""], options) =>
-      this.#client(name).change(wishesOf(options), (response) => this.#hear(name, response)),
+      this.#client(name).change(settingsOf(options), (response) =>
+        this.#onResponse(name, response),
+      ),
     beat: ([name = ""], options) => this.#beat(name, options),
-    full: ([name = ""]) => this.#client(name).full((response) => this.#hear(name, response)),
+    full: ([name = ""]) => this.#client(name).full((response) => this.#onResponse(name, response)),
     deaf: ([name = ""]) =>
-      this.#client(name).beatUnheard((response) => this.#hear(`(unheard) ${name}`, response)),
+      this.#client(name).beatWithLostResponse((response) =>
+        this.#onResponse(`(unheard) ${name}`, response),
+      ),
     leave: ([name = ""], options) =>
       this.#client(name).leave(options["epoch"] === "-2" ? -2 : -1, (response) =>
-        this.#hear(name, response),
+        this.#onResponse(name, response),
       ),
     commit: ([name = ""], options) => this.#commit(name, options),
     fetch: ([name = ""], options) => {
@@ -67,13 +71,13 @@ class Conversation {
       const offsets = fetchOffsets(this.rig.state, all).flatMap((topic) =>
         topic.partitions.map((one) => `${topic.name}-${one.partitionIndex}:${one.committedOffset}`),
       );
-      this.heard.push(`${name} <- ${error ?? `offsets ${offsets.join()}`}`);
+      this.output.push(`${name} <- ${error ?? `offsets ${offsets.join()}`}`);
     },
     "delete-offset": ([topic = "", index]) => this.#deleteOffset(topic, Number(index)),
     delete: () =>
       this.rig.ask<{ error: string }>(
         (context, to) => context.step.reply(to, { error: deleteGroup(context, GROUP) }),
-        { failed: (error) => ({ error }), done: ({ error }) => this.heard.push(`-> ${error}`) },
+        { failed: (error) => ({ error }), done: ({ error }) => this.output.push(`-> ${error}`) },
       ),
     describe: () => this.#describe(),
     set: (_words, options) => {
@@ -110,7 +114,7 @@ class Conversation {
       }));
     }
     if (epoch !== undefined) client.epoch = Number(epoch);
-    client.beat((response) => this.#hear(name, response), {
+    client.beat((response) => this.#onResponse(name, response), {
       says: has === "?" ? "nothing" : "owned",
     });
   }
@@ -124,7 +128,7 @@ class Conversation {
       const epoch = Number(options["epoch"] ?? client.epoch);
       const what = { topic, topicId, partition: Number(index), offset: Number(offset), epoch };
       client.commit(what, ({ topics }) =>
-        this.heard.push(`${name} commits ${at} <- ${errorOf(topics[0]!.partitions[0]!)}`),
+        this.output.push(`${name} commits ${at} <- ${errorOf(topics[0]!.partitions[0]!)}`),
       );
     }
   }
@@ -136,7 +140,7 @@ class Conversation {
       failed: failedOffsetDelete,
       done: (response) => {
         const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;
-        this.heard.push(`-> ${errorByCode(code)}`);
+        this.output.push(`-> ${errorByCode(code)}`);
       },
     });
   }
@@ -144,33 +148,33 @@ class Conversation {
   #describe(): void {
     const { state } = this.rig;
     const { members, errorMessage, ...group } = describeConsumerGroup(state, GROUP);
-    this.heard.push(`consumer: ${errorOf(group)} ${errorMessage ?? group.assignorName}`);
+    this.output.push(`consumer: ${errorOf(group)} ${errorMessage ?? group.assignorName}`);
     for (const { memberId, memberEpoch, subscribedTopicNames, subscribedTopicRegex } of members) {
       const reads = [...subscribedTopicNames, subscribedTopicRegex ?? ""].filter(Boolean).join();
-      this.heard.push(`  ${memberId} @${memberEpoch} reads ${reads}`);
+      this.output.push(`  ${memberId} @${memberEpoch} reads ${reads}`);
     }
     const classic = describeGroup(state, GROUP, 6);
-    this.heard.push(`classic: ${errorOf(classic)} ${classic.errorMessage ?? ""}`.trimEnd());
+    this.output.push(`classic: ${errorOf(classic)} ${classic.errorMessage ?? ""}`.trimEnd());
     const listed = listGroups(state, { states: new Set(), types: new Set(["consumer"]) });
     const lines = listed.map(({ groupId, groupState }) => `${groupId} ${groupState}`);
-    this.heard.push(`listed as consumer: ${lines.join()}`);
+    this.output.push(`listed as consumer: ${lines.join()}`);
   }
 
-  #hear(name: string, response: ConsumerGroupHeartbeatResponseDraft): void {
+  #onResponse(name: string, response: ConsumerGroupHeartbeatResponseDraft): void {
     if (response.errorCode !== 0) {
-      this.heard.push(`${name} <- ${errorOf(response)} ${response.errorMessage ?? ""}`.trimEnd());
+      this.output.push(`${name} <- ${errorOf(response)} ${response.errorMessage ?? ""}`.trimEnd());
       return;
     }
     const told = response.assignment?.topicPartitions.map(
       ({ topicId, partitions }) => `${topicId.replace(/A+$/, "")}:${partitions.join()}`,
     );
     const what = told === undefined ? "" : ` has ${told.join(";") || "nothing"}`;
-    this.heard.push(`${name} <- epoch ${response.memberEpoch}${what}`);
+    this.output.push(`${name} <- epoch ${response.memberEpoch}${what}`);
   }
 }
 
 /** Converts a command's options to member settings. */
-function wishesOf(options: Options): Wishes {
+function settingsOf(options: Options): MemberSettings {
   const { topics, pattern, assignor, instance, rebalance } = options;
   return {
     topics: topics?.split(",").filter(Boolean) ?? null,
@@ -181,4 +185,4 @@ function wishesOf(options: Options): Wishes {
   };
 }
 
-testConversations(folder, () => new Conversation());
+testGoldenScripts(folder, () => new GoldenScript());

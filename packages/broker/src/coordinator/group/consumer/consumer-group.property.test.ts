@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { GroupRig, errorOf } from "../group-rig.test.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
-import { ConsumerClient, GROUP, type Reported, type Wishes } from "./consumer-rig.test.ts";
+import { ConsumerClient, GROUP, type Reported, type MemberSettings } from "./consumer-rig.test.ts";
 import { topicsChanged } from "./group-epoch.ts";
 
 const names = ["a", "b", "c", "d"] as const;
@@ -14,7 +14,7 @@ const topics = ["orders", "paid", "ordeal"] as const;
 const SETTLING_ROUNDS = 12;
 type Name = (typeof names)[number];
 
-const wishes: readonly Wishes[] = [
+const settings: readonly MemberSettings[] = [
   { topics: ["orders"] },
   { topics: ["orders", "paid"] },
   { topics: ["paid"], assignor: "range" },
@@ -69,7 +69,7 @@ const actions: fc.Arbitrary<Action> = fc.oneof(
         "commit",
       ),
       name: fc.constantFrom(...names),
-      wish: fc.nat({ max: wishes.length - 1 }),
+      wish: fc.nat({ max: settings.length - 1 }),
     }),
   },
   {
@@ -96,7 +96,7 @@ const actions: fc.Arbitrary<Action> = fc.oneof(
 class World {
   readonly rig = new GroupRig({ offsetsRetentionCheckIntervalMs: 1_000_000_000 });
   readonly #clients = new Map<Name, ConsumerClient>();
-  #lives = 0;
+  #incarnationCount = 0;
   #epoch = 0;
   #assignmentEpoch = 0;
   #offset = 0;
@@ -117,7 +117,7 @@ class World {
         this.#change(action.topic, action.count);
         break;
       default:
-        this.#member(action.kind, action.name, wishes[action.wish]!);
+        this.#member(action.kind, action.name, settings[action.wish]!);
     }
     this.#check();
   }
@@ -128,7 +128,7 @@ class World {
     for (let round = 0; round < SETTLING_ROUNDS; round += 1) {
       await this.rig.clock.advance(11_000);
       for (const [name, client] of this.#clients)
-        client.full((response) => this.#heard(name, response));
+        client.full((response) => this.#onResponse(name, response));
       this.#check();
     }
     const group = this.#group();
@@ -153,60 +153,60 @@ class World {
     topicsChanged(this.rig.state, new Set([topic]));
   }
 
-  #member(kind: MemberAction, name: Name, wish: Wishes): void {
+  #member(kind: MemberAction, name: Name, wish: MemberSettings): void {
     const client = this.#clients.get(name);
     if (kind === "join" || client === undefined) return this.#join(name, wish);
     switch (kind) {
       case "leave":
-        return this.#goAway(name, -1);
+        return this.#leave(name, -1);
       case "rest":
-        return this.#goAway(name, -2);
+        return this.#leave(name, -2);
       case "commit":
         return this.#commit(client, this.#offset % 3);
       case "change":
-        return client.change(wish, (response) => this.#heard(name, response));
+        return client.change(wish, (response) => this.#onResponse(name, response));
       case "beat":
         return this.#beat(name, client);
       default:
-        return this.#say(kind, name, client);
+        return this.#unusualBeat(kind, name, client);
     }
   }
 
   /** Sends an unusual heartbeat: with a lost response, without owned partitions, or a full one. */
-  #say(
+  #unusualBeat(
     kind: "unheard" | "unheard-silent" | "silent" | "full",
     name: Name,
     client: ConsumerClient,
   ): void {
-    const heard = (response: ConsumerGroupHeartbeatResponseDraft): void =>
-      this.#heard(name, response);
+    const onResponse = (response: ConsumerGroupHeartbeatResponseDraft): void =>
+      this.#onResponse(name, response);
     switch (kind) {
       case "unheard":
-        return client.beatUnheard(() => {});
+        return client.beatWithLostResponse(() => {});
       case "unheard-silent":
-        return client.beatUnheard(() => {}, { says: "nothing" });
+        return client.beatWithLostResponse(() => {}, { says: "nothing" });
       case "silent":
-        return client.beat(heard, { says: "nothing" });
+        return client.beat(onResponse, { says: "nothing" });
       case "full":
-        return client.full(heard);
+        return client.full(onResponse);
     }
   }
 
-  #goAway(name: Name, epoch: -1 | -2): void {
+  #leave(name: Name, epoch: -1 | -2): void {
     const client = this.#clients.get(name);
-    if (client === undefined || (epoch === -2 && client.wishes.instanceId === null)) return;
+    if (client === undefined || (epoch === -2 && client.settings.instanceId === null)) return;
     client.leave(epoch, () => {});
     this.#clients.delete(name);
   }
 
   /** Joins as a new process with a new member id. c and d are static members. */
-  #join(name: Name, wish: Wishes): void {
-    this.#lives += 1;
+  #join(name: Name, wish: MemberSettings): void {
+    this.#incarnationCount += 1;
     const instanceId = name === "c" || name === "d" ? name : null;
     const member = { ...wish, instanceId, rebalanceMs: 30_000 };
-    const client = new ConsumerClient(this.rig, `${name}${this.#lives}`, member);
+    const client = new ConsumerClient(this.rig, `${name}${this.#incarnationCount}`, member);
     this.#clients.set(name, client);
-    client.join((response) => this.#heard(name, response));
+    client.join((response) => this.#onResponse(name, response));
   }
 
   /** Sends a heartbeat and asserts that only the current or previous member epoch is accepted. */
@@ -216,11 +216,11 @@ class World {
     client.beat((response) => {
       const isKnown = epoch === member?.memberEpoch || epoch === member?.previousMemberEpoch;
       assert.ok(isKnown || response.errorCode !== 0, "a member that is behind is fenced");
-      this.#heard(name, response);
+      this.#onResponse(name, response);
     });
   }
 
-  #heard(name: Name, { errorCode }: ConsumerGroupHeartbeatResponseDraft): void {
+  #onResponse(name: Name, { errorCode }: ConsumerGroupHeartbeatResponseDraft): void {
     // The member is fenced or unknown, or its instance id is taken. It must rejoin.
     if (errorCode !== 0) this.#clients.delete(name);
   }

@@ -141,7 +141,7 @@ export class ConsumerGroup {
     return this.resolvedPatterns.values().next().value;
   }
 
-  isReadBy(member: ConsumerMember, topic: string): boolean {
+  isMemberSubscribedTo(member: ConsumerMember, topic: string): boolean {
     const pattern = patternOf(member);
     const found = pattern === undefined ? undefined : this.resolvedPatterns.get(pattern)?.topics;
     return isAmong(member.subscribedTopicNames, topic) || isAmong(found ?? [], topic);

@@ -126,9 +126,9 @@ export function stepTowardsTarget(
     target: group.targetOf(memberId),
     targetEpoch: group.assignmentEpoch,
     // Called only for assigned topics, so that a heartbeat does not scan the whole subscription.
-    isRead: (topicId) => {
+    isSubscribed: (topicId) => {
       const topic = state.topics.byId(topicId);
-      return topic !== undefined && group.isReadBy(member, topic.name);
+      return topic !== undefined && group.isMemberSubscribedTo(member, topic.name);
     },
     hasSubscriptionChanged,
     reported,

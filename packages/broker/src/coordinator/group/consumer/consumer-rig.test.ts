@@ -20,7 +20,7 @@ export type Reported = readonly {
 }[];
 
 /** The settings that a member sends in its first heartbeat. Null fields are omitted. */
-export interface Wishes {
+export interface MemberSettings {
   readonly topics?: readonly string[] | null;
   readonly pattern?: string | null;
   readonly assignor?: string | null;
@@ -36,27 +36,30 @@ type Response = ConsumerGroupHeartbeatResponseDraft;
  */
 export class ConsumerClient {
   readonly memberId: string;
-  readonly wishes: Wishes;
+  readonly settings: MemberSettings;
   epoch = 0;
   owned: Reported = [];
   readonly #rig: GroupRig;
 
-  constructor(rig: GroupRig, memberId: string, wishes: Wishes) {
+  constructor(rig: GroupRig, memberId: string, settings: MemberSettings) {
     this.#rig = rig;
     this.memberId = memberId;
-    this.wishes = wishes;
+    this.settings = settings;
   }
 
   join(done: (response: Response) => void): void {
     this.epoch = 0;
     this.owned = [];
-    const { rebalanceMs = 30_000 } = this.wishes;
-    this.send({ ...said(this.wishes), rebalanceTimeoutMs: rebalanceMs, topicPartitions: [] }, done);
+    const { rebalanceMs = 30_000 } = this.settings;
+    this.send(
+      { ...requestFields(this.settings), rebalanceTimeoutMs: rebalanceMs, topicPartitions: [] },
+      done,
+    );
   }
 
   /** Sends a heartbeat with changed settings. */
-  change(wishes: Wishes, done: (response: Response) => void): void {
-    this.send({ ...said(wishes), topicPartitions: copied(this.owned) }, done);
+  change(settings: MemberSettings, done: (response: Response) => void): void {
+    this.send({ ...requestFields(settings), topicPartitions: copied(this.owned) }, done);
   }
 
   beat(done: (response: Response) => void, how: { says?: "owned" | "nothing" } = {}): void {
@@ -65,13 +68,19 @@ export class ConsumerClient {
 
   /** Sends a full heartbeat, as clients do after a request with an unknown outcome. */
   full(done: (response: Response) => void): void {
-    const { rebalanceMs = 30_000 } = this.wishes;
+    const { rebalanceMs = 30_000 } = this.settings;
     const topicPartitions = copied(this.owned);
-    this.send({ ...said(this.wishes), rebalanceTimeoutMs: rebalanceMs, topicPartitions }, done);
+    this.send(
+      { ...requestFields(this.settings), rebalanceTimeoutMs: rebalanceMs, topicPartitions },
+      done,
+    );
   }
 
   /** Sends a heartbeat whose response is lost, so the client's state does not change. */
-  beatUnheard(done: (response: Response) => void, how: { says?: "owned" | "nothing" } = {}): void {
+  beatWithLostResponse(
+    done: (response: Response) => void,
+    how: { says?: "owned" | "nothing" } = {},
+  ): void {
     const { epoch, owned } = this;
     this.beat((response) => {
       Object.assign(this, { epoch, owned });
@@ -88,7 +97,7 @@ export class ConsumerClient {
       groupId: GROUP,
       memberId: this.memberId,
       memberEpoch: this.epoch,
-      instanceId: this.wishes.instanceId ?? null,
+      instanceId: this.settings.instanceId ?? null,
       rackId: null,
       rebalanceTimeoutMs: -1,
       subscribedTopicNames: null,
@@ -106,7 +115,7 @@ export class ConsumerClient {
       {
         failed: (error) => failedHeartbeat({ error, message: "" }),
         done: (response) => {
-          this.#hear(response);
+          this.#onResponse(response);
           done(response);
         },
       },
@@ -142,18 +151,18 @@ export class ConsumerClient {
     );
   }
 
-  #hear({ errorCode, memberEpoch, assignment }: Response): void {
+  #onResponse({ errorCode, memberEpoch, assignment }: Response): void {
     if (errorCode !== 0) return;
     this.epoch = memberEpoch;
     if (assignment !== null && assignment !== undefined) this.owned = assignment.topicPartitions;
   }
 }
 
-function said(wishes: Wishes): Partial<ConsumerGroupHeartbeatRequest> {
+function requestFields(settings: MemberSettings): Partial<ConsumerGroupHeartbeatRequest> {
   return {
-    subscribedTopicNames: wishes.topics === undefined ? null : (wishes.topics?.slice() ?? null),
-    subscribedTopicRegex: wishes.pattern ?? null,
-    serverAssignor: wishes.assignor ?? null,
+    subscribedTopicNames: settings.topics === undefined ? null : (settings.topics?.slice() ?? null),
+    subscribedTopicRegex: settings.pattern ?? null,
+    serverAssignor: settings.assignor ?? null,
   };
 }
 

@@ -26,13 +26,13 @@ export function consumerTimerExpired(
       return resolvePatterns(context, group);
     case "session": {
       const member = group.members.get(timer.memberId);
-      if (member !== undefined) expel(context, group, member, "was silent");
+      if (member !== undefined) removeTimedOutMember(context, group, member, "was silent");
       return;
     }
     case "revocation": {
       const member = group.members.get(timer.memberId);
       if (member?.memberEpoch !== timer.memberEpoch) return;
-      return expel(context, group, member, "did not revoke its partitions in time");
+      return removeTimedOutMember(context, group, member, "did not revoke its partitions in time");
     }
     case "member-join":
     case "member-sync": {
@@ -40,7 +40,7 @@ export function consumerTimerExpired(
       // The member may have since switched to the consumer protocol.
       if (member === undefined || member.classic === null) return;
       const what = timer.kind === "member-join" ? "join again" : "request its assignment";
-      return expel(context, group, member, `did not ${what} in time`);
+      return removeTimedOutMember(context, group, member, `did not ${what} in time`);
     }
     default:
       // The timer was armed when the group was a classic group.
@@ -48,7 +48,7 @@ export function consumerTimerExpired(
   }
 }
 
-function expel(
+function removeTimedOutMember(
   context: GroupContext,
   group: ConsumerGroup,
   member: ConsumerMember,

@@ -15,7 +15,7 @@ import { refreshGroupEpoch } from "./group-epoch.ts";
 import { noPartitions, withEpoch } from "./owned-partitions.ts";
 
 /** Handles a leave heartbeat. Epoch -1 leaves permanently, and -2 leaves temporarily. */
-export function lastHeartbeat(
+export function leaveHeartbeat(
   context: GroupContext,
   request: ConsumerGroupHeartbeatRequest,
 ): ConsumerGroupHeartbeatResponseDraft | ApiError {
@@ -27,7 +27,7 @@ export function lastHeartbeat(
       ? memberById(group, memberId)
       : memberByInstance(group, instanceId, memberId);
   if ("error" in member) return member;
-  if (memberEpoch === STATIC_LEAVE_EPOCH) leaveForAWhile(context.step, group, member);
+  if (memberEpoch === STATIC_LEAVE_EPOCH) leaveTemporarily(context.step, group, member);
   else removeConsumerMembers(context, group, [member]);
   return {
     throttleTimeMs: 0,
@@ -42,7 +42,7 @@ export function lastHeartbeat(
  * Marks a static member as temporarily absent. It keeps its partitions and its session timer keeps
  * running, so it is removed if it does not return in time.
  */
-function leaveForAWhile(step: GroupStep, group: ConsumerGroup, member: ConsumerMember): void {
+function leaveTemporarily(step: GroupStep, group: ConsumerGroup, member: ConsumerMember): void {
   const away: ConsumerMember = {
     ...member,
     memberEpoch: STATIC_LEAVE_EPOCH,

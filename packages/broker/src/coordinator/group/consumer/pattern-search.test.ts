@@ -15,7 +15,7 @@ function view(names: readonly string[]): TopicsView {
 
 test("each pattern resolves to its matching topics, sorted, with the metadata version", () => {
   const search = new PatternSearch(["o.*", "("], view(["orders", "a", "offers"]), 5);
-  assert.equal(search.runTurn(), true);
+  assert.equal(search.runIteration(), true);
   assert.deepEqual(
     search.results,
     new Map([
@@ -29,7 +29,7 @@ test("each pattern resolves to its matching topics, sorted, with the metadata ve
 test("a search over many topics is split across event-loop iterations", () => {
   const names = Array.from({ length: 5_000 }, (_, index) => `topic-${index}`);
   const search = new PatternSearch(["topic-.*9"], view(names), 0);
-  const turns = [search.runTurn(), search.runTurn(), search.runTurn()];
+  const turns = [search.runIteration(), search.runIteration(), search.runIteration()];
   assert.deepEqual(turns, [false, false, true]);
   assert.equal(search.results.get("topic-.*9")?.topics.length, 500);
 });
@@ -38,8 +38,8 @@ test("a search over many topics is split across event-loop iterations", () => {
 test("long patterns spread the search across event-loop iterations", () => {
   const names = Array.from({ length: 10 }, (_, index) => `topic-${index}`);
   const long = new PatternSearch(["a".repeat(20_000)], view(names), 0);
-  assert.deepEqual([long.runTurn(), long.runTurn()], [false, false]);
+  assert.deepEqual([long.runIteration(), long.runIteration()], [false, false]);
   const patterns = ["a", "b", "c"].map((letter) => letter.repeat(20_000));
   const many = new PatternSearch(patterns, view([]), 0);
-  assert.deepEqual([many.runTurn(), many.runTurn()], [false, true]);
+  assert.deepEqual([many.runIteration(), many.runIteration()], [false, true]);
 });

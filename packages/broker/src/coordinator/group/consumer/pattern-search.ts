@@ -17,9 +17,9 @@ export interface ResolvedPattern {
  * the pattern length, once to compile and once per topic name. For typical patterns, this budget
  * takes a few milliseconds.
  */
-const CHARACTERS_A_TURN = 50_000;
+const CHARACTERS_PER_ITERATION = 50_000;
 /** The minimum cost of a pattern, regardless of its length. */
-const CHARACTERS_AT_LEAST = 20;
+const CHARACTERS_MIN = 20;
 
 /** Matches a group's patterns against all topics, yielding to the event loop periodically. */
 export class PatternSearch {
@@ -28,7 +28,7 @@ export class PatternSearch {
   readonly #filter: TopicFilter;
   readonly #names: Iterator<string>;
   /** The patterns that remain to be compiled, in reverse order. */
-  readonly #unread: string[];
+  readonly #uncompiled: string[];
   readonly #found: {
     readonly pattern: string;
     /** Undefined for a stored pattern that this version cannot compile. */
@@ -48,21 +48,21 @@ export class PatternSearch {
     this.#startMs = nowMs;
     this.#version = topics.version;
     this.#names = topics.names()[Symbol.iterator]();
-    this.#unread = [...patterns].toReversed();
+    this.#uncompiled = [...patterns].toReversed();
   }
 
   /**
    * Runs one iteration's budget of compiling and matching. Returns true when the search is done.
    */
-  runTurn(): boolean {
-    let left = CHARACTERS_A_TURN;
+  runIteration(): boolean {
+    let left = CHARACTERS_PER_ITERATION;
     while (left > 0) {
-      const pattern = this.#unread.pop();
+      const pattern = this.#uncompiled.pop();
       if (pattern !== undefined) {
-        left -= this.#read(pattern);
+        left -= this.#compile(pattern);
         continue;
       }
-      left -= Math.max(this.#characters, CHARACTERS_AT_LEAST);
+      left -= Math.max(this.#characters, CHARACTERS_MIN);
       const { done, value: name } = this.#names.next();
       if (done === true) return true;
       for (const { compiled, topics } of this.#found) {
@@ -72,11 +72,11 @@ export class PatternSearch {
     return false;
   }
 
-  #read(pattern: string): number {
+  #compile(pattern: string): number {
     const compiled = compilePattern(pattern);
-    const isOne = !("problem" in compiled);
-    this.#found.push({ pattern, compiled: isOne ? compiled : undefined, topics: [] });
-    const characters = Math.max(pattern.length, CHARACTERS_AT_LEAST);
+    const isValid = !("problem" in compiled);
+    this.#found.push({ pattern, compiled: isValid ? compiled : undefined, topics: [] });
+    const characters = Math.max(pattern.length, CHARACTERS_MIN);
     this.#characters += characters;
     return characters;
   }

@@ -10,7 +10,7 @@ export interface ReconcileInputs {
   /** The owned partitions that the member reported, or null if the request omits them. */
   readonly reported: PartitionsByTopic | null;
   /** Whether the member subscribes to the topic, and the topic exists. */
-  isRead(topicId: string): boolean;
+  isSubscribed(topicId: string): boolean;
   /** Whether any member owns the partition or has yet to confirm its revocation. */
   isHeld(topicId: string, partition: number): boolean;
 }
@@ -28,10 +28,10 @@ export function reconcile(member: ConsumerMember, inputs: ReconcileInputs): Cons
   switch (member.state) {
     case "STABLE":
       if (member.memberEpoch !== inputs.targetEpoch) return towardsTarget(member, inputs);
-      return inputs.hasSubscriptionChanged ? withoutUnread(member, inputs) : member;
+      return inputs.hasSubscriptionChanged ? revokeUnsubscribed(member, inputs) : member;
     case "UNREVOKED_PARTITIONS":
       if (!hasSome(member.pendingRevocation, inputs.reported)) return towardsTarget(member, inputs);
-      return inputs.hasSubscriptionChanged ? withoutUnread(member, inputs) : member;
+      return inputs.hasSubscriptionChanged ? revokeUnsubscribed(member, inputs) : member;
     case "UNRELEASED_PARTITIONS":
       return towardsTarget(member, inputs);
     case "UNKNOWN":
@@ -62,8 +62,8 @@ function towardsTarget(member: ConsumerMember, inputs: ReconcileInputs): Consume
 }
 
 /** Revokes partitions of unsubscribed topics immediately, without waiting for a new target. */
-function withoutUnread(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
-  const { assigned, revoked } = split(member.assigned, (topicId) => inputs.isRead(topicId));
+function revokeUnsubscribed(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
+  const { assigned, revoked } = split(member.assigned, (topicId) => inputs.isSubscribed(topicId));
   if (revoked.size === 0) return member;
   const pendingRevocation = merged(member.pendingRevocation, revoked);
   const next = { ...atEpoch(member, member.memberEpoch), assigned };
@@ -85,7 +85,7 @@ function withFreePartitions(
   const all = new Map(kept);
   let isSomeHeld = false;
   for (const [topicId, partitions] of target) {
-    if (!inputs.isRead(topicId)) continue;
+    if (!inputs.isSubscribed(topicId)) continue;
     const free = new Map<number, number>();
     for (const partition of partitions) {
       if (kept.get(topicId)?.has(partition) === true) continue;
@@ -99,7 +99,7 @@ function withFreePartitions(
 }
 
 function isWanted(inputs: ReconcileInputs, topicId: string, index: number): boolean {
-  return inputs.target.get(topicId)?.has(index) === true && inputs.isRead(topicId);
+  return inputs.target.get(topicId)?.has(index) === true && inputs.isSubscribed(topicId);
 }
 
 function split(

@@ -55,7 +55,7 @@ export function resolvePatterns(context: GroupContext, group: ConsumerGroup): vo
   const search =
     group.search ??
     new PatternSearch(group.patterns.names(), state.topics, step.nowMs, group.searchFilter);
-  if (!search.runTurn()) {
+  if (!search.runIteration()) {
     group.search = search;
     return armSearch(step, groupId);
   }

@@ -34,7 +34,7 @@ const PRIME_MX2 = 0x9fb21c651e98df25n;
 
 const STRIPE_BYTES = 64;
 /** Stripes per block. Each stripe advances 8 bytes in the secret, until the secret's end. */
-const STRIPES_A_BLOCK = (SECRET.byteLength - STRIPE_BYTES) / 8;
+const STRIPES_PER_BLOCK = (SECRET.byteLength - STRIPE_BYTES) / 8;
 
 /** Returns the hash of `input` as an unsigned 64-bit integer. */
 export function xxh3(input: DataView): bigint {
@@ -111,9 +111,9 @@ function hashLong(input: DataView): bigint {
   // The last stripe is hashed separately: it may overlap the one before.
   const stripeCount = Math.floor((length - 1) / STRIPE_BYTES);
   for (let stripe = 0; stripe < stripeCount; stripe += 1) {
-    const place = stripe % STRIPES_A_BLOCK;
+    const place = stripe % STRIPES_PER_BLOCK;
     accumulate(lanes, input, { at: stripe * STRIPE_BYTES, secretAt: place * 8 });
-    if (place === STRIPES_A_BLOCK - 1) scramble(lanes);
+    if (place === STRIPES_PER_BLOCK - 1) scramble(lanes);
   }
   const lastSecretAt = SECRET.byteLength - STRIPE_BYTES - 7;
   accumulate(lanes, input, { at: length - STRIPE_BYTES, secretAt: lastSecretAt });

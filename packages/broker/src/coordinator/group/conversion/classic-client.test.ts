@@ -37,7 +37,7 @@ export class ClassicClient {
     const request = { ...this.#who(), ...untagged };
     this.#rig.ask<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
       failed: () => ({ errorCode: 0 }),
-      done: (response) => this.#heard(errorOf(response)),
+      done: (response) => this.#onResponse(errorOf(response)),
     });
   }
 
@@ -51,7 +51,7 @@ export class ClassicClient {
     this.#forget();
   }
 
-  #heard(error: string): void {
+  #onResponse(error: string): void {
     if (error === "REBALANCE_IN_PROGRESS") return this.#join();
     if (error === "UNKNOWN_MEMBER_ID" || error === "FENCED_INSTANCE_ID") this.#forget();
     if (error === "ILLEGAL_GENERATION") this.#generationId = -1;
@@ -86,7 +86,7 @@ export class ClassicClient {
       this.#memberId = response.memberId;
       return this.#join();
     }
-    if (error !== "NONE") return this.#heard(error);
+    if (error !== "NONE") return this.#onResponse(error);
     this.#memberId = response.memberId;
     this.#generationId = response.generationId ?? -1;
     this.#sync(response);
@@ -108,7 +108,7 @@ export class ClassicClient {
         failed: failedSync,
         done: (response) => {
           this.#isWaiting = false;
-          if (response.errorCode !== 0) return this.#heard(errorOf(response));
+          if (response.errorCode !== 0) return this.#onResponse(errorOf(response));
           this.owned = ownedIn(response.assignment);
         },
       },

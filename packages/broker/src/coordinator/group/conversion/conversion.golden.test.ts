@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { codeOf } from "@naru/protocol";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { commandIn, testConversations, type Options } from "../../conversation-rig.golden.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../../script-rig.golden.test.ts";
 import { failedJoin } from "../classic/rebalance.ts";
 import { failedSync } from "../classic/sync-classic-group.ts";
 import { GroupRig, errorOf, untagged } from "../group-rig.test.ts";
@@ -26,9 +26,9 @@ const folder = new URL("./testdata/", import.meta.url);
 const GROUP = "g";
 const host = { clientHost: "/127.0.0.1" };
 
-class Conversation {
+class GoldenScript {
   readonly rig = new GroupRig({ initialRebalanceDelayMs: 0 });
-  readonly heard: string[] = [];
+  readonly output: string[] = [];
   readonly #ids = new Map<string, string>();
   /** Generations and member epochs. */
   readonly #epochs = new Map<string, number>();
@@ -43,10 +43,10 @@ class Conversation {
     // Fire timers that are already due, such as an initial rebalance delay of 0.
     await this.rig.clock.advance(0);
     const state = groupText(this.rig.state.groups.get(GROUP));
-    if (state !== this.#state) this.heard.push(`group: ${state}`);
+    if (state !== this.#state) this.output.push(`group: ${state}`);
     this.#state = state;
     for (const batch of this.rig.log.batches.slice(before)) {
-      this.heard.push(`  batch: ${batchText(batch)}`);
+      this.output.push(`  batch: ${batchText(batch)}`);
     }
     this.rig.checkReplay();
   }
@@ -98,9 +98,9 @@ class Conversation {
           if (error === "NONE" || error === "MEMBER_ID_REQUIRED") {
             this.#ids.set(name, response.memberId);
           }
-          if (error !== "NONE") return this.#hear(name, error);
+          if (error !== "NONE") return this.#onResponse(name, error);
           this.#epochs.set(name, response.generationId ?? -1);
-          this.#hear(
+          this.#onResponse(
             name,
             `joined generation ${response.generationId} ${response.protocolName} leader '${response.leader}'`,
           );
@@ -130,7 +130,7 @@ class Conversation {
         failed: failedSync,
         done: (response) => {
           const text = response.errorCode === 0 ? `has ${assignmentText(response.assignment)}` : "";
-          this.#hear(name, text === "" ? errorOf(response) : text);
+          this.#onResponse(name, text === "" ? errorOf(response) : text);
         },
       },
     );
@@ -164,13 +164,13 @@ class Conversation {
         done: (response) => {
           this.#epochs.set(name, response.memberEpoch);
           if (response.errorCode !== 0) {
-            return this.#hear(name, `${errorOf(response)} ${response.errorMessage}`);
+            return this.#onResponse(name, `${errorOf(response)} ${response.errorMessage}`);
           }
           const told = response.assignment?.topicPartitions.map(
             ({ topicId, partitions }) => `${topicId.replace(/A+$/, "")}:${partitions.join()}`,
           );
           const what = told === undefined ? "" : ` has ${told.join(";") || "nothing"}`;
-          this.#hear(name, `epoch ${response.memberEpoch}${what}`);
+          this.#onResponse(name, `epoch ${response.memberEpoch}${what}`);
         },
       },
     );
@@ -184,13 +184,13 @@ class Conversation {
   #coded(name: string, run: Parameters<typeof this.rig.ask<{ errorCode: number }>>[0]): void {
     this.rig.ask<{ errorCode: number }>(run, {
       failed: (error) => ({ errorCode: codeOf(error) }),
-      done: (response) => this.#hear(name, errorOf(response)),
+      done: (response) => this.#onResponse(name, errorOf(response)),
     });
   }
 
-  #hear(name: string, what: string): void {
-    this.heard.push(`${name} <- ${what}`);
+  #onResponse(name: string, what: string): void {
+    this.output.push(`${name} <- ${what}`);
   }
 }
 
-testConversations(folder, () => new Conversation());
+testGoldenScripts(folder, () => new GoldenScript());

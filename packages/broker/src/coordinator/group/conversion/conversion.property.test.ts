@@ -46,7 +46,7 @@ interface Client {
 class World {
   readonly rig = new GroupRig({ initialRebalanceDelayMs: 0 });
   readonly #clients = new Map<Name, Client>();
-  #lives = 0;
+  #incarnationCount = 0;
   #epoch = 0;
 
   constructor() {
@@ -65,8 +65,8 @@ class World {
         this.#replace(action.name, new ClassicClient(this.rig, GROUP));
         break;
       case "consumer":
-        this.#lives += 1;
-        this.#replace(action.name, consumer(this.rig, `${action.name}-${this.#lives}`));
+        this.#incarnationCount += 1;
+        this.#replace(action.name, consumer(this.rig, `${action.name}-${this.#incarnationCount}`));
         break;
       case "beat":
         this.#clients.get(action.name)?.beat();
@@ -130,13 +130,13 @@ class World {
 /** Creates a consumer protocol client that rejoins after any error. */
 function consumer(rig: GroupRig, memberId: string): Client {
   const client = new ConsumerClient(rig, memberId, { topics: [TOPIC] });
-  const heard = (response: { errorCode: number }): void => {
+  const onResponse = (response: { errorCode: number }): void => {
     if (errorOf(response) === "NONE") return;
     client.epoch = 0;
     client.owned = [];
   };
   return {
-    beat: () => (client.epoch === 0 ? client.join(heard) : client.beat(heard)),
+    beat: () => (client.epoch === 0 ? client.join(onResponse) : client.beat(onResponse)),
     leave: () => client.leave(-1, () => {}),
     get owned() {
       return client.owned.flatMap(({ partitions }) => partitions);

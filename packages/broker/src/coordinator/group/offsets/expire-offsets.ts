@@ -57,12 +57,13 @@ function expireGroup({ state, step }: GroupContext, group: Group): void {
   }
   for (const { topic, partition } of due) step.write(offsetTombstone(groupId, topic, partition));
   if (due.length > 0) step.note(`group ${groupId}: ${due.length} offsets have expired.`);
-  const isUseless = offsets.topicsOf(groupId).size === 0 && !offsets.hasPending(groupId);
-  if (isUseless && group.state === "Empty" && !isAwaited(group)) removeEmptyGroup(step, group);
+  const hasNoOffsets = offsets.topicsOf(groupId).size === 0 && !offsets.hasPending(groupId);
+  if (hasNoOffsets && group.state === "Empty" && !hasPendingMembers(group))
+    removeEmptyGroup(step, group);
 }
 
 /** Returns whether the group has pending members, which have an id but have not joined yet. */
-function isAwaited(group: Group): boolean {
+function hasPendingMembers(group: Group): boolean {
   return group.type === "classic" && group.pendingMembers.size > 0;
 }
 

@@ -9,7 +9,7 @@ import {
   type ConsumerHeartbeatCall,
 } from "../consumer/consumer-heartbeat.ts";
 import { JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH } from "../consumer/consumer-member.ts";
-import { lastHeartbeat } from "../consumer/leave-consumer-group.ts";
+import { leaveHeartbeat } from "../consumer/leave-consumer-group.ts";
 import { convertToConsumerGroup, upgradeOf, type Upgrade } from "../conversion/upgrade.ts";
 import type { GroupContext } from "../group-step.ts";
 
@@ -23,7 +23,7 @@ export function consumerGroupHeartbeat(
 ): void {
   const { memberEpoch } = call.request;
   const isLeaving = memberEpoch === LEAVE_EPOCH || memberEpoch === STATIC_LEAVE_EPOCH;
-  const response = isLeaving ? lastHeartbeat(context, call.request) : joinOrStay(context, call);
+  const response = isLeaving ? leaveHeartbeat(context, call.request) : joinOrStay(context, call);
   context.step.reply(to, "error" in response ? failedHeartbeat(response) : response);
 }
 

@@ -23,9 +23,9 @@ export class MemberLoads {
   #mostLoad: number;
 
   /** `loads` covers all members of the group. The caller updates it as partitions move. */
-  constructor(readers: readonly number[], loads: Int32Array) {
+  constructor(subscribers: readonly number[], loads: Int32Array) {
     this.#loads = loads;
-    this.#sorted = readers.toSorted((a, b) => loads[a]! - loads[b]! || a - b);
+    this.#sorted = subscribers.toSorted((a, b) => loads[a]! - loads[b]! || a - b);
     const least = loads[this.#sorted[0]!]!;
     const most = loads[this.#sorted.at(-1)!]!;
     this.spread = most - least;
@@ -36,7 +36,7 @@ export class MemberLoads {
     this.#mostLoad = most + 1;
   }
 
-  get isLevel(): boolean {
+  get isBalanced(): boolean {
     return this.#mostLoad - this.#leastLoad <= 1;
   }
 

@@ -9,7 +9,7 @@ import type { Assignor, GroupToAssign, MemberToAssign, PartitionsByTopic } from 
 export const rangeAssignor: Assignor = { name: "range", assign };
 
 /** The progress of assigning one topic's ranges. */
-interface Handout {
+interface RangeCursor {
   readonly partitionCount: number;
   readonly rangeSize: number;
   /** The number of members that still get one partition more than `rangeSize`. */
@@ -19,17 +19,17 @@ interface Handout {
 
 function assign({ members, topics }: GroupToAssign): Map<string, PartitionsByTopic> {
   const inOrder = [...members].toSorted(compareMembers);
-  const readers = new Map<string, number>();
+  const subscribers = new Map<string, number>();
   for (const [, { topicIds }] of inOrder) {
-    for (const id of topicIds) readers.set(id, (readers.get(id) ?? 0) + 1);
+    for (const id of topicIds) subscribers.set(id, (subscribers.get(id) ?? 0) + 1);
   }
-  const handouts = new Map<string, Handout>();
-  for (const [id, readerCount] of readers) {
+  const cursors = new Map<string, RangeCursor>();
+  for (const [id, subscriberCount] of subscribers) {
     const { partitionCount } = topics.get(id)!;
-    handouts.set(id, {
+    cursors.set(id, {
       partitionCount,
-      rangeSize: Math.floor(partitionCount / readerCount),
-      longerRanges: partitionCount % readerCount,
+      rangeSize: Math.floor(partitionCount / subscriberCount),
+      longerRanges: partitionCount % subscriberCount,
       next: 0,
     });
   }
@@ -37,7 +37,7 @@ function assign({ members, topics }: GroupToAssign): Map<string, PartitionsByTop
     inOrder.map(([memberId, { topicIds }]) => {
       const ranges = new Map<string, ReadonlySet<number>>();
       for (const id of topicIds) {
-        const range = nextRange(handouts.get(id)!);
+        const range = nextRange(cursors.get(id)!);
         if (range.size > 0) ranges.set(id, range);
       }
       return [memberId, ranges];
@@ -45,11 +45,11 @@ function assign({ members, topics }: GroupToAssign): Map<string, PartitionsByTop
   );
 }
 
-function nextRange(handout: Handout): ReadonlySet<number> {
-  const size = handout.rangeSize + (handout.longerRanges > 0 ? 1 : 0);
-  handout.longerRanges -= 1;
-  const range = Array.from({ length: size }, (_, index) => handout.next + index);
-  handout.next += size;
+function nextRange(cursor: RangeCursor): ReadonlySet<number> {
+  const size = cursor.rangeSize + (cursor.longerRanges > 0 ? 1 : 0);
+  cursor.longerRanges -= 1;
+  const range = Array.from({ length: size }, (_, index) => cursor.next + index);
+  cursor.next += size;
   return new Set(range);
 }
 

@@ -1,10 +1,10 @@
 import { uuidToBytes } from "@naru/protocol";
 import { assert } from "@naru/runtime";
 import type { GroupToAssign, PartitionsByTopic } from "../assignor.ts";
-import { levelTopic, type DividedTopic } from "./level-topic.ts";
+import { balanceTopic, type TopicAssignment } from "./balance-topic.ts";
 import { MemberLoads } from "./member-loads.ts";
 
-export const NOBODY = -1;
+export const UNASSIGNED = -1;
 
 /** Maximum number of balancing rounds over all topics. Kafka uses the same limit. */
 const ROUNDS_MAX = 16;
@@ -14,49 +14,49 @@ const ROUNDS_MAX = 16;
  * current partitions, and unassigned partitions go to the least loaded members. Then each topic is
  * balanced in turn, until a full round moves no partition.
  */
-export function divideAmongReaders(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic> {
+export function assignHeterogeneous(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic> {
   const memberIds = [...group.members.keys()];
   const loads = new Int32Array(memberIds.length);
-  const topics = dividedTopics(group);
+  const topics = topicAssignments(group);
   if (topics.length === 0) return new Map();
   const known = new Map(topics.map((topic) => [topic.id, topic]));
   keepTargets(group, known, loads);
-  assignLoose(topics, loads);
-  level(
-    topics.filter(({ readers }) => readers.length > 1),
+  assignUnassigned(topics, loads);
+  balance(
+    topics.filter(({ subscribers }) => subscribers.length > 1),
     loads,
   );
   return assignmentOf(memberIds, topics);
 }
 
 /** Returns the subscribed topics, sorted by descending number of partitions per subscriber. */
-function dividedTopics({ members, topics }: GroupToAssign): DividedTopic[] {
-  const readers = new Map<string, number[]>();
+function topicAssignments({ members, topics }: GroupToAssign): TopicAssignment[] {
+  const subscribers = new Map<string, number[]>();
   let place = 0;
   for (const { topicIds } of members.values()) {
     for (const id of topicIds) {
-      const places = readers.get(id);
-      if (places === undefined) readers.set(id, [place]);
+      const places = subscribers.get(id);
+      if (places === undefined) subscribers.set(id, [place]);
       else places.push(place);
     }
     place += 1;
   }
-  return Array.from(readers, ([id, places]) => ({
+  return Array.from(subscribers, ([id, places]) => ({
     id,
     idBits: uuidBits(id),
-    readers: places,
-    owners: new Int32Array(topics.get(id)!.partitionCount).fill(NOBODY),
+    subscribers: places,
+    owners: new Int32Array(topics.get(id)!.partitionCount).fill(UNASSIGNED),
   })).toSorted(
     (a, b) =>
-      b.owners.length / b.readers.length - a.owners.length / a.readers.length ||
-      a.readers.length - b.readers.length ||
+      b.owners.length / b.subscribers.length - a.owners.length / a.subscribers.length ||
+      a.subscribers.length - b.subscribers.length ||
       compareUuids(a.idBits, b.idBits),
   );
 }
 
 function keepTargets(
   { members }: GroupToAssign,
-  topics: ReadonlyMap<string, DividedTopic>,
+  topics: ReadonlyMap<string, TopicAssignment>,
   loads: Int32Array,
 ): void {
   let place = 0;
@@ -71,12 +71,12 @@ function keepTargets(
   }
 }
 
-function assignLoose(topics: readonly DividedTopic[], loads: Int32Array): void {
-  for (const { owners, readers } of topics) {
-    if (!owners.includes(NOBODY)) continue;
-    const memberLoads = new MemberLoads(readers, loads);
+function assignUnassigned(topics: readonly TopicAssignment[], loads: Int32Array): void {
+  for (const { owners, subscribers } of topics) {
+    if (!owners.includes(UNASSIGNED)) continue;
+    const memberLoads = new MemberLoads(subscribers, loads);
     for (const [partition, owner] of owners.entries()) {
-      if (owner !== NOBODY) continue;
+      if (owner !== UNASSIGNED) continue;
       const member = memberLoads.nextLeast();
       owners[partition] = member;
       loads[member]! += 1;
@@ -84,13 +84,13 @@ function assignLoose(topics: readonly DividedTopic[], loads: Int32Array): void {
   }
 }
 
-function level(topics: readonly DividedTopic[], loads: Int32Array): void {
-  let lastMoved: DividedTopic | undefined;
+function balance(topics: readonly TopicAssignment[], loads: Int32Array): void {
+  let lastMoved: TopicAssignment | undefined;
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
     for (const topic of topics) {
       // A whole round has moved no partition.
       if (topic === lastMoved) return;
-      const movedCount = levelTopic(topic, loads);
+      const movedCount = balanceTopic(topic, loads);
       if (movedCount > 0 || lastMoved === undefined) lastMoved = topic;
     }
   }
@@ -98,7 +98,7 @@ function level(topics: readonly DividedTopic[], loads: Int32Array): void {
 
 function assignmentOf(
   memberIds: readonly string[],
-  topics: readonly DividedTopic[],
+  topics: readonly TopicAssignment[],
 ): Map<string, PartitionsByTopic> {
   const assigned = memberIds.map(() => new Map<string, Set<number>>());
   for (const { id, owners } of topics) {

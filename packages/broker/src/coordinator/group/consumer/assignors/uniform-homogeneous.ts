@@ -2,7 +2,7 @@ import { assert } from "@naru/runtime";
 import type { GroupToAssign, PartitionsByTopic } from "../assignor.ts";
 
 /** A partition without an owner. */
-interface Loose {
+interface UnassignedPartition {
   readonly topicId: string;
   readonly partition: number;
 }
@@ -20,21 +20,21 @@ interface Share {
  * its current partitions, up to its quota. The excess and the unassigned partitions go to members
  * that are below their quota.
  */
-export function divideEvenly(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic> {
+export function assignHomogeneous(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic> {
   const { members, topics } = group;
   const [topicIds] = Array.from(members.values(), (member) => member.topicIds);
   if (topicIds === undefined || topicIds.size === 0) return new Map();
-  const loose = partitionsOfNobody(group, topicIds);
+  const unassigned = unassignedPartitions(group, topicIds);
   let partitionCount = 0;
   for (const id of topicIds) partitionCount += topics.get(id)!.partitionCount;
-  const shares = keep(group, { topicIds, partitionCount, loose });
-  return handOut(shares, loose);
+  const shares = keep(group, { topicIds, partitionCount, unassigned });
+  return assignRemaining(shares, unassigned);
 }
 
-function partitionsOfNobody(
+function unassignedPartitions(
   { members, topics }: GroupToAssign,
   topicIds: ReadonlySet<string>,
-): Loose[] {
+): UnassignedPartition[] {
   const ownedBy = new Map<string, Set<number>>();
   for (const { target } of members.values()) {
     for (const [topicId, partitions] of target) {
@@ -43,30 +43,34 @@ function partitionsOfNobody(
       for (const partition of partitions) owned.add(partition);
     }
   }
-  const loose: Loose[] = [];
+  const unassigned: UnassignedPartition[] = [];
   for (const topicId of topicIds) {
     const owned = ownedBy.get(topicId);
     for (let partition = 0; partition < topics.get(topicId)!.partitionCount; partition += 1) {
-      if (owned?.has(partition) !== true) loose.push({ topicId, partition });
+      if (owned?.has(partition) !== true) unassigned.push({ topicId, partition });
     }
   }
-  return loose;
+  return unassigned;
 }
 
 function keep(
   { members }: GroupToAssign,
-  options: { topicIds: ReadonlySet<string>; partitionCount: number; loose: Loose[] },
+  options: {
+    topicIds: ReadonlySet<string>;
+    partitionCount: number;
+    unassigned: UnassignedPartition[];
+  },
 ): Share[] {
-  const { topicIds, partitionCount, loose } = options;
+  const { topicIds, partitionCount, unassigned } = options;
   const least = Math.floor(partitionCount / members.size);
   let extras = partitionCount % members.size;
   let membersLeft = members.size;
   const shares: Share[] = [];
   for (const [memberId, { target }] of members) {
     let mayHaveExtra = extras > 0;
-    const room = least + (mayHaveExtra ? 1 : 0);
-    const { kept, count } = keepOf(target, { topicIds, room, loose });
-    let missing = room - count;
+    const quota = least + (mayHaveExtra ? 1 : 0);
+    const { kept, count } = keepOf(target, { topicIds, quota, unassigned });
+    let missing = quota - count;
     // While more members than extra partitions remain, leave the extra for a later member that may
     // already own one. This avoids moving a partition.
     if (missing > 0 && mayHaveExtra && membersLeft > extras) {
@@ -83,9 +87,9 @@ function keep(
 /** Returns up to `quota` partitions of a member's target, and adds the rest to `unassigned`. */
 function keepOf(
   target: PartitionsByTopic,
-  options: { topicIds: ReadonlySet<string>; room: number; loose: Loose[] },
+  options: { topicIds: ReadonlySet<string>; quota: number; unassigned: UnassignedPartition[] },
 ): { kept: PartitionsByTopic; count: number } {
-  const { topicIds, room, loose } = options;
+  const { topicIds, quota, unassigned } = options;
   const kept = new Map<string, ReadonlySet<number>>();
   let count = 0;
   let isWhole = true;
@@ -94,7 +98,7 @@ function keepOf(
       isWhole = false;
       continue;
     }
-    const mine = [...partitions].slice(0, room - count);
+    const mine = [...partitions].slice(0, quota - count);
     count += mine.length;
     if (mine.length === partitions.size) {
       kept.set(topicId, partitions);
@@ -102,27 +106,31 @@ function keepOf(
     }
     isWhole = false;
     if (mine.length > 0) kept.set(topicId, new Set(mine));
-    for (const partition of [...partitions].slice(mine.length)) loose.push({ topicId, partition });
+    for (const partition of [...partitions].slice(mine.length))
+      unassigned.push({ topicId, partition });
   }
   return { kept: isWhole ? target : kept, count };
 }
 
-function handOut(
+function assignRemaining(
   shares: readonly Share[],
-  loose: readonly Loose[],
+  unassigned: readonly UnassignedPartition[],
 ): ReadonlyMap<string, PartitionsByTopic> {
   const assignment = new Map<string, PartitionsByTopic>();
   let next = 0;
   for (const { memberId, kept, missing } of shares) {
-    const got = loose.slice(next, next + missing);
+    const got = unassigned.slice(next, next + missing);
     next += got.length;
     assignment.set(memberId, got.length === 0 ? kept : withMore(kept, got));
   }
-  assert(next === loose.length, `every partition has an owner, ${loose.length - next} have none`);
+  assert(
+    next === unassigned.length,
+    `every partition has an owner, ${unassigned.length - next} have none`,
+  );
   return assignment;
 }
 
-function withMore(kept: PartitionsByTopic, got: readonly Loose[]): PartitionsByTopic {
+function withMore(kept: PartitionsByTopic, got: readonly UnassignedPartition[]): PartitionsByTopic {
   const all = new Map<string, Set<number>>();
   for (const [topicId, partitions] of kept) all.set(topicId, new Set(partitions));
   for (const { topicId, partition } of got) {

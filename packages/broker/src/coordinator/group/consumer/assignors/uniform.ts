@@ -1,6 +1,6 @@
 import type { Assignor, GroupToAssign, PartitionsByTopic } from "../assignor.ts";
-import { divideAmongReaders } from "./uniform-heterogeneous.ts";
-import { divideEvenly } from "./uniform-homogeneous.ts";
+import { assignHeterogeneous } from "./uniform-heterogeneous.ts";
+import { assignHomogeneous } from "./uniform-homogeneous.ts";
 
 /**
  * Balances partitions so that any two members differ by at most one, as far as their subscriptions
@@ -10,5 +10,5 @@ export const uniformAssignor: Assignor = { name: "uniform", assign };
 
 function assign(group: GroupToAssign): ReadonlyMap<string, PartitionsByTopic> {
   if (group.members.size === 0) return new Map();
-  return group.isHomogeneous ? divideEvenly(group) : divideAmongReaders(group);
+  return group.isHomogeneous ? assignHomogeneous(group) : assignHeterogeneous(group);
 }

@@ -5,8 +5,8 @@ import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 
 /** A running script. Each command appends its output lines to `output`. */
-interface Conversation {
-  readonly heard: string[];
+interface GoldenScript {
+  readonly output: string[];
   perform(line: string): void | Promise<void>;
 }
 
@@ -29,7 +29,7 @@ export function commandIn(line: string): {
 }
 
 /** Defines one test for each script in a directory. */
-export function testConversations(folder: URL, begin: () => Conversation): void {
+export function testGoldenScripts(folder: URL, begin: () => GoldenScript): void {
   for (const file of readdirSync(folder).toSorted()) {
     test(`golden script: ${file.replace(".txt", "").replaceAll("-", " ")}`, async () => {
       const path = new URL(file, folder);
@@ -42,15 +42,15 @@ export function testConversations(folder: URL, begin: () => Conversation): void 
 }
 
 /** Runs a script and returns its text with the actual output filled in. */
-async function replayed(text: string, conversation: Conversation): Promise<string> {
+async function replayed(text: string, goldenScript: GoldenScript): Promise<string> {
   const blocks: string[] = [];
   for (const block of text.trim().split(/\n{2,}/)) {
     const [commands = ""] = block.split("\n----");
     for (const line of commands.split("\n")) {
-      if (!line.startsWith("#")) await conversation.perform(line);
+      if (!line.startsWith("#")) await goldenScript.perform(line);
     }
-    const heard = conversation.heard.splice(0).join("\n");
-    blocks.push(`${commands}\n----\n${heard}`.trimEnd());
+    const output = goldenScript.output.splice(0).join("\n");
+    blocks.push(`${commands}\n----\n${output}`.trimEnd());
   }
   return `${blocks.join("\n\n")}\n`;
 }

@@ -1,11 +1,11 @@
 import { MemberLoads } from "./member-loads.ts";
 
 /** The assignment of one topic in progress. Members are identified by their index in the group. */
-export interface DividedTopic {
+export interface TopicAssignment {
   readonly id: string;
   /** The members that subscribe to the topic, in group order. */
-  readonly readers: readonly number[];
-  /** The owner of each partition, or NOBODY. */
+  readonly subscribers: readonly number[];
+  /** The owner of each partition, or UNASSIGNED. */
   readonly owners: Int32Array;
 }
 
@@ -13,18 +13,18 @@ export interface DividedTopic {
  * Balances one topic by moving its partitions from the most loaded members to the least loaded.
  * Returns the number of partitions moved.
  */
-export function levelTopic({ readers, owners }: DividedTopic, loads: Int32Array): number {
-  const memberLoads = new MemberLoads(readers, loads);
+export function balanceTopic({ subscribers, owners }: TopicAssignment, loads: Int32Array): number {
+  const memberLoads = new MemberLoads(subscribers, loads);
   if (memberLoads.spread <= 1) return 0;
   const movable = partitionsByOwner(owners);
   let movedCount = 0;
-  while (!memberLoads.isLevel) {
-    const from = nextGiver(memberLoads, movable);
+  while (!memberLoads.isBalanced) {
+    const from = nextDonor(memberLoads, movable);
     if (from === undefined) break;
     const partition = movable.get(from)!.pop()!;
     const to = memberLoads.nextLeast();
     // `nextLeast` may have discovered that the loads are already balanced.
-    if (memberLoads.isLevel) break;
+    if (memberLoads.isBalanced) break;
     owners[partition] = to;
     loads[from]! -= 1;
     loads[to]! += 1;
@@ -34,7 +34,7 @@ export function levelTopic({ readers, owners }: DividedTopic, loads: Int32Array)
 }
 
 /** Returns the most loaded member that still has a movable partition of this topic. */
-function nextGiver(
+function nextDonor(
   memberLoads: MemberLoads,
   movable: ReadonlyMap<number, readonly number[]>,
 ): number | undefined {
