@@ -10,10 +10,13 @@ export type {
   ConfigValues,
 } from "@naru/runtime";
 
-/** Keys and their definitions. Written `as const satisfies ConfigTable`, it gives option types. */
+/**
+ * Configuration keys and their definitions. Declare a table `as const satisfies ConfigTable` to
+ * derive option types from it.
+ */
 export type ConfigTable = Readonly<Record<string, ConfigDefinition>>;
 
-/** A definition that lists the texts allowed. */
+/** A definition whose value must be one of a list of strings. */
 export interface OneOf<Value extends string> extends ConfigDefinition {
   readonly valid: { readonly kind: "one-of"; readonly values: readonly Value[] };
 }

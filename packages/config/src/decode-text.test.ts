@@ -35,7 +35,7 @@ test("a file that is not UTF-8 is read as ISO 8859-1", () => {
   assert.equal(decodeText(Buffer.from("password=café", "latin1"), "a"), "password=café");
 });
 
-test("UTF-16 without a mark, or cut short, is rejected with the file and the cause", async () => {
+test("truncated UTF-16 and UTF-16 without a byte order mark are rejected with the file name and cause", async () => {
   assert.throws(() => decodeText(Buffer.from(text, "utf16le"), "a.txt"), /a\.txt .*UTF-16/);
   const cut = saved["UTF-16LE"].subarray(0, -1);
   assert.throws(() => decodeText(cut, "a.txt"), /a\.txt is not valid UTF-16LE/);
@@ -46,7 +46,7 @@ test("properties that a caller decoded with the wrong encoding are rejected", ()
   assert.throws(() => parseProperties(saved["UTF-16LE"].toString("utf8")), /UTF-16/);
 });
 
-test("a stream without a mark is unchanged, even if it starts like one", async () => {
+test("a stream without a byte order mark is unchanged, even if it starts with part of one", async () => {
   for (const bytes of [[], [0xef], [0xef, 0xbb], [0xef, 0xbb, 0], [0xff, 0xff, 13, 10]]) {
     assert.deepEqual([...(await streamed(Uint8Array.from(bytes), 1))], bytes);
   }

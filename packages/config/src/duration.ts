@@ -11,7 +11,7 @@ const unitsMs: Readonly<Record<string, number>> = {
   d: 86_400_000,
 };
 
-/** Milliseconds of a duration as Java writes it, `PT1H30M`; undefined for any other text. */
+/** Parses an ISO 8601 duration such as `PT1H30M` to milliseconds. Returns undefined if invalid. */
 export function parseIsoDuration(text: string): number | undefined {
   const parts = ISO.exec(text)?.slice(1);
   if (parts === undefined || parts.every((part) => part === undefined)) return undefined;
@@ -19,7 +19,9 @@ export function parseIsoDuration(text: string): number | undefined {
   return Math.round((((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1_000);
 }
 
-/** Milliseconds of a duration as Spring takes it, `10s` or `PT10S`; undefined for other text. */
+/**
+ * Parses a Spring duration such as `10s` or `PT10S` to milliseconds. Returns undefined if invalid.
+ */
 export function parseDuration(text: string): number | undefined {
   const [, count, unit = ""] = SIMPLE.exec(text) ?? [];
   if (count === undefined) return parseIsoDuration(text);

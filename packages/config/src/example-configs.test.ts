@@ -1,6 +1,6 @@
 import type { ConfigTable } from "./config-definition.ts";
 
-/** A few keys of a producer, one of each kind: what the tests of this package read. */
+/** Test fixture for this package: one producer configuration key of each kind. */
 export const exampleConfigs = {
   "bootstrap.servers": {
     type: "list",

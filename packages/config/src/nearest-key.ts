@@ -1,7 +1,7 @@
 /** Returns the known key closest to a misspelled one, or undefined if none is close. */
 export function nearestKey(key: string, known: Iterable<string>): string | undefined {
   let nearest: string | undefined;
-  // One wrong letter in five counts as a typing error; more is another word.
+  // Up to one wrong letter in five counts as a typo.
   let allowed = Math.min(4, Math.floor(key.length / 5)) + 1;
   for (const candidate of known) {
     if (Math.abs(candidate.length - key.length) >= allowed) continue;
@@ -34,7 +34,7 @@ function wordsOf(key: string): string[] {
   return key.split(/[._-]|(?<=[a-z])(?=[A-Z])/).map((word) => word.toLowerCase());
 }
 
-/** How many letters must be changed, added or left out to make one text of the other. */
+/** Returns the Levenshtein distance between two strings. */
 function editDistance(from: string, to: string): number {
   let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
   for (let row = 1; row <= from.length; row += 1) {

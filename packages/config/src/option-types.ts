@@ -6,7 +6,7 @@ import type {
   OneOf,
 } from "./config-definition.ts";
 
-/** "1" may be written 1. */
+/** Also accepts the number for a numeric string: `1` for `"1"`. */
 type AlsoAsNumber<Value> = Value extends `${infer Number extends number}` ? Value | Number : Value;
 
 type ConfigOption<Definition extends ConfigDefinition> = Definition["type"] extends "list"

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { exampleConfigs } from "./example-configs.test.ts";
 import { optionsInterface } from "./options-interface.ts";
 
-test("the interface of options has a comment with meaning, key and default for each", () => {
+test("the generated interface documents the description, Kafka key and default of each option", () => {
   const { acks, "client.rack": rack, "receive.buffer.bytes": buffer } = exampleConfigs;
   const table = { acks, "client.rack": rack, "receive.buffer.bytes": buffer };
   assert.equal(

@@ -2,8 +2,8 @@ import type { ConfigDefinition, ConfigTable, ConfigType } from "./config-definit
 import { camelCase } from "@naru/runtime";
 
 /**
- * The source of an interface with the same options as `ConfigOptions`. An editor shows of each one
- * what it means, Kafka's key and the default.
+ * Generates the source of an interface with the same options as `ConfigOptions`. Each option gets a
+ * doc comment with its description, Kafka key and default.
  */
 export function optionsInterface(name: string, table: ConfigTable): string {
   const members = Object.entries(table)
@@ -46,7 +46,7 @@ function typeText({ type, valid, notYetValues = [] }: ConfigDefinition): string 
   return [...values.map((value) => JSON.stringify(value)), ...numbers].join(" | ");
 }
 
-/** Lines that fit beside the stars of a comment. */
+/** Wraps text to the width of a doc comment. */
 function wrapped(text: string): string[] {
   return (
     text

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { parseProperties } from "./properties.ts";
 
-/** As java.util.Properties.store writes a text. */
+/** Escapes text as java.util.Properties.store does. */
 function escape(text: string): string {
   const escaped = text.replaceAll(/[\\=:#!\s]/g, (letter) => {
     const code = letter.charCodeAt(0).toString(16).padStart(4, "0");
@@ -12,9 +12,9 @@ function escape(text: string): string {
   return escaped;
 }
 
-// Goal: no text is changed on its way through a file.
-// Method: any key and value, written as Java does.
-test("what Java stores is read back", () => {
+// Goal: keys and values survive a round trip through a properties file.
+// Method: escape arbitrary keys and values as Java does, then parse them.
+test("properties stored by Java are parsed back unchanged", () => {
   const pairs = fc.array(fc.tuple(fc.string({ minLength: 1 }), fc.string()), { maxLength: 5 });
   fc.assert(
     fc.property(pairs, (written) => {

@@ -7,7 +7,7 @@ function pairs(text: string): [string, string][] {
 }
 
 describe("a properties file", () => {
-  test("separates key and value by =, : or blanks", () => {
+  test("separates key and value by =, : or whitespace", () => {
     assert.deepEqual(pairs("a=1\nb : 2\nc 3\n  d\t=\t4  \ne"), [
       ["a", "1"],
       ["b", "2"],
@@ -17,20 +17,20 @@ describe("a properties file", () => {
     ]);
   });
 
-  test("takes only the first separator", () => {
+  test("splits only at the first separator", () => {
     assert.deepEqual(pairs("listeners=PLAINTEXT://:9092,X://h:1\na==b"), [
       ["listeners", "PLAINTEXT://:9092,X://h:1"],
       ["a", "=b"],
     ]);
   });
 
-  test("leaves out comments and empty lines", () => {
+  test("skips comments and empty lines", () => {
     assert.deepEqual(pairs("# a=1\n\n   ! b=2\r\nc=3 # not a comment\r\n"), [
       ["c", "3 # not a comment"],
     ]);
   });
 
-  test("goes on after a backslash at the end, without the blanks that follow", () => {
+  test("continues a line after a trailing backslash and strips the next line's indentation", () => {
     assert.deepEqual(pairs("a=one,\\\n   two,\\\n   #three\nb=back\\\\\nc=4"), [
       ["a", "one,two,#three"],
       ["b", "back\\"],
@@ -52,14 +52,14 @@ describe("a properties file", () => {
     ]);
   });
 
-  test("keeps both of a key that is given twice, with their lines", () => {
+  test("keeps both entries of a duplicate key, with their line numbers", () => {
     assert.deepEqual(parseProperties("a=1\n\na=\\\n2\n"), [
       { key: "a", value: "1", line: 1 },
       { key: "a", value: "2", line: 3 },
     ]);
   });
 
-  test("with a broken unicode escape is refused with its line", () => {
+  test("is rejected with the line number if a Unicode escape is malformed", () => {
     assert.throws(() => parseProperties("a=1\nb=\\u12g4"), /line 2: found '\\u' without four/);
   });
 });

@@ -4,23 +4,23 @@
  *   # comment         ! comment
  *   key = value       key: value       key value
  *   long = one, \
- *          two                         a backslash at the end goes on, less the next line's blanks
+ *          two                         a trailing backslash continues the line, minus indentation
  *   path = C\:\\data  name = \u00e9    escapes: \t \n \r \f \\ \: \= \# \! \uXXXX
  *
- * A byte-order mark, which editors on Windows may write first, is passed over.
- * A key without a separator has an empty value. A key given twice stands twice in the result, in
- * order: the reader decides (Java, and we, let the last one win).
+ * A leading byte order mark, which editors on Windows may write, is skipped. A key without a
+ * separator has an empty value. A duplicate key appears twice in the result, in order, and the
+ * caller decides which to use. In Java and Naru, the last value wins.
  */
 import { rejectNul } from "./decode-text.ts";
 
 export interface Property {
   readonly key: string;
   readonly value: string;
-  /** Of the line that the key stands on, from 1. */
+  /** The line number of the key, starting at 1. */
   readonly line: number;
 }
 
-/** Reads a properties file; a wrong `\u` escape throws with its line. */
+/** Parses a properties file. Throws with the line number if a `\u` escape is malformed. */
 export function parseProperties(text: string): Property[] {
   rejectNul(text, "The properties file");
   return logicalLines(text.replace(/^\uFEFF/, "")).map(({ content, line }) => {
@@ -41,11 +41,11 @@ interface LogicalLine {
 
 function logicalLines(text: string): LogicalLine[] {
   const lines: LogicalLine[] = [];
-  // 0 when no line is unfinished.
+  // `line` is 0 unless a line is being continued.
   let begun: LogicalLine = { content: "", line: 0 };
   for (const [index, raw] of text.split(/\r\n|\r|\n/).entries()) {
     const content = raw.replace(/^[ \t\f]+/, "");
-    // A continuation that looks like a comment is none.
+    // A continuation line is never a comment, even if it starts with # or !.
     if (begun.line === 0 && /^(?:$|[#!])/.test(content)) continue;
     const goesOn = endsInBackslash(content);
     const joined = begun.content + (goesOn ? content.slice(0, -1) : content);
@@ -63,7 +63,7 @@ function endsInBackslash(content: string): boolean {
   return backslashes % 2 === 1;
 }
 
-/** The first separator that no backslash stands before. */
+/** Returns the index of the first unescaped separator. */
 function endOfKey(content: string): number {
   for (let index = 0; index < content.length; index += 1) {
     if (content[index] === "\\") index += 1;

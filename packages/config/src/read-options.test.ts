@@ -18,7 +18,7 @@ function problemsOf(options: object): string {
 }
 
 describe("options given in code", () => {
-  test("get the defaults of their table, and its types", () => {
+  test("get their defaults and types from the table", () => {
     const options: Options = { bootstrapServers: ["a:1", "b:2"], acks: 1, lingerMs: undefined };
     const { values, given, notes } = readOptions(exampleConfigs, options, { place });
     const servers: readonly string[] = values.bootstrapServers;
@@ -30,7 +30,7 @@ describe("options given in code", () => {
     assert.deepEqual(notes, []);
   });
 
-  test("do not compile with a wrong type, name or value, or where they have no effect", () => {
+  test("do not compile with a wrong type, name or value, or if they have no effect", () => {
     const wrong: Options[] = [
       // @ts-expect-error a number is expected
       { lingerMs: "5" },
@@ -38,7 +38,7 @@ describe("options given in code", () => {
       { lingerMS: 5 },
       // @ts-expect-error no such value
       { acks: 2 },
-      // @ts-expect-error a value that is not served yet
+      // @ts-expect-error a value that is not supported yet
       { compressionType: "brotli" },
       // @ts-expect-error the key does not apply
       { receiveBufferBytes: 5 },
@@ -46,7 +46,7 @@ describe("options given in code", () => {
     assert.equal(wrong.length, 5);
   });
 
-  test("that are wrong are all reported at once, with their place", () => {
+  test("report all validation errors at once, with their source", () => {
     const wrong = { lingerMs: -1, requestTimeoutMs: 1.5, lingerMS: 5, acks: {}, constructor: 1 };
     assert.equal(
       problemsOf(wrong),
@@ -66,13 +66,13 @@ describe("options given in code", () => {
     assert.match(problemsOf({ configProviders: ["a"] }), /configProviders is not supported yet/);
   });
 
-  test("are noted when they have no effect", () => {
+  test("produce a log note when they have no effect", () => {
     const { notes } = readOptions(exampleConfigs, { receiveBufferBytes: 1 }, { place });
     const said = "receiveBufferBytes does not apply here. The operating system decides.";
     assert.deepEqual(notes, [`${place}: ${said}`]);
   });
 
-  test("are checked against rules over several options, unless one of them is wrong by itself", () => {
+  test("are checked against cross-option rules, unless one of the options is itself invalid", () => {
     const check: ConfigCheck<{ lingerMs: number; requestTimeoutMs: number }> = {
       options: ["requestTimeoutMs", "lingerMs"],
       broken: ({ lingerMs, requestTimeoutMs }) =>

@@ -4,17 +4,17 @@ import { camelCase, toConfigValues } from "@naru/runtime";
 import { judgeSetting, type SettingFinding } from "./validate-setting.ts";
 import { suggestKey } from "./nearest-key.ts";
 
-/** A rule that looks at more than one value. */
+/** A validation rule that involves several options. */
 export interface ConfigCheck<Values> {
   /** The options of the rule. The error names the first one. */
   readonly options: readonly [keyof Values & string, ...(keyof Values & string)[]];
-  /** What is wrong, as a sentence; undefined when nothing is. */
+  /** Returns an error message, or undefined if the values satisfy the rule. */
   readonly broken: (values: Values) => string | undefined;
 }
 
-/** How options are read, beside their table. */
+/** Settings for `readOptions`. */
 export interface OptionsReader<Values> {
-  /** Whose options they are, as an error names the place: "producer options". */
+  /** The source to name in errors, such as "producer options". */
   readonly place: string;
   readonly checks?: readonly ConfigCheck<Values>[];
 }
@@ -32,8 +32,9 @@ export interface ReadOptions<Values> {
 }
 
 /**
- * Reads options that were given in code. An option that is `undefined` counts as left out. Throws a
- * ConfigError that names all errors: wrong values, unknown options, and broken rules over several.
+ * Validates options given in code and fills in defaults. An `undefined` option counts as unset.
+ * Throws a ConfigError that lists all invalid values, unknown options and violated cross-option
+ * rules.
  */
 export function readOptions<const Table extends ConfigTable>(
   table: Table,
@@ -57,7 +58,7 @@ export function readOptions<const Table extends ConfigTable>(
     (key) => texts.get(camelCase(key)) ?? table[key]?.default ?? null,
   );
   for (const { options: names, broken } of checks) {
-    // A wrong value was replaced by its default, so rules over it are not checked.
+    // An invalid value was replaced by its default, so rules that involve it are skipped.
     const problem = names.some((name) => wrong.has(name)) ? undefined : broken(values);
     if (problem !== undefined) problems.push({ key: names[0], source: place, problem });
   }
@@ -81,7 +82,7 @@ function judgeOption(
   return { problem: { key: name, source: place, problem } };
 }
 
-/** A value as a file would have it; undefined for what no file can hold. */
+/** Formats a value as in a properties file. Returns undefined if it has no such form. */
 function textOf(value: unknown): string | undefined {
   if (Array.isArray(value)) {
     return value.every((item) => typeof item === "string") ? value.join(",") : undefined;

@@ -11,8 +11,8 @@ function read(text: string): ReadProperties<typeof exampleConfigs> {
   return readProperties(exampleConfigs, entries);
 }
 
-describe("a file of a Java client", () => {
-  test("becomes the options that say the same", () => {
+describe("a Java client's properties file", () => {
+  test("is converted to the equivalent options", () => {
     const text = "bootstrap.servers=a:1,b:2\nlinger.ms=7\nlinger.ms=8\nacks=1";
     assert.deepEqual(read(text), {
       options: { bootstrapServers: ["a:1", "b:2"], lingerMs: 8, acks: "1" },
@@ -20,7 +20,7 @@ describe("a file of a Java client", () => {
     });
   });
 
-  test("may have keys of others and keys that do not apply: both are noted", () => {
+  test("may contain unknown and inapplicable keys, which produce log notes", () => {
     const { options, notes } = read("schema.registry.url=http://a\nreceive.buffer.bytes=5");
     assert.deepEqual(options, {});
     assert.deepEqual(notes, [
@@ -29,7 +29,7 @@ describe("a file of a Java client", () => {
     ]);
   });
 
-  test("is refused with all that is wrong, a misspelt key included", () => {
+  test("is rejected with all its errors, including a misspelt key", () => {
     assert.throws(() => read("linger.msec=5\nacks=2\ncompression.type=brotli"), {
       code: "INVALID_CONFIG",
       message: [

@@ -5,9 +5,9 @@ import { judgeSetting, type ConfigEntry, type SettingFinding } from "./validate-
 import { nearestKey, suggestKey } from "./nearest-key.ts";
 import type { ConfigOptions } from "./option-types.ts";
 
-/** The options from a properties file, in the form in which code has them. */
+/** The settings of a properties file, converted to options. */
 export interface ReadProperties<Table extends ConfigTable> {
-  /** Only what was set. */
+  /** Only the options that were set, without defaults. */
   readonly options: ConfigOptions<Table>;
   /** Lines for the log about unknown keys, and keys that have no effect in Naru. */
   readonly notes: readonly string[];

@@ -6,7 +6,7 @@ const stateWords: Readonly<Record<ConfigState, string>> = {
   "not-yet": "not yet",
 };
 
-/** What the column *state* of a reference page means, as a table in Markdown. */
+/** The Markdown legend for the *state* column of a reference page. */
 export const stateLegend: readonly string[] = [
   "| state | meaning |",
   "|---|---|",
@@ -17,13 +17,13 @@ export const stateLegend: readonly string[] = [
     "error that names the key. |",
 ];
 
-/** One more column, before the meaning. */
+/** An additional column, placed before the *meaning* column. */
 export interface ReferenceColumn<Definition> {
   readonly head: string;
   readonly cell: (definition: Definition, key: string) => string;
 }
 
-/** A table of settings as lines of Markdown, a row for each key. */
+/** Renders settings as the lines of a Markdown table, with one row per key. */
 export function referenceTable<Definition extends ConfigDefinition>(
   configs: Readonly<Record<string, Definition>>,
   column: ReferenceColumn<Definition>,
