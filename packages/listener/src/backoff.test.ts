@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { delayBefore, delaysOf, randomized } from "./backoff.ts";
 
-test("waits grow from one to the next, up to the longest", () => {
+test("delays grow exponentially up to maxDelay", () => {
   const backoff = { delay: 100, multiplier: 2, maxDelay: 500 };
   assert.deepEqual(
     [2, 3, 4, 5, 6].map((attempt) => delayBefore(attempt, backoff)),
@@ -13,7 +13,7 @@ test("waits grow from one to the next, up to the longest", () => {
   assert.deepEqual(delaysOf({ delay: 7, multiplier: 1.5 }, 4), [7, 10, 15, 22], "as Spring rounds");
 });
 
-test("with random or jitter they are of every length within their bounds", () => {
+test("random and jitter spread delays over their whole range", () => {
   const { random } = simulatedRuntime({ seed: 1 });
   const range = (backoff: Parameters<typeof randomized>[1]): number[] => {
     const waits = Array.from({ length: 2_000 }, () => randomized(1_000, backoff, random));

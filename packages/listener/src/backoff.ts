@@ -14,7 +14,7 @@ export interface Backoff {
   readonly jitter?: number | undefined;
 }
 
-/** The wait before try `attempt`, which is 2 or more. */
+/** Returns the delay in ms before the given attempt, which must be 2 or higher. */
 export function delayBefore(attempt: number, backoff: Backoff): number {
   const { delay = 1_000, multiplier = 0, maxDelay = Infinity } = backoff;
   return exponentialBackoffMs(attempt - 2, {
@@ -25,8 +25,9 @@ export function delayBefore(attempt: number, backoff: Backoff): number {
 }
 
 /**
- * The waits before the tries 2, 3 ..., without chance. Each comes from the one before it, in whole
- * milliseconds: topics are named by them, and Spring rounds so.
+ * Returns the delays before attempts 2, 3 and so on, without jitter. Each is computed from the
+ * previous one and truncated to whole milliseconds, as in Spring, because retry topic names contain
+ * the delays.
  */
 export function delaysOf(backoff: Backoff, count: number): number[] {
   const { delay = 1_000, multiplier = 0, maxDelay = 0 } = backoff;
@@ -40,7 +41,7 @@ export function delaysOf(backoff: Backoff, count: number): number[] {
   return delays;
 }
 
-/** A wait with chance in it, so that records which failed together do not come back together. */
+/** Adds jitter to a delay, so that records that failed together are not retried together. */
 export function randomized(delayMs: number, backoff: Backoff, random: Random): number {
   const { random: isRandom = false, jitter = 0 } = backoff;
   const share = isRandom ? 0.5 + random.next() / 2 : 1;

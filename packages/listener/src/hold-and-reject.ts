@@ -1,6 +1,6 @@
 import { isError } from "@naru/runtime";
 
-// Two copies of this package may meet in one process: these are known by their symbols.
+// Global symbols identify these errors even if a process loads two copies of this package.
 const HOLD = Symbol.for("naru.listener.Hold");
 const REJECT = Symbol.for("naru.listener.Reject");
 const SERDE_UNAVAILABLE = Symbol.for("naru.listener.SerdeUnavailable");
@@ -23,7 +23,7 @@ export class Reject extends Error {
   override readonly name = "Reject";
 }
 
-/** A serde has asked for a retry. `include` and `exclude` do not apply to it. */
+/** A temporary serde failure, which is retried regardless of `include` and `exclude`. */
 export class SerdeUnavailableError extends Error {
   readonly [SERDE_UNAVAILABLE] = true;
   override readonly name = "SerdeUnavailableError";

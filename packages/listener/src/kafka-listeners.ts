@@ -10,7 +10,7 @@ import { traceSends } from "./telemetry/traced-sends.ts";
 /** A set of listeners that are started and closed together. */
 export class KafkaListeners implements AsyncDisposable {
   readonly #kafka: Kafka;
-  /** What `spring.kafka` says for all of them. */
+  /** Options from `spring.kafka` that apply to all listeners. */
   readonly #common: ListenerOptions;
   readonly #listeners = new Map<string, Listener>();
 

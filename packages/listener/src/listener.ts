@@ -28,7 +28,7 @@ export class Listener {
   readonly #kafka: Kafka;
   readonly #events: Emitter<ListenerEvents>;
   readonly #watch: ListenerMonitor;
-  /** Where the handler is a module. */
+  /** Set if the handler is a module that runs on worker threads. */
   readonly #module: ModuleHandler | undefined;
   readonly #source: ListenerContainer | ShareContainer;
   readonly #processes: RecordProcessing;
@@ -258,12 +258,12 @@ type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes
 
 function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
   const { concurrency, ordering, commitIntervalMs, maxBufferedBytes, retryableTopic } = settings;
-  // The other half is for what comes after the source.
+  // The other half of the buffer is for the retry and dead-letter topics.
   const share = retryableTopic === undefined ? 1 : 0.5;
   return { concurrency, ordering, commitIntervalMs, maxBufferedBytes: maxBufferedBytes * share };
 }
 
-/** Topics with serdes, by name; what is tried again is read as at first. */
+/** Returns the topics that have serdes, by name. Retry topics use the serdes of their source. */
 function typedTopics({ topics, retryableTopic }: ListenerSettings): Map<string, Topic> {
   const retries = retryableTopic === undefined ? [] : topicChain(retryableTopic).retries;
   const suffixes = ["", ...retries.map(({ suffix }) => suffix)];
@@ -271,7 +271,7 @@ function typedTopics({ topics, retryableTopic }: ListenerSettings): Map<string, 
   return new Map(typed.flatMap((topic) => suffixes.map((suffix) => [topic.name + suffix, topic])));
 }
 
-/** The same work, whose results go to whoever asked. */
+/** Wraps a handler so that its result or error is sent to the requester as a reply. */
 function answered({ kafka, events }: Pick<ContainerOptions, "kafka" | "events">, work: Work): Work {
   const replier = new Replier(kafka, events);
   return { ...work, call: replier.answering(work.call), policy: replier };

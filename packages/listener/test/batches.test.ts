@@ -7,7 +7,7 @@ import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 const consumer = { autoOffsetReset: "earliest" } as const;
 
-/** Sends the numbers below `count` at once, so that they come together. */
+/** Sends the numbers below `count` in one call, so that they arrive in one batch. */
 async function sendNumbers(kafka: Kafka, count: number): Promise<void> {
   const numbers = Array.from({ length: count }, (_, number) => String(number));
   await kafka.producer().send(numbers.map((value) => ({ topic: "t", partition: 0, value })));
@@ -36,7 +36,7 @@ test("a batch handler gets the messages of one partition, at most maxPollRecords
     assert.deepEqual(seen, ["t-0 at 0: 0 1 2 3", "t-0 at 4: 4 5 6 7", "t-0 at 8: 8 9"]);
   }));
 
-test("messages that a handler fails are tried again, each alone, and hold up what comes after", () =>
+test("messages marked with batch.fail are retried individually and block later messages", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const all = deferred<void>();
@@ -63,7 +63,7 @@ test("messages that a handler fails are tried again, each alone, and hold up wha
     assert.deepEqual(seen, ["0 1 2 3", "1", "1", "2", "2", "4 5"]);
   }));
 
-test("after a handler has thrown, each message comes alone, so that only the bad one is given up", () =>
+test("after a batch handler throws, messages are retried individually and only the bad one is skipped", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const all = deferred<void>();
@@ -89,10 +89,10 @@ test("after a handler has thrown, each message comes alone, so that only the bad
     assert.deepEqual(dead, [1]);
   }));
 
-test("what is done of a batch is not repeated by the next member", () =>
+test("the next member does not repeat the processed records of a batch", () =>
   besideBroker(1, async (_sim, kafka) => {
     const seen: string[] = [];
-    /** Until one of these messages comes alone. */
+    /** Runs a listener until it receives `last` as a batch of one. */
     const listen = async (last: string, isReady: boolean): Promise<void> => {
       const listeners = new KafkaListeners(kafka);
       const done = deferred<void>();

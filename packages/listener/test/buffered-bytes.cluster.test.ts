@@ -38,7 +38,7 @@ const backlogs: Record<string, (kafka: Kafka) => Promise<void>> = {
 
 for (const [backlog, write] of Object.entries(backlogs)) {
   for (const handler of ["slow", "failing"]) {
-    test(`maxBufferedBytes holds with ${backlog} and a ${handler} handler, and starves no partition`, () =>
+    test(`maxBufferedBytes is respected with ${backlog} and a ${handler} handler, and no partition starves`, () =>
       besideBroker(PARTITIONS, async (sim, kafka) => {
         await write(kafka);
         const before = liveBytes();

@@ -3,7 +3,7 @@ import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
 import { decodeOffsetMetadata } from "../src/delivery/offset-metadata.ts";
 import type { CommittedOffset } from "./guarantees.ts";
 
-/** All that groups have ever committed, as it stands in `__consumer_offsets`. */
+/** Returns every offset commit of every group, read from `__consumer_offsets`. */
 export async function allCommits(kafka: Kafka): Promise<CommittedOffset[]> {
   await using consumer = kafka.consumer({
     topics: ["__consumer_offsets"],

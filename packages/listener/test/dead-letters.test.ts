@@ -15,7 +15,7 @@ import {
 const DLT = "t-dlt";
 const RETRY = "t-retry-1000";
 
-/** The topics of a chain, whose listener has run. */
+/** Creates the topics of a chain, and a committed offset as if its listener had run. */
 async function makeChain(kafka: Kafka, numPartitions = 1): Promise<void> {
   const admin = kafka.admin();
   const names = [RETRY, "t-retry-2000", DLT];
@@ -25,7 +25,7 @@ async function makeChain(kafka: Kafka, numPartitions = 1): Promise<void> {
   ]);
 }
 
-/** A record as a listener of group g gives it up. */
+/** Returns a dead letter as a listener of group g would write it. */
 function dead(
   key: string,
   value: string,
@@ -47,7 +47,7 @@ async function send(kafka: Kafka, records: readonly ProducerRecord[]): Promise<v
   await producer.close();
 }
 
-/** Sends so many dead letters, 0, 1, 2 ... with their parity as key. */
+/** Sends dead letters with the values 0, 1, 2 and so on, keyed by parity. */
 async function sendDead(kafka: Kafka, count: number): Promise<void> {
   await send(
     kafka,
@@ -69,7 +69,7 @@ async function waiting(kafka: Kafka): Promise<string[]> {
   return values;
 }
 
-test("dead letters go to the first retry topic of their chain, and wait no longer", () =>
+test("redrive sends dead letters to the first retry topic and marks them as handled", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 5);
@@ -87,11 +87,11 @@ test("dead letters go to the first retry topic of their chain, and wait no longe
     assert.deepEqual(await waiting(kafka), []);
 
     await sendDead(kafka, 1);
-    assert.deepEqual(await waiting(kafka), ["0"], "one that died since waits");
+    assert.deepEqual(await waiting(kafka), ["0"], "a later dead letter is pending");
     await kafka.close();
   }));
 
-test("some are chosen by key or error, and the others wait on", () =>
+test("a filter selects dead letters by key or error, and the others stay pending", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 6);
@@ -107,7 +107,7 @@ test("some are chosen by key or error, and the others wait on", () =>
     await kafka.close();
   }));
 
-test("of two redrives that begin together one is refused, and nothing is sent twice", () =>
+test("one of two concurrent redrives fails with IN_USE, and no record is sent twice", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await sendDead(kafka, 2_000);
@@ -119,11 +119,11 @@ test("of two redrives that begin together one is refused, and nothing is sent tw
     await kafka.close();
   }));
 
-test("of two that join at the same time the first goes on when the other has left", () =>
+test("when another member joins concurrently, the redrive continues after that member leaves", () =>
   besideBroker(1, async (sim, kafka) => {
     await makeChain(kafka, 3);
     await sendDead(kafka, 2_000);
-    // What a program sets for its own consumers changes nothing.
+    // The application's consumer defaults must not affect the redrive.
     const consumer = {
       groupId: "own",
       partitionAssignmentStrategy: "cooperative-sticky",
@@ -154,7 +154,7 @@ test("of two that join at the same time the first goes on when the other has lef
     await Promise.all([kafka.close(), first.close(), second.close()]);
   }));
 
-test("while a redrive is at work another is refused, and it goes on", () =>
+test("a discard during a redrive fails with IN_USE, and the redrive completes", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await sendDead(kafka, 5_000);
@@ -169,7 +169,7 @@ test("while a redrive is at work another is refused, and it goes on", () =>
     await kafka.close();
   }));
 
-test("a redrive that ends in the middle sends at most its last 500 again, and loses none", () =>
+test("an interrupted redrive repeats at most its last 500 records and loses none", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 2_000);
@@ -189,7 +189,7 @@ test("a redrive that ends in the middle sends at most its last 500 again, and lo
     await kafka.close();
   }));
 
-test("a redrive that is ended by a signal leaves the others waiting", () =>
+test("an aborted redrive leaves the remaining dead letters pending", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 2_000);
@@ -207,7 +207,7 @@ test("a redrive that is ended by a signal leaves the others waiting", () =>
     await kafka.close();
   }));
 
-test("a choice too scattered to be written down is refused before anything is sent", () =>
+test("a selection too scattered for offset metadata is rejected before anything is sent", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 30_000);
@@ -217,12 +217,12 @@ test("a choice too scattered to be written down is refused before anything is se
     await kafka.close();
   }));
 
-test("letters go to the chain of their own group, and not to one that is no longer used", () =>
+test("dead letters go to their own group's active retry topic, not to an obsolete one", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const admin = kafka.admin();
     await admin.createTopics([{ name: "t-retry-500" }, { name: "t-mail-retry-100" }]);
-    // Its delay was 500 ms once; t-mail-retry-100 is that of group h.
+    // t-retry-500 is from an earlier delay of 500 ms. t-mail-retry-100 belongs to another group.
     await admin.alterConsumerGroupOffsets("g-retry-500", [
       { topic: "t-retry-500", partition: 0, offset: 0 },
     ]);
@@ -239,7 +239,7 @@ test("letters go to the chain of their own group, and not to one that is no long
     await kafka.close();
   }));
 
-test("where no name tells the chain, it must be said where they go", () =>
+test("redrive requires a destination when no retry topic can be inferred", () =>
   besideBroker(1, async (_sim, kafka) => {
     await kafka.admin().createTopic({ name: DLT, numPartitions: 1 });
     await sendDead(kafka, 2);
@@ -253,8 +253,8 @@ test("where no name tells the chain, it must be said where they go", () =>
     await kafka.close();
   }));
 
-// Consoles that pass records through text have lost each of these.
-test("a record goes back byte for byte: null and empty keys, tombstones, headers without value", () =>
+// Tools that convert records to text corrupt each of these cases.
+test("redrive preserves null and empty keys, tombstones and null headers byte for byte", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const bytes = Buffer.from([0xff, 0x00, 0xfe]);
@@ -284,7 +284,7 @@ test("a record goes back byte for byte: null and empty keys, tombstones, headers
     await kafka.close();
   }));
 
-test("a letter that cannot be sent is named, and can be passed over", () =>
+test("a dead letter that cannot be sent is named in the error and can be discarded", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const configs = { "max.message.bytes": "1000" };
@@ -305,7 +305,7 @@ test("a letter that cannot be sent is named, and can be passed over", () =>
     await kafka.close();
   }));
 
-test("a topic that is deleted while it is read is missed, and not waited for", () =>
+test("iteration fails instead of hanging when the topic is deleted", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 30_000);
@@ -320,8 +320,8 @@ test("a topic that is deleted while it is read is missed, and not waited for", (
     await kafka.close();
   }));
 
-// Share groups of Kafka 4.4 write where a record is, and the record itself only when told so.
-test("a dead letter that holds no record is refused", () =>
+// By default, a share group of Kafka 4.4 dead-letters only the location of a record.
+test("a dead letter that has only the record's location cannot be redriven", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const place = { topic: "t", partition: "3", offset: "7" };
@@ -334,7 +334,7 @@ test("a dead letter that holds no record is refused", () =>
     await kafka.close();
   }));
 
-test("an aborted copy is no dead letter", () =>
+test("an aborted record does not count as a dead letter", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const producer = kafka.producer({ transactionalId: "x" });
@@ -349,8 +349,8 @@ test("an aborted copy is no dead letter", () =>
     await kafka.close();
   }));
 
-// Brokers forget the offsets of a group without members, unless the commit itself says otherwise.
-test("what was redriven waits no longer, also after the broker's retention of offsets", async () => {
+// Brokers expire the offsets of an empty group, unless the commit sets its own retention time.
+test("redriven dead letters stay handled after offsets.retention.minutes", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const program = async (): Promise<void> => {
     await startBrokerOn(sim.node(BROKER), { "offsets.retention.minutes": 1 });
@@ -366,7 +366,7 @@ test("what was redriven waits no longer, also after the broker's retention of of
   await sim.run(program());
 });
 
-test("the lag of the topic's group tells monitors what waits, in partitions that get letters later, too", () =>
+test("a redrive commits offsets for all partitions, so that the group's lag shows later dead letters", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await send(kafka, [{ ...dead("a", "1"), partition: 1 }]);
@@ -380,9 +380,9 @@ test("the lag of the topic's group tells monitors what waits, in partitions that
     await kafka.close();
   }));
 
-// Goal: a redriven record has all its further tries again, in its own group alone, and a letter
-// that dies over and over does not grow.
-test("a listener goes on with what is redriven, and what fails again is a new dead letter", () =>
+// Goal: a redriven record gets all its retries again, only in its own group, and its headers do not
+// grow when it is dead-lettered repeatedly.
+test("a listener retries a redriven record, and dead-letters it again if it still fails", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const tries: string[] = [];

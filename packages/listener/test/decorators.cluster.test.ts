@@ -1,6 +1,6 @@
-// Goal: the decorators do the same as standard and as legacy ones.
-// Method: one file, which Node cannot read, is compiled both ways. Its types are checked with those
-// of the whole project.
+// Goal: the decorators behave the same as standard and as legacy decorators.
+// Method: one file, which Node cannot run directly, is compiled both ways. The project's type check
+// covers its types.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
@@ -15,7 +15,7 @@ const kinds = {
   legacy: (await importCompiled(source, "legacy")) as typeof Consumers,
 };
 
-/** Sends these records to an object of this class, and returns the first things that it saw. */
+/** Sends the records to an instance of the class, and returns one observation per record. */
 async function seenBy(
   Consumer: typeof Consumers.EmailConsumer,
   records: readonly (readonly [topic: string, value: string])[],
@@ -40,7 +40,7 @@ async function seenBy(
 }
 
 for (const [kind, { AuditedConsumer, EmailConsumer, wrong }] of Object.entries(kinds)) {
-  test(`${kind} decorators: records come to a method, and dead letters to another`, async () => {
+  test(`${kind} decorators deliver records to one method and dead letters to another`, async () => {
     const records = [
       ["email.send", "bad"],
       ["email.send", "hello"],
@@ -48,7 +48,7 @@ for (const [kind, { AuditedConsumer, EmailConsumer, wrong }] of Object.entries(k
     assert.deepEqual(await seenBy(EmailConsumer, records), ["hello", "dead: bad, never"]);
   });
 
-  test(`${kind} decorators hold for subclasses, and beside those of others`, async () => {
+  test(`${kind} decorators are inherited, and compose with other decorators`, async () => {
     const records = [
       ["email.send", "hello"],
       ["audit", "quiet"],
@@ -58,7 +58,7 @@ for (const [kind, { AuditedConsumer, EmailConsumer, wrong }] of Object.entries(k
   });
 
   for (const [fault, misuse] of Object.entries(wrong)) {
-    test(`${kind} decorators refuse: ${fault}`, () =>
+    test(`${kind} decorators reject misuse: ${fault}`, () =>
       besideBroker(1, async (_sim, kafka) => {
         const listeners = new KafkaListeners(kafka);
         assert.throws(

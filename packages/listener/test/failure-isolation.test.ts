@@ -12,7 +12,7 @@ import {
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
 
-test("records that were deleted are passed over, and none that is left", () =>
+test("a listener skips deleted records and resumes at the first remaining one", () =>
   besideBroker(1, async (sim, kafka) => {
     const { seen, listeners, logged } = listening(sim.node("one"), "latest");
     await listeners.start();
@@ -29,7 +29,7 @@ test("records that were deleted are passed over, and none that is left", () =>
     assert.match(logged(), /t-0: offset 1 is out of range\. Resetting to offset 3/);
   }));
 
-test("a damaged batch stops its partition alone, until it can be read", async () => {
+test("a corrupt batch stops only its own partition, until it can be read", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   await sim.run(async () => {
     const machine = sim.node(BROKER);
@@ -66,7 +66,7 @@ test("a damaged batch stops its partition alone, until it can be read", async ()
   });
 });
 
-test("a topic that is deleted holds up no commit of another one", () =>
+test("a deleted topic does not block the commits of another topic", () =>
   besideBroker(1, async (sim, kafka) => {
     await kafka.admin().createTopic({ name: "u", numPartitions: 1 });
     const { seen, listeners } = listening(sim.node("one"), "earliest", ["t", "u"]);
@@ -83,7 +83,7 @@ test("a topic that is deleted holds up no commit of another one", () =>
     await listeners.close();
   }));
 
-test("a listener whose place another process has taken stops, and says so", () =>
+test("a listener fenced by another static member stops and logs an error", () =>
   besideBroker(1, async (sim, kafka) => {
     const options = { groupInstanceId: "the only one" };
     const first = listening(sim.node("first"), "earliest", ["t"], options);
@@ -100,7 +100,7 @@ test("a listener whose place another process has taken stops, and says so", () =
     await Promise.all([first.listeners.close(), second.listeners.close()]);
   }));
 
-/** A listener on a machine of its own; what it has seen, and what it and its client have logged. */
+/** Creates a listener on its own machine, and collects its messages and log lines. */
 function listening(
   machine: SimulatedNode,
   autoOffsetReset: string,
@@ -117,7 +117,7 @@ function listening(
   return { seen, listeners, logged: () => lines.join("\n") };
 }
 
-test("a slow partition is held up when its part of the memory is full, and no other", () =>
+test("a slow partition whose buffer is full does not block other partitions", () =>
   besideBroker(2, async (sim, kafka) => {
     const producer = kafka.producer();
     const value = "x".repeat(1_000);

@@ -2,16 +2,16 @@
 // handler calls and the contents of __consumer_offsets, never the listener's own status.
 import type { HandlerCall, Moment, RecordPlace } from "./handler-log.ts";
 
-/** What the listener was told to do. */
+/** The listener's configuration, from which its guarantees follow. */
 export interface Promised {
   readonly ordering: "partition" | "key" | "none";
-  /** Where a record that has failed is tried again. */
+  /** Where a failed record is retried. */
   readonly retries: "in place" | "from topics";
-  /** Tries in all; undefined when there is no end. */
+  /** Maximum attempts, or undefined for no limit. */
   readonly attempts: number | undefined;
-  /** Milliseconds between a failure and try `attempt`, which is 2 or more. */
+  /** Returns the delay in ms before `attempt`, which is 2 or higher. */
   readonly delayBefore: (attempt: number) => number;
-  /** Nothing but handlers fails, so that no record has to be done again. */
+  /** Whether only handlers fail. No record may then be processed twice. */
   readonly isPeaceful: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface WrittenRecord extends RecordPlace {
   readonly message: string;
 }
 
-/** A committed offset, and what its note says is done beyond it. */
+/** A committed offset, and the processed ranges in its metadata. */
 export interface CommittedOffset extends RecordPlace {
   readonly ms: number;
   readonly doneBeyond: readonly { readonly from: number; readonly to: number }[];
@@ -31,13 +31,13 @@ export interface History {
   readonly written: readonly WrittenRecord[];
   readonly calls: readonly HandlerCall[];
   readonly commits: readonly CommittedOffset[];
-  /** When a `dltHandler` was done with a message. */
+  /** When a `dltHandler` processed each message. */
   readonly dead: ReadonlyMap<string, Moment>;
-  /** When `close` had ended in a process. */
+  /** When `close` resolved in each process. */
   readonly closed: ReadonlyMap<string, Moment>;
 }
 
-/** Each sentence says which promise was broken, and where. */
+/** Returns one message for each violation of a guarantee. */
 export function violatedGuarantees(history: History, promised: Promised): string[] {
   const ends = firstEnds(history.calls, promised);
   return [
@@ -51,7 +51,7 @@ export function violatedGuarantees(history: History, promised: Promised): string
   ];
 }
 
-/** When a record was first done with: by its handler, or because no further try follows here. */
+/** Returns when each record was first finished: processed, forwarded or out of attempts. */
 function firstEnds(calls: readonly HandlerCall[], promised: Promised): Map<string, Moment> {
   const ends = new Map<string, Moment>();
   for (const call of calls) {
@@ -68,7 +68,7 @@ function firstEnds(calls: readonly HandlerCall[], promised: Promised): Map<strin
   return ends;
 }
 
-/** Each is done, or dead: with retry topics, somebody has been told so. */
+/** Checks that each record was processed, skipped after its last attempt, or dead-lettered. */
 function lostMessages({ written, calls, dead }: History, promised: Promised): string[] {
   const over = new Set(dead.keys());
   for (const call of calls) {
@@ -76,17 +76,19 @@ function lostMessages({ written, calls, dead }: History, promised: Promised): st
     if (call.outcome === "done" || isGivenUp) over.add(call.message);
   }
   const lost = written.filter(({ message }) => !over.has(message));
-  return lost.map((record) => `${nameOf(record)} is lost: no handler was ever done with it`);
+  return lost.map((record) => `${nameOf(record)} is lost: no handler finished it`);
 }
 
-/** A record waits until all before it in its lane are done, whoever has done them. */
+/**
+ * Checks that no record starts before all earlier ones in its lane are finished, in any process.
+ */
 function brokenOrder(
   { written, calls }: History,
   ends: ReadonlyMap<string, Moment>,
   { ordering }: Promised,
 ): string[] {
   const lanes = new Map<string, string>();
-  /** For each record, when the last one before it in its lane was done. */
+  /** For each record, when all earlier records in its lane were finished. */
   const free = new Map<string, number>();
   const busyUntil = new Map<string, number>();
   for (const record of written.toSorted((a, b) => a.offset - b.offset)) {
@@ -104,7 +106,7 @@ function brokenOrder(
   ];
 }
 
-/** One process works on one record of a lane at a time, also on those that others have done. */
+/** Checks that a process runs one record per lane at a time, including redelivered records. */
 function overlaps(calls: readonly HandlerCall[], lanes: ReadonlyMap<string, string>): string[] {
   const found: string[] = [];
   const inWork = new Map<string, HandlerCall>();
@@ -113,7 +115,7 @@ function overlaps(calls: readonly HandlerCall[], lanes: ReadonlyMap<string, stri
     if (lane === undefined) continue;
     const last = inWork.get(`${call.process} ${lane}`);
     if (last !== undefined && releasedBy(last) > call.began.order) {
-      found.push(`${describe(call)} began while ${describe(last)} was in work`);
+      found.push(`${describe(call)} began while ${describe(last)} was running`);
     }
     inWork.set(`${call.process} ${lane}`, call);
   }
@@ -144,46 +146,48 @@ function earlyCommits(
   return found;
 }
 
-/** Tries are counted from 1 without a gap, none comes early, and none after the last. */
+/**
+ * Checks that attempts count from 1 without gaps, respect their delay and stay within the limit.
+ */
 function wrongTries({ calls }: History, promised: Promised): string[] {
   const { retries, attempts = Infinity, delayBefore } = promised;
   const found: string[] = [];
-  /** The failed try before: in place it was in this process, else anywhere. */
+  /** Failed attempts. They are tracked per process for retries in place, and globally otherwise. */
   const failures = new Map<string, HandlerCall>();
   const chainOf = (call: HandlerCall): string =>
     retries === "in place" ? `${call.process} ${nameOf(call)}` : call.message;
   for (const call of calls) {
     const { attempt, began } = call;
-    if (attempt > attempts) found.push(`${describe(call)} is one too many`);
+    if (attempt > attempts) found.push(`${describe(call)} exceeds the limit`);
     const before = failures.get(`${chainOf(call)} ${attempt - 1}`);
     if (attempt > 1 && (before === undefined || before.ended!.order > began.order)) {
-      found.push(`${describe(call)} follows no failed try`);
+      found.push(`${describe(call)} follows no failed attempt`);
     } else if (before !== undefined && began.ms - before.ended!.ms < delayBefore(attempt)) {
       const waitedMs = began.ms - before.ended!.ms;
       found.push(`${describe(call)} came after ${waitedMs} ms, not ${delayBefore(attempt)} ms`);
     }
     const name = `${chainOf(call)} ${attempt}`;
-    // Copies may be doubled when a process ends: the first one sets the time.
+    // A crash can duplicate a forwarded record, so the delay counts from the first failure.
     if (hasFailed(call) && (retries === "in place" || !failures.has(name)))
       failures.set(name, call);
   }
   return found;
 }
 
-/** A dead letter has failed as often as was promised, or was rejected. */
+/** Checks that each dead letter exhausted its attempts or was rejected. */
 function earlyDeaths({ calls, dead }: History, promised: Promised): string[] {
   const last = new Map(
     calls.filter((call) => isLastTry(call, promised)).map((call) => [call.message, call]),
   );
   const early = [...dead.keys()].filter((message) => !last.has(message));
-  return early.map((message) => `message ${message} is a dead letter before its last try`);
+  return early.map((message) => `message ${message} is a dead letter before its last attempt`);
 }
 
 function doneTwice({ calls }: History): string[] {
   const done = calls.filter(({ outcome }) => outcome === "done");
   const first = new Map(done.toReversed().map((call) => [call.message, call]));
   const again = done.filter((call) => first.get(call.message) !== call);
-  return again.map((call) => `${describe(call)} had been done before`);
+  return again.map((call) => `${describe(call)} was already processed`);
 }
 
 function callsAfterClose({ calls, closed }: History): string[] {
@@ -214,5 +218,5 @@ function nameOf({ topic, partition, offset }: RecordPlace): string {
 }
 
 function describe(call: HandlerCall): string {
-  return `try ${call.attempt} of ${nameOf(call)} in ${call.process} at ${call.began.ms} ms`;
+  return `attempt ${call.attempt} of ${nameOf(call)} in ${call.process} at ${call.began.ms} ms`;
 }

@@ -1,41 +1,41 @@
 import type { Attempt } from "@naru/listener";
 import type { Clock } from "@naru/runtime";
 
-/** When something happened. `order` tells apart what shares a millisecond. */
+/** A point in time. `order` distinguishes events within the same millisecond. */
 export interface Moment {
   readonly order: number;
   readonly ms: number;
 }
 
-/** A record in its partition. */
+/** The location of a record. */
 export interface RecordPlace {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
 }
 
-/** Rejected: it threw a `Reject`, and no further try may follow. */
+/** "rejected" means that the handler threw a `Reject`, so no further attempt may follow. */
 export type HandlerOutcome = "done" | "failed" | "timed out" | "rejected";
 
-/** One call of a handler, as the handler itself knows it. */
+/** One handler call, as observed by the handler. */
 export interface HandlerCall extends RecordPlace {
   readonly process: string;
   readonly message: string;
   readonly attempt: number;
   readonly began: Moment;
-  /** Undefined while it works, and for ever when its process was killed. */
+  /** Undefined while the call is running. Stays undefined if its process is killed. */
   ended: Moment | undefined;
   outcome: "in work" | HandlerOutcome;
-  /** When its partition was taken from it: somebody else may begin the record anew. */
+  /** When its signal was aborted. From then on, another member may process the record. */
   aborted: Moment | undefined;
 }
 
-/** What the handlers of all processes did, in the order in which it happened. */
+/** An ordered log of the handler calls of all processes. */
 export class HandlerLog {
   readonly calls: HandlerCall[] = [];
-  /** When `close` had ended in a process. */
+  /** When `close` resolved in each process. */
   readonly closed = new Map<string, Moment>();
-  /** When a `dltHandler` was first done with a message. */
+  /** When a `dltHandler` first processed each message. */
   readonly dead = new Map<string, Moment>();
   readonly #clock: Clock;
   #order = 0;
@@ -71,12 +71,12 @@ export class HandlerLog {
     return this.calls.at(-1)?.began.ms ?? this.#clock.nowMs();
   }
 
-  /** How often any process has called a handler with this message. */
+  /** Returns the number of handler calls for this message, across all processes. */
   callCount(message: string): number {
     return this.calls.filter((call) => call.message === message).length;
   }
 
-  /** Only the first end of a call counts. */
+  /** Records the outcome of a call. Later outcomes of the same call are ignored. */
   end(call: HandlerCall, outcome: HandlerOutcome): void {
     if (call.ended !== undefined) return;
     call.ended = this.#now();

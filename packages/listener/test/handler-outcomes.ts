@@ -9,9 +9,9 @@ export interface OutcomeOptions {
 }
 
 /**
- * What a handler does with a record: ends at once, later, never, or throws. `calls` is how often
- * any process has called it with the record, this time included: what fails at first does not fail
- * for ever because its partition moves.
+ * A handler behaviour: it returns immediately, later or never, or throws. `calls` counts the calls
+ * for the record across all processes, including this one, so that a rebalance does not restart a
+ * temporary failure.
  */
 type Fate = (clock: Clock, record: { readonly offset: number; readonly calls: number }) => unknown;
 
@@ -31,7 +31,7 @@ const fates = {
   },
 } satisfies Record<string, Fate>;
 
-/** Ends of a try that only a time limit makes harmless. */
+/** Behaviours that require `handlerTimeoutMs`. */
 const lateFates = {
   hangs: (_, { calls }) => (calls === 1 ? new Promise(() => {}) : undefined),
   "throws late": async (clock, { calls }) => {
@@ -42,7 +42,7 @@ const lateFates = {
   "resolves late": (clock, { calls }) => (calls === 1 ? clock.after(15_000) : undefined),
 } satisfies Record<string, Fate>;
 
-/** Failures without end: only for listeners that may give up. */
+/** Permanent failures, which require a limit on attempts. */
 const deadlyFates = {
   "always fails": async (clock) => {
     await clock.after(5);
@@ -53,7 +53,7 @@ const deadlyFates = {
   },
 } satisfies Record<string, Fate>;
 
-/** The same record meets the same fate in every process. */
+/** Picks a behaviour by seed and message, so that it is the same in every process. */
 export function outcomeOf(message: string, options: OutcomeOptions): Fate {
   const chance = new SimulatedRandom(`${options.seed}, message ${message}`);
   if (chance.next() < 0.5) return fates.quick;

@@ -10,7 +10,7 @@ import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broke
 
 const DLT = "t-dlt";
 const KILLS = 9;
-/** What was sent last before a crash. */
+/** Maximum number of records that one crash may duplicate. */
 const REPEATED_MAX = 500;
 
 const letters = Array.from({ length: 6_000 }, (_, index) => ({
@@ -20,7 +20,7 @@ const letters = Array.from({ length: 6_000 }, (_, index) => ({
   value: String(index),
 }));
 
-/** Redrives some, and again after each kill. Returns how many kills there were. */
+/** Redrives a subset, restarting after each kill. Returns the number of kills. */
 async function redriveSome(sim: SimulatedRuntime, seed: number): Promise<number> {
   const chance = sim.random.fork(`redrives ${seed}`);
   for (let kills = 0; ;) {
@@ -44,7 +44,7 @@ async function redriveSome(sim: SimulatedRuntime, seed: number): Promise<number>
       if (outcome !== "killed") return kills;
       kills += 1;
     } catch (error) {
-      // The group takes the one before for alive until its session is over.
+      // The killed process holds the claim until its session times out.
       assert.equal((error as { readonly code?: string }).code, "IN_USE", String(error));
       await sim.clock.after(1_000);
     }

@@ -194,7 +194,7 @@ test("a running group skips no job of a new partition, topic or subscription, an
     assert.deepEqual(seen.toSorted(), ["a", "b", "c"]);
   }));
 
-// OptimalBits/bull#1615, taskforcesh/bullmq#834
+// Regression test for a problem reported with Bull and BullMQ.
 test("a job keeps its lock during a long close, and its failure still becomes a dead letter", () =>
   withQueue(async (queue) => {
     await queue.create(["a"]);
@@ -207,7 +207,7 @@ test("a job keeps its lock during a long close, and its failure still becomes a 
     await queue.drained();
   }));
 
-// bbc/sqs-consumer#234
+// Regression test for a problem reported with sqs-consumer.
 test("a start during a stop keeps the concurrency", () =>
   withQueue(async (queue) => {
     await queue.create(["a", "b", "c"]);

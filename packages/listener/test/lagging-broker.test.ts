@@ -9,7 +9,7 @@ import { deferred, silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
 
 const LAG_MS = 3_000;
-/** The first is led by the broker that knows it, the second by one that lags. */
+/** The leader of `known` has the topic's metadata. The leader of `late` receives it late. */
 const [known, late] = [
   { topic: "new", partition: 0 },
   { topic: "new", partition: 1 },
@@ -47,7 +47,7 @@ const uses: Readonly<Record<string, (kafka: Kafka) => Promise<unknown>>> = {
 };
 
 for (const [name, use] of Object.entries(uses)) {
-  test(`${name} waits for a broker that learns late of a new topic`, () =>
+  test(`${name} waits for a broker that receives a new topic's metadata late`, () =>
     assert.doesNotReject(whileLagging(use)));
 }
 

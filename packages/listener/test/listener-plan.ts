@@ -13,28 +13,30 @@ const orderings = ["partition", "key", "none"] as const;
 
 const ATTEMPTS = 3;
 
-/** How the listeners of a simulation are set up: what they promise follows from it. */
+/** The listener configuration of a simulation, which determines the guarantees to check. */
 export interface ListenerPlan {
   readonly membership: keyof typeof memberships;
   readonly ordering: (typeof orderings)[number];
   readonly concurrency: number;
   readonly retries: "in place" | "from topics";
-  /** Tries in all; undefined: until it succeeds, in place. */
+  /** Maximum attempts, or undefined for unlimited retries in place. */
   readonly attempts: number | undefined;
   readonly handlerTimeoutMs: number | undefined;
-  /** With `latest`, what is written once a listener has started is promised to come. */
+  /** With `latest`, every record written after a listener has started must be delivered. */
   readonly autoOffsetReset: "earliest" | "latest";
-  /** Some outlast it: their partitions move while they are in work. */
+  /** Some handlers run longer than this, so their partitions are reassigned while they run. */
   readonly maxPollIntervalMs: number | undefined;
-  /** Room for a few records: partitions are held up again and again. */
+  /** If set, only a few records fit, so backpressure pauses partitions repeatedly. */
   readonly maxBufferedBytes: number | undefined;
-  /** The records come in transactions, of which some are aborted. */
+  /** Whether the records are produced in transactions, some of which abort. */
   readonly inTransactions: boolean;
-  /** Nothing fails but handlers. Processes come and go, and each record is done once. */
+  /**
+   * Whether only handlers fail. Processes still join and leave, and no record may be duplicated.
+   */
   readonly isPeaceful: boolean;
 }
 
-/** Nine seeds in a row have all orderings with all kinds of groups. */
+/** Derives a plan from a seed. Nine consecutive seeds cover each ordering with each group type. */
 export function planOf(seed: number): ListenerPlan {
   const chance = new SimulatedRandom(`plan ${seed}`);
   const names = Object.keys(memberships) as (keyof typeof memberships)[];
@@ -56,5 +58,5 @@ export function planOf(seed: number): ListenerPlan {
   };
 }
 
-/** Waits between tries: they double. */
+/** The first retry delay. Later delays double. */
 export const firstDelaysMs = { "in place": 100, "from topics": 500 } as const;

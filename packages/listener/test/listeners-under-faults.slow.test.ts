@@ -4,7 +4,7 @@ import { verifyGuarantees } from "./listeners-under-faults.ts";
 
 const seeds = seedsOfTest({ first: 1_000, count: 50 });
 
-describe("listeners keep their promises under faults", () => {
+describe("listeners keep their delivery guarantees under faults", () => {
   for (const seed of seeds) {
     test(`seed ${seed}`, async () => {
       await verifyGuarantees(seed);

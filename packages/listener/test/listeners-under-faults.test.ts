@@ -10,7 +10,7 @@ import {
   type PlantedFault,
 } from "./listeners-under-faults.ts";
 
-test("listeners keep their promises under faults", async () => {
+test("listeners keep their delivery guarantees under faults", async () => {
   let [processes, powerLosses] = [0, 0];
   for (const seed of [0, 4, 8]) {
     const outcome = await verifyGuarantees(seed);
@@ -18,11 +18,11 @@ test("listeners keep their promises under faults", async () => {
     processes += outcome.processes;
     powerLosses += outcome.powerLosses;
   }
-  assert.ok(processes > 9, "processes were killed or closed, and others came");
+  assert.ok(processes > 9, "processes were killed or closed, and replaced");
   assert.ok(powerLosses > 0);
 });
 
-/** A planted fault shows only where its occasion comes, which not every seed brings. */
+/** Not every seed triggers a planted bug, so several are tried. */
 const SEEDS_MAX = 10;
 const plan: ListenerPlan = {
   membership: "cooperative-sticky",
@@ -41,7 +41,7 @@ const plan: ListenerPlan = {
 interface Plant {
   readonly differs?: Partial<ListenerPlan>;
   readonly planted: PlantedFault;
-  /** What the check says. */
+  /** The expected violation message. */
   readonly found: RegExp;
 }
 
@@ -50,11 +50,11 @@ const plants: Readonly<Record<string, Plant>> = {
     planted: { options: { retry: { attempts: 1 } } },
     found: /is lost/,
   },
-  "the order of partitions is not kept": {
+  "partition order is not preserved": {
     planted: { options: { ordering: "none" } },
     found: /began before an earlier record was done/,
   },
-  "the order of keys is not kept": {
+  "key order is not preserved": {
     differs: { ordering: "key" },
     planted: { options: { ordering: "none" } },
     found: /began before an earlier record was done/,
@@ -63,48 +63,48 @@ const plants: Readonly<Record<string, Plant>> = {
     planted: { resolvesEarly: true },
     found: /was committed before/,
   },
-  "tries come too early": {
+  "retries start too early": {
     planted: { options: { retry: { backoff: { delay: 50, multiplier: 2 } } } },
     found: /came after 50 ms, not 100 ms/,
   },
-  "there is one try more than promised": {
+  "a record gets too many attempts": {
     differs: { attempts: 3 },
     planted: { options: { retry: { attempts: 4 } } },
-    found: /is one too many/,
+    found: /exceeds the limit/,
   },
-  "a dead letter has had too few tries": {
+  "a record is dead-lettered too early": {
     differs: { retries: "from topics", attempts: 3 },
     planted: { options: { retryableTopic: { attempts: 2 } } },
-    found: /is a dead letter before its last try/,
+    found: /is a dead letter before its last attempt/,
   },
-  "retry topics are too quick": {
+  "retry topics have too short a delay": {
     differs: { retries: "from topics", attempts: 3 },
     planted: { options: { retryableTopic: { attempts: 3, backoff: { delay: 400 } } } },
     found: /came after \d+ ms, not 500 ms/,
   },
-  "aborted records come to handlers": {
+  "aborted records reach handlers": {
     differs: { inTransactions: true },
     planted: { options: { consumer: { autoOffsetReset: "earliest" } } },
     found: /an aborted record/,
   },
-  "records are done again though nothing has failed": {
+  "records are duplicated without any fault": {
     differs: { isPeaceful: true },
     planted: { options: { commitIntervalMs: 3_600_000 }, staysOpen: true },
-    found: /had been done before/,
+    found: /was already processed/,
   },
-  "closing takes longer than promised": {
+  "close exceeds its timeout": {
     differs: { handlerTimeoutMs: 60_000 },
     planted: { closesLateByMs: 10_000 },
-    found: /close has not ended/,
+    found: /close did not resolve/,
   },
-  "records are worked on after closing": {
+  "records are processed after close": {
     planted: { staysOpen: true },
     found: /began after its listener was closed/,
   },
 };
 
 for (const [name, { differs, planted, found }] of Object.entries(plants)) {
-  test(`it is found when ${name}`, async () => {
+  test(`the checks detect a violation when ${name}`, async () => {
     let said = "";
     for (let seed = 1; seed <= SEEDS_MAX && !found.test(said); seed += 1) {
       const outcome = await listenUnderFaults({

@@ -17,50 +17,50 @@ const GROUP = "g";
 const PARTITIONS = 4;
 const RECORD_COUNT = 150;
 const PROCESSES = 3;
-/** Longer than any back-off, and than a group needs to find itself again. */
+/** Longer than any backoff or rebalance. */
 const STANDSTILL_MS = 120_000;
-/** For the last commits, in peace. */
+/** Time allowed for the final commits, after faults have stopped. */
 const COMMIT_MS_MAX = 60_000;
-/** What `close` may take beyond its time limit. */
+/** Tolerance for `close` beyond its timeout. */
 const CLOSE_GRACE_MS = 100;
 
 export interface ListenersUnderFaultsOptions {
   readonly seed: number;
-  /** 150 unless fewer will do. */
+  /** Default: 150. */
   readonly recordCount?: number;
-  /** `planOf(seed)` when left out. */
+  /** Default: `planOf(seed)`. */
   readonly plan?: ListenerPlan;
-  /** What the program does wrong: a check must find it. */
+  /** A deliberate bug that a check must detect. */
   readonly planted?: PlantedFault;
 }
 
 export interface PlantedFault {
-  /** The listener is told something else than what is promised. */
+  /** Listener options that contradict the plan. */
   readonly options?: Partial<ListenerOptions>;
   /** Handlers resolve before their work is done. */
   readonly resolvesEarly?: boolean;
-  /** `close` gets more time than is promised. */
+  /** `close` gets a timeout this much longer than the one that is checked. */
   readonly closesLateByMs?: number;
   /** `close` is not called. */
   readonly staysOpen?: boolean;
 }
 
-/** What a seed made of it, for whoever wants to know that something has happened. */
+/** Statistics of one run, so that tests can verify that faults occurred. */
 export interface ListenersOutcome {
   readonly processes: number;
   readonly powerLosses: number;
   readonly calls: number;
   readonly commits: number;
-  /** Sentences about promises that were not kept. */
+  /** One message per violated guarantee. */
   readonly broken: readonly string[];
 }
 
-/** Runs one seed, and says which promises were broken. */
+/** Runs one seed and returns the violated guarantees. */
 export function listenUnderFaults(options: ListenersUnderFaultsOptions): Promise<ListenersOutcome> {
   return new ListenersUnderFaults(options).run();
 }
 
-/** Runs one seed, and throws when a promise was broken. */
+/** Runs one seed and throws if a guarantee was violated. */
 export async function verifyGuarantees(
   seed: number,
   recordCount?: number,
@@ -78,7 +78,7 @@ class ListenersUnderFaults {
   readonly #world: FaultyWorld;
   readonly #log: HandlerLog;
   readonly #hasStarted = deferred<void>();
-  /** Messages that are done, or given up after their last try. */
+  /** Messages that were processed or have exhausted their attempts. */
   readonly #over = new Set<string>();
   readonly #broken: string[] = [];
 
@@ -132,7 +132,7 @@ class ListenersUnderFaults {
     await Promise.race([all, this.#standstill()]);
   }
 
-  /** Resolves when handlers have not been called for a long time, though records are left. */
+  /** Resolves when no handler has been called for a long time. Reports unfinished records. */
   async #standstill(): Promise<void> {
     const { clock } = this.#world.kafka.runtime;
     while (clock.nowMs() - this.#log.lastMs < STANDSTILL_MS) await clock.after(STANDSTILL_MS / 4);
@@ -148,7 +148,7 @@ class ListenersUnderFaults {
     await writeNumbers(kafka, { ...topic, inTransactions, chance });
   }
 
-  /** What is written before the group has begun in a partition is not for it. */
+  /** Waits until the group has committed all partitions, since `latest` skips earlier records. */
   async #begun(): Promise<void> {
     await this.#hasStarted.promise;
     const { kafka } = this.#world;
@@ -165,7 +165,7 @@ class ListenersUnderFaults {
     }
   }
 
-  /** One life of a process. True when nothing is left to do. */
+  /** Runs one process from start to close. Returns true when all records are finished. */
   async #live(kafka: Kafka): Promise<boolean> {
     const { clock } = kafka.runtime;
     const { chance, processCount } = this.#world;
@@ -176,12 +176,12 @@ class ListenersUnderFaults {
     const leavesMs = clock.monotonicMs() + chance.integer(30_000);
     while (!this.#isOver && clock.monotonicMs() < leavesMs) await clock.after(200);
     if (this.#planted.staysOpen !== true) {
-      // Time enough for what is in work, or perhaps not.
+      // Under faults, the timeout may be too short for the running handlers.
       const timeoutMs = this.#plan.isPeaceful ? 60_000 : chance.integer(20_000);
       await this.#close(listeners, kafka, timeoutMs);
     }
     this.#log.close(process);
-    // What it may not do any more would be seen now.
+    // Stay alive for a while, to detect handler calls after close.
     await clock.after(chance.integer(2_000));
     return this.#isOver;
   }
@@ -230,13 +230,13 @@ class ListenersUnderFaults {
     };
   }
 
-  /** Notes what becomes of a call. Some handlers throw before they return a promise. */
+  /** Runs a handler behaviour and logs its outcome. Some behaviours throw synchronously. */
   #handle(
     { runtime: { clock } }: Kafka,
     process: string,
     { message, record }: { readonly message: string; readonly record: ListenerRecord },
   ): unknown {
-    if (message === ABORTED) this.#broken.push("an aborted record has come to a handler");
+    if (message === ABORTED) this.#broken.push("an aborted record reached a handler");
     const { offset, attempt, signal } = record;
     const call = this.#log.begin(process, message, record);
     const end = (outcome: HandlerOutcome): void => {
@@ -272,10 +272,10 @@ class ListenersUnderFaults {
     const closed = listeners.close({ timeoutMs }).then(() => true);
     const late = clock.after(promisedMs + CLOSE_GRACE_MS).then(() => false);
     if (await Promise.race([closed, late])) return;
-    this.#broken.push(`close has not ended after its ${promisedMs} ms`);
+    this.#broken.push(`close did not resolve within ${promisedMs} ms`);
   }
 
-  /** A last process finds little to do but to commit: no lag remains. */
+  /** Runs a final process to commit the remaining offsets, and checks that no lag remains. */
   async #commitAll(): Promise<void> {
     const { kafka } = this.#world;
     const { clock } = kafka.runtime;
@@ -288,7 +288,7 @@ class ListenersUnderFaults {
     await this.#close(listeners, kafka, 10_000);
   }
 
-  /** Of all groups: those of retry topics and dead letters, too. */
+  /** Returns the total lag of all groups, including those of retry and dead-letter topics. */
   async #lag(): Promise<number> {
     const admin = this.#world.kafka.admin();
     let lag = 0;

@@ -24,7 +24,7 @@ test("a listener is called with each record, in the order of its partition", () 
     await kafka.close();
   }));
 
-test("a record that fails is tried again in place, and holds up its partition alone", () =>
+test("a failing record is retried in place and blocks only its own partition", () =>
   besideBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -46,7 +46,7 @@ test("a record that fails is tried again in place, and holds up its partition al
     assert.deepEqual(seen, ["bad 1", "other 1", "bad 2 not yet", "bad 3 not yet", "after 1"]);
   }));
 
-test("no lag remains when the marker of a transaction comes after its records were worked on", () =>
+test("no lag remains when a transaction marker arrives after its records were processed", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const done = deferred<void>();

@@ -1,6 +1,6 @@
 // Goal: a listener that lacks an ACL reports it, loses no record, and resumes when it is granted.
-// Method: a broker with ACLs in virtual time. Reported as spring-projects/spring-kafka 1331, 1334
-// and 1336, redpanda-data/redpanda 26281, confluentinc/librdkafka 3072.
+// Method: a broker with ACLs in virtual time. The cases come from problems reported with Spring
+// Kafka, Redpanda and librdkafka.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { AclBinding, Kafka } from "@naru/client";
@@ -34,7 +34,7 @@ for (const [groupProtocol, protocolOptions] of Object.entries(protocols)) {
     };
     const right = `${operation} on ${resourceType} ${resourceName}`;
 
-    test(`a listener outlasts two minutes without ${right}, protocol ${groupProtocol}`, () =>
+    test(`a listener recovers from two minutes without ${right}, protocol ${groupProtocol}`, () =>
       withAcls(async ({ kafka, listeners, log }) => {
         const { clock } = kafka.runtime;
         const done = new Set<string>();
@@ -80,7 +80,7 @@ interface World {
   readonly log: readonly string[];
 }
 
-/** Everybody may do everything at first, and there is a topic "t". */
+/** Runs a program against a broker with a topic "t" and ACLs that initially allow everything. */
 function withAcls(program: (world: World) => Promise<void>): Promise<void> {
   const sim = simulatedRuntime({ seed: 1 });
   return sim.run(async () => {

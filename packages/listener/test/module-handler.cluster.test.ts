@@ -14,7 +14,7 @@ before(async () => {
 
 after(() => broker.close());
 
-/** The errors of the tries, up to one that the module itself has thrown. */
+/** Returns the error of each attempt, up to the RangeError that the module throws. */
 async function failuresOf(message: string, overrides: ListenerOptions = {}): Promise<string[]> {
   const { bootstrapServers } = broker;
   await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
@@ -51,7 +51,7 @@ test("a listener in a share group also calls the module on a thread", async () =
   ]);
 });
 
-test("a thread that ends is a failed try, and so are a Hold and an attempt that is too late", async () => {
+test("a thread exit, a Hold and a handler timeout each count as a failed attempt", async () => {
   const messages = ["crash", "hold", "hang", "busy"];
   const [crash, hold, hang, busy] = await Promise.all(messages.map((each) => failuresOf(each)));
   assert.equal(crash?.[0], "Error: workers: a thread exited with code 7 during a job.");
@@ -61,7 +61,7 @@ test("a thread that ends is a failed try, and so are a Hold and an attempt that 
   assert.match(hold?.[1] ?? "", /on a thread: .*; Hold$/);
 });
 
-test("a module without a default export is refused when the listener starts", async () => {
+test("a module without a default export fails the start", async () => {
   const { bootstrapServers } = broker;
   await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
   await using listeners = new KafkaListeners(kafka);

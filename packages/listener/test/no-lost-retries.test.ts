@@ -14,7 +14,7 @@ test("a listener that joins a busy shared group starts soon, and loses no retry"
   besideBroker(1, async (sim, kafka) => {
     const options = { groupId: "g", retryableTopic: { attempts: 2, backoff: { delay: 100 } } };
     await using first = new KafkaListeners(kafka);
-    // It delays each rebalance of the retry group.
+    // The slow retries delay each rebalance of the retry group.
     first.listen("t", options, (_, { attempt }) =>
       attempt === 1 ? fail() : sim.clock.after(4_000),
     );
@@ -82,7 +82,7 @@ for (const isRolling of [false, true]) {
     }));
 }
 
-test("created topics get the given configuration, and room for the source's records", () =>
+test("created topics get the given configuration and a size limit above the source's", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const retryableTopic = {
@@ -160,7 +160,7 @@ test("a reply that is too large reaches the caller as an error", () =>
     }
   }));
 
-// spring-projects/spring-kafka 1994: headers grew with each attempt until the copy was too large.
+// In Spring, headers could grow with each attempt until the record was too large.
 test("the headers of many attempts do not outgrow a retry topic", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);

@@ -5,19 +5,21 @@ import type { WrittenRecord } from "./guarantees.ts";
 const KEYS = 9;
 const PAUSE_MS_MAX = 300;
 const IN_TRANSACTION_MAX = 5;
-/** Value of records that no listener may see. */
+/** The value of aborted records, which no listener may receive. */
 export const ABORTED = "aborted";
 
 export interface NumbersToWrite {
   readonly topic: string;
   readonly partitionCount: number;
   readonly recordCount: number;
-  /** Then markers and aborted records stand between those that count. */
+  /**
+   * If true, transaction markers and aborted records are interleaved with the committed records.
+   */
   readonly inTransactions: boolean;
   readonly chance: SimulatedRandom;
 }
 
-/** Writes numbers as time goes by: some have a key. After a failure some may be there twice. */
+/** Produces numbers over time, most with a key. A failure can produce duplicates. */
 export async function writeNumbers(kafka: Kafka, numbers: NumbersToWrite): Promise<void> {
   const { recordCount, inTransactions, chance } = numbers;
   const producer = kafka.producer();
@@ -37,7 +39,7 @@ function recordOf({ topic, partitionCount }: NumbersToWrite, number: number): Pr
   return { topic, partition: number % partitionCount, key, value: String(number) };
 }
 
-/** Each with a producer of its own: whatever an earlier one has left open is aborted first. */
+/** Uses a new producer per attempt, which aborts any transaction that an earlier one left open. */
 async function writeTransaction(
   kafka: Kafka,
   records: readonly ProducerRecord[],
@@ -60,7 +62,7 @@ async function writeTransaction(
   }
 }
 
-/** What stands in the topic in the end. */
+/** Returns the committed records of the topic. */
 export async function writtenRecords(kafka: Kafka, topic: string): Promise<WrittenRecord[]> {
   await using consumer = kafka.consumer({
     topics: [topic],

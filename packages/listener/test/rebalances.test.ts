@@ -27,7 +27,7 @@ for (const [kind, consumer] of Object.entries(kinds)) {
     return listeners;
   };
 
-  test(`each record is done once while members come and go, with ${kind}`, () =>
+  test(`each record is processed once while members join and leave, with ${kind}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
       const done: string[] = [];
       const work: Handler = async (message) => {
@@ -56,7 +56,7 @@ for (const [kind, consumer] of Object.entries(kinds)) {
       );
     }));
 
-  test(`a record in work moves when it is done, with ${kind}`, () =>
+  test(`a rebalance waits for records in progress, with ${kind}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
       const told: string[] = [];
       const slow: Handler = async (message) => {
@@ -77,7 +77,7 @@ for (const [kind, consumer] of Object.entries(kinds)) {
       await Promise.all([first.close({ timeoutMs: 100_000 }), second.close()]);
     }));
 
-  test(`a handler that hangs holds its partition up for maxPollIntervalMs at most, with ${kind}`, () =>
+  test(`a hanging handler delays a rebalance by at most maxPollIntervalMs, with ${kind}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
       const told: string[] = [];
       const hang: Handler = async (message, { signal }) => {
@@ -106,7 +106,7 @@ for (const [kind, consumer] of Object.entries(kinds)) {
       await Promise.all([first.close({ timeoutMs: 1_000 }), second.close()]);
     }));
 
-  test(`a record that is tried in place is tried by the next member, with ${kind}`, () =>
+  test(`a record that is being retried in place is retried by the next member, with ${kind}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
       const failed = new Set<string>();
       const first = join(sim, "first", (message) => {
@@ -127,7 +127,7 @@ for (const [kind, consumer] of Object.entries(kinds)) {
     }));
 }
 
-/** Numbers from 0 as text, to the partitions in turn, each with one of ten keys. */
+/** Produces numbers from 0 as strings, round-robin over the partitions, with ten keys. */
 async function write(sim: SimulatedRuntime, kafka: Kafka, count: number): Promise<void> {
   const producer = kafka.producer();
   for (let number = 0; number < count; number += 1) {

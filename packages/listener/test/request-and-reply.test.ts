@@ -10,7 +10,7 @@ import {
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
 
-/** Answers what comes to "t". */
+/** Starts a replying listener on topic "t". */
 async function answer(kafka: Kafka, handler: Handler): Promise<Listener> {
   const listeners = new KafkaListeners(kafka);
   const listener = listeners.listen("t", { groupId: "g", reply: true }, handler);
@@ -18,7 +18,7 @@ async function answer(kafka: Kafka, handler: Handler): Promise<Listener> {
   return listener;
 }
 
-test("a request resolves to what its listener returns: text, or as a serde reads it", () =>
+test("a request resolves to the handler's result, as a string or deserialized by a serde", () =>
   besideBroker(3, async (_sim, kafka) => {
     const answers: Record<string, unknown> = { text: "a", data: { total: 12 }, nothing: undefined };
     await answer(kafka, async (message) => answers[message]);
@@ -32,7 +32,7 @@ test("a request resolves to what its listener returns: text, or as a serde reads
     await kafka.close();
   }));
 
-test("many requests at once get each its own reply, though two processes read all of them", () =>
+test("concurrent requests from two processes each receive their own reply", () =>
   besideBroker(4, async (sim, kafka) => {
     await answer(kafka, async (message) => `${message} answered`);
     const ask = async (name: string): Promise<void> => {
@@ -49,7 +49,7 @@ test("many requests at once get each its own reply, though two processes read al
     await Promise.all([ask("one"), ask("two")]);
   }));
 
-test("what the handler throws is thrown at the caller, by its name; it is not tried again", () =>
+test("a handler's error is rethrown at the caller with its name, and the request is not retried", () =>
   besideBroker(1, async (_sim, kafka) => {
     const seen: string[] = [];
     const listener = await answer(kafka, async (message) => {
@@ -68,7 +68,7 @@ test("what the handler throws is thrown at the caller, by its name; it is not tr
     assert.deepEqual(failed, ["OutOfStock", "TypeError"]);
   }));
 
-test("a request ends when its time is over; a reply that comes later disturbs nobody", () =>
+test("a request times out, and a late reply is ignored", () =>
   besideBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const beganMs = sim.clock.monotonicMs();
@@ -86,7 +86,7 @@ test("a request ends when its time is over; a reply that comes later disturbs no
     assert.equal(await template.sendAndReceive("t", null, "next"), "next");
   }));
 
-test("the first reply counts; others, and records that reply to nothing, are passed over", () =>
+test("the first reply wins, and duplicates and unrelated records are ignored", () =>
   besideBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     await answer(kafka, async (message, { headers }) => {
@@ -98,7 +98,7 @@ test("the first reply counts; others, and records that reply to nothing, are pas
     assert.equal(await template.sendAndReceive("t", null, "two"), "two, early");
   }));
 
-test("a request ends by its signal, and when the client is closed", () =>
+test("a request rejects when its signal aborts or the client closes", () =>
   besideBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const patience = new AbortController();
@@ -115,7 +115,7 @@ test("a request ends by its signal, and when the client is closed", () =>
     await assert.rejects(template.sendAndReceive("t", null, "d"), { code: "CLOSED" });
   }));
 
-test("the request of a listener that dies is answered by another one", () =>
+test("another listener replies when the first one crashes", () =>
   besideBroker(1, async (sim, kafka) => {
     const dying = sim.node("dying");
     const consumer = { sessionTimeoutMs: 6_000, heartbeatIntervalMs: 1_000 };
@@ -135,20 +135,20 @@ test("the request of a listener that dies is answered by another one", () =>
     assert.equal(await reply, "a by another");
   }));
 
-test("replies are found in partitions that were added to their topic", () =>
+test("replies are received from partitions added to the reply topic", () =>
   besideBroker(1, async (sim, kafka) => {
     await answer(kafka, async (message) => message);
     const template = new KafkaTemplate(kafka);
     await template.sendAndReceive("t", "k", "first");
     await kafka.admin().createPartitions([{ name: "t.reply", totalCount: 20 }]);
-    // A producer and a consumer learn of it when their metadata is five minutes old.
+    // Clients discover new partitions when they refresh their metadata, after five minutes.
     await sim.clock.after(600_000);
     const keys = Array.from({ length: 50 }, (_, index) => String(index));
     const replies = await Promise.all(keys.map((key) => template.sendAndReceive("t", key, key)));
     assert.deepEqual(replies, keys);
   }));
 
-test("a topic for replies that cannot be made is an error that says what to do", async () => {
+test("failing to create the reply topic gives an error that names the fix", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const run = async (): Promise<void> => {
     const config = { "default.replication.factor": 3, "auto.create.topics.enable": false };

@@ -8,7 +8,7 @@ import { deferred } from "@naru/runtime";
 import { noise } from "@naru/harness/simulation/arbitrary-failures";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
-test("two groups on one topic share its retry topics, and each tries again its own failures", () =>
+test("two groups on one topic share its retry topics, and each retries only its own failures", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -25,7 +25,7 @@ test("two groups on one topic share its retry topics, and each tries again its o
     await listeners.start();
     await template.send("t", "a");
     await retried.promise;
-    // What comes later has passed the other group's container, too.
+    // The second record gives the other group time to consume the first retry.
     await template.send("t", "b");
     await after.promise;
     assert.deepEqual(seen.toSorted(), [
@@ -38,7 +38,7 @@ test("two groups on one topic share its retry topics, and each tries again its o
     ]);
   }));
 
-test("every partition of the chain has a committed position before the first record is tried", () =>
+test("every partition of the chain has a committed offset before the first record is processed", () =>
   besideBroker(3, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -60,14 +60,14 @@ test("every partition of the chain has a committed position before the first rec
     );
     await listeners.start();
     await template.send("t", "first");
-    // Three partitions of four topics: as many as the source has.
+    // Four topics with three partitions each, like the source.
     assert.deepEqual(
       await seen.promise,
       Array.from({ length: 12 }, () => 0),
     );
   }));
 
-test("a header makes no record wait longer than its retry topic does", () =>
+test("a backoff header cannot delay a record beyond its retry topic's delay", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const tried = deferred<number>();
@@ -83,7 +83,7 @@ test("a header makes no record wait longer than its retry topic does", () =>
     assert.ok(waitedMs >= 1_000 && waitedMs < 1_100, `${waitedMs} ms`);
   }));
 
-test("a dltHandler that fails gets its dead letter again with back-off, and others meanwhile", () =>
+test("a failing dltHandler is retried with backoff and does not block other dead letters", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -117,7 +117,7 @@ test("a dltHandler that fails gets its dead letter again with back-off, and othe
     assert.deepEqual(waits, [1_000, 2_000, 4_000]);
   }));
 
-test("a copy too large for its topic goes without the stack trace, then without the message", () =>
+test("an oversized dead letter drops the stack trace, then the error message", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -153,7 +153,7 @@ test("a copy too large for its topic goes without the stack trace, then without 
     ]);
   }));
 
-test("where topics are missing and may not be created, start says how to create them", () =>
+test("if topics are missing and autoCreateTopics is false, start prints the commands to create them", () =>
   besideBroker(2, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     listeners.listen("t", { groupId: "g", retryableTopic: { autoCreateTopics: false } }, () => {});
@@ -166,7 +166,7 @@ test("where topics are missing and may not be created, start says how to create 
     });
   }));
 
-test("what a serde refuses is a dead letter at once, with its bytes as they came", () =>
+test("a record that cannot be deserialized is dead-lettered immediately with its original bytes", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const orders = topic("t", { value: serdes.json<{ readonly id: number }>() });
@@ -186,7 +186,7 @@ test("what a serde refuses is a dead letter at once, with its bytes as they came
     assert.deepEqual(await dead.promise, ["{ no json", "00000002"]);
   }));
 
-test("a dltHandler that is started later gets the dead letters that came before", () =>
+test("a dltHandler that starts later receives earlier dead letters", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -210,7 +210,7 @@ test("a dltHandler that is started later gets the dead letters that came before"
     assert.equal(await handled.promise, "early");
   }));
 
-test("members of other programs commit where they begin before the source is read", () =>
+test("start waits until other applications' members of a retry group have committed", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     await kafka.admin().createTopic({ name: "t-retry", numPartitions: 1 });

@@ -5,7 +5,7 @@ import { KafkaListeners, KafkaTemplate, Reject } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
-test("a record that keeps failing is tried from each retry topic in turn, and dies", () =>
+test("a record that keeps failing passes through each retry topic and is dead-lettered", () =>
   besideBroker(3, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -54,7 +54,7 @@ test("a record that keeps failing is tried from each retry topic in turn, and di
     );
     for (const [index, [atMs]] of tries.slice(1).entries()) {
       const waitedMs = atMs - tries[index]![0];
-      assert.ok(waitedMs >= 1_000 * 2 ** index, `try ${index + 2} came after ${waitedMs} ms`);
+      assert.ok(waitedMs >= 1_000 * 2 ** index, `attempt ${index + 2} came after ${waitedMs} ms`);
     }
     await died.promise;
     assert.deepEqual(moves, [
@@ -66,7 +66,7 @@ test("a record that keeps failing is tried from each retry topic in turn, and di
     ]);
   }));
 
-test("a rejected record is a dead letter at once, and holds up nobody", () =>
+test("a rejected record is dead-lettered immediately and does not block later records", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -89,7 +89,7 @@ test("a rejected record is a dead letter at once, and holds up nobody", () =>
     assert.deepEqual(seen, ["unknown", "known"]);
   }));
 
-test("a listener of several topics has a chain for each, and reads what comes again as at first", () =>
+test("each topic of a listener has its own chain, and retries use the source topic's serdes", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const orders = topic("orders", { value: serdes.json<{ readonly id: number }>() });
@@ -116,7 +116,7 @@ test("a listener of several topics has a chain for each, and reads what comes ag
     assert.deepEqual(seen.toSorted(), expected);
   }));
 
-test("a listener that is stopped while a record waits tries it when it is started again", () =>
+test("a pending retry survives a stop and restart of the listener", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);

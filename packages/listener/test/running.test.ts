@@ -4,7 +4,7 @@ import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
-test("a handler that hangs is aborted, and its record is tried again", () =>
+test("a handler that times out is aborted, and its record is retried", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const seen: string[] = [];
@@ -34,7 +34,7 @@ test("a handler that hangs is aborted, and its record is tried again", () =>
     assert.equal(offset?.offset, 1);
   }));
 
-test("a record that is tried in place for minutes is stuck, and one that hangs is, too", () =>
+test("stuck is emitted for a record that keeps failing and for one that hangs", () =>
   besideBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const stuck = new Map<string, number[]>();
@@ -61,7 +61,7 @@ test("a record that is tried in place for minutes is stuck, and one that hangs i
     await listeners.close();
   }));
 
-test("a listener without records says that it is idle, until one comes", () =>
+test("idle is emitted repeatedly, and a record resets the idle time", () =>
   besideBroker(1, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const idle: number[] = [];
@@ -76,7 +76,7 @@ test("a listener without records says that it is idle, until one comes", () =>
     assert.deepEqual(idle, [10, 20, 10]);
   }));
 
-test("a listener without autoStartup starts by itself, and not without its topics", () =>
+test("autoStartup false skips a listener, and missingTopicsFatal fails its own start", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const options = { groupId: "g", autoStartup: false, missingTopicsFatal: true };
@@ -94,7 +94,7 @@ test("a listener without autoStartup starts by itself, and not without its topic
   }));
 
 for (const batch of [false, true]) {
-  test(`a handler that fails after its listener was closed sends nothing on, batch: ${batch}`, () =>
+  test(`a handler that fails after its listener was closed forwards nothing, batch: ${batch}`, () =>
     besideBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const begun = deferred<void>();

@@ -2,16 +2,16 @@ import type { ConsumerKeyOptions, Kafka } from "@naru/client";
 import { KafkaListeners, type Handler, type ListenerOptions } from "@naru/listener";
 
 export interface StageOptions {
-  /** Names the topics and groups of one scenario, and of no other. */
+  /** A unique prefix for the scenario's topics and groups. */
   readonly name: string;
-  /** A client of its own, as another process has one. */
+  /** Creates a separate client, which stands for another process. */
   readonly connect: () => Kafka;
   readonly consumer: ConsumerKeyOptions;
-  /** Longer than any time limit of a group. */
+  /** A duration longer than any group timeout. */
   readonly longMs: number;
 }
 
-/** Where a scenario plays: beside a broker of any kind, in real or virtual time. */
+/** The environment of a scenario, on any broker, in real or virtual time. */
 export class Stage implements AsyncDisposable {
   readonly kafka: Kafka;
   readonly longMs: number;
@@ -34,7 +34,7 @@ export class Stage implements AsyncDisposable {
     return topic;
   }
 
-  /** One process more with a listener. It has started when this resolves. */
+  /** Starts a listener with its own client. */
   async listen(
     topic: string,
     handler: Handler,
@@ -46,13 +46,13 @@ export class Stage implements AsyncDisposable {
     return listeners;
   }
 
-  /** The options of a listener in the scenario's group. */
+  /** Returns the options for a listener in the scenario's group. */
   membership(options?: ListenerOptions): ListenerOptions {
     const consumer = { autoOffsetReset: "earliest", ...this.#options.consumer } as const;
     return { groupId: this.groupId, ...options, consumer: { ...consumer, ...options?.consumer } };
   }
 
-  /** Sends them to one partition, in this order. */
+  /** Sends the messages to one partition, in order. */
   async send(topic: string, messages: readonly string[], partition = 0): Promise<void> {
     await this.kafka.producer().send(messages.map((value) => ({ topic, partition, value })));
   }
@@ -61,12 +61,12 @@ export class Stage implements AsyncDisposable {
     return this.kafka.runtime.clock.after(ms);
   }
 
-  /** Waits for a state; who runs the scenario limits the time. */
+  /** Polls until the condition is true. The scenario's runner enforces the timeout. */
   async until(isSo: () => boolean): Promise<void> {
     while (!isSo()) await this.after(20);
   }
 
-  /** What the group has committed, over all partitions of all its topics. */
+  /** Returns the sum of the group's committed offsets. */
   async committed(): Promise<number> {
     const offsets = await this.kafka.admin().listConsumerGroupOffsets(this.groupId);
     return offsets.reduce((sum, { offset }) => sum + offset, 0);
@@ -76,7 +76,7 @@ export class Stage implements AsyncDisposable {
     await Promise.all(this.#all.map((kafka) => kafka.close()));
   }
 
-  /** The client of one process more. */
+  /** Creates another client, which is closed with the stage. */
   connect(): Kafka {
     const kafka = this.#options.connect();
     this.#all.push(kafka);

@@ -13,7 +13,7 @@ const numbers = (count: number): string[] => Array.from({ length: count }, (_, a
 
 export const listenerScenarios: readonly ListenerScenario[] = [
   {
-    name: "a slow topic holds up no other",
+    name: "a slow topic does not block another topic",
     async run(stage) {
       const [slow, fast] = [await stage.topic("slow", 1), await stage.topic("fast", 1)];
       const fastOnesDone = deferred<void>();
@@ -33,7 +33,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "a handler that outlasts every time limit of its group keeps its partition",
+    name: "a handler that runs longer than every group timeout keeps its partition",
     async run(stage) {
       const topic = await stage.topic("long", 1);
       const told: string[] = [];
@@ -54,7 +54,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "a record that fails in place holds up its key, and no other",
+    name: "a record that is retried in place blocks only its own key",
     async run(stage) {
       const topic = await stage.topic("keys", 1);
       const done: string[] = [];
@@ -74,7 +74,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "with retry topics a poison record stops nothing, and dies after its last try",
+    name: "with retry topics, a poison pill blocks no records and is dead-lettered",
     async run(stage) {
       const topic = await stage.topic("poison", 1);
       const othersDone = deferred<void>();
@@ -101,7 +101,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "dead letters are tried again once the cause is mended: one first, and not all",
+    name: "dead letters can be selectively redriven or discarded after a fix",
     async run(stage) {
       const topic = await stage.topic("letters", 1);
       let isMended = false;
@@ -134,7 +134,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "while processes come and go each record is done once",
+    name: "each record is processed once while processes join and leave",
     async run(stage) {
       const topic = await stage.topic("moving", 4);
       const done: string[] = [];
@@ -173,7 +173,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "a new group that begins at the end skips nothing when it ends before its first record",
+    name: "a new group that starts at the log end skips no record if it closes early",
     async run(stage) {
       const topic = await stage.topic("latest", 1);
       await stage.send(topic, ["old"]);
@@ -193,7 +193,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     },
   },
   {
-    name: "what was done out of order is not done again by the next process",
+    name: "records processed out of order are not repeated by the next process",
     async run(stage) {
       const topic = await stage.topic("notes", 1);
       const seen: string[] = [];

@@ -6,7 +6,7 @@ import { deferred } from "@naru/runtime";
 import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
-test("key and value of asynchronous serdes are decoded once, before the handler is called", () =>
+test("asynchronous key and value serdes run once, before the handler is called", () =>
   besideBroker(1, async (_, kafka) => {
     const decoded: string[] = [];
     const serde: Serde<number> = {

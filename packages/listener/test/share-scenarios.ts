@@ -157,7 +157,7 @@ function shareGroup({ name }: ShareQueue): Pick<ListenerOptions, "groupId" | "gr
   return { groupId: name, groupType: "share" };
 }
 
-/** Starts a listener in the queue's group. It ends with the queue's client. */
+/** Starts a listener in the queue's group. It closes with the queue's client. */
 export async function listen(
   queue: ShareQueue,
   options: ListenerOptions,

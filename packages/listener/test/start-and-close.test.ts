@@ -10,7 +10,7 @@ import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broke
 const earliest = { groupId: "g", consumer: { autoOffsetReset: "earliest" } } as const;
 
 describe("start", () => {
-  test("every record that is sent after it comes, also to a new group that begins at the end", () =>
+  test("every record sent after it is delivered, even to a new group that starts at the log end", () =>
     besideBroker(3, async (_, kafka) => {
       const template = new KafkaTemplate(kafka);
       await template.send("t", "before");
@@ -28,7 +28,7 @@ describe("start", () => {
       await listeners.close();
     }));
 
-  test("a record that was in work when its process ended comes again, though it was the first", () =>
+  test("a new group's first record is redelivered if the process crashes while handling it", () =>
     besideBroker(1, async (sim, kafka) => {
       const machine = sim.node("first");
       const first = new KafkaListeners(clientOn(machine));
@@ -49,7 +49,7 @@ describe("start", () => {
       await second.close();
     }));
 
-  test("a member for which no partition is left has started, too, and takes over", () =>
+  test("it resolves for a member without partitions, which later takes over", () =>
     besideBroker(1, async (sim, kafka) => {
       const first = new KafkaListeners(clientOn(sim.node("first")));
       first.listen("t", earliest, () => {});
@@ -64,7 +64,7 @@ describe("start", () => {
       await second.close();
     }));
 
-  test("without a group it waits until all that was there is worked on", () =>
+  test("without a group it waits until all existing records are processed", () =>
     besideBroker(3, async (sim, kafka) => {
       const template = new KafkaTemplate(kafka);
       const send = (count: number): Promise<unknown> =>
@@ -86,7 +86,7 @@ describe("start", () => {
       assert.deepEqual(await kafka.admin().listGroups(), []);
     }));
 
-  test("it rejects when no retry can help", () =>
+  test("it rejects on a non-retriable error", () =>
     besideBroker(1, async (_, kafka) => {
       const listeners = new KafkaListeners(kafka);
       listeners.listen("not a topic", { groupId: "g" }, () => {});
@@ -103,7 +103,7 @@ describe("start", () => {
 });
 
 describe("close", () => {
-  test("it waits for records in work, and commits them", () =>
+  test("it waits for records in progress and commits them", () =>
     besideBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isInWork = deferred<void>();
@@ -119,7 +119,7 @@ describe("close", () => {
       assert.deepEqual(await committed(kafka), [1]);
     }));
 
-  test("a partition that comes meanwhile is not begun", () =>
+  test("a partition assigned during close is not processed", () =>
     besideBroker(2, async (sim, kafka) => {
       const begun: string[] = [];
       const join = async (machine: string): Promise<KafkaListeners> => {
@@ -137,14 +137,14 @@ describe("close", () => {
       for (const partition of [0, 1]) await template.send("t", partition, null, "first");
       while (begun.length < 2) await sim.clock.after(1_000);
       const closing = one.close();
-      // What it had goes to the other one, which is in work for as long.
+      // Its partition moves to the other member, which is still closing.
       await two.close({ timeoutMs: 1_000 });
       for (const partition of [0, 1]) await template.send("t", partition, null, "second");
       await closing;
       assert.deepEqual(begun.toSorted(), ["one: first", "two: first"]);
     }));
 
-  test("it ends in time when a handler hangs, and what was done is committed", () =>
+  test("it meets its timeout when a handler hangs, and commits the processed records", () =>
     besideBroker(2, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isInWork = deferred<void>();
@@ -168,7 +168,7 @@ describe("close", () => {
       assert.deepEqual(await committed(kafka), [1, 1]);
     }));
 
-  test("it ends in time when a handler awaits it", () =>
+  test("it meets its timeout when a handler awaits it", () =>
     besideBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isClosed = deferred<void>();
@@ -183,7 +183,7 @@ describe("close", () => {
       assert.ok(sim.clock.monotonicMs() - beganMs <= 4_100);
     }));
 
-  test("a listener that was stopped starts again where it ended", () =>
+  test("a stopped listener resumes from its last offset when restarted", () =>
     besideBroker(1, async (_, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const template = new KafkaTemplate(kafka);
@@ -205,7 +205,7 @@ describe("close", () => {
       await listeners.close();
     }));
 
-  test("a Kafka that is closed first closes its listeners, and commits what is done", () =>
+  test("closing the Kafka client closes its listeners and commits the processed records", () =>
     besideBroker(1, async (sim, kafka) => {
       const own = clientOn(sim.node("own"));
       const listeners = new KafkaListeners(own);
@@ -220,7 +220,7 @@ describe("close", () => {
     }));
 });
 
-test("a paused partition waits, others go on, and no rebalance follows", () =>
+test("pausing a partition does not block other partitions or cause a rebalance", () =>
   besideBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -249,7 +249,7 @@ async function committed(kafka: Kafka): Promise<number[]> {
   return offsets.map(({ offset }) => offset);
 }
 
-test("a listener that is closed while its retry topics are made does not start afterwards", () =>
+test("a listener that is closed while it creates retry topics does not start afterwards", () =>
   besideBroker(1, async (_, kafka) => {
     const listeners = new KafkaListeners(kafka);
     listeners.listen("t", { groupId: "g", retryableTopic: { attempts: 2 } }, () => {});

@@ -1,6 +1,6 @@
-// Goal: spans and metrics are those of OpenTelemetry's conventions for Kafka, from the sender
-// through retry topics to the last handler.
-// Method: the real SDK collects them in memory; the SDK is set up for the whole process.
+// Goal: spans and metrics follow OpenTelemetry's conventions for Kafka, from the producer through
+// the retry topics to the last handler.
+// Method: the real SDK, set up for the whole process, collects them in memory.
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
@@ -35,7 +35,7 @@ before(() => {
   metrics.setGlobalMeterProvider(new MeterProvider({ readers: [reader] }));
 });
 
-test("one trace has the way of a record through retry topics up to the last handler", async () => {
+test("one trace follows a record through the retry topics to the dltHandler", async () => {
   await besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);

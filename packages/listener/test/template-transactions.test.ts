@@ -16,7 +16,7 @@ async function committed(kafka: Kafka): Promise<string[]> {
   return values.toSorted();
 }
 
-test("what is sent in a transaction is committed together, or not at all", () =>
+test("the sends of a transaction are committed atomically", () =>
   besideBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const result = await template.executeInTransaction(async () => {
@@ -32,7 +32,7 @@ test("what is sent in a transaction is committed together, or not at all", () =>
     assert.deepEqual(await committed(kafka), ["a1", "a2"]);
   }));
 
-test("of many transactions ten are open at once", () =>
+test("at most ten transactions are open at a time", () =>
   besideBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     let [open, most] = [0, 0];
@@ -53,7 +53,7 @@ test("of many transactions ten are open at once", () =>
     assert.deepEqual([most, failures.length, (await committed(kafka)).length], [10, 5, 20]);
   }));
 
-test("a transaction within another one is part of it, and fails it", () =>
+test("a nested transaction joins the outer one, and its failure aborts both", () =>
   besideBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const outer = template.executeInTransaction(async () => {
@@ -68,7 +68,7 @@ test("a transaction within another one is part of it, and fails it", () =>
     assert.deepEqual(await committed(kafka), []);
   }));
 
-test("a request in a transaction leaves at once, and is answered", () =>
+test("a request inside a transaction is sent immediately and receives its reply", () =>
   besideBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const listeners = new KafkaListeners(kafka);
@@ -83,7 +83,7 @@ test("a request in a transaction leaves at once, and is answered", () =>
     await kafka.close();
   }));
 
-test("the default topic and the prefix of transactional ids are those of Spring's settings", () =>
+test("the default topic and the transactional id prefix come from Spring's settings", () =>
   besideBroker(1, async (sim, kafka) => {
     const spring = { "template.default-topic": "t", "template.transactionIdPrefix": "shop-" };
     const bootstrapServers = `${BROKER}:9092`;

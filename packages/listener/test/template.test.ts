@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 import { emailsInVirtualTime, requestAndReply, sendAndListen } from "./usage/type-checks.ts";
 
-test("what a template sends in any form comes to listeners as text, or as their topic says", () =>
+test("every overload of send reaches listeners, as a string or deserialized by the topic's serde", () =>
   besideBroker(3, async (_sim, kafka) => {
     const seen = await sendAndListen(kafka, "t");
     const event = '{"orderId":"100","kind":"created"}';
@@ -22,7 +22,7 @@ test("what a template sends in any form comes to listeners as text, or as their 
     await kafka.close();
   }));
 
-test("the email listener tries five times, and hands over what is dead", async () => {
+test("the email listener retries a failing record and passes it to its dltHandler", async () => {
   assert.deepEqual(await emailsInVirtualTime(), ["sent good", "dead bad: Error, no such mailbox"]);
 });
 

@@ -4,13 +4,13 @@ import type { ListenerScenario } from "./scenarios.ts";
 import type { Stage } from "./scenario-context.ts";
 
 const RECORDS = 40;
-/** One handler in five fails, at random records. */
+/** Every fifth handler call fails. */
 const FAILS_EVERY = 5;
 
-/** Listeners whose records count exactly once. */
+/** Scenarios for exactly-once processing. */
 export const transactionScenarios: readonly ListenerScenario[] = [
   {
-    name: "transactional listeners copy each record once, though they fail, come and go",
+    name: "transactional listeners copy each record once despite failures and rebalances",
     async run(stage) {
       const [topic, copies] = [await stage.topic("numbers", 2), await stage.topic("copies", 2)];
       for (const partition of [0, 1]) await stage.send(topic, numbersOf(partition), partition);
@@ -29,7 +29,7 @@ function numbersOf(partition: number): string[] {
   return Array.from({ length: RECORDS }, (_, at) => `${partition} ${at}`);
 }
 
-/** One process more that copies. */
+/** Starts another copying listener, with its own client. */
 async function copy(
   stage: Stage,
   { topic, copies }: { readonly topic: string; readonly copies: string },

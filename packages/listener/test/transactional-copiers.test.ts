@@ -2,9 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { copyByListeners } from "./transactional-copiers.ts";
 
-// Goal: what transactional listeners make of records is there exactly once, in order, whatever
-// fails.
-// Method: a seed; Naru's own broker and the listeners' processes in one simulated world.
+// Goal: the output of transactional listeners appears exactly once and in order, under any fault.
+// Method: Naru's broker and the listeners run in a seeded simulation.
 for (const batch of [false, true]) {
   test(`listeners copy a topic exactly once under faults, ${batch ? "in batches" : "one by one"}`, async () => {
     for (let seed = 1; seed <= 10; seed += 1) {
@@ -15,7 +14,7 @@ for (const batch of [false, true]) {
   });
 }
 
-test("copies that are made without transactions are found to be doubled", async () => {
+test("the check detects duplicates when the listeners are not transactional", async () => {
   await assert.rejects(
     copyByListeners(1, { level: 2, batch: false, transactional: false }),
     /expected each number once/,

@@ -7,7 +7,7 @@ import { FaultyWorld } from "@naru/harness/simulation/fault-injection";
 const PARTITIONS = 2;
 const RECORDS = 100;
 const GROUP = "copiers";
-/** `handlerTimeoutMs` and what a listener adds to it, and the broker's interval to look. */
+/** Covers `handlerTimeoutMs`, the listener's commit allowance and the broker's check interval. */
 const TRANSACTION_TIMEOUT_MS_MAX = 10_000;
 const numbers = Array.from({ length: RECORDS }, (_, number) => number);
 
@@ -15,11 +15,13 @@ interface Copying {
   /** transaction.version */
   readonly level: 1 | 2;
   readonly batch: boolean;
-  /** false plants a fault, which the check must find. */
+  /** Set to false to verify that the check detects duplicates. */
   readonly transactional?: boolean;
 }
 
-/** Two processes copy numbers; handlers fail, hang and send late. Each is there once, in order. */
+/**
+ * Copies numbers in two processes whose handlers fail, hang and send late, then checks the copy.
+ */
 export async function copyByListeners(seed: number, how: Copying): Promise<FaultyWorld> {
   const { level } = how;
   const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifeMsMax: 10_000 });
@@ -64,7 +66,7 @@ async function copy(kafka: Kafka, world: FaultyWorld, how: Copying): Promise<boo
     },
   } as const;
   const send = async (message: string): Promise<void> => {
-    // The handler outlives its time limit, and sends when its transaction is over.
+    // The handler exceeds its timeout, and sends after its transaction has ended.
     if (chance.next() < 0.01) await kafka.runtime.clock.after(1_000 + chance.integer(1_000));
     const sent = template.send(recordOf("copies", Number(message)));
     if (chance.next() < 0.1) throw new Error("on purpose");
@@ -86,9 +88,9 @@ async function isDone(kafka: Kafka): Promise<boolean> {
   return offsets.reduce((sum, { offset }) => sum + offset, 0) >= RECORDS;
 }
 
-/** Each number is there once, and in the order of its partition. */
+/** Checks that each number appears exactly once, in order within its partition. */
 async function checkCopies(kafka: Kafka): Promise<void> {
-  // What a killed process left open hides all that was committed after it.
+  // An open transaction of a killed process hides all later records until it times out.
   await kafka.runtime.clock.after(TRANSACTION_TIMEOUT_MS_MAX);
   await using consumer = kafka.consumer({
     topics: ["copies"],

@@ -11,7 +11,7 @@ const options = {
   consumer: { autoOffsetReset: "earliest" },
 } as const;
 
-/** What is there of a topic for those who read committed records alone. */
+/** Returns the values that a read_committed consumer sees in a topic. */
 async function committed(kafka: Kafka, topic: string): Promise<string[]> {
   await using consumer = kafka.consumer({
     topics: [topic],
@@ -23,7 +23,7 @@ async function committed(kafka: Kafka, topic: string): Promise<string[]> {
   return values;
 }
 
-test("what a handler sends and its offset are committed together, awaited or not", () =>
+test("a handler's sends are committed with its offset, whether or not they are awaited", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -45,7 +45,7 @@ test("what a handler sends and its offset are committed together, awaited or not
     await kafka.close();
   }));
 
-test("a send that begins when its handler is done fails the try, and none of its sends counts", () =>
+test("a send after the handler has returned fails the attempt and aborts all its sends", () =>
   besideBroker(1, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -70,7 +70,7 @@ test("a send that begins when its handler is done fails the try, and none of its
     await kafka.close();
   }));
 
-test("what others send meanwhile is not part of a handler's transaction", () =>
+test("concurrent sends from outside a handler are not part of its transaction", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -96,7 +96,7 @@ test("what others send meanwhile is not part of a handler's transaction", () =>
     await kafka.close();
   }));
 
-test("a batch is one transaction, and offsets count records that it has not failed", () =>
+test("a batch commits in one transaction, except for the records marked as failed", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -122,7 +122,7 @@ test("a batch is one transaction, and offsets count records that it has not fail
 
 for (const batch of [false, true]) {
   const how = batch ? "in batches" : "one by one";
-  test(`failed records go on to their retry topics within transactions, ${how}`, () =>
+  test(`failed records are forwarded to retry topics transactionally, ${how}`, () =>
     besideBroker(1, async (_sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const template = new KafkaTemplate(kafka);
@@ -156,7 +156,7 @@ for (const batch of [false, true]) {
     }));
 }
 
-/** A batch that throws has failed all of its records; each is tried by itself then. */
+/** An exception from a batch handler fails all its records, which are then retried individually. */
 function expectedRetries(batch: boolean): readonly string[] {
   return batch ? ["a", "b", "bad", "bad"] : ["bad", "bad"];
 }

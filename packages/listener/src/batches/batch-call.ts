@@ -20,8 +20,8 @@ export class BatchCall {
   }
 
   /**
-   * Resolves to the records that the handler has failed, and those whose values a serde refuses:
-   * these it never sees. Throws what the handler throws.
+   * Resolves to the records that the handler marked as failed and the records that could not be
+   * deserialized, which are not passed to the handler. Rethrows the handler's error.
    */
   async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
     const topic = this.#topics.get(delivery.record.topic);

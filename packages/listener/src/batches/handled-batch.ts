@@ -2,12 +2,12 @@ import type { ListenerBatch } from "./listener-batch.ts";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { HandledRecord } from "../delivery/handled-record.ts";
 
-/** A batch for one call of a handler. */
+/** The batch passed to one handler call. */
 export class HandledBatch implements ListenerBatch {
   readonly topic: string;
   readonly partition: number;
   readonly records: ListenerBatch["records"];
-  /** What was thrown for single messages, by index. */
+  /** The errors passed to `fail`, by message index. */
   readonly failures = new Map<number, unknown>();
   readonly #delivery: Delivery;
   #isOver = false;
@@ -37,7 +37,7 @@ export class HandledBatch implements ListenerBatch {
     this.failures.set(index, error);
   }
 
-  /** The handler is done: nothing can fail any more. */
+  /** Called when the handler has returned. Later calls to `fail` throw. */
   end(): void {
     this.#isOver = true;
   }

@@ -18,7 +18,7 @@ function letterWith(...headers: readonly Header[]): DeadLetter {
   } as unknown as RawRecord);
 }
 
-/** As Spring Boot 3.5 writes them after five tries, with some of their values in full. */
+/** Headers that Spring Boot 3.5 writes after five attempts, with some repeated values omitted. */
 const ofRetryTopics = letterWith(
   text("trace", "abc"),
   text("kafka_original-topic", "email.send"),
@@ -42,7 +42,7 @@ const ofRetryTopics = letterWith(
   text("kafka_exception-stacktrace", "at ..."),
 );
 
-/** Of a DeadLetterPublishingRecoverer without retry topics, which appends at each hop. */
+/** Headers from a DeadLetterPublishingRecoverer without retry topics, appended at each hop. */
 const ofRecoverer = letterWith(
   text("kafka_dlt-original-topic", "email.send"),
   text("kafka_dlt-original-topic", "email.send-dlt"),
@@ -69,7 +69,7 @@ const ofStreams = letterWith(
   text("__streams.errors.message", "no customer"),
 );
 
-test("a dead letter tells where it came from and why, whoever wrote it", () => {
+test("a dead letter exposes its origin and error for Spring, Connect and Streams headers", () => {
   const groupId = "email-send-group";
   assert.deepEqual(ofRetryTopics.origin, { topic: "email.send", partition: 2, offset: 0, groupId });
   assert.deepEqual(ofRecoverer.origin, { topic: "email.send", partition: 2, offset: 42, groupId });
@@ -92,7 +92,7 @@ test("a dead letter tells where it came from and why, whoever wrote it", () => {
   ]);
 });
 
-test("errors are found by class, by class without package, and by what had wrapped them", () => {
+test("hasError matches the class name, the simple name and the wrapper's name", () => {
   for (const name of [
     "IllegalStateException",
     "java.lang.IllegalStateException",
@@ -107,7 +107,7 @@ test("errors are found by class, by class without package, and by what had wrapp
 
 const retryTopic = { topic: "email.send-retry-1000", partitionCount: 3, isRetry: true };
 
-test("to its chain a record goes as if it had just failed for the first time", () => {
+test("a record redriven to a retry topic gets the headers of a first failure", () => {
   const nowMs = 0x01a284bd9999;
   const route = { ...retryTopic, groupId: "email-send-group" };
   const { partition, headers } = redrivenRecord(ofRetryTopics, route, nowMs);
@@ -130,7 +130,7 @@ test("to its chain a record goes as if it had just failed for the first time", (
   ]);
 });
 
-test("what Spring wrote without retry topics tells its origin by the chain's names", () => {
+test("redriving renames Spring's kafka_dlt-original headers to their retry topic equivalents", () => {
   const route = { ...retryTopic, groupId: undefined };
   const { headers } = redrivenRecord(ofRecoverer, route, 1);
   const names = [...(headers as readonly Header[])].map(([name]) => name);
@@ -145,7 +145,7 @@ test("what Spring wrote without retry topics tells its origin by the chain's nam
   ]);
 });
 
-test("anywhere else a record goes as it first came", () => {
+test("a record redriven to any other topic keeps only its original headers", () => {
   const elsewhere = { topic: "review", partitionCount: 3, isRetry: false, groupId: undefined };
   const { partition, headers } = redrivenRecord(ofRetryTopics, elsewhere, 1);
   assert.equal(partition, undefined);
@@ -154,5 +154,5 @@ test("anywhere else a record goes as it first came", () => {
     assert.deepEqual(redrivenRecord(letter, elsewhere, 1).headers, []);
   }
   const source = { ...elsewhere, topic: "email.send" };
-  assert.equal(redrivenRecord(ofRetryTopics, source, 1).partition, 2, "back where it was");
+  assert.equal(redrivenRecord(ofRetryTopics, source, 1).partition, 2, "the original partition");
 });

@@ -57,7 +57,7 @@ export class DeadLetter {
   }
 }
 
-/** `IllegalStateException` of `java.lang.IllegalStateException`. */
+/** Returns the simple class name: `IllegalStateException` for `java.lang.IllegalStateException`. */
 export function simpleNameOf(className: string): string {
   return className.slice(Math.max(className.lastIndexOf("."), className.lastIndexOf("$")) + 1);
 }

@@ -4,15 +4,15 @@ import {
   type OffsetRange,
 } from "../delivery/offset-metadata.ts";
 
-/** How far a partition is done, as it is committed. */
+/** The redrive progress of a partition, in the form in which it is committed. */
 export interface Progress {
-  /** None before it waits. */
+  /** No dead letter before this offset is pending. */
   readonly offset: number;
-  /** What is done beyond it: "" when nothing is. */
+  /** The encoded ranges of handled offsets after `offset`, or "" if there are none. */
   readonly metadata: string;
 }
 
-/** Ranges in order, of which none touches another. */
+/** Merges ranges into a sorted list without overlapping or adjacent ranges. */
 export function unionOf(...lists: readonly (readonly OffsetRange[])[]): OffsetRange[] {
   const union: { from: number; to: number }[] = [];
   for (const { from, to } of lists.flat().toSorted((a, b) => a.from - b.from)) {
@@ -23,14 +23,14 @@ export function unionOf(...lists: readonly (readonly OffsetRange[])[]): OffsetRa
   return union;
 }
 
-/** What of the ranges lies before an offset. */
+/** Returns the parts of the ranges that are below `end`. */
 export function before(end: number, ranges: readonly OffsetRange[]): OffsetRange[] {
   return ranges.flatMap(({ from, to }) => (from < end ? [{ from, to: Math.min(to, end) }] : []));
 }
 
 /**
- * The progress where nothing before `offset` waits, nor any of `done`; undefined when the note has
- * no room for all that is done.
+ * Returns the progress to commit when all offsets before `offset` and in `done` are handled.
+ * Returns undefined if the ranges do not fit into offset metadata.
  */
 export function progressOf(offset: number, done: readonly OffsetRange[]): Progress | undefined {
   const [first, ...beyond] = unionOf([{ from: offset, to: offset }], done);
@@ -39,7 +39,7 @@ export function progressOf(offset: number, done: readonly OffsetRange[]): Progre
   return isWhole ? { offset: first!.to, metadata } : undefined;
 }
 
-/** Says of offsets that rise whether they lie in one of the ranges. */
+/** Tests whether offsets are in one of the sorted ranges. Offsets must be passed in order. */
 export class RangeWalk {
   readonly #ranges: readonly OffsetRange[];
   #at = 0;

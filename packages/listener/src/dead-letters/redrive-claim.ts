@@ -3,31 +3,31 @@ import { deferred, isError, toError, type Deferred } from "@naru/runtime";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { redriveGroupOf, type UnhandledPartition } from "./unhandled-partitions.ts";
 
-/** Brokers forget a group without members after 7 days, and with it what was redriven. */
+/** By default, brokers expire an empty group's offsets after 7 days, losing redrive progress. */
 const RETENTION_MS = 10 * 365 * 24 * 3_600_000;
-/** Somebody who has died keeps others out for so long. */
+/** How long a crashed process blocks other redrives. */
 const SESSION_TIMEOUT_MS = 10_000;
 const HEARTBEAT_INTERVAL_MS = 3_000;
-/** How long others may take to leave. Consumers that are no redrive do not. */
+/** Maximum wait for competing members to leave. Ordinary consumers in the group never leave. */
 const GRANT_TIMEOUT_MS = 60_000;
 
 /**
- * The right to redrive a topic's dead letters, for two at the same time would send each twice: the
- * member of its group that has all partitions holds it. Who has the first one waits until those
- * that have the others have left.
+ * An exclusive lock on redriving a dead-letter topic, because two concurrent redrives would send
+ * each record twice. The member of the redrive group that is assigned all partitions holds the
+ * lock. If several members join, the one with partition 0 waits for the others to leave.
  */
 export class RedriveClaim {
   readonly #kafka: Kafka;
   readonly #topic: string;
   readonly #groupId: string;
   readonly #consumer: Consumer;
-  /** A new one when another joins, until that has left. */
+  /** Resolves when all partitions are assigned. Replaced when a rebalance revokes them. */
   #granted = grant();
   #isGranted = false;
   #lost: Error | undefined;
   #isForgotten = false;
 
-  /** Rejects with IN_USE when another has it. */
+  /** Acquires the claim. Rejects with IN_USE if another process holds it. */
   static async take(
     kafka: Kafka,
     partitions: readonly UnhandledPartition[],
@@ -51,7 +51,7 @@ export class RedriveClaim {
     this.#consumer = kafka.consumer({
       groupId: this.#groupId,
       topics: [this.#topic],
-      // Whatever a program has set for its own consumers.
+      // Override any consumer defaults that the application has configured.
       groupProtocol: "classic",
       partitionAssignmentStrategy: "range",
       sessionTimeoutMs: SESSION_TIMEOUT_MS,
@@ -59,7 +59,7 @@ export class RedriveClaim {
       enableAutoCommit: false,
       autoOffsetReset: "earliest",
       onPartitionsAssigned: (assigned) => {
-        // It reads nothing.
+        // This consumer only holds the assignment, and fetches no records.
         this.#consumer.pause(...assigned);
         this.#isGranted = assigned.length >= partitions.length;
         if (this.#isGranted) this.#granted.resolve();
@@ -73,7 +73,7 @@ export class RedriveClaim {
     });
   }
 
-  /** Commits how far partitions are done. Rejects once another has the claim. */
+  /** Commits the progress of partitions. Rejects if the claim has been lost. */
   async commit(offsets: readonly OffsetToAlter[]): Promise<void> {
     await this.#grant();
     if (offsets.length === 0) return;
@@ -120,7 +120,7 @@ export class RedriveClaim {
     }
   }
 
-  /** A member must ask for records, or its group goes on without it. */
+  /** Keeps polling, because a member that stops polling is removed from its group. */
   async #stay(): Promise<void> {
     try {
       for await (const _ of this.#consumer.batches());
@@ -144,7 +144,7 @@ export class RedriveClaim {
   }
 }
 
-/** Rejected when nobody waits for it, it is no unhandled rejection: the next commit learns it. */
+/** Creates a deferred whose rejection is never unhandled. The next commit reports the error. */
 function grant(): Deferred<void> {
   const granted = deferred<void>();
   granted.promise.catch(() => {});

@@ -23,7 +23,7 @@ export interface Redriven {
   readonly topics: Readonly<Record<string, number>>;
 }
 
-/** Sends dead letters back to where they are tried again. */
+/** Sends dead letters to their first retry topic, or to the topic `to`. */
 export async function redrive(
   kafka: Kafka,
   topic: string,
@@ -77,7 +77,7 @@ class Tally implements Redriven {
   }
 }
 
-/** Sends copies of these; the first that failed is named, for it may fail each time. */
+/** Sends the copies. Returns the first failure with its offset, since it may recur on every run. */
 async function send(
   producer: ForwardingProducer,
   records: readonly RawRecord[],

@@ -3,7 +3,7 @@ import { groupHeader, nextTry, type Header } from "../retry-topics/retry-headers
 import type { DeadLetter } from "./dead-letter.ts";
 import type { Route } from "./routes.ts";
 
-/** What begins so was written by those who gave the record up. */
+/** Matches the headers that frameworks add when they retry or dead-letter a record. */
 const ADDED = new RegExp(
   `^(?:${[
     "kafka_(?:original|dlt|exception|key-exception)-",
@@ -16,13 +16,13 @@ const ADDED = new RegExp(
   ].join("|")})`,
 );
 
-/** Where a record came from. Without retry topics Spring puts `dlt-` before each name. */
+/** Matches the origin headers. Without retry topics, Spring adds `dlt-` to each name. */
 const ORIGIN = /^kafka_(?:dlt-)?original-/;
 const GROUP = "kafka_dlt-original-consumer-group";
 
 /**
- * A dead letter as it is sent again: to its chain as if it had just failed for the first time,
- * anywhere else as it first came.
+ * Builds the record to send for a dead letter. For a retry topic, it gets the headers of a first
+ * failure. For any other topic, it keeps only its original headers.
  */
 export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number): ProducerRecord {
   const { key, value, headers } = letter.record;
@@ -32,7 +32,7 @@ export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number):
   const partition = letter.origin?.partition ?? -1;
   return {
     topic,
-    // In the chain a partition's records stay together; elsewhere the key decides.
+    // Source and retry topics keep the original partition. Other topics partition by key.
     partition:
       isChain && partition >= 0 && partition < route.partitionCount ? partition : undefined,
     key,
@@ -41,7 +41,7 @@ export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number):
   };
 }
 
-/** One value each: the first is where it began. */
+/** Returns the first value of each origin header, which refers to the original record. */
 function originOf(headers: readonly Header[]): Header[] {
   const origin = new Map<string, Header>();
   for (const [name, value] of headers) {
@@ -52,7 +52,7 @@ function originOf(headers: readonly Header[]): Header[] {
   return [...origin.values()];
 }
 
-/** As after a first failure, when the next try is due at once. */
+/** Returns the retry headers of a first failure, with the next attempt due immediately. */
 function failedOnce({ topic, groupId }: Route, nowMs: number): Header[] {
   const next = nextTry({ firstWrittenMs: nowMs, attempt: 2, dueMs: nowMs });
   return groupId === undefined ? next : [...next, groupHeader(topic, groupId)];

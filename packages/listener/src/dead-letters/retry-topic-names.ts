@@ -1,18 +1,18 @@
-/** A retry topic, and what stands behind the source's name in its own: `-retry-1000`. */
+/** A retry topic and its suffix after the source topic's name, such as `-retry-1000`. */
 export interface NamedRetryTopic {
   readonly name: string;
   readonly suffix: string;
 }
 
-// What the names of a chain tell to somebody who does not know its listener's options:
+// Recognizes retry topics by name when the listener's options are unknown:
 //
 //   orders   orders-retry   orders-retry-0   orders-retry-1000   orders-mail-retry-5000-1
 //
-// Whatever stands before `retry` is the listener's choice. Without that word a suffix may be
-// anybody's.
+// The text before `retry` is configurable. A suffix without `retry` may belong to an unrelated
+// topic.
 const RETRY_SUFFIX = /^(?:[\W_].*)?retry(?:-(\d+))?(?:-(\d+))?$/is;
 
-/** The retry topics of a source among these, in the order in which a record passes them. */
+/** Returns the retry topics of `source` among `topics`, in the order that a record visits them. */
 export function retryTopicsOf(source: string, topics: readonly string[]): NamedRetryTopic[] {
   return topics
     .flatMap((name) => {

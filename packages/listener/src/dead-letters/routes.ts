@@ -3,26 +3,26 @@ import type { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { retryTopicsOf, type NamedRetryTopic } from "./retry-topic-names.ts";
 
-/** Where a dead letter goes, and as what. */
+/** The destination of a redriven dead letter. */
 export interface Route {
   readonly topic: string;
   readonly partitionCount: number;
-  /** It is a retry topic of the record's source: the record goes on there, as failed once. */
+  /** Whether this is a retry topic of the record's source, so the record needs retry headers. */
   readonly isRetry: boolean;
-  /** The one group that is to try it there; undefined when all that read the topic are. */
+  /** The only group that should retry the record, or undefined for all groups on the topic. */
   readonly groupId: string | undefined;
 }
 
 interface Names {
   readonly topics: readonly string[];
-  /** Groups, and whether they have members. */
+  /** Whether each group has members, by group ID. */
   readonly groups: ReadonlyMap<string, boolean>;
 }
 
-/** Routes that are remembered. */
+/** Maximum number of cached routes. */
 const ROUTE_COUNT_MAX = 1_000;
 
-/** Finds where dead letters go: to the topic that was named, or to the first of their chain. */
+/** Resolves the destination of dead letters: the topic `to`, or else their first retry topic. */
 export class Routes {
   readonly #kafka: Kafka;
   readonly #to: string | undefined;
@@ -34,13 +34,15 @@ export class Routes {
     this.#to = to;
   }
 
-  /** Rejects with NO_RETRY_TOPIC where names do not tell, and when the topic is not there. */
+  /**
+   * Rejects with NO_RETRY_TOPIC if no destination can be inferred. Also rejects if it is missing.
+   */
   of(letter: DeadLetter): Promise<Route> {
     const { topic, groupId } = letter.origin ?? {};
     const key = JSON.stringify([topic, groupId]);
     let route = this.#routes.get(key);
     if (route !== undefined) return route;
-    // Anybody can write headers.
+    // The key comes from untrusted headers, so the cache must be bounded.
     if (this.#routes.size >= ROUTE_COUNT_MAX) this.#routes.clear();
     route = this.#find(letter);
     this.#routes.set(key, route);
@@ -62,8 +64,9 @@ export class Routes {
   }
 
   /**
-   * The first retry topic that the group reads, or the one that was named if it does. Others that
-   * listen to the same source may have retry topics, too, and so may a chain of former times.
+   * Returns the first retry topic that the group consumes. With `to`, only that topic is
+   * considered. The group is checked because other listeners of the same source, or an earlier
+   * configuration, may have retry topics too.
    */
   async #firstOf(
     source: string,

@@ -1,7 +1,7 @@
-// Goal: what is committed after a redrive says of each dead letter whether it waits, and a redrive
-// that ends early says it of those up to there.
-// Method: any offsets with any state, of which some were done before and some are chosen; the
-// commit is read back as the next redrive reads it, and compared with a list of flags.
+// Goal: the commit after a redrive records exactly which dead letters are still pending, even if
+// the redrive stops early.
+// Method: generate offsets in arbitrary states, some already handled and some selected. Decode the
+// commit as the next redrive would, and compare it with the expected states.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -9,14 +9,14 @@ import { decodeOffsetMetadata } from "../delivery/offset-metadata.ts";
 import { Selection } from "./selection.ts";
 import { progressOf, RangeWalk } from "./offset-ranges.ts";
 
-type State = "nobody's" | "done" | "left" | "chosen";
+type State = "gap" | "done" | "left" | "chosen";
 
 const states = fc.array(
-  fc.constantFrom<State>("nobody's", "done", "left", "left", "chosen", "chosen"),
+  fc.constantFrom<State>("gap", "done", "left", "left", "chosen", "chosen"),
   { minLength: 1, maxLength: 60 },
 );
 
-test("a commit names those that are done, and no other", () => {
+test("a commit marks exactly the handled dead letters", () => {
   fc.assert(
     fc.property(states, fc.nat(1_000), fc.nat(60), (offsets, offset, length) => {
       const doneBefore = offsets.flatMap((state, index) =>
@@ -45,9 +45,9 @@ test("a commit names those that are done, and no other", () => {
       for (const [index, state] of offsets.entries()) {
         const at = offset + index;
         const isDone = at < after.offset || done.has(at);
-        if (state === "left") assert.equal(isDone, false, `${at} waits`);
+        if (state === "left") assert.equal(isDone, false, `${at} is pending`);
         if (state === "done") assert.equal(isDone, true, `${at} was done before`);
-        if (state === "chosen") assert.equal(isDone, at < end, `${at} is chosen`);
+        if (state === "chosen") assert.equal(isDone, at < end, `${at} is selected`);
       }
     }),
   );

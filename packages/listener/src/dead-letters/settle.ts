@@ -17,26 +17,26 @@ export interface SettleOptions extends DeadLetterFilter {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What is done with chosen dead letters, beside writing down that they wait no longer. */
+/** Callbacks that run on the selected dead letters before they are committed as handled. */
 interface Settling {
-  /** Called with each, before anything is done. */
+  /** Called with each selected dead letter, before anything is changed. */
   readonly chosen?: (letter: DeadLetter) => Promise<void>;
-  /** Called with some of them at a time; they are done when it resolves. Without it all are. */
+  /** Processes one batch, which is then committed. Without it, a partition is committed at once. */
   readonly use?: (records: readonly RawRecord[]) => Promise<UseFailure | undefined>;
 }
 
-/** One of them could not be used. Those before it are done all the same. */
+/** The first record of a batch that failed. The records before it are still committed. */
 export interface UseFailure {
   readonly index: number;
   readonly error: Error;
 }
 
 /**
- * Chooses dead letters, does something with each, and commits for the topic's group that they wait
- * no longer. Returns how many there were.
+ * Selects dead letters, processes them, and commits them as handled for the topic's redrive group.
+ * Returns the number selected.
  *
- * What is committed is done, so a crash repeats at most the last BATCH_RECORDS_MAX, and loses none.
- * Those that arrive meanwhile wait for the next time.
+ * Each batch is committed after it is processed, so a crash repeats at most BATCH_RECORDS_MAX
+ * records and loses none. Dead letters that arrive after the selection stay pending.
  */
 export async function settle(
   kafka: Kafka,
@@ -53,7 +53,7 @@ export async function settle(
     if (confirm !== undefined && !(await confirm(count))) return 0;
     const claim = await RedriveClaim.take(kafka, partitions);
     try {
-      // Another may have done some of them since they were chosen.
+      // Another process may have handled some of the dead letters since they were selected.
       const now = await unhandledPartitions(kafka, topic);
       await claim.commit(now.filter(({ isKnown }) => !isKnown));
       const steps = choices.map((choice) => {
@@ -76,7 +76,7 @@ export async function settle(
 
 interface Step {
   readonly choice: Selection;
-  /** As it is now that nobody else works on it. */
+  /** The partition's state, read again after the claim was acquired. */
   readonly partition: UnhandledPartition;
 }
 
@@ -105,7 +105,7 @@ async function useAll(
   signal?.throwIfAborted();
 }
 
-/** Between two notes that fit may lie one that does not: then the next commit says it. */
+/** Commits progress up to `end`. Skipped if the metadata does not fit: a later commit covers it. */
 async function commit(
   claim: RedriveClaim,
   { choice, partition }: Step,

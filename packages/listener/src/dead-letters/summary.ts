@@ -3,7 +3,7 @@ import { DeadLetter } from "./dead-letter.ts";
 import { unhandledPartitions, type UnhandledPartition } from "./unhandled-partitions.ts";
 import { UnhandledReader } from "./unhandled-reader.ts";
 
-/** Records that are read to tell the errors of a topic, divided among its partitions. */
+/** Maximum number of records read for a summary, divided among the partitions. */
 const READ_COUNT_MAX = 10_000;
 
 /** A summary of the pending dead letters of a topic. */
@@ -22,10 +22,10 @@ export interface DeadLetterSummary {
   readonly isExact: boolean;
 }
 
-/** What stands for the error of those that tell none. */
+/** The error name for dead letters without error headers. */
 const UNKNOWN_ERROR = "unknown";
 
-/** Reads at most the first READ_COUNT_MAX of those that wait. */
+/** Summarizes the pending dead letters. Reads only about the first READ_COUNT_MAX of them. */
 export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetterSummary> {
   const all = await unhandledPartitions(kafka, topic);
   const partitions = all.filter(({ offset, end }) => offset < end);
@@ -65,7 +65,7 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
   };
 }
 
-/** Offsets from there on that are not done: as many letters, where nobody used transactions. */
+/** Counts unhandled offsets from `offset` on. Without transactions, each is one dead letter. */
 function countFrom(offset: number, { done, end }: UnhandledPartition): number {
   const isDone = done.reduce(
     (sum, { from, to }) => sum + Math.max(0, Math.min(to, end) - Math.max(from, offset)),

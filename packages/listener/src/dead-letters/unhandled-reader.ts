@@ -17,7 +17,7 @@ export class UnhandledReader {
     this.#kafka = kafka;
     this.#consumer = kafka.consumer({
       groupId: null,
-      // An aborted copy is none.
+      // Aborted copies are not dead letters.
       isolationLevel: "read_committed",
       enableAutoCommit: false,
       autoOffsetReset: "earliest",
@@ -52,7 +52,7 @@ export class UnhandledReader {
         timer.cancel();
       }
       if (!idle.signal.aborted) return;
-      // Rejects when it is gone: the consumer would wait until it comes back.
+      // Rejects if the topic was deleted. The consumer alone would wait for it indefinitely.
       await this.#kafka.admin().describeTopic(topic);
     }
   }

@@ -2,7 +2,7 @@ import type { Topic } from "@naru/client";
 import type { ListenerOptions, ListenerTopics } from "../listener-options.ts";
 import { marksOf } from "./method-decorator.ts";
 
-/** The arguments of one `listen`, as the decorators of a method say them. */
+/** The arguments of a `listen` call, derived from the decorators of one method. */
 export type DeclaredListener = readonly [
   topics: ListenerTopics<string | Topic>,
   options: ListenerOptions,
@@ -19,7 +19,7 @@ export function isDecorated(consumer: object): boolean {
   return marksOf(consumer).size > 0;
 }
 
-/** Reads the decorators of an object, and throws where they do not go together. */
+/** Reads the listener decorators of an object. Throws a TypeError for an invalid combination. */
 export function declaredListeners(
   consumer: object,
   handlerOf: HandlerOf = methodsOf(consumer),
@@ -32,7 +32,7 @@ export function declaredListeners(
   }
   const [dltHandler] = dltHandlers;
   const dead = dltHandler === undefined ? {} : { dltHandler: handlerOf(dltHandler) };
-  // Where no method has retry topics of its own, the program's settings may give them to all.
+  // If no method has @RetryableTopic, the shared configuration may enable retry topics for all.
   const isDeadForAll = !methods.some(([, marks]) => marks.RetryableTopic);
   const listeners: DeclaredListener[] = [];
   for (const [name, { KafkaListener, RetryableTopic }] of methods) {
@@ -50,7 +50,7 @@ export function declaredListeners(
   throw new TypeError(`${consumer.constructor.name}: ${faults.join(" ")}`);
 }
 
-/** Looks a method up when it is called, so that a test may replace it. */
+/** Resolves each method at call time, so that a test can replace it. */
 function methodsOf(consumer: object): HandlerOf {
   const methods = consumer as Readonly<Record<string | symbol, Called>>;
   return (name) =>

@@ -1,7 +1,7 @@
 import type { RetryableTopicOptions } from "../retry-topics/retryable-topic-options.ts";
 import type { KafkaListenerOptions } from "./kafka-listener-options.ts";
 
-/** What the decorators of one method say, by the decorator's name. */
+/** The decorator options of one method, by decorator name. */
 export interface MethodMarks {
   readonly KafkaListener?: KafkaListenerOptions;
   readonly RetryableTopic?: RetryableTopicOptions;
@@ -27,14 +27,15 @@ export interface ListenerDecorator<Method> {
 type Marks = Map<string | symbol, MethodMarks>;
 
 /**
- * Marks lie on the prototype, or on the object where decorators are standard: those never see the
- * prototype. The symbol is known to every copy of this package.
+ * The key of the decorator metadata. Legacy decorators store it on the prototype. Standard
+ * decorators have no access to the prototype and store it on the instance. The symbol is global so
+ * that several copies of this package share it.
  */
 const MARKS = Symbol.for("naru.listener.marks");
-/** The decorators that a function has already. */
+/** The names of the decorators already applied to each method. */
 const decorated = new WeakMap<object, Set<string>>();
 
-/** Makes the decorator that gives a method these marks. */
+/** Creates a decorator that attaches this metadata to a method. */
 export function methodDecorator<Method>(marks: MethodMarks): ListenerDecorator<Method> {
   const [decorator = ""] = Object.keys(marks);
   return (target: unknown, where?: unknown, descriptor?: unknown): void => {
@@ -55,8 +56,8 @@ export function methodDecorator<Method>(marks: MethodMarks): ListenerDecorator<M
 }
 
 /**
- * All marks of an object's methods, or of a prototype's. Those of a subclass count before what it
- * inherits, decorator by decorator.
+ * Returns the decorator metadata of all methods of an object or prototype. A subclass overrides
+ * inherited metadata per decorator.
  */
 export function marksOf(consumer: object): Marks {
   const merged: Marks = new Map();
@@ -94,7 +95,7 @@ function refuseSecond(method: object, decorator: string, place: string): void {
 }
 
 interface Place {
-  /** "method", or what is wrong with it. */
+  /** "method" if valid. Otherwise the kind of target, for the error message. */
   readonly kind: string;
   readonly name: string | symbol;
   readonly method: object;

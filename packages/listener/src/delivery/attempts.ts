@@ -23,7 +23,7 @@ export function recordAttempts(
   copies: ForwardingWriter,
 ): PlainProcess {
   const failed = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
-    // It comes again, here or at another member: a copy would be one more.
+    // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
     if (delivery.isAbandoned) return "stop";
     const fate = await policy.failed(delivery, thrown);
     return isCopy(fate) ? copies.write(delivery, fate) : fate;

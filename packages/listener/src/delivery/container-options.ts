@@ -4,21 +4,21 @@ import type { OffsetTransactions } from "./offset-commits.ts";
 import type { Ordering } from "./partition-worker.ts";
 import type { Process } from "./work-queue.ts";
 
-/** What a container is made of: whose records, how many at once, and what becomes of each. */
+/** Options of a container: its subscription, its concurrency and its processing function. */
 export interface ContainerOptions {
-  /** For messages to an operator. */
+  /** The listener's name in log and error messages. */
   readonly name: string;
   readonly kafka: Kafka;
   readonly consumer: ConsumerOptions;
   readonly concurrency: number;
   readonly ordering: Ordering;
-  /** One delivery for all records of a batch. */
+  /** Whether a whole batch is processed as one delivery. */
   readonly isBatch: boolean;
   readonly commitIntervalMs: number;
-  /** Over all partitions: each has its part. */
+  /** Total for all partitions, divided among them. */
   readonly maxBufferedBytes: number;
   readonly process: Process;
-  /** Where `process` works in transactions. */
+  /** Set if `process` uses transactions. */
   readonly transactions?: OffsetTransactions | undefined;
   readonly events: Emitter<ListenerEvents>;
 }

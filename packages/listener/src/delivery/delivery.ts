@@ -2,78 +2,78 @@ import type { ConsumerBatch, ConsumerRecord, ProducerRecord, RecordMetadata } fr
 import type { Fifo, Timer } from "@naru/runtime";
 import type { CopyForm } from "./forwarding-producer.ts";
 
-/** A record as the client hands it out, without serdes: key and value are bytes. */
+/** A consumed record before deserialization. The key and value are bytes. */
 export type RawRecord = ConsumerRecord;
 
 /** Records that were delivered together. Those of a share group have no `origin`. */
 type DeliveredBatch = Pick<ConsumerBatch<RawRecord>, "records"> & Partial<ConsumerBatch<RawRecord>>;
 
-/** What was wrong with the last try, as the next one and dead letters are told. */
+/** The error of a failed attempt, as passed to the next attempt and stored in dead letters. */
 export interface Failure {
   readonly name: string;
   readonly message: string;
   readonly stack?: string | undefined;
 }
 
-/** A failed record goes on in another topic: it is done when its copy stands there. */
+/** A failed record to forward to another topic. The original is done once the copy is written. */
 export interface Copy {
   readonly record: ProducerRecord;
   /** The forms to try, in order, when the record is too large for its topic. */
   readonly smaller?: readonly CopyForm[] | undefined;
-  /** Called once the copy is there, and the record is done. */
+  /** Called after the copy is written. */
   readonly written: (metadata: RecordMetadata) => void;
 }
 
-/** Deliveries that must be worked on one after the other: those of a key, or of a partition. */
+/** Deliveries that must be processed sequentially: those of one key, or of one partition. */
 export interface Lane {
   readonly name: string;
-  /** Whether one of them is in work, or waits for its next try. */
+  /** Whether one of the lane's deliveries is ready, in progress or waiting for a retry. */
   isBusy: boolean;
   waiting: Fifo<Delivery>;
 }
 
-/** The bytes of a batch, which stay in memory until the last of its records is done. */
+/** The memory of a batch, which is retained until its last record is processed. */
 export interface Load {
   bytes: number;
   deliveryCount: number;
 }
 
 /**
- * A record on its way through a listener, from its arrival until it is done. A batch listener has
- * one for all records of a batch.
+ * The processing state of a record, from its arrival until it is done. A batch listener has one
+ * delivery for all records of a batch.
  */
 export class Delivery {
-  /** The record; of a batch the first. */
+  /** The record, or the first record of a batch. */
   readonly record: RawRecord;
-  /** What the consumer handed out, with this record in it. */
+  /** The consumer batch that contains the record. */
   readonly batch: DeliveredBatch;
   /** The offset after its last record. */
   readonly nextOffset: number;
-  /** How often a handler was called with it, this time included. */
+  /** The number of handler calls so far, including the current one. */
   attempt = 0;
   failure: Failure | undefined;
-  /** Decided when it had failed: no handler is called any more, and it is done once this is. */
+  /** The pending outcome after a failure. Once it is set, the handler is not called again. */
   fate: Copy | "done" | undefined;
   /** With transactions: how many forms of its copy were rejected. */
   rejectedFormCount = 0;
-  /** When its first try began, in monotonic milliseconds. */
+  /** The start time of the first attempt, in monotonic milliseconds. */
   beganMs = -1;
   isDone = false;
   isInWork = false;
-  /** Its partition went away while it was in work: what still comes of the try counts no more. */
+  /** Whether the listener stopped waiting for the running attempt, whose result is then ignored. */
   isAbandoned = false;
-  /** It was in work once. */
+  /** Whether processing has started at least once. */
   isStarted = false;
-  /** Where the record before it in the log ends, and that one's leader epoch. */
+  /** The end offset and leader epoch of the preceding record in the log. */
   previousEnd = -1;
   previousEpoch = -1;
-  /** What must wait until this one is done; undefined where nothing must. */
+  /** The lane that this delivery blocks until it is done. undefined if it is unordered. */
   lane: Lane | undefined;
   load: Load | undefined;
-  /** Its neighbours among those of its partition that are not done, by offset. */
+  /** Links in the partition's list of unprocessed deliveries, sorted by offset. */
   previous: Delivery | undefined;
   next: Delivery | undefined;
-  /** Runs while it waits for its next try. */
+  /** Set while the delivery waits for its next attempt. */
   retryTimer: Timer | undefined;
   #abort: AbortController | undefined;
   #endReason: Error | undefined;
@@ -84,34 +84,34 @@ export class Delivery {
     this.nextOffset = nextOffset;
   }
 
-  /** Aborts when the try that is in work must end. Made when a handler asks for it. */
+  /** The abort signal of the current attempt. Created on first access. */
   get signal(): AbortSignal {
     this.#abort ??= new AbortController();
     if (this.#endReason !== undefined) this.#abort.abort(this.#endReason);
     return this.#abort.signal;
   }
 
-  /** A try begins, with a signal of its own. */
+  /** Starts a new attempt, with a new signal. */
   beginTry(): void {
     this.attempt += 1;
     this.#abort = undefined;
     this.#endReason = undefined;
   }
 
-  /** Aborts the signal of the try that is in work, also for a handler that asks for it later. */
+  /** Aborts the signal of the current attempt, even if the handler accesses it only later. */
   endTry(reason: Error): void {
     this.#endReason ??= reason;
     this.#abort?.abort(reason);
   }
 }
 
-/** The records of a delivery: several in a batch listener. */
+/** Returns the records of a delivery. Only a batch listener's deliveries have more than one. */
 export function recordsOf({ record, batch, nextOffset }: Delivery): readonly RawRecord[] {
   if (nextOffset === record.offset + 1) return [record];
   return batch.records.filter(({ offset }) => offset >= record.offset && offset < nextOffset);
 }
 
-/** A delivery for each record of a batch, after as many tries; a single one stays what it is. */
+/** Splits a batch into one delivery per record, keeping the attempt count. */
 export function singlesOf(delivery: Delivery): readonly Delivery[] {
   const records = recordsOf(delivery);
   if (records.length === 1) return [delivery];

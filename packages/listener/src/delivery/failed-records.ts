@@ -3,19 +3,19 @@ import { singlesOf, type Delivery } from "./delivery.ts";
 import { failureOf } from "./failure.ts";
 import type { Outcome, Verdict } from "./work-queue.ts";
 
-/** A record whose try has failed, as a delivery of its own. */
+/** A record whose attempt failed, as a single-record delivery. */
 export interface FailedRecord {
   readonly delivery: Delivery;
   readonly thrown: unknown;
 }
 
 /**
- * Calls the user's code once for all records of a delivery. Resolves to those that have failed;
- * what it throws has failed them all.
+ * Calls the handler once for all records of a delivery. Resolves to the records that failed. A
+ * rejection fails all of them.
  */
 export type RecordsCall = (delivery: Delivery) => Promise<readonly FailedRecord[]>;
 
-/** As `call`, and never rejects. */
+/** Invokes `call` and returns the failed records. A rejection is converted to failures. */
 export async function failuresOf(
   call: RecordsCall,
   delivery: Delivery,
@@ -27,7 +27,10 @@ export async function failuresOf(
   }
 }
 
-/** Whatever was thrown for several records, the one at fault is known when each has come alone. */
+/**
+ * Fails every record of a delivery. A batch error does not identify the bad record, so it is made
+ * retriable, and retrying the records individually isolates the bad one.
+ */
 export function allFailed(delivery: Delivery, thrown: unknown): readonly FailedRecord[] {
   const singles = singlesOf(delivery);
   const isShared = singles.length > 1 && !isHold(thrown) && !isSerdeUnavailable(thrown);
@@ -35,13 +38,13 @@ export function allFailed(delivery: Delivery, thrown: unknown): readonly FailedR
   return singles.map((single) => ({ delivery: single, thrown: reason }));
 }
 
-/** The same error, which does not say any more that further tries are in vain. */
+/** Copies an error into a plain Error, so that it no longer counts as non-retriable. */
 function withoutVerdict(thrown: unknown): Error {
   const { name, message, stack } = failureOf(thrown);
   return Object.assign(new Error(message, { cause: thrown }), { name, stack });
 }
 
-/** What is left of a delivery, when this has become of those of its records that have failed. */
+/** Returns the outcome of a delivery from the verdicts on its failed records. */
 export function whatIsLeft(
   delivery: Delivery,
   failed: readonly { readonly delivery: Delivery; readonly verdict: Verdict }[],

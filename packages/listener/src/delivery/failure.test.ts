@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { failureOf } from "./failure.ts";
 
-test("a failure tells of its causes, also where they go round in a circle", () => {
+test("a failure's stack includes its causes, up to a limit if they are circular", () => {
   const cause = new RangeError("the server is busy");
   const error = new TypeError("no email was sent", { cause });
   const { name, message, stack = "" } = failureOf(error);

@@ -1,5 +1,5 @@
 import { describeThrown } from "@naru/runtime";
 import type { Failure } from "./delivery.ts";
 
-/** What is kept of a thrown value. Its causes stand below its own stack, as Java prints them. */
+/** Converts a thrown value to a Failure. Causes are appended to the stack trace, as in Java. */
 export const failureOf: (thrown: unknown) => Failure = describeThrown;

@@ -14,23 +14,23 @@ import { OffsetCommits } from "./offset-commits.ts";
 import { DELIVERY_BYTES, type PartitionWorker } from "./partition-worker.ts";
 import { WorkQueue } from "./work-queue.ts";
 
-/** How long reading rests after an error; the time doubles with each one in a row. */
+/** Backoff after a consumer error. The delay doubles with each consecutive error. */
 const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
-/** How long a partition rests whose next records cannot be read. */
+/** How long a partition is paused after its next records could not be read. */
 const REST_MS = 30_000;
-/** What is left for the last commit and the goodbye when a listener closes. */
+/** Maximum time reserved on close for the final commit and for leaving the group. */
 const LEAVING_MS_MAX = 3_000;
-/** A fetch without news costs as much as one with: many idle listeners shall cost little. */
+/** A long wait keeps idle listeners cheap, since an empty fetch costs as much as any other. */
 const FETCH_MAX_WAIT_MS = 15_000;
-/** Records that are taken in before timers and sockets have their turn. */
+/** Number of records to enqueue before yielding to the event loop. */
 const RECORDS_A_TURN = 500;
 
 /**
- * One membership of a listener's group, from its start to its end: Spring's ListenerConsumer. It
- * always asks for the next records, whatever handlers do.
+ * One group membership of a listener, from join to leave, like Spring's ListenerConsumer. It keeps
+ * polling regardless of how long handlers take.
  *
- * Without a group it reads every partition from the beginning, and has started when it has worked
- * on all that was there.
+ * Without a group, it reads every partition from the beginning, and counts as started once it has
+ * processed all existing records.
  */
 export class ListenerConsumer {
   /** The error that closed this consumer. */
@@ -43,9 +43,9 @@ export class ListenerConsumer {
   readonly #works: PartitionWorkers;
   readonly #queue: WorkQueue;
   readonly #started = deferred<void>();
-  /** Ends what waits here when the listener closes. */
+  /** Aborted on close, to cancel a pending backoff. */
   readonly #ending = new AbortController();
-  /** Called when something was done, while somebody waits for that. */
+  /** Wakes `#catchUp` when a delivery is done. Set only while it waits. */
   #heard: (() => void) | undefined;
   #hasStarted = false;
   #recordsInTurn = 0;
@@ -78,7 +78,7 @@ export class ListenerConsumer {
     this.#hasGroup = keys.groupId !== undefined;
     this.#consumer = kafka.consumer({
       ...keys,
-      // The group does not wait until it is known where these begin.
+      // Not awaited, so that looking up the start offsets does not delay the rebalance.
       onPartitionsAssigned: (partitions) => void this.#assigned(partitions),
       onPartitionsRevoked: (partitions) => this.#works.revoked(partitions),
       onPartitionsLost: (partitions) => this.#works.lost(partitions),
@@ -105,13 +105,13 @@ export class ListenerConsumer {
         works: () => this.#works.all,
       });
     }
-    // Nobody may wait for it.
+    // Prevents an unhandled rejection if no caller awaits `started`.
     this.#started.promise.catch(() => {});
   }
 
   /**
-   * Resolves when the group has let it in, and it is known where its partitions begin: from then on
-   * it gets every new record. Rejects when no retry can help.
+   * Resolves when the consumer has joined the group and knows its start offsets, so that it
+   * receives every later record. Rejects on a non-retriable error.
    */
   get started(): Promise<void> {
     return this.#started.promise;
@@ -125,17 +125,17 @@ export class ListenerConsumer {
     return this.#closing !== undefined;
   }
 
-  /** Resolves when it has closed, once it was told to. */
+  /** Resolves when the consumer has closed. undefined until `close` is called. */
   get closed(): Promise<void> | undefined {
     return this.#closing;
   }
 
-  /** Something of this partition may be worked on again. */
+  /** Schedules a partition that may have ready deliveries again. */
   wake(work: PartitionWorker): void {
     this.#queue.wake(work);
   }
 
-  /** Ends within `timeoutMs`, whatever handlers and brokers do. */
+  /** Resolves within `timeoutMs`, even if handlers or brokers hang. */
   close(timeoutMs: number): Promise<void> {
     return (this.#closing ??= this.#close(timeoutMs));
   }
@@ -158,7 +158,7 @@ export class ListenerConsumer {
     if (this.#hasGroup) this.#start();
   }
 
-  /** A missing right fails the start; all else is tried again. */
+  /** An authorization error fails the start. Any other error is retried. */
   #firstCommitFailed(error: Error & ErrorTraits): void {
     if (!this.#hasStarted && String(error.code).endsWith("_AUTHORIZATION_FAILED")) {
       this.failure = error;
@@ -176,7 +176,7 @@ export class ListenerConsumer {
     this.#started.resolve();
   }
 
-  /** Begins, once the membership before this one is over, and goes on until it is closed. */
+  /** Runs the poll loop until closed. First waits for `after`, the previous consumer's close. */
   async read(after: Promise<void> | undefined): Promise<void> {
     await after;
     while (!this.isClosing) {
@@ -204,13 +204,13 @@ export class ListenerConsumer {
     const { records } = batch;
     const first = records[0]!;
     let work = this.#works.find(batch);
-    // It was lost while these were on their way.
+    // The partition was lost while this batch was in flight.
     if (work === undefined) return;
     if (first.offset < work.position) {
       if (work.isClosed) return;
       work = this.#works.restartAt(batch, first.offset);
     }
-    // A partition that is closed takes them in, too: so nobody commits past them.
+    // A closed partition also accepts the records, so that no commit skips them.
     work.add(
       this.#options.isBatch
         ? work.together(batch)
@@ -219,7 +219,7 @@ export class ListenerConsumer {
     this.#failureCount = 0;
     this.#works.applyBackpressure(work);
     this.#queue.wake(work);
-    // What the last member had done already is news for nobody else.
+    // Records that the previous member already processed advance the offset without a handler call.
     this.#works.commits?.soon();
   }
 
@@ -229,7 +229,7 @@ export class ListenerConsumer {
     this.#heard?.();
   }
 
-  /** Handlers that wait for nothing must not keep timers and sockets waiting. */
+  /** Yields to the event loop, so that synchronous handlers do not starve timers and sockets. */
   #nextTurn(): Promise<void> {
     this.#recordsInTurn = 0;
     return new Promise((resolve) => {
@@ -237,7 +237,7 @@ export class ListenerConsumer {
     });
   }
 
-  /** All that was there has been read: it has started when that is done, too. */
+  /** Waits until all existing records are processed, then marks the consumer as started. */
   async #catchUp(): Promise<void> {
     while (!this.isClosing && ![...this.#works.all].every(({ isDone }) => isDone)) {
       await new Promise<void>((resolve) => {
@@ -253,7 +253,7 @@ export class ListenerConsumer {
     const { code, topicPartition, message } = failure;
     const name = `listener ${this.#options.name}`;
     const work = topicPartition === undefined ? undefined : this.#works.find(topicPartition);
-    // autoOffsetReset is none: whoever starts a listener wants to know.
+    // A missing offset with autoOffsetReset "none" must fail the start instead of being retried.
     const isWithoutOffset = code === "OFFSET_OUT_OF_RANGE" && !this.#hasStarted;
     if (work !== undefined && !isWithoutOffset) {
       this.#logger.error(
@@ -280,7 +280,7 @@ export class ListenerConsumer {
   }
 }
 
-/** The listener's own defaults, then those of its `Kafka`, then what was said for it alone. */
+/** Merges consumer options: listener defaults, then the `Kafka` defaults, then its own options. */
 function consumerKeys(options: ContainerOptions): ConsumerOptions {
   const { kafka, consumer, maxBufferedBytes, transactions } = options;
   const defaults = kafka.defaults.consumer;
@@ -290,7 +290,7 @@ function consumerKeys(options: ContainerOptions): ConsumerOptions {
   const hasGroup = (given["groupId"] ?? defaults?.groupId) !== undefined;
   return {
     outOfRange: "nearest",
-    // With fetchMinBytes the wait delays records, and stays Kafka's.
+    // With fetchMinBytes above 1, a long wait would delay records, so keep Kafka's default.
     ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1
       ? {}
       : { fetchMaxWaitMs: FETCH_MAX_WAIT_MS }),
@@ -305,8 +305,9 @@ function consumerKeys(options: ContainerOptions): ConsumerOptions {
 }
 
 /**
- * How long records of a moving partition may be in work. The group waits for `max.poll.interval.ms`
- * in all: from before a heartbeat tells of it until the offsets are committed.
+ * Returns how long a revocation may wait for records in progress. The group waits at most
+ * `max.poll.interval.ms`, which must also cover the heartbeat that reports the rebalance and the
+ * final commit.
  */
 function handOverMs({
   maxPollIntervalMs = 300_000,

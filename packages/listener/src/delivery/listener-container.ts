@@ -26,22 +26,24 @@ export interface Container extends Pick<
 }
 
 /**
- * Has each record of its topics worked on, as one member of its group: Spring's
- * MessageListenerContainer. It may be started again after it was closed.
+ * Consumes and processes the records of its topics as one group member, like Spring's
+ * MessageListenerContainer. It can be restarted after it is closed.
  */
 export class ListenerContainer {
   readonly #options: ContainerOptions;
   #consumer: ListenerConsumer | undefined;
-  /** Whether partitions are paused that nobody named. */
+  /** The pause state of partitions without an entry in `#pauses`. */
   #isPaused = false;
-  /** Whether those that were named are, here or at another member meanwhile. */
+  /**
+   * Pause state by partition. An entry is kept while its partition is assigned to another member.
+   */
   readonly #pauses = new Map<string, boolean>();
 
   constructor(options: ContainerOptions) {
     this.#options = options;
   }
 
-  /** Resolves when the group has let it in, and every new record will come. */
+  /** Resolves when the consumer has joined the group and will receive every new record. */
   start(): Promise<void> {
     const last = this.#consumer;
     if (last !== undefined && !last.isClosing) return last.started;
@@ -51,30 +53,31 @@ export class ListenerContainer {
     return consumer.started;
   }
 
-  /** Works on nothing more of these partitions, or of any, without a rebalance. */
+  /** Pauses processing of the given partitions, or of all partitions, without a rebalance. */
   pause(partitions?: readonly TopicPartition[]): void {
     this.#setPaused(partitions, true);
   }
 
-  /** Also where a record has stopped its partition: it is tried again. */
+  /** Resumes the partitions. A record that stopped its partition is retried. */
   resume(partitions?: readonly TopicPartition[]): void {
     this.#setPaused(partitions, false);
   }
 
-  /** Before `start`: pauses what another container of the same listener was told to pause. */
+  /** Copies the pause state of another container of the same listener. Call it before `start`. */
   copyPausesOf(other: ListenerContainer): void {
     this.#isPaused = other.#isPaused;
     for (const [name, isPaused] of other.#pauses) this.#pauses.set(name, isPaused);
   }
 
-  /** Deliveries that are not done, of all partitions. */
+  /** Yields the unprocessed deliveries of all partitions. */
   *open(): Iterable<Delivery> {
     for (const work of this.workers) yield* work.open();
   }
 
   /**
-   * Takes no new record, waits for those in work, commits, and leaves the group. Ends within
-   * `timeoutMs` (30,000): records that are still in work then come again, and their signals abort.
+   * Stops starting records, waits for those in progress, commits and leaves the group. Resolves
+   * within `timeoutMs` (default 30,000). Records still in progress then are aborted and later
+   * redelivered.
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS } = {}): Promise<void> {
     await this.#consumer?.close(timeoutMs);

@@ -9,34 +9,34 @@ export interface OffsetCommitsOptions {
   readonly commitIntervalMs: number;
   readonly testHooks: TestHooks;
   readonly consumer: Pick<Consumer, "commit" | "position" | "groupMetadata">;
-  /** Where they are, all that is done is committed by them, but for what no record brings. */
+  /** If set, handlers' transactions commit the offsets. This class commits only idle partitions. */
   readonly transactions: OffsetTransactions | undefined;
-  /** The partitions that are this member's now. */
+  /** Returns the currently assigned partitions. */
   readonly works: () => Iterable<PartitionWorker>;
 }
 
 /**
- * How often it is looked whether a position has moved though no record came: past the marker of a
- * transaction, past aborted records, or past deleted ones.
+ * Interval for checking whether a position has advanced without a record: past a transaction
+ * marker, aborted records or deleted records.
  */
 const IDLE_LOOK_MS = 30_000;
 
-/** Commits offsets alone, in a transaction. */
+/** Commits offsets in a transaction that contains no records. */
 export interface OffsetTransactions {
   commitOffsets(offsets: readonly OffsetToCommit[], group: GroupMetadata): Promise<void>;
 }
 
-/** How far a partition is done, and that it is news to the group. */
+/** A partition whose progress differs from its last commit. */
 interface News {
   readonly work: PartitionWorker;
   readonly progress: Progress;
 }
 
-/** Commits how far partitions are done: some time after something was done, or at once. */
+/** Commits the progress of partitions, either after the commit interval or immediately. */
 export class OffsetCommits {
   readonly #options: OffsetCommitsOptions;
   #timer: Timer | undefined;
-  /** Whether the timer runs because something was done. */
+  /** Whether the timer is for a pending commit rather than for the idle check. */
   #isSoon = false;
   #isStopped = false;
 
@@ -50,7 +50,7 @@ export class OffsetCommits {
     if (this.#isSoon) this.#lookAfter(0);
   };
 
-  /** Something was done: it is committed within `commitIntervalMs`. */
+  /** Schedules a commit within `commitIntervalMs`. */
   soon(): void {
     if (this.#isSoon) return;
     this.#isSoon = true;
@@ -65,7 +65,7 @@ export class OffsetCommits {
       this.#isSoon = false;
       void this.now(works()).then((error) => {
         if (error !== undefined) {
-          // A rebalance is under way, or the coordinator moves.
+          // Expected during a rebalance or a coordinator change.
           logger.debug(
             `listener: offsets were not committed. The commit will be retried. ${error.message}`,
           );
@@ -75,13 +75,13 @@ export class OffsetCommits {
     });
   }
 
-  /** Commits what is news of these partitions. Returns the last error; never rejects. */
+  /** Commits the partitions whose progress has changed. Returns the error instead of rejecting. */
   async now(works: Iterable<PartitionWorker>): Promise<Error | undefined> {
     const news = [...works].flatMap((work) => this.#newsOf(work));
     const error = await this.#commit(news);
     const topics = groupBy(news, ({ work }) => work.topic);
     if (topics.size <= 1 || !isOfTopic(error)) return error;
-    // A topic that was deleted must not hold up the others.
+    // Retry per topic, so that a deleted topic does not block the commits of the others.
     const errors: (Error | undefined)[] = [];
     for (const ofTopic of topics.values()) errors.push(await this.#commit(ofTopic));
     return errors.find((each) => each !== undefined);
@@ -117,7 +117,7 @@ export class OffsetCommits {
     return undefined;
   }
 
-  /** Beyond the last record where only markers and aborted records follow; else lag never ends. */
+  /** The position also passes trailing markers and aborted records, so that lag can reach zero. */
   #position(place: TopicPartition): number | undefined {
     return this.#options.consumer.position(place);
   }

@@ -1,5 +1,5 @@
-// Goal: a note fits into a commit, and says of no offset that it is done when it is not.
-// Method: any ranges, dense and sparse, few and thousands.
+// Goal: offset metadata fits into a commit, and never marks an unprocessed offset as processed.
+// Method: arbitrary ranges, dense and sparse, from a few to thousands.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -14,7 +14,7 @@ import {
 
 const offsets = fc.integer({ min: 0, max: 2 ** 50 });
 
-/** Ranges from gaps and lengths in turn, the first gap may be empty. */
+/** Builds ranges from pairs of a gap and a length. Only the first gap can be empty. */
 function rangesFrom(
   offset: number,
   lengths: readonly (readonly [number, number])[],
@@ -32,7 +32,7 @@ function lengthsUpTo(max: number, maxLength: number): fc.Arbitrary<[number, numb
   return fc.array(fc.tuple(length, length), { maxLength, size: "max" });
 }
 
-test("few ranges come back as they were, wherever they are", () => {
+test("up to METADATA_RANGES_MIN ranges survive a round trip at any offset", () => {
   const lengths = lengthsUpTo(2 ** 35 - 2, METADATA_RANGES_MIN);
   fc.assert(
     fc.property(offsets, lengths, (offset, each) => {
@@ -44,7 +44,7 @@ test("few ranges come back as they were, wherever they are", () => {
   );
 });
 
-test("whatever is done of the next offsets comes back as it was", () => {
+test("any ranges within METADATA_SPAN_MIN offsets survive a round trip", () => {
   fc.assert(
     fc.property(offsets, lengthsUpTo(2, METADATA_SPAN_MIN / 4), (offset, each) => {
       const all = rangesFrom(offset, each);
@@ -56,7 +56,7 @@ test("whatever is done of the next offsets comes back as it was", () => {
   );
 });
 
-test("of more than fits the beginning is noted", () => {
+test("keeps the first ranges when the metadata is full", () => {
   fc.assert(
     fc.property(offsets, lengthsUpTo(1_000, 10_000), (offset, each) => {
       const done = rangesFrom(offset, each);
@@ -68,7 +68,7 @@ test("of more than fits the beginning is noted", () => {
   );
 });
 
-test("metadata of others says nothing, and no text breaks the reader", () => {
+test("foreign metadata is ignored, and malformed metadata decodes to valid ranges", () => {
   assert.deepEqual(decodeOffsetMetadata(5, null), []);
   assert.deepEqual(decodeOffsetMetadata(5, "committed by hand"), []);
   const texts = fc.tuple(fc.constantFrom("naru1r", "naru1b", "naru2r"), fc.string());

@@ -1,7 +1,7 @@
-// Goal: whatever of a batch has failed, its records come alone and in order, progress tells the
-// rest, and the next member repeats none of it.
-// Method: any offsets in batches of any size, a random choice of failures for each; a second member
-// begins with the note of the first.
+// Goal: the failed records of a batch are retried individually and in order, progress covers the
+// other records, and the next member repeats none of them.
+// Method: arbitrary offsets in batches of any size, with random failures. A second member starts
+// from the first member's offset metadata.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -39,7 +39,7 @@ const batchesOf = fc
     });
   });
 
-test("records of a batch that have failed are worked on alone, and none is repeated", () => {
+test("failed records of a batch are retried individually, and no record is processed twice", () => {
   fc.assert(
     fc.property(batchesOf, fc.infiniteStream(fc.boolean()), fc.nat(40), (batches, fails, steps) => {
       const done: number[] = [];

@@ -1,6 +1,6 @@
-// Goal: order is kept, progress passes nothing that is not done, and what was done is not done
-// again by the next member.
-// Method: random steps, checked against a list of offsets and a set of those that are done.
+// Goal: ordering is preserved, progress never passes an unprocessed record, and the next member
+// does not repeat processed records.
+// Method: random steps, checked against the list of offsets and the set of processed ones.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
@@ -9,7 +9,7 @@ import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker, type Ordering, type Progress } from "./partition-worker.ts";
 import { deliveriesOf, epochAt, type LogRecord } from "./some-deliveries.test.ts";
 
-/** One member after the other works on a log; each is checked against what is known to be done. */
+/** Successive members process one log, and each step is checked against the processed set. */
 class Model {
   readonly #log: readonly LogRecord[];
   readonly #ordering: Ordering;
@@ -51,13 +51,13 @@ class Model {
     this.#check();
   }
 
-  /** Whatever is left is done in the end: nothing waits for ever. */
+  /** Processes all remaining records, and asserts that none is blocked forever. */
   finish(): void {
     while (this.done.size < this.#log.length) {
       this.#read(100);
       this.#tryAgain();
       this.#start();
-      assert.ok(this.#inWork.length > 0, "something can be worked on");
+      assert.ok(this.#inWork.length > 0, "a delivery is in progress");
       this.#finish(0);
       this.#check();
     }
@@ -107,7 +107,7 @@ class Model {
     this.#aside = [];
   }
 
-  /** The next member begins at the committed offset; what is in work or failed comes again. */
+  /** Starts a new member at the committed offset. Running and failed records are redelivered. */
   #handOver(): void {
     const { offset, metadata } = this.#work.progress();
     this.#work = new PartitionWorker({ topic: "t", partition: 0 }, this.#ordering);
@@ -131,8 +131,8 @@ class Model {
 }
 
 for (const ordering of ["partition", "key", "none"] as const) {
-  test(`records are worked on once, in the order of ${ordering}, and progress tells how far`, () => {
-    // A gap is what cleaning has taken.
+  test(`with ordering ${ordering}, records are processed once and in order, and progress is exact`, () => {
+    // Gaps are offsets removed by compaction.
     const gaps = fc.array(
       fc.tuple(fc.constantFrom(0, 0, 0, 1, 5), fc.constantFrom("a", "b", "c", null)),
       {

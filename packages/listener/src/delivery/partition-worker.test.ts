@@ -5,15 +5,15 @@ import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 import { deliveriesOf } from "./some-deliveries.test.ts";
 
-for (const [what, distance] of Object.entries({ "side by side": 1, "far apart": 1_000 })) {
-  test(`a partition waits when its note is full, with records ${what}`, () => {
+for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {
+  test(`a partition starts no new records when its offset metadata is full, with offsets ${what}`, () => {
     const work = new PartitionWorker({ topic: "t", partition: 0 }, "none");
     work.begin({ offset: 0, done: [] });
     const log = Array.from({ length: 50_000 }, (_, index) => {
       return { offset: index * distance, key: null };
     });
     work.add(deliveriesOf(log));
-    // The first hangs, and every other one fails for now: the worst that a note can meet.
+    // Worst case for the metadata: the first record hangs, and every second record fails.
     const first = work.take()!;
     const failed: Delivery[] = [];
     const done: number[] = [];
@@ -30,16 +30,16 @@ for (const [what, distance] of Object.entries({ "side by side": 1, "far apart": 
     const { offset, metadata } = work.progress();
     assert.equal(offset, 0);
     const noted = decodeOffsetMetadata(0, metadata).map(({ from }) => from);
-    assert.deepEqual(noted.length, done.length, "each that is done is noted");
+    assert.deepEqual(noted.length, done.length, "the metadata has every processed offset");
     for (const each of failed) work.tryAgain(each);
-    assert.equal(work.take(), failed[0], "what was started may end");
+    assert.equal(work.take(), failed[0], "a started record can still be retried");
     work.finish(failed[0]!);
     work.finish(first);
     assert.ok(work.take() !== undefined);
   });
 }
 
-test("the bytes of a batch count until the last of its records is done", () => {
+test("a batch's bytes stay counted until its last record is done", () => {
   const work = new PartitionWorker({ topic: "t", partition: 0 }, "none");
   work.begin({ offset: 0, done: [] });
   work.add(deliveriesOf([0, 1].map((offset) => ({ offset, key: "k" }))));

@@ -169,7 +169,7 @@ export class PartitionWorker implements TopicPartition {
       this.#append(delivery);
     }
     if (load.deliveryCount === 0) return;
-    // The records of a batch share their bytes: none are free before all are done.
+    // The records of a batch share one buffer, which is freed only when all of them are done.
     for (const record of deliveries[0]!.batch.records)
       load.bytes += sizeOf(record) + DELIVERY_BYTES;
     this.#bytes += load.bytes;
@@ -289,7 +289,7 @@ export class PartitionWorker implements TopicPartition {
     if (this.#isDoneAfter(delivery)) this.#rangeCount -= 1;
     if (previous !== undefined && !this.#isDoneAfter(previous)) this.#rangeCount += 1;
     this.#link(previous, next);
-    // Whoever keeps a record must not keep its neighbours.
+    // Unlink, so that a retained delivery does not keep its neighbours in memory.
     delivery.previous = undefined;
     delivery.next = undefined;
   }
@@ -333,7 +333,7 @@ export class PartitionWorker implements TopicPartition {
 
   #laneOf({ record }: Delivery): Lane | undefined {
     if (this.#ordering === "none") return undefined;
-    // Records without a key have nothing that relates them to each other.
+    // Records without a key have no ordering constraint.
     if (this.#ordering === "key" && record.serializedKeySize < 0) return undefined;
     const name = this.#ordering === "key" ? (record.key?.toString("latin1") ?? "") : "";
     let lane = this.#lanes.get(name);

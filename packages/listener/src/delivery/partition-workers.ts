@@ -80,7 +80,9 @@ export class PartitionWorkers {
     this.#remove(partitions);
   }
 
-  /** Drops partitions that another member already owns. It repeats any work still running here. */
+  /**
+   * Drops partitions that another member already owns. That member repeats any unfinished records.
+   */
   lost(partitions: readonly TopicPartition[]): void {
     for (const place of partitions) {
       const work = this.find(place);

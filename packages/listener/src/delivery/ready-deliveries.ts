@@ -1,6 +1,6 @@
 import type { Delivery } from "./delivery.ts";
 
-/** Deliveries that may be worked on now, the lowest offset first: a binary heap. */
+/** A binary min-heap of the deliveries that are ready to be processed, ordered by offset. */
 export class ReadyDeliveries {
   readonly #heap: Delivery[] = [];
 
@@ -42,7 +42,7 @@ export class ReadyDeliveries {
   }
 }
 
-/** A delivery knows it without asking its record. */
+/** Uses `nextOffset`, which sorts the same and avoids reading the record. */
 function offsetOf({ nextOffset }: Delivery): number {
   return nextOffset;
 }

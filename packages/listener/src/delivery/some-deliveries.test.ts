@@ -1,4 +1,4 @@
-// Deliveries for the tests beside this file.
+// Delivery fixtures for the tests in this directory.
 import type { ConsumerBatch } from "@naru/client";
 import { Delivery, type RawRecord } from "./delivery.ts";
 
@@ -7,7 +7,7 @@ export interface LogRecord {
   readonly key: string | null;
 }
 
-/** A new leader every seven records. */
+/** Returns a leader epoch that increases every seven offsets. */
 export function epochAt(offset: number): number {
   return Math.floor(offset / 7);
 }

@@ -7,10 +7,10 @@ import { PartitionWorker, type Ordering } from "./partition-worker.ts";
 import { deliveriesOf } from "./some-deliveries.test.ts";
 import { WorkQueue, type Verdict } from "./work-queue.ts";
 
-/** Between offsets of records in no order: cleaning has taken those between them. */
+/** The offset gap between unordered records, as in a compacted log. */
 const DISTANCE = 1_000;
 
-/** A queue whose deliveries end when the test says so. */
+/** A work queue whose deliveries the test completes manually. */
 class Bench {
   readonly sim = simulatedRuntime({ seed: 1 });
   readonly begun: string[] = [];
@@ -28,7 +28,7 @@ class Bench {
     });
   }
 
-  /** A partition named by its number, with records 0, 1, ... */
+  /** Adds a partition with `count` records, keyed by the partition number. */
   partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWorker {
     const work = new PartitionWorker({ topic: "t", partition }, ordering);
     work.begin({ offset: 0, done: [] });
@@ -54,7 +54,7 @@ class Bench {
   }
 }
 
-test("partitions take turns, and none gets more hands than there are", async () => {
+test("partitions are processed round-robin, within the concurrency limit", async () => {
   const bench = new Bench(1);
   bench.partition(0, 3);
   bench.partition(1, 2);
@@ -62,7 +62,7 @@ test("partitions take turns, and none gets more hands than there are", async () 
   assert.deepEqual(bench.begun, ["0-0", "1-0", "0-1", "1-1", "0-2"]);
 });
 
-test("a record that waits for its next try holds no hand, and up its own partition alone", async () => {
+test("a record waiting for a retry frees its concurrency slot and blocks only its own partition", async () => {
   const bench = new Bench(1);
   bench.partition(0, 2);
   bench.partition(1, 2);
@@ -76,7 +76,7 @@ test("a record that waits for its next try holds no hand, and up its own partiti
   assert.equal(bench.begun.at(-1), "0-1");
 });
 
-test("a record that stops its partition is tried again when that is resumed", async () => {
+test("a record that stops its partition is retried when the partition is resumed", async () => {
   const bench = new Bench(1);
   const work = bench.partition(0, 2);
   await bench.end("0-0", "stop");
@@ -86,7 +86,7 @@ test("a record that stops its partition is tried again when that is resumed", as
   assert.deepEqual(bench.begun, ["0-0", "0-0"]);
 });
 
-test("a hand whose record was abandoned is replaced, and what it brings counts no more", async () => {
+test("an abandoned record frees its concurrency slot, and its result is ignored", async () => {
   const bench = new Bench(1);
   const gone = bench.partition(0, 2);
   bench.partition(1, 1);
@@ -97,10 +97,10 @@ test("a hand whose record was abandoned is replaced, and what it brings counts n
   assert.deepEqual(bench.begun, ["0-0", "1-0"]);
   assert.equal((signal.reason as Error).message, "it moved");
   await bench.end("0-0");
-  assert.equal(gone.progress().offset, 0, "it comes again elsewhere");
+  assert.equal(gone.progress().offset, 0, "the abandoned record is not committed");
 });
 
-test("a fault of the listener itself stops the partition, and is told", async () => {
+test("an internal error stops the partition and is reported", async () => {
   const bench = new Bench(1);
   const work = bench.partition(0, 2);
   bench.ends.get("0-0")!.reject(new Error("a bug"));
@@ -109,9 +109,9 @@ test("a fault of the listener itself stops the partition, and is told", async ()
   assert.ok(work.isPaused);
 });
 
-test("when the first record is done, several begin that its note held up", async () => {
+test("finishing the first record starts several records that full offset metadata had blocked", async () => {
   const bench = new Bench(3);
-  // The first one hangs, and of the others every second one fails.
+  // The first record hangs, and every second record after it fails.
   const work = bench.partition(0, 1_000, "none");
   for (let at = 1; bench.ends.has(`0-${at * DISTANCE}`); at += 1) {
     await bench.end(`0-${at * DISTANCE}`, at % 2 === 1 ? "done" : { retryAtMs: 1_000_000 });

@@ -2,16 +2,16 @@ import { Fifo, toError, type Clock } from "@naru/runtime";
 import type { Delivery } from "./delivery.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
 
-/** What became of a try. */
+/** The result of an attempt. */
 export type Verdict =
-  /** Done: the committed offset may pass it. */
+  /** Processed. The committed offset may pass the delivery. */
   | "done"
-  /** Its partition is paused: whoever resumes it has the delivery tried again. */
+  /** Pauses the partition. The delivery is retried when the partition is resumed. */
   | "stop"
-  /** Not done: `process` is called again at this time, in monotonic milliseconds. */
+  /** Calls `process` again at this time, in monotonic milliseconds. */
   | { readonly retryAtMs: number };
 
-/** Of a batch only `left` is not done; the verdict is about the first of them. */
+/** A partly processed batch. `left` is unprocessed, and `verdict` applies to its first delivery. */
 export interface PartlyDone {
   readonly left: readonly Delivery[];
   readonly verdict: Exclude<Verdict, "done">;
@@ -19,7 +19,7 @@ export interface PartlyDone {
 
 export type Outcome = Verdict | PartlyDone;
 
-/** Works on a delivery. What it throws is the listener's own fault, and stops the partition. */
+/** Processes a delivery. An exception is an internal error, and stops the partition. */
 export type Process = (delivery: Delivery, work: PartitionWorker) => Outcome | Promise<Outcome>;
 
 /** A `Process` without transactions, which needs no partition. */
@@ -27,19 +27,19 @@ export type PlainProcess = (delivery: Delivery) => Outcome | Promise<Outcome>;
 
 export interface WorkQueueOptions {
   readonly clock: Clock;
-  /** Deliveries in work at once, over all partitions. */
+  /** Maximum deliveries in progress, across all partitions. */
   readonly concurrency: number;
   readonly process: Process;
   readonly onDone: (work: PartitionWorker) => void;
-  /** `process` has thrown, and the partition stops. */
+  /** Called when `process` throws. The partition is stopped. */
   readonly onFault: (work: PartitionWorker, error: Error) => void;
 }
 
-/** Works on what is ready, partition by partition in turn, `concurrency` deliveries at once. */
+/** Processes ready deliveries round-robin across partitions, up to `concurrency` at a time. */
 export class WorkQueue {
   readonly #options: WorkQueueOptions;
   readonly #turns = new Fifo<PartitionWorker>();
-  /** Hands that work now. */
+  /** The number of concurrency slots in use. */
   #handCount = 0;
 
   constructor(options: WorkQueueOptions) {
@@ -50,15 +50,14 @@ export class WorkQueue {
     return this.#handCount >= this.#options.concurrency;
   }
 
-  /** Something of this partition may be ready now. */
+  /** Schedules a partition that may have ready deliveries. */
   wake(work: PartitionWorker): void {
     this.#queue(work);
     this.#raiseHands();
   }
 
   /**
-   * Waits no longer for what is in work of this partition: its signals abort, and others take the
-   * places of those hands.
+   * Stops waiting for a partition's running deliveries. Aborts their signals and frees their slots.
    */
   abandon(work: PartitionWorker, reason: string): void {
     const abandoned = work.abandon();
@@ -76,7 +75,7 @@ export class WorkQueue {
     }
   }
 
-  /** One of `concurrency` hands: takes the next as soon as the last is done. */
+  /** The loop of one concurrency slot. Processes deliveries until none is ready. */
   async #work(first: PartitionWorker): Promise<void> {
     for (let work: PartitionWorker | undefined = first; work !== undefined; work = this.#next()) {
       const delivery = work.take()!;
@@ -89,14 +88,14 @@ export class WorkQueue {
         outcome = "stop";
         if (!delivery.isAbandoned) this.#fault(work, delivery, toError(error));
       }
-      // Another hand has taken the place of this one.
+      // `abandon` has already released this slot.
       if (delivery.isAbandoned) return;
       if (typeof outcome === "object" && "left" in outcome) {
         work.split(delivery, outcome.left);
         this.#options.onDone(work);
         this.#judge(work, outcome.left[0]!, outcome.verdict);
       } else this.#judge(work, delivery, outcome);
-      // One that is done may have been what several others waited for.
+      // Finishing one delivery may have unblocked several others.
       if (this.#turns.size > 0) this.#raiseHands();
     }
     this.#handCount -= 1;
@@ -139,7 +138,7 @@ export class WorkQueue {
     this.#turns.push(work);
   }
 
-  /** The next partition that has something ready. */
+  /** Returns the next partition that has a ready delivery. */
   #next(): PartitionWorker | undefined {
     for (let work = this.#turns.shift(); work !== undefined; work = this.#turns.shift()) {
       work.isQueued = false;

@@ -1,13 +1,13 @@
 import type { Kafka, TopicPartition } from "@naru/client";
 import { hasCode } from "../delivery/forwarding-producer.ts";
 
-/** How long members of other programs may take to commit. */
+/** Together, these limit the wait for another application's members to commit. */
 const POLL_INTERVAL_MS = 100;
 const POLL_COUNT_MAX = 300;
 
 export interface ReadTopics {
   readonly groupId: string;
-  /** With the number of partitions of each. */
+  /** The partition count of each topic. */
   readonly topics: ReadonlyMap<string, number>;
 }
 
@@ -23,8 +23,9 @@ export async function commitPositions(
   const admin = kafka.admin();
   const { groupId } = group;
   const partitions = partitionsOf(group);
-  // The ends first: a process that starts beside this one may commit, work, and send copies on
-  // before this one looks for offsets. It finds them then; the other way round it would skip those.
+  // List the log offsets before the committed ones. Another process may commit, consume and forward
+  // records between the two calls. In this order its commit is seen. In the reverse order it would
+  // be overwritten with a later offset, and the forwarded records would be skipped.
   const positions = await admin.listOffsets(
     partitions.map((place) => ({ ...place, spec })),
     { isolationLevel: "read_committed" },

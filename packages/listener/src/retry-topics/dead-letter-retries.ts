@@ -18,9 +18,9 @@ export interface DeadLetterRetriesOptions {
 }
 
 /**
- * What comes of a `dltHandler` that fails: it gets the dead letter again, with back-off, until it
- * rejects it; with FAIL_ON_ERROR once only. The record stays in its topic either way. What the
- * handler is told is why the record died, and not its own errors.
+ * The failure policy of a `dltHandler`. Retries with backoff until the handler throws a `Reject`,
+ * or never with FAIL_ON_ERROR. The record stays in its topic either way. On a retry,
+ * `record.failure` is still the original error, not the dltHandler's own.
  */
 export class DeadLetterRetries implements FailurePolicy {
   readonly #options: DeadLetterRetriesOptions;

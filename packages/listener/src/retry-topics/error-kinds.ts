@@ -3,10 +3,10 @@ import { isError } from "@naru/runtime";
 /** An error class, as in `exclude: [TypeError]`. */
 export type ErrorClass = abstract new (...args: never) => Error;
 
-/** Errors may name each other as their causes. */
+/** Limits the traversal, because causes can be circular. */
 const CAUSES_MAX = 100;
 
-/** Whether an error is of one of these kinds; with `traversingCauses`, or one of its causes is. */
+/** Returns whether an error matches one of `kinds`. `traversingCauses` also checks its causes. */
 export function isOneOf(
   thrown: unknown,
   kinds: readonly (ErrorClass | string)[],

@@ -32,7 +32,7 @@ export class ForwardRecord implements FailurePolicy {
   }
 }
 
-/** A copy is compressed first, then loses diagnostic headers. It never loses its own data. */
+/** Returns smaller fallbacks: compressed, then without diagnostic headers. User data is kept. */
 function smallerForms(record: Copy["record"]): CopyForm[] {
   const headers = withoutHistory(record.headers as readonly Header[]);
   return [

@@ -17,7 +17,8 @@ export function retriedCopies({ clock, groupId, delayMs, process }: CopiesOption
   return (delivery, work) => {
     const { record } = delivery;
     if (isForOtherGroup(record, groupId)) return "done";
-    // Timestamps are whole milliseconds, and the record may have failed at the end of its own.
+    // Add 1 ms because timestamps are truncated to whole milliseconds, and a retry must not be
+    // early.
     const waitMs = dueMs(record, delayMs) + 1 - clock.nowMs();
     if (waitMs > 0) return { retryAtMs: clock.monotonicMs() + waitMs };
     if (delivery.attempt === 0) {

@@ -7,7 +7,7 @@ import { topicChain } from "./topic-chain.ts";
 const options = { attempts: 4, backoff: { delay: 100, multiplier: 2 } };
 const chain = topicChain(options);
 
-test("only topics that another backoff would name are obsolete", () => {
+test("only retry topics that a different backoff would generate are obsolete", () => {
   const names = [
     "t-retry",
     "t-retry-100",

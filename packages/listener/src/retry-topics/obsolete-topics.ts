@@ -2,13 +2,13 @@ import type { Kafka } from "@naru/client";
 import { messageOf } from "@naru/runtime";
 import type { RetryTopic, TopicChain } from "./topic-chain.ts";
 
-/** The name of a topic may not state its delay. A record's header is trusted up to this limit. */
+/** Maximum delay accepted from a record's header, since a topic's name may not state its delay. */
 const UNKNOWN_DELAY_MS_MAX = 24 * 60 * 60 * 1_000;
 
-/** A retry topic of an earlier backoff, which the listener's group has not finished. */
+/** A retry topic from an earlier backoff configuration that the group has not fully consumed. */
 export interface ObsoleteTopic extends RetryTopic {
   readonly source: string;
-  /** Offsets between the committed one and the end. */
+  /** The number of offsets between the committed offset and the log end. */
   readonly lag: number;
 }
 
@@ -43,7 +43,7 @@ export async function findObsoleteTopics(search: ObsoleteTopicSearch): Promise<O
   return found;
 }
 
-/** The topics that another backoff would name as retry topics of this source. */
+/** Returns the topics that a different backoff would generate as retry topics of this source. */
 export function obsoleteTopicsAmong(
   names: readonly string[],
   source: string,
@@ -60,7 +60,7 @@ export function obsoleteTopicsAmong(
   });
 }
 
-/** undefined if the group has never read the topic, or has finished it. */
+/** Returns the group's lag. Returns undefined if it has no offsets, or neither lag nor members. */
 async function unfinishedLag(
   { kafka, groupId }: ObsoleteTopicSearch,
   source: string,

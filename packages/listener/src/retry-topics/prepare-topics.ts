@@ -2,7 +2,7 @@ import { PartialFailureError, type Kafka, type NewTopic } from "@naru/client";
 import { isErrorNamed, messageOf, toError } from "@naru/runtime";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
-/** Brokers learn of a new topic one after the other. */
+/** Poll interval while the metadata of a new topic propagates to the brokers. */
 const LOOK_AGAIN_MS = 100;
 const LOOKS_MAX = 100;
 const SIZE_LIMIT = "max.message.bytes";
@@ -11,7 +11,7 @@ const ADDED_HEADER_BYTES = 128 * 1024;
 
 export interface TopicsToPrepare {
   readonly kafka: Kafka;
-  /** For messages to an operator. */
+  /** The listener's name in error messages. */
   readonly listener: string;
   readonly sources: readonly string[];
   /** Each source has a topic with each of these suffixes. */
@@ -20,8 +20,8 @@ export interface TopicsToPrepare {
 }
 
 /**
- * Creates what is missing of a chain, its source included, and resolves to the number of partitions
- * of each topic. Rejects with the commands for it where topics may not be created.
+ * Creates the missing topics of a chain, including its source, and resolves to the partition count
+ * of each topic. If topics cannot be created, rejects with the commands that create them.
  */
 export function prepareTopics(chain: TopicsToPrepare): Promise<Map<string, number>> {
   const prepared = (lastChains.get(chain.kafka) ?? Promise.resolve()).then(() => prepare(chain));
@@ -33,8 +33,8 @@ export function prepareTopics(chain: TopicsToPrepare): Promise<Map<string, numbe
 }
 
 /**
- * The chains of one `Kafka` take turns, as their requests do on its connection. Twenty at once make
- * V8 double its space for new objects, and the idle process keeps those 12 MB.
+ * Serializes the chains of one `Kafka`, whose requests share a connection anyway. Preparing twenty
+ * concurrently makes V8 double its young generation, and an idle process keeps those 12 MB.
  */
 const lastChains = new WeakMap<Kafka, Promise<unknown>>();
 
@@ -53,7 +53,7 @@ async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
     for (const [name, count] of await newPartitionCounts(kafka, missing)) counts.set(name, count);
   };
   await create(sources.map((name) => ({ name, numPartitions, replicationFactor })));
-  // As many as the source has, so that retries are worked on as widely.
+  // Default to the source's partition count, so that retries have the same parallelism.
   const missing = copies.filter(({ name }) => !counts.has(name));
   const topicsWith = (limits?: SizeLimits): NewTopic[] =>
     missing.map(({ name, source, configs }) => ({
@@ -75,7 +75,7 @@ async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
 
 type SizeLimits = ReadonlyMap<string, NewTopic["configs"]>;
 
-/** By source: the limit that fits a copy of its largest record. Empty without DescribeConfigs. */
+/** Returns, per source, a size limit that fits any forwarded record. Empty if the lookup fails. */
 async function sizeLimits(kafka: Kafka, sources: readonly string[]): Promise<SizeLimits> {
   try {
     const resources = sources.map((name) => ({ type: "topic", name }) as const);
@@ -101,7 +101,7 @@ function isConfigRejected(error: unknown): boolean {
   return codes.includes("POLICY_VIOLATION") || codes.includes("INVALID_CONFIG");
 }
 
-/** Of those that exist. */
+/** Returns the partition counts of the topics that exist. */
 async function partitionCounts(
   kafka: Kafka,
   names: readonly string[],
@@ -138,7 +138,7 @@ async function createTopics(chain: TopicsToPrepare, topics: readonly NewTopic[])
   try {
     await chain.kafka.admin().createTopics(topics);
   } catch (error) {
-    // Another process may start at the same time.
+    // Another process may have created the topic concurrently.
     const others = [...failuresOf(error).values()].filter(
       ({ code }) => code !== "TOPIC_ALREADY_EXISTS",
     );
@@ -167,7 +167,7 @@ function missingTopics(
 
 type Coded = Error & { readonly code?: string };
 
-/** What failed of a call for many things, by index. Rethrows an error that is about all of them. */
+/** Returns the failures of a batch request by index. Rethrows an error of the whole request. */
 function failuresOf(error: unknown): ReadonlyMap<number, Coded> {
   if (!isErrorNamed(error, "PartialFailureError")) throw error;
   return (error as PartialFailureError).failures;

@@ -15,22 +15,22 @@ import { ForwardRecord } from "./forward-record.ts";
 import type { RetryTopic } from "./topic-chain.ts";
 
 export interface RetryContainersOptions {
-  /** As the source's. */
+  /** The options of the source topic's container. */
   readonly container: Omit<ContainerOptions, "process">;
   readonly settings: ListenerSettings;
   /** The listener's handler. */
   readonly call: Call;
-  /** What the listener does with each call of a user's function: bounds its time, watches it. */
+  /** Wraps a handler call with the listener's timeout, tracing and monitoring. */
   readonly attended: (call: Call) => Call;
   readonly processes: RecordProcessing;
 }
 
-/** The containers behind that of the source: one for each retry topic, and for dead letters. */
+/** The containers that consume a listener's retry topics and dead-letter topics. */
 export class RetryContainers {
-  /** What comes of a try that fails at the source. */
+  /** The failure policy for records of the source topic. */
   readonly policy: FailurePolicy;
   readonly retries: readonly ListenerContainer[];
-  /** Several where errors have dead letters of their own; none without a `dltHandler`. */
+  /** One per dead-letter topic. Empty without a `dltHandler`. */
   readonly deadLetters: readonly ListenerContainer[];
   readonly #container: RetryContainersOptions["container"];
   readonly #options: ListenerOptions;
@@ -65,7 +65,7 @@ export class RetryContainers {
     return [...this.retries, ...this.#obsolete.values(), ...this.deadLetters];
   }
 
-  /** Creates topics that are missing, and commits where the groups of the chain begin. */
+  /** Creates missing topics, and commits the starting offsets of the chain's groups. */
   async prepare(): Promise<void> {
     const { kafka, name: listener, consumer } = this.#container;
     const { retryableTopic: options = {}, dltHandler } = this.#options;
@@ -110,7 +110,7 @@ export class RetryContainers {
     }
   }
 
-  /** Starts the chain, and the source as soon as no member of the chain can skip a copy. */
+  /** Starts the chain, then starts the source once no forwarded record can be skipped. */
   async start(source: Container, isStopped: () => boolean): Promise<void> {
     const isWhole = this.#options.retryableTopic?.autoStartDltHandler !== false;
     const containers = isWhole ? this.all : [...this.retries, ...this.#obsolete.values()];
@@ -149,12 +149,13 @@ export class RetryContainers {
       events,
       dltStrategy: this.#options.retryableTopic?.dltStrategy,
     });
-    // Always text: it may be there because a serde refused it.
+    // No serdes are used, because the record may have been dead-lettered for failing to
+    // deserialize.
     const handlerCall = new HandlerCall({ handler, topics: new Map() });
     const call = this.#attended((delivery) => handlerCall.call(delivery));
     const process = this.#processes.of({ call, isBatch: false, policy });
-    // Dead letters have no order, and one that its handler cannot take holds up no other. With
-    // transactions one record of a partition comes after the other.
+    // Dead letters are unordered, so that a failing one blocks no others. Transactions require
+    // partition ordering.
     const ordering = this.#processes.transactions === undefined ? "none" : "partition";
     return this.#topics.chain.deadLetters.map(({ suffix }) =>
       this.#read(suffix, { ordering, process: deadLetterCopies(this.#groupId, process) }),

@@ -17,12 +17,12 @@ for (const line of fs
 }
 const [first, dead] = [captured.get("email.send-retry-100")!, captured.get("email.send.dlt")!];
 
-/** A record whose first copy was captured. */
+/** The source record of the captured Spring headers. */
 const timestamp = valueOf(first, "kafka_original-timestamp").readBigInt64BE();
 const record = { topic: "email.send", partition: 2, offset: 0, timestamp: Number(timestamp) };
 const failure = { name: "Error", message: "not yet", stack: "Error: not yet" };
 
-test("copies have Spring's headers in Spring's order, byte for byte, and naru_group", () => {
+test("forwarded records have Spring's headers in the same order, byte for byte, plus naru_group", () => {
   const hops = dead.flatMap(([name, value]) =>
     name === "retry_topic-backoff-timestamp" ? [dueMsOf(recordWith([[name, value]]))!] : [],
   );
@@ -43,13 +43,13 @@ test("copies have Spring's headers in Spring's order, byte for byte, and naru_gr
   assert.equal(String(valueOf(headers, "naru_group")), "email.send.dlt email-send-group");
 });
 
-test("Spring's headers are read", () => {
+test("headers written by Spring are decoded", () => {
   assert.equal(attemptOf(recordWith(dead)), 6);
   assert.equal(firstWrittenMs(recordWith(dead)), record.timestamp);
   assert.ok(dueMsOf(recordWith(dead))! > record.timestamp);
 });
 
-test("headers that cannot be right count as missing", () => {
+test("malformed headers are treated as missing", () => {
   const attempts = (hex: string): number =>
     attemptOf(recordWith([["retry_topic-attempts", Buffer.from(hex, "hex")]]));
   assert.deepEqual(["03", "00000000", "ffffffff", "00008000", ""].map(attempts), [3, 1, 1, 1, 1]);
@@ -69,7 +69,7 @@ function valueOf(headers: readonly Header[], name: string): Buffer {
   return headers.find(([each]) => each === name)![1]!;
 }
 
-/** Names and values, but for what errors are called, what they say, and the header of our own. */
+/** Formats headers for comparison. Omits `naru_group` and the values of the exception headers. */
 function comparable(headers: readonly Header[]): string[] {
   return headers
     .filter(([name]) => name !== "naru_group")

@@ -1,26 +1,27 @@
 import type { RawRecord, Failure } from "../delivery/delivery.ts";
 import { ATTEMPTS_MAX } from "./topic-chain.ts";
 
-// What a copy in a retry topic or among dead letters says about its record: Spring's headers, byte
-// for byte, and one of ours.
+// The headers of a record in a retry or dead-letter topic. They match Spring's byte for byte,
+// except for `naru_group`, which Naru adds.
 //
 //   kafka_original-topic, -partition (int32), -offset (int64), -timestamp (int64), -timestamp-type,
-//   kafka_dlt-original-consumer-group   where the first try was; written once
-//   kafka_exception-fqcn, -cause-fqcn, -message, -stacktrace   of the last failure
-//   retry_topic-original-timestamp      when the record was first written; one more at each hop,
-//   retry_topic-attempts (int32)        the number of the try to come        the last one counts
-//   retry_topic-backoff-timestamp       not to be tried before
-//   naru_group                          topic and group, with a space between
+//   kafka_dlt-original-consumer-group   location of the first attempt, written once
+//   kafka_exception-fqcn, -cause-fqcn, -message, -stacktrace   the last failure
+//   retry_topic-original-timestamp      when the record was first produced
+//   retry_topic-attempts (int32)        number of the next attempt
+//   retry_topic-backoff-timestamp       earliest time of the next attempt
+//   naru_group                          topic and group, separated by a space
 //
-// int32 and int64 are big-endian. The timestamps of retry_topic are Java's BigInteger: as few bytes
-// as hold the number and its sign. Anybody can write headers: whoever reads them bounds them.
+// The retry_topic headers are appended at each hop, and the last value applies. int32 and int64 are
+// big-endian. The retry_topic timestamps are Java BigIntegers: minimal two's complement bytes. Any
+// producer can write headers, so readers must validate them.
 
 const EXCEPTION_NAME = "kafka_exception-fqcn";
 const EXCEPTION_CAUSE_NAME = "kafka_exception-cause-fqcn";
 const EXCEPTION_MESSAGE = "kafka_exception-message";
 const EXCEPTION_STACK_TRACE = "kafka_exception-stacktrace";
 const ORIGINAL_TOPIC = "kafka_original-topic";
-/** Spring's constant for it has no `dlt-` in its name, but the header has. */
+/** The header name contains `dlt-`, although the name of Spring's constant does not. */
 const ORIGINAL_GROUP = "kafka_dlt-original-consumer-group";
 const ORIGINAL_TIMESTAMP = "retry_topic-original-timestamp";
 const ATTEMPTS = "retry_topic-attempts";
@@ -29,17 +30,17 @@ const NARU_GROUP = "naru_group";
 
 export type Header = readonly [name: string, value: Buffer | null];
 
-/** What is written about a record on its way to another topic. */
+/** The details of forwarding a record to the next topic. */
 export interface Hop {
   readonly groupId: string;
-  /** Where the copy goes. */
+  /** The destination topic. */
   readonly topic: string;
-  /** The number of the try to come. */
+  /** The number of the next attempt. */
   readonly attempt: number;
   readonly failure: Failure;
-  /** When that try may be, in milliseconds since 1970. */
+  /** The earliest time of the next attempt, in ms since the epoch. */
   readonly dueMs: number;
-  /** The record was tried where it was written first: what another chain has left is dropped. */
+  /** Whether the record failed in the source topic. Headers from another chain are then dropped. */
   readonly isFirst: boolean;
 }
 
@@ -50,7 +51,8 @@ export function headersOfCopy(record: RawRecord, hop: Hop): Header[] {
   const { name, message, stack = "" } = hop.failure;
   return [
     ...kept,
-    // Spring has the name of its own wrapper first, and the real one second.
+    // Spring writes its wrapper exception here and the cause in the next header. Naru has no
+    // wrapper.
     text(EXCEPTION_NAME, name),
     text(EXCEPTION_CAUSE_NAME, name),
     text(EXCEPTION_MESSAGE, message),
@@ -79,7 +81,7 @@ export function withoutMessage(headers: readonly Header[]): Header[] {
   return headers.filter(([name]) => name !== EXCEPTION_MESSAGE);
 }
 
-/** What a retry topic needs to know of the try to come. */
+/** Returns the retry_topic headers that describe the next attempt. */
 export function nextTry(next: {
   readonly firstWrittenMs: number;
   readonly attempt: number;
@@ -92,27 +94,27 @@ export function nextTry(next: {
   ];
 }
 
-/** The number of the try to come; 1 where nobody says it, or not believably. */
+/** Returns the number of the next attempt, or 1 if the header is missing or invalid. */
 export function attemptOf({ headers }: RawRecord): number {
   const bytes = headers.get(ATTEMPTS);
   const attempt = bytes?.length === 4 ? bytes.readInt32BE() : bytes?.length === 1 ? bytes[0]! : 1;
   return attempt >= 1 && attempt <= ATTEMPTS_MAX ? attempt : 1;
 }
 
-/** When the record was first written, before all copies. */
+/** Returns the timestamp of the original record. */
 export function firstWrittenMs(record: RawRecord): number {
   return readBigInteger(record.headers.get(ORIGINAL_TIMESTAMP)) ?? record.timestamp;
 }
 
-/** When it may be tried again; undefined where nobody says it. */
+/** Returns the earliest time of the next attempt, or undefined if the header is missing. */
 export function dueMsOf({ headers }: RawRecord): number | undefined {
   return readBigInteger(headers.get(BACKOFF_TIMESTAMP));
 }
 
 /**
- * Whether a copy was made for another group that listens to the same source, and so shares its
- * retry topics. Spring hands the header on as it is: it names an earlier topic then, and says
- * nothing.
+ * Returns whether the record was forwarded for another group that consumes the same source and so
+ * shares its retry topics. Spring forwards the header unchanged, so a header that names a different
+ * topic is ignored.
  */
 export function isForOtherGroup({ topic, headers }: RawRecord, groupId: string): boolean {
   const value = headers.get(NARU_GROUP)?.toString();

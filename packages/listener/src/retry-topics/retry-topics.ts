@@ -12,29 +12,29 @@ import { topicChain, type RetryTopic, type TopicChain } from "./topic-chain.ts";
 export interface RetryTopicsOptions {
   readonly kafka: Kafka;
   readonly events: Emitter<ListenerEvents>;
-  /** Of the source; the groups of the chain have its name and a suffix. */
+  /** The group of the source topic. The chain's groups append their topic's suffix to it. */
   readonly groupId: string;
   readonly retryableTopic: RetryableTopicOptions;
 }
 
-/** What becomes of a record whose try has failed. */
+/** The routing decision for a failed record. */
 export interface Onward {
   readonly record: RawRecord;
   readonly failure: Failure;
-  /** The number of the try that failed. */
+  /** The number of the failed attempt. */
   readonly attempt: number;
   readonly isDead: boolean;
-  /** The wait before the next try. */
+  /** The delay before the next attempt. */
   readonly delayMs: number;
-  /** What goes to the next topic; undefined where it is given up and there are no dead letters. */
+  /** The record to forward. undefined if no attempts remain and there is no dead-letter topic. */
   readonly copy: ProducerRecord | undefined;
 }
 
-/** The retry topics and dead letters of one listener: where records go, and what is said of it. */
+/** Routes a listener's failed records to its retry and dead-letter topics, and reports them. */
 export class RetryTopics {
   readonly options: RetryTopicsOptions;
   readonly chain: TopicChain;
-  /** Partitions of each topic of the chain, known from the start on. */
+  /** The partition count of each topic in the chain, filled in at startup. */
   readonly partitionCounts = new Map<string, number>();
 
   constructor(options: RetryTopicsOptions) {
@@ -42,7 +42,7 @@ export class RetryTopics {
     this.chain = topicChain(options.retryableTopic);
   }
 
-  /** Decides, and sends nothing. */
+  /** Decides where a failed record goes and builds its copy, without sending it. */
   onward(record: RawRecord, failed: Omit<FailedTry, "ageMs">): Onward {
     const { kafka, groupId, retryableTopic } = this.options;
     const { clock, random } = kafka.runtime;
@@ -71,7 +71,7 @@ export class RetryTopics {
     return { ...result, copy: { topic, partition, key, value, headers } };
   }
 
-  /** Says what has become of a record, once it is so. */
+  /** Logs the outcome and emits its event. Called after the copy is written. */
   report({ record, failure, attempt, isDead, delayMs, copy }: Onward, thrown: unknown): void {
     const { events, kafka } = this.options;
     const level = isHold(thrown) ? "info" : isDead ? "error" : "warn";
@@ -88,13 +88,13 @@ export class RetryTopics {
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });
   }
 
-  /** The same as before, as in Spring; where there is none of that number the producer chooses. */
+  /** Keeps the partition number, as Spring does. If it does not exist, the producer chooses one. */
   #partition(topic: string, partition: number): number | undefined {
     return partition < (this.partitionCounts.get(topic) ?? 0) ? partition : undefined;
   }
 }
 
-/** The source's name: a topic of the chain has it, and a suffix. */
+/** Returns the source topic's name by removing the retry topic's suffix. */
 function sourceOf(topic: string, from: RetryTopic | undefined): string {
   return from === undefined ? topic : topic.slice(0, -from.suffix.length);
 }

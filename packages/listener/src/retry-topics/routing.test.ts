@@ -5,7 +5,7 @@ import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 import { route } from "./routing.ts";
 import { topicChain } from "./topic-chain.ts";
 
-/** Where a record goes after a failed try at the source, or at the retry topic of this index. */
+/** Returns the next topic's suffix after a failure. `from` is a retry topic index, or -1. */
 function routeAfter(
   thrown: unknown,
   options: RetryableTopicOptions = {},
@@ -22,22 +22,22 @@ const error = new Error("fails");
 const unpaid = new UnpaidOrder("not paid");
 const wrapped = new Error("fails", { cause: unpaid });
 
-test("a record goes from topic to topic until its tries are used up", () => {
+test("a failing record moves through the retry topics until its attempts are exhausted", () => {
   const options = { attempts: 4, backoff: { delay: 10, multiplier: 2, maxDelay: 20 } };
   assert.equal(routeAfter(error, options), "-retry-10");
   assert.equal(routeAfter(error, options, { attempt: 2, from: 0 }), "-retry-20");
-  assert.equal(routeAfter(error, options, { attempt: 3, from: 1 }), "-retry-20", "used again");
+  assert.equal(routeAfter(error, options, { attempt: 3, from: 1 }), "-retry-20", "reused");
   assert.equal(routeAfter(error, options, { attempt: 4, from: 1 }), "-dlt");
 });
 
-test("what is rejected or too old is a dead letter at once, what is held is not", () => {
+test("rejected and timed-out records are dead-lettered immediately, and held records are retried", () => {
   assert.equal(routeAfter(new Reject("no such order")), "-dlt");
   assert.equal(routeAfter(new Hold("not paid yet")), "-retry");
   assert.equal(routeAfter(error, { timeout: 5_000 }, { ageMs: 5_000 }), "-retry");
   assert.equal(routeAfter(error, { timeout: 5_000 }, { ageMs: 5_001 }), "-dlt");
 });
 
-test("errors are chosen by their class or name, and by their causes when asked", () => {
+test("include and exclude match errors by class or name, and by cause with traversingCauses", () => {
   const suffixOf: readonly [RetryableTopicOptions, thrown: unknown, suffix: string][] = [
     [{ exclude: [RangeError] }, unpaid, "-dlt"],
     [{ exclude: [RangeError] }, error, "-retry"],
@@ -57,7 +57,7 @@ test("errors are chosen by their class or name, and by their causes when asked",
   }
 });
 
-test("some errors have dead letters of their own, and NO_DLT has none", () => {
+test("errors can be routed to their own dead-letter topic, and NO_DLT has no dead-letter topic", () => {
   const options = {
     attempts: 1,
     exceptionBasedDltRouting: [{ suffix: "-unpaid", exceptions: [UnpaidOrder] }],

@@ -3,23 +3,23 @@ import { isOneOf } from "./error-kinds.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 import type { DeadLetterTopic, RetryTopic, TopicChain } from "./topic-chain.ts";
 
-/** A try that has failed. */
+/** A failed attempt. */
 export interface FailedTry {
-  /** The retry topic that the record came from; undefined at the source. */
+  /** The retry topic that the record was read from, or undefined for the source topic. */
   readonly from: RetryTopic | undefined;
-  /** 1 for the first. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   readonly thrown: unknown;
   /** Milliseconds since the record was first written. */
   readonly ageMs: number;
 }
 
-/** Where the record goes on: undefined where no topic takes it any more. */
+/** The next topic of a failed record. `topic` is undefined if there is no dead-letter topic. */
 export type Route =
   | { readonly kind: "retry"; readonly topic: RetryTopic }
   | { readonly kind: "dead"; readonly topic: DeadLetterTopic | undefined };
 
-/** Spring's DefaultDestinationTopicResolver. */
+/** Chooses the next topic for a failed record, like Spring's DefaultDestinationTopicResolver. */
 export function route(chain: TopicChain, options: RetryableTopicOptions, failed: FailedTry): Route {
   const { from, attempt, thrown, ageMs } = failed;
   const { timeout = Infinity, traversingCauses = false } = options;

@@ -8,7 +8,7 @@ const upTo5s = { ...doubling, maxDelay: 5000 };
 const multiple = { sameIntervalTopicReuseStrategy: "MULTIPLE_TOPICS" } as const;
 const byIndex = { topicSuffixingStrategy: "SUFFIX_WITH_INDEX_VALUE" } as const;
 
-// What Spring's own classes make of the same options.
+// The suffixes that Spring generates for the same options. `*` marks a reused topic.
 const vectors: readonly [options: RetryableTopicOptions, suffixes: string][] = [
   [{ attempts: 1 }, "-dlt"],
   [{ attempts: 2 }, "-retry -dlt"],
@@ -50,7 +50,7 @@ test("topics are named as Spring names them", () => {
   }
 });
 
-test("with random waits topics are named by index, for the waits differ at every start", () => {
+test("with random delays, topics are named by index", () => {
   const { retries } = topicChain({ attempts: 4, backoff: { ...doubling, random: true } });
   assert.deepEqual(
     retries.map(({ suffix }) => suffix),

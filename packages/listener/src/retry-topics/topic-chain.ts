@@ -2,41 +2,44 @@ import { delaysOf, isRandomized } from "../backoff.ts";
 import type { ErrorClass } from "./error-kinds.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
-// The names are Spring's (DestinationTopicPropertiesFactory), so that both can share a chain:
+// Topic names follow Spring's DestinationTopicPropertiesFactory, so that Spring and Naru can share
+// a chain:
 //
-//   waits of 1, 2 and 4 s             t  t-retry-1000  t-retry-2000  t-retry-4000  t-dlt
-//   one wait, or all equal            t  t-retry                                   t-dlt
-//   waits of 1, 2, 2 and 2 s          t  t-retry-1000  t-retry-2000 (three times)  t-dlt
+//   delays of 1, 2 and 4 s            t  t-retry-1000  t-retry-2000  t-retry-4000  t-dlt
+//   one delay, or all equal           t  t-retry                                   t-dlt
+//   delays of 1, 2, 2 and 2 s         t  t-retry-1000  t-retry-2000 (three times)  t-dlt
 //   all equal, MULTIPLE_TOPICS        t  t-retry-0     t-retry-1     t-retry-2     t-dlt
 //
 // The group of each topic has the same suffix as the topic.
 
 const ATTEMPTS = 3;
-/** What the header for it holds. */
+/** The largest attempt number that the retry_topic-attempts header may hold. */
 export const ATTEMPTS_MAX = 32_767;
 
-/** A topic whose records are tried again after a time that is the same for all of them. */
+/** A topic whose records are all retried after the same delay. */
 export interface RetryTopic {
   readonly suffix: string;
   readonly delayMs: number;
-  /** What fails there goes back there until its tries are used up. It is the last one. */
+  /**
+   * Whether failed records return to this topic until no attempts remain. Only the last is reused.
+   */
   readonly isReused: boolean;
 }
 
 export interface DeadLetterTopic {
   readonly suffix: string;
-  /** Whose dead letters it has; undefined: all others'. */
+  /** The errors routed to this topic, or undefined for the default dead-letter topic. */
   readonly errors: readonly ErrorClass[] | undefined;
 }
 
-/** The topics that a record passes when it keeps failing. */
+/** The topics that a record passes through if it keeps failing. */
 export interface TopicChain {
-  /** Tries in all, the first included. */
+  /** Maximum attempts, including the first. */
   readonly attempts: number;
   /** The suffix of retry topics, without their numbers. */
   readonly retrySuffix: string;
   readonly retries: readonly RetryTopic[];
-  /** The general one is the last. None with NO_DLT. */
+  /** The default dead-letter topic is last. Empty with NO_DLT. */
   readonly deadLetters: readonly DeadLetterTopic[];
 }
 
@@ -80,10 +83,10 @@ function retryTopics(delays: readonly number[], options: RetryableTopicOptions):
   });
 }
 
-/** Why there can be no such chain; undefined when there can. */
+/** Returns why the options do not give a valid chain, or undefined if they do. */
 export function chainProblem(options: RetryableTopicOptions): string | undefined {
   const { attempts = ATTEMPTS, backoff = {} } = options;
-  // Spring reads a larger number as 1, and would begin anew.
+  // Spring reads a larger attempt number as 1, and would restart the count.
   if (attempts > ATTEMPTS_MAX) return `attempts is ${attempts}, expected at most ${ATTEMPTS_MAX}.`;
   const { retries, deadLetters } = topicChain(options);
   const tooLong = delaysOf(backoff, attempts - 1).findIndex((each) => !Number.isSafeInteger(each));

@@ -11,7 +11,7 @@ type Conflict = (
   others: readonly ListenerSettings[],
 ) => ConfigProblem | undefined;
 
-/** What a listener's settings cannot be together, or beside those of other listeners. */
+/** Checks for settings that conflict with each other or with those of other listeners. */
 const conflicts: readonly Conflict[] = [
   ({ topics }) =>
     isValidSubscription(topics)
@@ -106,7 +106,7 @@ const conflicts: readonly Conflict[] = [
   },
 ];
 
-/** Why a listener can have no retry topics; undefined when it can. */
+/** Returns why a listener cannot use retry topics, or undefined if it can. */
 export function noRetryTopics({
   topics,
   groupId,

@@ -27,7 +27,7 @@ const backoffRules: OptionRules<Backoff> = {
   jitter: wholeNumber(0),
 };
 
-/** Kafka and Spring take -1 for the default of the broker. */
+/** In Kafka and Spring, -1 selects the broker's default. */
 const replicas: OptionRule = {
   expected: "an integer of at least 1, or -1",
   holds: (value) => value === -1 || wholeNumber(1).holds(value),
@@ -73,7 +73,7 @@ export const retryableTopicRules: OptionRules<RetryableTopicOptions> = {
   concurrency: wholeNumber(1),
 };
 
-/** What each option of `listen` may be by itself; `conflicts.ts` has what cannot go together. */
+/** Validation rules for single options of `listen`. `conflicts.ts` checks combinations. */
 export const listenerRules: OptionRules<ListenerOptions> = {
   id: text,
   groupId: text,
@@ -95,6 +95,6 @@ export const listenerRules: OptionRules<ListenerOptions> = {
   autoStartup: flag,
   missingTopicsFatal: flag,
   observationEnabled: flag,
-  // The client judges them.
+  // The client validates these options.
   consumer: anyOptions,
 };

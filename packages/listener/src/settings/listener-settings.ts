@@ -12,7 +12,7 @@ type Defaulted =
   | "missingTopicsFatal"
   | "observationEnabled";
 
-/** What the options of a listener come to: a `Listener` is built from this alone. */
+/** The resolved options of a listener, with defaults applied. */
 export type ListenerSettings = Omit<ListenerOptions, Defaulted | "id"> & {
   readonly [Name in Defaulted]: NonNullable<ListenerOptions[Name]>;
 } & { readonly id: string; readonly topics: Subscription };
@@ -29,5 +29,5 @@ export const defaultSettings: Pick<ListenerSettings, Defaulted> = {
   observationEnabled: true,
 };
 
-/** What a crash leaves open holds up every reader, until the time of its transaction is over. */
+/** After a crash, an open transaction blocks read_committed consumers until it times out. */
 export const transactionalSettings = { ...defaultSettings, handlerTimeoutMs: 10_000 };

@@ -1,15 +1,15 @@
 import { suggestKey, type ConfigProblem } from "@naru/config";
 
-/** What an option may be. */
+/** A validation rule for one option. */
 export interface OptionRule {
-  /** As an error says it: "a whole number from 1 on". */
+  /** The expected value, as worded in an error: "an integer of at least 1". */
   readonly expected: string;
   readonly holds: (value: unknown) => boolean;
-  /** Where the option is an object: the rules for what is in it. */
+  /** The rules for the properties of an object option. */
   readonly inner?: Readonly<Record<string, OptionRule>>;
 }
 
-/** A rule for each option: one without a rule does not compile. */
+/** One rule for each option. A missing rule is a compile error. */
 export type OptionRules<Options> = { readonly [Name in keyof Options]-?: OptionRule };
 
 export const text: OptionRule = {
@@ -27,7 +27,7 @@ export const callback: OptionRule = {
   holds: (value) => typeof value === "function",
 };
 
-/** Classes of errors. */
+/** A list of error classes. */
 export const classes: OptionRule = {
   expected: "a list of classes",
   holds: (value) => Array.isArray(value) && value.every((each) => typeof each === "function"),
@@ -59,18 +59,18 @@ export function oneOf(...values: readonly string[]): OptionRule {
   };
 }
 
-/** An object with options of its own. */
+/** Returns a rule for an object with nested options. */
 export function optionsOf<Options>(inner: OptionRules<Options>): OptionRule {
   return { ...anyOptions, inner };
 }
 
-/** An object that somebody else looks into. */
+/** An object whose properties are validated elsewhere. */
 export const anyOptions: OptionRule = {
   expected: "an object",
   holds: (value) => typeof value === "object" && value !== null && !Array.isArray(value),
 };
 
-/** What is wrong with each option by itself. One that is undefined counts as left out. */
+/** Validates each option against its rule. An undefined option counts as unset. */
 export function judgeOptions(
   options: object,
   rules: Readonly<Record<string, OptionRule>>,

@@ -10,7 +10,7 @@ import type { ListenerOptions } from "../listener-options.ts";
 
 const handler = (): void => {};
 
-/** Listeners that never start, and what the log says. */
+/** Creates listeners that are never started, and collects their warnings. */
 function listenersOf(options: KafkaOptions = {}): { listeners: KafkaListeners; log: string[] } {
   const log: string[] = [];
   const logger: Logger = { ...silentLogger, warn: (line) => log.push(line) };
@@ -18,7 +18,7 @@ function listenersOf(options: KafkaOptions = {}): { listeners: KafkaListeners; l
   return { listeners: new KafkaListeners(kafka), log };
 }
 
-test("all that is wrong with a listener's options is said at once", () => {
+test("all invalid options of a listener are reported in one error", () => {
   const { listeners } = listenersOf();
   const options = {
     groupId: "g",
@@ -57,7 +57,7 @@ test("two listeners of one group may not read one topic", () => {
   assert.equal(listeners.listen("refunds", { groupId: "g" }, handler).id, "g/refunds");
 });
 
-test("what spring.kafka says for listeners holds where they say nothing", () => {
+test("spring.kafka settings are the defaults for options that a listener does not set", () => {
   const spring = {
     "listener.concurrency": "3",
     "listener.ackTime": "5s",
@@ -78,7 +78,7 @@ test("what spring.kafka says for listeners holds where they say nothing", () => 
   ]);
 });
 
-test("wrong values and unknown keys of spring.kafka are errors that name them", () => {
+test("invalid values and unknown keys under spring.kafka are reported by name", () => {
   const spring = { "listener.concurrency": "many", "listener.ack-tme": "5s" };
   assert.throws(() => listenersOf({ spring }), {
     message: [
@@ -89,7 +89,7 @@ test("wrong values and unknown keys of spring.kafka are errors that name them", 
   });
 });
 
-test("retry topics are refused where there can be none", () => {
+test("retryableTopic is rejected when it conflicts with other options or gives an invalid chain", () => {
   const { listeners } = listenersOf();
   const retryableTopic = {
     include: [RangeError],
@@ -132,7 +132,7 @@ test("retry topics are refused where there can be none", () => {
   ]);
 });
 
-test("spring.kafka.retry.topic gives retry topics to all listeners that can have them", () => {
+test("spring.kafka.retry.topic enables retry topics for every listener that supports them", () => {
   const spring = {
     "retry.topic.enabled": "true",
     "retry.topic.attempts": "5",
@@ -150,7 +150,7 @@ test("spring.kafka.retry.topic gives retry topics to all listeners that can have
   assert.equal(inPlace.settings.retryableTopic, undefined);
 });
 
-test("batches and transactions keep the order of partitions, and refuse what cannot be with them", () => {
+test("batch and transactional reject incompatible options, including key ordering", () => {
   const { listeners } = listenersOf();
   const wrong = {
     transactional: true,
@@ -174,7 +174,7 @@ test("batches and transactions keep the order of partitions, and refuse what can
   assert.equal(settings.handlerTimeoutMs, 10_000);
 });
 
-test("a transaction-id-prefix of Spring's makes listeners transactional that can be", () => {
+test("Spring's transaction-id-prefix makes every eligible listener transactional", () => {
   const spring = { "producer.transaction-id-prefix": "tx-" };
   const { listeners } = listenersOf({ spring });
   const { settings } = listeners.listen("orders", { groupId: "g" }, handler);

@@ -19,13 +19,13 @@ export interface ListenCall {
   readonly topics: ListenerTopics<string | Topic>;
   readonly options: ListenerOptions;
   readonly handler: unknown;
-  /** What the program's configuration says for all listeners. */
+  /** Options from the application's configuration that apply to all listeners. */
   readonly common: ListenerOptions;
-  /** The listeners that the program has already. */
+  /** The listeners that are already registered. */
   readonly others: readonly ListenerSettings[];
 }
 
-/** Fills in the defaults. Throws a ConfigError that names all that is wrong. */
+/** Validates a `listen` call and applies defaults. Throws a ConfigError that lists all errors. */
 export function readListener(call: ListenCall): ListenerSettings {
   const { kafka, options, handler, common, others } = call;
   const topics = subscriptionOf(call.topics);
@@ -48,7 +48,7 @@ export function readListener(call: ListenCall): ListenerSettings {
   throw new ConfigError(problems.map((each) => ({ ...each, source: `listener '${id}'` })));
 }
 
-/** What is said for all listeners is not meant for those that cannot have it. */
+/** Returns a listener's defaults, without the shared options that it cannot support. */
 function defaultsFor(
   own: ListenerOptions & Pick<ListenerSettings, "topics">,
   { common, handler }: Pick<ListenCall, "common" | "handler">,
@@ -64,7 +64,7 @@ function defaultsFor(
 
 type Given = { -readonly [Name in keyof ListenerOptions]?: NonNullable<ListenerOptions[Name]> };
 
-/** An option that is undefined counts as left out. */
+/** Removes options whose value is undefined. */
 function given(options: ListenerOptions): Given {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
@@ -90,7 +90,7 @@ function judgeHandler(handler: unknown, settings: ListenerSettings): ConfigProbl
   return [{ key, problem: `${problem} Match them by name with includeNames or excludeNames.` }];
 }
 
-/** The client knows its own options: it judges them when a consumer is made, before it connects. */
+/** Validates the consumer options by creating a consumer, which checks them before it connects. */
 function judgeConsumer(kafka: Kafka, settings: ListenerSettings): ConfigProblem[] {
   const { consumer, groupId, groupType, topics } = settings;
   try {

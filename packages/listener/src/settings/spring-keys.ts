@@ -2,7 +2,7 @@ import type { Kafka } from "@naru/client";
 import { ConfigError, nearestKey, parseDuration, type ConfigProblem } from "@naru/config";
 import { flag, numberFrom, text, wholeNumber, type OptionRule } from "./option-rules.ts";
 
-/** How a value of Spring's, which is text, is read. */
+/** How to parse and validate the string value of a Spring property. */
 interface Kind {
   readonly read: (value: string) => unknown;
   readonly rule: OptionRule;
@@ -10,7 +10,7 @@ interface Kind {
 
 const millisecondsOf = (value: string): number => parseDuration(value) ?? Number(value);
 
-/** The kinds of values. */
+/** The supported value types. */
 export const kinds = {
   text: { read: (value) => value, rule: text },
   flag: {
@@ -27,16 +27,16 @@ export const kinds = {
 } as const satisfies Readonly<Record<string, Kind>>;
 
 /**
- * Keys below `spring.kafka`: the option that each is here, or a sentence that says what there is in
- * its place.
+ * Maps keys under `spring.kafka` to an option, or to a message that names the alternative if the
+ * key does not apply.
  */
 export type SpringKeys<Options> = Readonly<
   Record<string, readonly [option: keyof Options, kind: Kind] | string>
 >;
 
 /**
- * The options that `fromSpring` has handed on, of the keys with these beginnings. The log says once
- * what has no effect. Throws a ConfigError that names all that is wrong.
+ * Converts the properties from `fromSpring` that have one of these prefixes to options. Logs a
+ * warning for each key that has no effect. Throws a ConfigError that lists all errors.
  */
 export function springOptions<Options>(
   kafka: Kafka,
@@ -48,7 +48,7 @@ export function springOptions<Options>(
   for (const [path, value] of Object.entries(kafka.defaults.spring ?? {})) {
     if (!beginnings.some((each) => path.startsWith(each))) continue;
     const source = `spring.kafka.${path}`;
-    // Spring takes ack-mode, ackMode and ack_mode for the same key, and an empty value for none.
+    // Spring treats ack-mode, ackMode and ack_mode as the same key, and an empty value as unset.
     const known = Object.entries(keys).find(([key]) => uniform(key) === uniform(path))?.[1];
     if (known === undefined) {
       const nearest = nearestKey(path, Object.keys(keys));

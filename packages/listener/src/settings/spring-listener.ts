@@ -43,7 +43,7 @@ interface RetryTopic extends Backoff {
   readonly attempts?: number;
 }
 
-/** `spring.kafka.retry.topic`: the last four are those of Spring Boot 3.3 and before. */
+/** `spring.kafka.retry.topic`. The last four keys are from Spring Boot 3.3 and earlier. */
 const retryKeys: SpringKeys<RetryTopic> = {
   "retry.topic.enabled": ["enabled", kinds.flag],
   "retry.topic.attempts": ["attempts", kinds.count],
@@ -60,7 +60,7 @@ const retryKeys: SpringKeys<RetryTopic> = {
 
 const TRANSACTIONS = "producer.transaction-id-prefix";
 
-/** What `spring.kafka` says for all listeners. */
+/** Returns the options that `spring.kafka` sets for all listeners. */
 export function springListenerOptions(kafka: Kafka): ListenerOptions {
   const prefix: SpringKeys<ListenerOptions> = {
     [TRANSACTIONS]: ["transactionIdPrefix", kinds.text],
@@ -69,12 +69,12 @@ export function springListenerOptions(kafka: Kafka): ListenerOptions {
   const options: ListenerOptions = {
     ...springOptions(kafka, listenerKeys, ["listener."]),
     ...transactions,
-    // As in Spring Boot, where the prefix makes transactions of all.
+    // As in Spring Boot, setting the prefix makes all listeners transactional.
     transactional: transactions.transactionIdPrefix !== undefined || undefined,
   };
   const { enabled, attempts, ...backoff } = springOptions(kafka, retryKeys, ["retry."]);
   if (enabled !== true) return options;
-  // As Spring Boot makes them of these settings, which is not as the annotation does.
+  // Spring Boot's defaults for these properties, which differ from those of @RetryableTopic.
   const retryableTopic: RetryableTopicOptions = {
     attempts,
     backoff,

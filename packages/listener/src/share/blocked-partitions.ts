@@ -48,7 +48,7 @@ export class BlockedPartitions {
   #schedule(): void {
     if (this.#isClosed) return;
     this.#timer ??= this.#options.kafka.runtime.clock.schedule(CHECK_INTERVAL_MS, () => {
-      // Without the end offsets, the previous result stays.
+      // If the end offsets cannot be listed, the previous result is kept.
       void Promise.allSettled([this.#check()]).finally(() => {
         this.#timer = undefined;
         if (this.#deliveries.jobs.size > 0) this.#schedule();

@@ -14,7 +14,7 @@ export class FailureBackpressure {
   readonly #clock: Clock;
   readonly #toleratedCount: number;
   readonly #onReady: () => void;
-  /** The jobs that have failed since one was finished. */
+  /** The number of jobs that have failed since the last success. */
   #failedCount = 0;
   #delayMs = 0;
   #timer: Timer | undefined;
@@ -25,7 +25,7 @@ export class FailureBackpressure {
     this.#onReady = onReady;
   }
 
-  /** The most records to acquire now. */
+  /** Maximum number of records to acquire now. */
   get allowance(): number {
     if (this.#delayMs === 0) return Infinity;
     return this.#timer === undefined ? 1 : 0;

@@ -12,7 +12,9 @@ import type { AcquisitionLock, ShareReader } from "@naru/client/parts";
 import { waitAtMost, type Clock } from "@naru/runtime";
 import type { Job } from "./job.ts";
 
-/** After an iteration this long, one more is too short for the responses to arrive. */
+/**
+ * After an event-loop iteration this long, wait for pending acknowledgements before the next job.
+ */
 const BLOCKING_MS = 50;
 const BLOCKING_WAIT_FRACTION = 0.25;
 

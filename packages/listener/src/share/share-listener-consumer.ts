@@ -21,7 +21,7 @@ import { awaitStartOffsets } from "./start-offsets.ts";
 const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
 /** The part of the close timeout that is reserved for acknowledgements and leaving the group. */
 const LEAVING_MS_MAX = 3_000;
-/** How far apart the processes of one deploy may begin to close. */
+/** Maximum expected skew between the shutdowns of the processes in one deployment. */
 const CLOSE_SKEW_MS = 500;
 
 /**
@@ -114,7 +114,8 @@ export class ShareListenerConsumer {
     this.#backoff?.cancel();
     this.#reader.leave();
     this.deliveries.drain();
-    // Released at once, a job would pass through the open fetch of every other closing process.
+    // If released immediately, a job would be acquired by the pending fetch of each other closing
+    // process, and lose a delivery each time.
     const releaseMs = this.#reader.settings.fetchMaxWaitMs + CLOSE_SKEW_MS;
     const timer = this.#clock.schedule(releaseMs, () => this.deliveries.releaseWaiting());
     await this.#drained.promise;

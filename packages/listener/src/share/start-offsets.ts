@@ -4,7 +4,7 @@ import { messageOf } from "@naru/runtime";
 import { hasCode } from "../delivery/forwarding-producer.ts";
 
 const RETRY_MS = 100;
-/** Brokers learn of an automatically created topic after a moment. */
+/** The metadata of an automatically created topic takes a moment to propagate. */
 const CREATION_ATTEMPTS_MAX = 10;
 const INITIALIZATION_TIMEOUT_MS = 60_000;
 

@@ -49,7 +49,7 @@ export class ListenerMonitor {
     };
   }
 
-  /** A delivery that starts after this check cannot be due before the next one. */
+  /** Emits due events and schedules the next check. No later delivery can be due before that. */
   #check(): void {
     const { clock, events, idleAfterMs, stuckAfterMs, open } = this.#options;
     const nowMs = clock.monotonicMs();

@@ -3,7 +3,7 @@ import { optionalModule } from "@naru/runtime/node";
 
 type Api = typeof import("@opentelemetry/api");
 
-/** OpenTelemetry, where its API is installed and an SDK is set up. */
+/** The OpenTelemetry API with this package's tracer and meter. */
 export interface OpenTelemetry {
   readonly api: Api;
   readonly tracer: Tracer;
@@ -12,14 +12,14 @@ export interface OpenTelemetry {
 
 const SCOPE = "@naru/listener";
 
-/** Bounds of the buckets that the conventions ask for, in seconds. */
+/** The histogram bucket boundaries from the semantic conventions, in seconds. */
 const DURATIONS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
 export const durationOptions = {
   unit: "s",
   advice: { explicitBucketBoundaries: DURATIONS },
 } as const;
 
-/** undefined when nobody would see what is measured: then it costs nothing. */
+/** Returns undefined if the API is not installed or no SDK is set up, so tracing costs nothing. */
 export function openTelemetry(): OpenTelemetry | undefined {
   const api = optionalModule("@opentelemetry/api", import.meta.url) as Api | undefined;
   if (api === undefined) return undefined;
@@ -29,7 +29,7 @@ export function openTelemetry(): OpenTelemetry | undefined {
   return isHeard ? { api, tracer, meter } : undefined;
 }
 
-/** What all spans and metrics of a topic say, by the conventions for Kafka. */
+/** Returns the attributes common to a topic's spans and metrics, per the Kafka conventions. */
 export function messagingAttributes(operation: "send" | "process", topic: string): Attributes {
   return {
     "messaging.system": "kafka",

@@ -13,7 +13,7 @@ import {
 
 type Settings = Pick<ListenerSettings, "observationEnabled" | "groupId" | "topics">;
 
-/** The same call, in a span where OpenTelemetry is there when the first record comes. */
+/** Wraps a handler call in a span, if OpenTelemetry is set up when the first record arrives. */
 export function traced(call: Call, settings: Settings, clock: Clock): Call {
   if (!settings.observationEnabled) return call;
   let found: Call | undefined;
@@ -27,8 +27,8 @@ export function traced(call: Call, settings: Settings, clock: Clock): Call {
 }
 
 /**
- * The span's parent is that of the record's sender: so one trace shows the way of a record through
- * retry topics up to the last handler. Batches have links alone.
+ * The span's parent is the producer's span, so one trace follows a record through all retry topics.
+ * A batch's span has only links.
  */
 function withSpans(
   call: Call,
@@ -41,7 +41,7 @@ function withSpans(
   const consumed = meter.createCounter("messaging.client.consumed.messages", {
     unit: "{message}",
   });
-  /** Those that are tried again count once. */
+  /** Ensures that a retried delivery is counted once. */
   const counted = new WeakSet<Delivery>();
 
   return (delivery) => {
@@ -78,7 +78,7 @@ function withSpans(
         return result;
       } catch (thrown) {
         const error = describeThrown(thrown);
-        // A Hold is no error: the time of its record has not come yet.
+        // A Hold only defers the record, so the span's status is not set to error.
         if (!isHold(thrown)) {
           span.recordException(error);
           span.setStatus({ code: SpanStatusCode.ERROR, message: error.message });
@@ -90,7 +90,7 @@ function withSpans(
   };
 }
 
-/** Each retry topic has a group of its own, with the same suffix. */
+/** Returns the group that consumes a topic. A retry topic's group has the topic's suffix. */
 function groupOf(topic: string, { groupId, topics }: Settings): string | undefined {
   const source = topics.names.findLast((name) => topic.startsWith(name)) ?? topic;
   return groupId === undefined ? undefined : groupId + topic.slice(source.length);
@@ -109,7 +109,7 @@ function recordAttributes({ attempt }: Delivery, records: readonly RawRecord[]):
   return {
     "naru.attempt": attempt,
     "messaging.kafka.offset": record.offset,
-    // A key that is no text has no form that all would agree on.
+    // Binary keys are omitted, because they have no canonical string form.
     ...(key === undefined || key.includes("\uFFFD") ? {} : { "messaging.kafka.message.key": key }),
     ...(record.serializedValueSize < 0 ? { "messaging.kafka.message.tombstone": true } : {}),
   };

@@ -5,8 +5,8 @@ import { durationOptions, messagingAttributes, openTelemetry } from "./open-tele
 let isTraced = false;
 
 /**
- * From now on there is a span for each record that a producer of this process sends, and its
- * context travels in the record's headers. Does nothing without OpenTelemetry.
+ * Creates a span for each record that any producer in this process sends from now on, and
+ * propagates its context in the record's headers. Does nothing without OpenTelemetry.
  */
 export function traceSends(): void {
   const telemetry = isTraced ? undefined : openTelemetry();
@@ -17,13 +17,13 @@ export function traceSends(): void {
   const sent = meter.createCounter("messaging.client.sent.messages", { unit: "{message}" });
 
   diagnostics["naru:client:send"].subscribe((message: SendMessage) => {
-    // Another copy of this package, or another tracer, has it already.
+    // Another copy of this package, or another tracer, already traces this send.
     if (message.onSettled !== undefined) return;
     const { record, headers } = message;
     const topic = typeof record.topic === "string" ? record.topic : record.topic.name;
     const attributes = messagingAttributes("send", topic);
     const active = api.context.active();
-    // A copy of a record goes on with the context of its first sender.
+    // A forwarded record keeps the trace context of its original producer.
     const carried = api.propagation.extract(api.ROOT_CONTEXT, record.headers, headerGetter);
     const creation = api.trace.getSpanContext(carried);
     const parent: Context = api.trace.getSpan(active) === undefined ? carried : active;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { payloadOf } from "./payload.ts";
 
-test("text, bytes and null go out as they are, anything else as JSON", () => {
+test("strings, bytes and null are sent unchanged, and other values as JSON", () => {
   const bytes = new Uint8Array([1, 2]);
   assert.equal(payloadOf("t", "a"), "a");
   assert.equal(payloadOf("t", bytes), bytes);
@@ -17,7 +17,7 @@ test("text, bytes and null go out as they are, anything else as JSON", () => {
   for (const [value, text] of others) assert.equal(payloadOf("t", value), text);
 });
 
-test("a value that JSON would lose is refused, and the error says what it was", () => {
+test("a value that JSON cannot represent is rejected with its type", () => {
   const circle: Record<string, unknown> = {};
   circle["self"] = circle;
   const refused: [unknown, RegExp][] = [

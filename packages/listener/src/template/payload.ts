@@ -3,8 +3,8 @@ import { corruptionError, corruptionIn } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 
 /**
- * The value of a record for a topic without serdes: text and bytes go out as they are, null is a
- * tombstone, anything else is JSON. Throws where JSON would lose the value.
+ * Serializes a value for a topic without serdes. Strings and bytes are unchanged, null is a
+ * tombstone, and other values become JSON. Throws if JSON cannot represent the value.
  */
 export function payloadOf(topic: string, value: unknown): Payload | null {
   if (value === null || typeof value === "string" || isBytes(value)) return value;
@@ -13,11 +13,11 @@ export function payloadOf(topic: string, value: unknown): Payload | null {
   try {
     text = JSON.stringify(value);
   } catch (error) {
-    // The first line says what is wrong, the others draw where a circle closes.
+    // Keep only the first line. The others trace the path of a circular reference.
     reason = ` ${messageOf(error).split("\n", 1)[0]}.`;
   }
   const kind = Object.prototype.toString.call(value).slice("[object ".length, -1);
-  // NaN and an invalid Date would be null; a Map, or a promise that nobody awaited, would be {}.
+  // NaN and an invalid Date serialize to null. A Map or an unawaited promise serializes to {}.
   const isLost = text === undefined || text === "null" || (text === "{}" && kind !== "Object");
   if (!isLost) {
     const corruption = corruptionIn(value, "value");

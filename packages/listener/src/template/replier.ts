@@ -10,17 +10,18 @@ import { currentTransaction } from "../transactions/handler-transaction.ts";
 import { payloadOf } from "./payload.ts";
 import { answerHeaders, errorHeaders, replyAddressOf, type ReplyAddress } from "./reply-headers.ts";
 
-/** A reply that cannot be delivered holds up its partition no longer: its caller has given up. */
+/** Limits how long an undeliverable reply blocks its partition. The requester has timed out. */
 const REPLY_TIMEOUT_MS = 10_000;
 
 /**
- * Answers each request with what its handler returns, or with its error: a listener tries once, and
- * its caller decides what comes of a failure. The request is done when the reply is delivered.
+ * Replies to each request with the handler's result or error. A request is attempted once, and the
+ * requester decides how to handle a failure. The request counts as processed after the reply is
+ * sent.
  */
 export class Replier implements FailurePolicy {
   readonly #kafka: Kafka;
   readonly #events: Emitter<ListenerEvents>;
-  /** For records that nobody waits for. */
+  /** The failure policy for records without a reply address. */
   readonly #withoutCaller: FailurePolicy;
   #producer: Producer | undefined;
 
@@ -37,13 +38,13 @@ export class Replier implements FailurePolicy {
     });
   }
 
-  /** The same call, whose result goes to whoever asked. */
+  /** Wraps a handler call so that its result is sent as the reply. */
   answering(call: Call): Call {
     return async (delivery) => {
       const answer = await call(delivery);
       const address = replyAddressOf(delivery.record.headers);
       if (address === undefined) return;
-      // A handler that returns nothing answers, too: its caller waits for the end of the work.
+      // An undefined result is also sent, because the requester is waiting for completion.
       const value = answer === undefined ? null : payloadOf(address.topic, answer);
       const reply = { key: delivery.record.key, value, headers: answerHeaders(address) };
       const error = await this.#send(delivery, address, reply);

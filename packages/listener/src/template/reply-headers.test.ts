@@ -13,7 +13,7 @@ function asRead(written: Written): RecordHeaders {
   return Object.assign(pairs, { get: (name: string) => new Map(pairs).get(name) });
 }
 
-test("the partition of a reply is an int32, as Spring writes it, or digits, as NestJS does", () => {
+test("the reply partition is parsed as an int32 (Spring) or as decimal text (NestJS)", () => {
   const partitions: [string | Uint8Array | null, number | undefined][] = [
     [new Uint8Array([0, 0, 1, 2]), 258],
     ["0", 0],
@@ -31,12 +31,12 @@ test("the partition of a reply is an int32, as Spring writes it, or digits, as N
   }
 });
 
-test("a record without a correlation id or a topic for the reply is no request", () => {
+test("a record without a correlation id or a reply topic is not a request", () => {
   assert.equal(replyAddressOf(asRead({ kafka_correlationId: "1" })), undefined);
   assert.equal(replyAddressOf(asRead({ kafka_replyTopic: "r" })), undefined);
 });
 
-test("the id goes back as it came, also where it is no text", () => {
+test("the correlation id is returned unchanged, even if it is binary", () => {
   const correlationId = Buffer.from([0, 0xff, 0xfe, 0x80]);
   const address = replyAddressOf(
     asRead({ kafka_correlationId: correlationId, kafka_replyTopic: "r" }),
@@ -46,7 +46,7 @@ test("the id goes back as it came, also where it is no text", () => {
   assert.deepEqual(value, correlationId);
 });
 
-test("an error comes back with its name; what NestJS says of one is kept", () => {
+test("an error reply keeps the error's name, and a NestJS error object becomes the cause", () => {
   const address = { topic: "r", partition: undefined, correlationId: "1" };
   const sent = errorHeaders(address, new RangeError("too far")) as [string, string][];
   const error = errorOf(asRead(Object.fromEntries(sent)));

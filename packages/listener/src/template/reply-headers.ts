@@ -1,11 +1,11 @@
-// Request and reply, in headers that Spring Kafka and NestJS read and write:
+// The request-reply headers that Spring Kafka and NestJS use:
 //
-//   a request   kafka_correlationId      bytes, which the reply brings back as they came
-//               kafka_replyTopic         text
-//               kafka_replyPartition     not always: an int32 (Spring), or digits as text (NestJS)
-//   a reply     kafka_correlationId
-//               kafka_nest-is-disposed   there when no other reply follows: NestJS waits for it
-//               kafka_nest-err           in place of an answer: text, or an object as JSON
+//   request   kafka_correlationId      bytes, returned unchanged in the reply
+//             kafka_replyTopic         text
+//             kafka_replyPartition     optional: an int32 (Spring) or decimal text (NestJS)
+//   reply     kafka_correlationId
+//             kafka_nest-is-disposed   marks the last reply, which NestJS waits for
+//             kafka_nest-err           an error instead of a result: text or a JSON object
 import type { Payload, RecordHeaders } from "@naru/client";
 import { describeThrown } from "@naru/runtime";
 
@@ -17,15 +17,15 @@ const ERROR = "kafka_nest-err";
 
 type HeaderPairs = readonly (readonly [name: string, value: Payload | null])[];
 
-/** Where a reply is expected, and by which name. */
+/** The destination and correlation id of a reply. */
 export interface ReplyAddress {
   readonly topic: string;
-  /** undefined: any will do. */
+  /** undefined allows any partition. */
   readonly partition: number | undefined;
   readonly correlationId: Payload;
 }
 
-/** The id is text without a `{` or `[` in front: NestJS would change any other. */
+/** The id must be text that does not start with `{` or `[`, or NestJS would alter it. */
 export function requestHeaders(correlationId: string, replyTopic: string): HeaderPairs {
   return [
     [CORRELATION_ID, correlationId],
@@ -33,7 +33,7 @@ export function requestHeaders(correlationId: string, replyTopic: string): Heade
   ];
 }
 
-/** undefined for a record that nobody waits for. */
+/** Returns the reply address, or undefined if the record is not a request. */
 export function replyAddressOf(headers: RecordHeaders): ReplyAddress | undefined {
   const correlationId = headers.get(CORRELATION_ID);
   const topic = headers.get(REPLY_TOPIC)?.toString();
@@ -53,12 +53,12 @@ export function errorHeaders(address: ReplyAddress, thrown: unknown): HeaderPair
   return [...answerHeaders(address), [ERROR, JSON.stringify({ name, message })]];
 }
 
-/** The request that a record replies to. */
+/** Returns the correlation id of a reply. */
 export function correlationIdOf(headers: RecordHeaders): string | undefined {
   return headers.get(CORRELATION_ID)?.toString();
 }
 
-/** What the replier has thrown, with its name; undefined for an answer. */
+/** Returns the error in a reply, with its original name. Returns undefined for a result. */
 export function errorOf(headers: RecordHeaders): Error | undefined {
   const text = headers.get(ERROR)?.toString();
   if (text === undefined) return undefined;
@@ -79,7 +79,7 @@ function objectOf(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
-/** Four bytes that are digits are text: as a number they would be partition 800 million. */
+/** Four ASCII digits are read as text, because as an int32 they would exceed 800 million. */
 function partitionOf(value: Buffer | null | undefined): number | undefined {
   if (!value) return undefined;
   const text = value.toString("latin1");

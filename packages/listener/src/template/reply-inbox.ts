@@ -5,8 +5,8 @@ import type { RawRecord } from "../delivery/delivery.ts";
 import { correlationIdOf } from "./reply-headers.ts";
 
 /**
- * The replies of one topic, which this process reads by itself, from the end on. One that nobody
- * waits for is passed over: it is another process's, came too late, or has come before.
+ * Consumes one reply topic from its end, without a group. A reply with an unknown correlation id is
+ * ignored, because it is late, a duplicate, or meant for another process.
  */
 export class ReplyInbox {
   readonly topic: string;
@@ -17,11 +17,11 @@ export class ReplyInbox {
   #isReading = false;
   #isClosed = false;
 
-  /** `onEnd` is called when it reads no more: the next request needs another one. */
+  /** `onEnd` is called when the consumer stops. The next request then needs a new inbox. */
   constructor(kafka: Kafka, topic: string, onEnd: () => void) {
     this.#kafka = kafka;
     this.topic = topic;
-    // Requests may have given up before it is known.
+    // Prevents an unhandled rejection if all requests have already timed out.
     this.#isReady.promise.catch(() => {});
     void this.#run().catch((error: unknown) => {
       onEnd();
@@ -29,12 +29,12 @@ export class ReplyInbox {
     });
   }
 
-  /** Resolves when no reply to a request that leaves from now on can be missed. */
+  /** Resolves when the consumer is positioned, so that no reply to a later request is missed. */
   get isReady(): Promise<void> {
     return this.#isReady.promise;
   }
 
-  /** How many replies are awaited. */
+  /** The number of pending replies. */
   get size(): number {
     return this.#awaited.size;
   }
@@ -52,14 +52,14 @@ export class ReplyInbox {
     await this.#consumer?.close();
   }
 
-  /** Reads until it is closed, or cannot go on; always rejects. */
+  /** Consumes replies until the inbox is closed or fails. Always rejects. */
   async #run(): Promise<never> {
     await this.#makeTopic();
     if (this.#isClosed) throw new ClosedError(`${this.topic}: the reply consumer is closed.`);
     const consumer: Consumer = this.#kafka.consumer({
       groupId: null,
       topics: [this.topic],
-      // For partitions that are added later: all that is in them is new.
+      // Applies to partitions that are added later, in which every record is new.
       autoOffsetReset: "earliest",
       isolationLevel: "read_committed",
       onPartitionsAssigned: (partitions) => this.#assigned(consumer, partitions),

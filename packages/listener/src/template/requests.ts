@@ -20,16 +20,16 @@ export interface RequestOptions {
 }
 
 const TIMEOUT_MS = 5_000;
-/** Requests of one template that wait at once. */
+/** Maximum pending requests per template. */
 const REQUESTS_MAX = 100_000;
-/** Topics that are read for replies although nobody waits for one. */
+/** Maximum number of reply topics that are still consumed without a pending request. */
 const IDLE_INBOXES_MAX = 10;
 
-/** Sends requests, and finds the reply to each. */
+/** Sends requests and correlates their replies. */
 export class Requests {
   readonly #kafka: Kafka;
   readonly #inboxes = new Map<string, ReplyInbox>();
-  /** Begins every correlation id: other processes read the same replies. */
+  /** A random prefix for correlation ids, because other processes consume the same reply topic. */
   readonly #idBegin: string;
   #idCount = 0;
   #waitingCount = 0;
@@ -40,7 +40,7 @@ export class Requests {
     this.#idBegin = Buffer.from(ofProcess).toString("hex");
   }
 
-  /** Rejects with what has ended the wait: time, a signal, `close`, or a send that failed. */
+  /** Resolves to the reply. Rejects on timeout, abort, `close` or a failed send. */
   async ask(
     record: ProducerRecord<string | Topic>,
     producer: Producer,

@@ -23,7 +23,7 @@ const producerKeys: SpringKeys<KafkaTemplateOptions> = {
   "producer.transaction-id-prefix": ["transactionIdPrefix", kinds.text],
 };
 
-/** Throws a ConfigError when a setting of Spring's is wrong. */
+/** Applies the Spring defaults. Throws a ConfigError if a Spring property is invalid. */
 export function templateOptions(kafka: Kafka, given: KafkaTemplateOptions): KafkaTemplateOptions {
   const ofProducer = springOptions(kafka, producerKeys, Object.keys(producerKeys));
   const common = { ...ofProducer, ...springOptions(kafka, templateKeys, ["template."]) };

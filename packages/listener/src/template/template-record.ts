@@ -24,10 +24,10 @@ export interface TemplateRecord<T extends string | Topic = string> extends Pick<
 
 type AnyRecord = ProducerRecord<string | Topic>;
 
-/** What stands first in a call: a whole record, or the topic of the parts after it. */
+/** The first argument of `send`: a complete record, or a topic. */
 export type RecordOrTopic = string | Topic | TemplateRecord<string | Topic>;
 
-/** The client's record for a record, or for a topic with [[partition,] key,] value. */
+/** Builds a producer record from a record, or from a topic and [[partition,] key,] value. */
 export function recordOf(first: RecordOrTopic, parts: readonly unknown[]): AnyRecord {
   if (typeof first === "object" && parts.length === 0) {
     return clientRecord(first as TemplateRecord<string | Topic>);

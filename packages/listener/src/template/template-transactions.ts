@@ -5,12 +5,12 @@ import { ListenerTransactions } from "../transactions/listener-transactions.ts";
 
 type Work<Result> = () => Promise<Result> | Result;
 
-/** Others wait: each transaction has a producer, with connections of its own. */
+/** Maximum concurrent transactions, each with its own producer and connections. Others wait. */
 const TRANSACTIONS_MAX = 10;
-/** With what a commit may take this is 60 s, Kafka's default for `transaction.timeout.ms`. */
+/** With the commit timeout added, this is 60 s, the default of `transaction.timeout.ms`. */
 const WORK_TIMEOUT_MS = 55_000;
 
-/** Transactions that a program begins by itself, without a listener. */
+/** Runs the transactions of `executeInTransaction`. */
 export class TemplateTransactions {
   readonly #kafka: Kafka;
   readonly #transactions: ListenerTransactions;
@@ -25,7 +25,7 @@ export class TemplateTransactions {
 
   async run<Result>(work: Work<Result>): Promise<Result> {
     const outer = currentTransaction(this.#kafka);
-    // What it has sent cannot be taken back alone: when it fails, the outer one does.
+    // A nested call cannot be rolled back separately, so its failure fails the outer transaction.
     if (outer !== undefined) return outer.include(callLater(work));
     if (this.#openCount === TRANSACTIONS_MAX) {
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
@@ -43,7 +43,7 @@ export class TemplateTransactions {
   }
 }
 
-/** A promise also of what throws at once. */
+/** Calls `work`, converting a synchronous exception to a rejection. */
 async function callLater<Result>(work: Work<Result>): Promise<Result> {
   return work();
 }

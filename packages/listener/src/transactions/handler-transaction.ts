@@ -11,12 +11,13 @@ import { asyncContext } from "@naru/runtime/node";
 
 const current = asyncContext<HandlerTransaction>("listener.transaction");
 
-/** Those that were told of already. */
+/** The Kafka instances for which the warning has been logged. */
 const strangers = new WeakSet<Kafka>();
 
 /**
- * The transaction of the handler that calls this, to send by. undefined outside of transactional
- * listeners, and for another `Kafka` than theirs, which may be another cluster: a warning says so.
+ * Returns the transaction of the calling handler, or undefined outside of a transaction. Also
+ * returns undefined, with a warning, for a different `Kafka` instance, which may connect to another
+ * cluster.
  */
 export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined {
   const found = current.get();
@@ -36,17 +37,17 @@ export interface HandlerTransactionOptions {
   readonly kafka: Kafka;
   readonly producer: Producer;
   readonly transaction: Transaction;
-  /** Called once it has ended, with what has failed it. */
+  /** Called when the transaction has ended, with its error if it failed. */
   readonly onEnd: (error: Error | undefined) => void;
 }
 
 /**
- * One transaction of a listener: what a handler sends, and the offset after the records that it was
- * called with. One that is left without `commit` aborts.
+ * One transaction of a listener. It contains the records that a handler sends and the offset of its
+ * input. It aborts if it is disposed without `commit`.
  */
 export class HandlerTransaction implements AsyncDisposable {
   readonly #options: HandlerTransactionOptions;
-  /** The first send that has failed. */
+  /** The error of the first failed send. */
   #failure: Error | undefined;
   #isHandlerDone = false;
   #isEnding = false;
@@ -59,7 +60,7 @@ export class HandlerTransaction implements AsyncDisposable {
     return this.#options.kafka;
   }
 
-  /** What `work` sends by a template belongs to this transaction, however deep it is. */
+  /** Runs `work` in this transaction's async context, so that all its template sends join it. */
   run<Result>(work: () => Result): Result {
     return current.run(this, work);
   }
@@ -69,7 +70,7 @@ export class HandlerTransaction implements AsyncDisposable {
     return this.include(this.#options.transaction.send(given, options));
   }) as SendRecords;
 
-  /** Fails with this send, also when nobody awaits it. */
+  /** Fails the transaction if this send rejects, even if the handler does not await it. */
   include<Result>(sent: Promise<Result>): Promise<Result> {
     sent.catch((error: unknown) => {
       this.#failure ??= toError(error);
@@ -77,23 +78,29 @@ export class HandlerTransaction implements AsyncDisposable {
     return sent;
   }
 
-  /** Why it cannot be committed, where another one would fare no better: the handler has failed. */
+  /**
+   * The error that prevents the commit, if the handler caused it. It counts as a failed attempt.
+   */
   get failure(): Error | undefined {
     const { error } = this.#options.transaction;
     const failure = this.#failure;
     if (failure === undefined || error === undefined) return failure;
     if (isMarked(error, "fatal")) return undefined;
-    // A transaction that has failed already refuses all further sends with its own error.
+    // A failed transaction rejects all later sends with its own error, which is not their fault.
     const isCause = isMarked(failure, "retriable") && !isErrorNamed(failure, "TransactionError");
     return isCause || !isMarked(error, "retriable") ? failure : undefined;
   }
 
-  /** Why it cannot be committed, where the handler has not failed: the record comes again. */
+  /**
+   * The error that prevents the commit, if the handler did not cause it. The record is redelivered.
+   */
   get trouble(): Error | undefined {
     return this.failure === undefined ? this.#options.transaction.error : undefined;
   }
 
-  /** Commits offsets and all that was sent, awaited or not. Rejects when nothing was committed. */
+  /**
+   * Commits the offsets and all sends, including unawaited ones. Rejects if nothing is committed.
+   */
   async commit(offsets: readonly OffsetToCommit[] = [], group?: GroupMetadata): Promise<void> {
     const { transaction, producer } = this.#options;
     this.#isHandlerDone = true;
@@ -112,7 +119,9 @@ export class HandlerTransaction implements AsyncDisposable {
     onEnd(transaction.error);
   }
 
-  /** Commits until it is known how that went: only then may the record come again, or not. */
+  /**
+   * Retries the commit until its outcome is known, which decides whether to redeliver the record.
+   */
   async #commit(): Promise<void> {
     const { transaction, kafka } = this.#options;
     for (;;) {
@@ -131,7 +140,7 @@ export class HandlerTransaction implements AsyncDisposable {
       "a record was not sent because its transactional handler had already returned. A " +
         "handler must await every send.",
     );
-    // While nothing is committed yet, the handler has failed, and that is loud enough.
+    // Before the commit starts, the error fails the attempt and needs no separate log line.
     if (this.#isEnding) this.#options.kafka.logger.error(`listener: ${error.message}`);
     return this.include(Promise.reject(error));
   }

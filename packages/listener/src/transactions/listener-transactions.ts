@@ -4,25 +4,25 @@ import { HandlerTransaction } from "./handler-transaction.ts";
 
 export interface ListenerTransactionsOptions {
   readonly kafka: Kafka;
-  /** Begins every transactional id: brokers may permit ids by their beginning. */
+  /** The prefix of every transactional id, for use with prefixed ACLs. */
   readonly idPrefix: string;
   readonly handlerTimeoutMs: number;
 }
 
-/** What may pass between the end of a handler's time and that of its transaction. */
+/** Added to the handler timeout to give the transaction timeout. */
 const COMMIT_TIMEOUT_MS = 5_000;
-/** For an abort, when a listener closes that has waited for its handlers already. */
+/** Time allowed for aborts on close. The listener has already waited for its handlers. */
 const CLOSE_TIMEOUT_MS = 1_000;
 
 /**
- * The transactions of a listener: as many at once as it has records in work, each by a producer of
- * its own. Their transactional ids are new in each process: what a killed one leaves open is
- * aborted when the transaction's time is over.
+ * The pool of transactional producers of a listener, one per delivery in progress. Transactional
+ * ids are unique to the process, so the open transactions of a killed process are aborted only when
+ * they time out.
  */
 export class ListenerTransactions {
   readonly #options: ListenerTransactionsOptions;
   readonly #idBegin: string;
-  /** By compression, which only copies of large records ask for. */
+  /** Idle producers by compression type. Only large forwarded records request compression. */
   readonly #idle = new Map<Compression | undefined, Producer[]>();
   readonly #producers = new Set<Producer>();
   #idCount = 0;
@@ -34,7 +34,7 @@ export class ListenerTransactions {
     this.#idBegin = `${options.idPrefix}-${Buffer.from(ofProcess).toString("hex")}`;
   }
 
-  /** Rejects when there can never be any: the cluster may refuse transactional ids. */
+  /** Rejects if transactions fail permanently, for example if the ids are not authorized. */
   async check(): Promise<void> {
     try {
       await using _transaction = await this.begin();
@@ -43,7 +43,7 @@ export class ListenerTransactions {
     }
   }
 
-  /** Rejects when none can begin now. */
+  /** Begins a transaction on an idle or new producer. Rejects if that fails. */
   async begin(compression?: Compression): Promise<HandlerTransaction> {
     const { kafka } = this.#options;
     const idle = this.#idle.get(compression) ?? [];
@@ -60,8 +60,8 @@ export class ListenerTransactions {
   }
 
   /**
-   * Commits offsets that come with no record: the first ones of a group, and those behind the
-   * markers of other transactions.
+   * Commits offsets in a transaction without records. Used for a group's first offsets, and for
+   * offsets that only pass transaction markers.
    */
   commitOffsets(offsets: readonly OffsetToCommit[], group: GroupMetadata): Promise<void> {
     const committed = this.#offsetsAlone.then(async () => {
@@ -73,14 +73,15 @@ export class ListenerTransactions {
   }
 
   /**
-   * Resolves when no offsets are being committed alone. Of two transactions that commit offsets of
-   * one partition, the coordinator keeps those that it heard of last, whichever ends first.
+   * Resolves when no offsets-only transaction is in flight. If two transactions commit offsets for
+   * one partition, the coordinator keeps those that it received last, whichever transaction ends
+   * first.
    */
   offsetsSettled(): Promise<void> {
     return this.#offsetsAlone;
   }
 
-  /** Aborts what is open. It can be used again. */
+  /** Aborts open transactions and closes the producers. The instance can be used again. */
   async close(): Promise<void> {
     const producers = [...this.#producers];
     this.#producers.clear();
@@ -99,7 +100,7 @@ export class ListenerTransactions {
       acks: "all",
       ...forwardingProducerOptions(compression),
       enableIdempotence: true,
-      // What does not arrive in this time comes too late for the transaction.
+      // A send that takes longer than this would outlive the transaction.
       maxBlockMs: timeoutMs,
       deliveryTimeoutMs: timeoutMs,
       requestTimeoutMs: Math.min(requestTimeoutMs, Math.floor(timeoutMs / 2)),
@@ -108,7 +109,7 @@ export class ListenerTransactions {
     return producer;
   }
 
-  /** A producer that is fenced, or has failed for good otherwise, is replaced by the next one. */
+  /** Returns a producer to the pool, or closes it if it was fenced or had another fatal error. */
   #release(producer: Producer, idle: Producer[], error: Error | undefined): void {
     if (!this.#producers.has(producer)) return;
     if ((error as { readonly fatal?: boolean } | undefined)?.fatal !== true) {

@@ -4,7 +4,7 @@ import type { Attempt, ListenerRecord } from "../listener-record.ts";
 
 type Bytes = Uint8Array<ArrayBuffer> | null;
 
-/** A record on its way to a thread: what structured clone can carry. */
+/** A record in a form that structured clone can pass to a worker thread. */
 export interface RecordForThread
   extends
     Omit<ListenerRecord, "headers" | "key" | "value" | "raw" | "signal">,
@@ -15,19 +15,21 @@ export interface RecordForThread
 
 export interface HandlerInput {
   readonly moduleUrl: string;
-  /** Whether what the handler returns is wanted: not everything can leave a thread. */
+  /**
+   * Whether to return the handler's result. Otherwise it is dropped, as it may not be cloneable.
+   */
   readonly isAnswer: boolean;
   readonly record: RecordForThread;
-  /** What the topic's serdes have made of it; undefined for a topic that is known by its name. */
+  /** The deserialized key and value, or undefined for a topic without serdes. */
   readonly decoded:
     | { readonly message: unknown; readonly key: unknown; readonly value: unknown }
     | undefined;
 }
 
-/** What came of a call. */
+/** The handler's result or error. */
 export type HandlerOutcome = { readonly answer: unknown } | { readonly thrown: Thrown };
 
-/** What the handler threw, with what structured clone would lose. */
+/** The handler's error, with the fields that structured clone would lose. */
 export interface Thrown {
   readonly kind: "hold" | "reject" | "error";
   readonly name: string;
@@ -37,7 +39,7 @@ export interface Thrown {
 
 type AnyFunction = (message: unknown, record: unknown) => unknown;
 
-/** Calls the default export of the user's module, on a thread. */
+/** Calls the default export of the user's module. Runs on a worker thread. */
 export async function callHandler(
   { moduleUrl, isAnswer, record, decoded }: HandlerInput,
   signal: AbortSignal,
@@ -66,7 +68,7 @@ export const callHandlerJob: Job<HandlerInput, Promise<HandlerOutcome>> = {
   run: callHandler,
 };
 
-/** Loads the module on a thread, so that the first record need not wait for it. */
+/** Preloads the module on a worker thread, so that the first record is not delayed. */
 export const loadHandlerJob: Job<string, Promise<void>> = {
   ...callHandlerJob,
   exportName: "loadHandler",
@@ -81,7 +83,7 @@ async function defaultExportOf(moduleUrl: string): Promise<AnyFunction> {
   const { default: found } = (await import(/* webpackIgnore: true */ moduleUrl)) as {
     default?: unknown;
   };
-  // What TypeScript compiles to CommonJS has its default export one level further down.
+  // TypeScript's CommonJS output nests the default export one level deeper.
   const handler = typeof found === "function" ? found : (found as { default?: unknown })?.default;
   if (typeof handler === "function") return handler as AnyFunction;
   throw new TypeError(`${moduleUrl} must export the handler function as its default export.`);

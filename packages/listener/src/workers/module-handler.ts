@@ -12,16 +12,16 @@ import {
 
 export interface ModuleHandlerOptions {
   readonly url: URL;
-  /** Threads, and so records in work at once. */
+  /** The number of worker threads, which is also the maximum number of records in progress. */
   readonly concurrency: number;
   readonly workers: Workers;
-  /** Whether what the handler returns is wanted. */
+  /** Whether the handler's result is needed for a reply. */
   readonly reply?: boolean | undefined;
-  /** Those with serdes, which run here: functions cannot go to a thread. */
+  /** The topics with serdes. Serdes run on this thread, because functions cannot be cloned. */
   readonly topics: ReadonlyMap<string, Topic>;
 }
 
-/** A handler that is a module: its default export is called on threads of its own. */
+/** Runs the default export of a module as the handler, on dedicated worker threads. */
 export class ModuleHandler {
   readonly #options: ModuleHandlerOptions;
   readonly #moduleUrl: string;
@@ -42,7 +42,7 @@ export class ModuleHandler {
     await Promise.all(all);
   }
 
-  /** Rejects with what the handler throws, and when its thread ends. */
+  /** Calls the handler. Rejects if it throws or its thread exits. */
   readonly handle = async (message: unknown, record: HandledRecord): Promise<unknown> => {
     const { workers, concurrency } = this.#options;
     this.#threads ??= workers.threads(concurrency);
@@ -53,7 +53,7 @@ export class ModuleHandler {
     return outcome.answer;
   };
 
-  /** Ends the threads. They start again with the next record. */
+  /** Stops the threads. The next record restarts them. */
   async close(): Promise<void> {
     const threads = this.#threads;
     this.#threads = undefined;
@@ -61,7 +61,7 @@ export class ModuleHandler {
   }
 
   #inputOf(message: unknown, record: HandledRecord, transfer: ArrayBuffer[]): HandlerInput {
-    // A Buffer may be part of a larger one, and all of that would travel with it.
+    // Copy the bytes, because a Buffer may be a view of a larger one that would be cloned whole.
     const moved = (bytes: Uint8Array | null): Uint8Array<ArrayBuffer> | null => {
       if (bytes === null) return null;
       const copy = new Uint8Array(bytes);

@@ -31,7 +31,7 @@ export class EmailConsumer {
   }
 }
 
-/** Somebody else's decorator, which puts a function of its own in the method's place. */
+/** A third-party decorator that replaces the method with a wrapper. */
 function loudly(method: object, _place: unknown, descriptor?: PropertyDescriptor): never {
   const quiet = (descriptor?.value ?? method) as (message: string) => string;
   const value = function loud(this: unknown, message: string): string {
@@ -54,7 +54,7 @@ export class AuditedConsumer extends EmailConsumer {
   }
 }
 
-/** What the decorators say to a class, or to the registration of an object. */
+/** Misuses of the decorators, keyed by the expected error message. */
 export const wrong: Readonly<Record<string, (listeners: KafkaListeners) => unknown>> = {
   "@KafkaListener on the method consume: the method already has this decorator. Apply it only once."() {
     class Doubled {
@@ -68,7 +68,7 @@ export const wrong: Readonly<Record<string, (listeners: KafkaListeners) => unkno
     class Static {
       readonly name = "static";
 
-      // @ts-expect-error The types say so, too.
+      // @ts-expect-error The type checker also rejects this.
       @DltHandler()
       static dead(): void {}
     }
@@ -76,7 +76,7 @@ export const wrong: Readonly<Record<string, (listeners: KafkaListeners) => unkno
   },
   "@KafkaListener on the field consume: expected a method that is neither static nor private."() {
     class Field {
-      // @ts-expect-error The types say so, too.
+      // @ts-expect-error The type checker also rejects this.
       @KafkaListener(email)
       consume = (): void => {};
     }
@@ -125,7 +125,7 @@ export class Batched {
 }
 
 export class Mistyped {
-  // @ts-expect-error A topic without a serde brings text.
+  // @ts-expect-error A topic without a serde delivers strings.
   @KafkaListener(email)
   consume(order: { total: number }): number {
     return order.total;

@@ -13,7 +13,9 @@ interface Order {
 
 const orders = topic("orders", { key: serdes.string, value: serdes.json<Order>() });
 
-/** Sends in every form to `topicName`, which has three partitions, and hears it all. */
+/**
+ * Sends with every overload to `topicName`, which has three partitions, and consumes the records.
+ */
 export async function sendAndListen(kafka: Kafka, topicName: string): Promise<string[]> {
   const seen: string[] = [];
   const isDone = deferred<void>();
@@ -44,7 +46,7 @@ export async function sendAndListen(kafka: Kafka, topicName: string): Promise<st
   return seen;
 }
 
-/** In a test an hour of back-off takes milliseconds, with the real broker, client and listener. */
+/** Runs the real broker, client and listener in virtual time, where backoff takes milliseconds. */
 export async function emailsInVirtualTime(): Promise<string[]> {
   const seen: string[] = [];
   const isDead = deferred<void>();
@@ -92,13 +94,13 @@ export async function emailsInVirtualTime(): Promise<string[]> {
   return seen;
 }
 
-/** @public Compiled, and not run here. */
+/** @public Only type-checked, never run. */
 export async function asInSpring(file: string): Promise<KafkaTemplate> {
   const text = await readFile(file, "utf8");
   return new KafkaTemplate(new Kafka(fromSpring(text)));
 }
 
-/** A request resolves to text, or to what a serde makes of it. */
+/** A request resolves to a string, or to the output of a serde. */
 export async function requestAndReply(kafka: Kafka): Promise<string[]> {
   const kafkaTemplate = new KafkaTemplate(kafka);
   await using listeners = new KafkaListeners(kafka);
@@ -113,7 +115,7 @@ export async function requestAndReply(kafka: Kafka): Promise<string[]> {
   return [text, `${order?.total}`];
 }
 
-/** @public Compiled, and not run: each line must be refused. */
+/** @public Only type-checked, never run. Each statement must be a compile error. */
 export async function refused(
   kafkaTemplate: KafkaTemplate,
   listeners: KafkaListeners,
@@ -134,9 +136,9 @@ export async function refused(
   await kafkaTemplate.sendAndReceive(orders, "100", { amount: 12 });
   // @ts-expect-error -- a reply is text without a serde
   void (await kafkaTemplate.sendAndReceive("price-requests", null, "3")).total;
-  // @ts-expect-error -- a tombstone is null: the total may not be there
+  // @ts-expect-error -- the order is null for a tombstone
   listeners.listen(orders, { groupId: "g" }, (order) => order.total);
-  // @ts-expect-error -- with a topic's name a message is text
+  // @ts-expect-error -- the message is a string if the topic is given by name
   listeners.listen("order-events", { groupId: "g" }, (message) => message.total);
   return null;
 }
