@@ -7,60 +7,60 @@ export interface RecordMetadata {
   readonly offset: number;
 }
 
-/** A record as a task reads it. A consumer's record fits. */
+/** An input record of a task. A consumer's record satisfies this type. */
 export interface InputRecord extends RecordMetadata {
   readonly timestamp: number;
   readonly headers: RecordHeaders;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
-  /** The outcome of asynchronous serdes, which ran before the record reached its task. */
+  /** The result of asynchronous serdes, which run before the record reaches its task. */
   readonly decoded?: { readonly key: unknown; readonly value: unknown } | { readonly error: Error };
 }
 
-/** The input record that a result comes from. */
+/** The input record from which a result was derived. */
 export interface Origin extends RecordMetadata {
-  /** Kept only where a dead letter may need it. */
+  /** Retained only if a dead-letter topic is configured. */
   readonly input: InputRecord | undefined;
 }
 
-/** A record between two nodes. Keys and values may be null, and are never undefined. */
+/** A record passed between nodes. Keys and values may be null, but never undefined. */
 export interface StreamRecord {
   readonly key: unknown;
   readonly value: unknown;
   readonly timestamp: number;
   readonly headers: RecordHeaders;
-  /** undefined for a record of a punctuator. */
+  /** undefined for a record from a punctuator. */
   readonly origin: Origin | undefined;
 }
 
-/** The value of a record between two nodes of a table. null: there is, or was, no row. */
+/** The value of a record passed between table nodes. null means that the row is or was absent. */
 export interface Change {
   readonly newValue: unknown;
-  /** Also null where no node below has asked for old values. */
+  /** Also null if no downstream node needs old values. */
   readonly oldValue: unknown;
 }
 
-/** A record on its way to a topic. */
+/** A record to be produced. */
 export interface OutputRecord {
   readonly topic: string;
-  /** A function chooses among so many partitions; without either, the key's hash decides. */
+  /** A partition, or a function of the partition count. If undefined, the key is hashed. */
   partition: number | ((partitionCount: number) => number) | undefined;
   key: Payload | null | Promise<Payload | null>;
   value: Payload | null | Promise<Payload | null>;
   readonly timestamp: number | undefined;
   headers: RecordHeaders | undefined;
-  /** Of a changelog record: learns the offset behind it once it is acknowledged. */
+  /** Set for a changelog record. `nextOffset` is updated when the record is acknowledged. */
   readonly changelog?: { nextOffset: number };
-  /** Of a sink's record: its node, and the record before it was serialized. */
+  /** Set for a sink's record, together with the unserialized `record`. */
   readonly sink?: { readonly name: string; failed(error: Error, record: StreamRecord): void };
   readonly record?: StreamRecord;
-  /** Of a dead letter, which has the `record` that failed and no `sink`. */
+  /** Set for a dead letter, which has the failed `record` and no `sink`. */
   readonly isDeadLetter?: true;
 }
 
 export const NO_HEADERS = recordHeaders([]);
 
-/** A record that follows from another one, with its headers and origin. */
+/** Derives a record from another one, keeping its headers and origin. */
 export function derive(
   from: StreamRecord,
   key: unknown,

@@ -43,24 +43,24 @@ export class StreamsError extends NaruError {
   }
 }
 
-/** Whether this package made the error, whichever copy of it. */
+/** Returns whether the error is a StreamsError, from any copy of this package. */
 export function isStreamsError(error: unknown): error is StreamsError {
   return isErrorNamed(error, "StreamsError");
 }
 
-/** Returns the error, or SERDE_UNAVAILABLE if it asks for a retry. No handler skips that. */
+/** Converts a retriable serde error to SERDE_UNAVAILABLE, which exception handlers cannot skip. */
 export function serdeFailure(topic: string, thrown: unknown): unknown {
   if (!isMarkedRetriable(thrown) || isStreamsError(thrown)) return thrown;
   const message = `A serde of topic ${topic} failed temporarily: ${messageOf(thrown)}`;
   return new StreamsError("SERDE_UNAVAILABLE", message, { cause: thrown });
 }
 
-/** Refuses a topology. */
+/** Throws INVALID_TOPOLOGY. */
 export function invalid(message: string): never {
   throw new StreamsError("INVALID_TOPOLOGY", message);
 }
 
-/** Refuses a feature of Java's Streams that is missing here. */
+/** Throws NOT_YET for an unsupported feature of Java's Kafka Streams. */
 export function notYet(feature: string, instead: string): never {
   throw new StreamsError("NOT_YET", `${feature}: not yet supported. ${instead}`);
 }

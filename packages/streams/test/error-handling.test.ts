@@ -4,7 +4,7 @@ import { serdes, topic } from "@naru/client";
 import { StreamsBuilder } from "@naru/streams";
 import { counting, input, output, Stage, text } from "./test-cluster.ts";
 
-/** Writes so many x as its input says. Its serde fails at "?", its function at -1. */
+/** Outputs "x" repeated by the input value. Its serde fails on "?", and its mapper on -1. */
 function repeating(): StreamsBuilder {
   const builder = new StreamsBuilder();
   builder
@@ -18,13 +18,13 @@ const failures = [
   { kind: "deserialization", value: "?" },
   { kind: "processing", value: "-1" },
   { kind: "production", value: "2000000" },
-  // The broker refuses this one; the producer itself the one above.
+  // The broker rejects this record. The producer rejects the previous one.
   { kind: "production", value: "5000" },
 ];
 
 for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
   for (const { kind, value } of failures) {
-    test(`${processingGuarantee}: ${kind} of ${value} fails the instance, and with "continue" leaves a dead letter`, () =>
+    test(`${processingGuarantee}: a ${kind} error on ${value} fails the instance, or is dead-lettered with "continue"`, () =>
       Stage.run(1, async (stage) => {
         await stage.kafka
           .admin()
@@ -64,7 +64,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
   }
 }
 
-test("start refuses topics that do not fit, and creates nothing", () =>
+test("start rejects missing topics and wrong partition counts, and creates nothing", () =>
   Stage.run(2, async (stage) => {
     const admin = stage.kafka.admin();
     const joining = new StreamsBuilder();
@@ -86,7 +86,7 @@ test("start refuses topics that do not fit, and creates nothing", () =>
     assert.equal((await admin.listTopics()).length, 4);
   }));
 
-test("a repartition topic gets the partitions of the table that it is joined with", () =>
+test("a repartition topic gets the partition count of the table that it is joined with", () =>
   Stage.run(2, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "other", numPartitions: 3 });
     const builder = new StreamsBuilder();
@@ -97,7 +97,7 @@ test("a repartition topic gets the partitions of the table that it is joined wit
     assert.deepEqual((await stage.start(builder)).tasks(), ["0_0", "0_1", "1_0", "1_1", "1_2"]);
   }));
 
-test("start refuses generated names that have shifted, but takes a new store at the end", () =>
+test("start rejects shifted generated names, but accepts a new store at the end", () =>
   Stage.run(1, async (stage) => {
     const first = new StreamsBuilder();
     const shifted = new StreamsBuilder();
@@ -124,7 +124,7 @@ test("start refuses generated names that have shifted, but takes a new store at 
     await stage.start(first);
   }));
 
-test("start waits for members with another assignor to go, and says so once", () =>
+test("start waits for members with another assignor to leave, and warns once", () =>
   Stage.run(1, async (stage) => {
     const java = stage.kafka.consumer({ topics: [input], groupId: "app", groupInstanceId: "java" });
     await java.poll({ timeoutMs: 5_000 });
@@ -143,7 +143,7 @@ test("an instance fails when its source topic is deleted", () =>
     await assert.rejects(streams.ended, { code: "MISSING_SOURCE_TOPIC" });
   }));
 
-test("close ends a start that waits for a broker", () =>
+test("close aborts a start that is waiting for a broker", () =>
   Stage.run(1, async (stage) => {
     stage.sim.links.partition(["one"], ["broker"]);
     const streams = stage.create(counting().builder);
@@ -154,7 +154,7 @@ test("close ends a start that waits for a broker", () =>
     ]);
   }));
 
-test("a result that times out again and again fails the instance after taskTimeoutMs", () =>
+test("repeated produce timeouts fail the instance after taskTimeoutMs", () =>
   Stage.run(
     1,
     async (stage) => {

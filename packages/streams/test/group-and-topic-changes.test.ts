@@ -6,7 +6,7 @@ import { StreamsBuilder } from "@naru/streams";
 import { counting, exactlyOnce, input, output, Stage, text } from "./test-cluster.ts";
 
 for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
-  test(`${processingGuarantee}: a task that stays is not restarted by a commit during a rebalance`, () =>
+  test(`${processingGuarantee}: a commit during a rebalance does not restart a retained task`, () =>
     Stage.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       builder.stream(input).process((context) => {
@@ -22,7 +22,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
     }));
 }
 
-test("a global table follows a partition that is added to its topic", () =>
+test("a global table consumes a partition that is added to its topic", () =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const table = builder.globalTable(input);
@@ -36,7 +36,7 @@ test("a global table follows a partition that is added to its topic", () =>
     assert.deepEqual([await store.get("new"), await store.get("old")], ["2", "3"]);
   }));
 
-// Streamiz 108
+// Regression test for a problem reported with Streamiz.
 test("committed records are deleted from repartition topics, and from no others", () =>
   Stage.run(1, async (stage) => {
     await stage.start(counting().builder, { ...exactlyOnce, repartitionPurgeIntervalMs: 500 });
@@ -52,8 +52,8 @@ test("committed records are deleted from repartition topics, and from no others"
     );
   }));
 
-// Spring Cloud Stream's Kafka binder 467
-test("the autoOffsetReset of a source wins over that of the application", () =>
+// Regression test for a problem reported with Spring Cloud Stream's Kafka binder.
+test("a source's autoOffsetReset overrides the application's", () =>
   Stage.run(1, async (stage) => {
     await stage.send([["k", "old"]]);
     await stage.send([["k", "price"]], "prices");
@@ -68,7 +68,7 @@ test("the autoOffsetReset of a source wins over that of the application", () =>
     assert.deepEqual(await stage.results(), ["k=new price"]);
   }));
 
-test('autoOffsetReset "latest" holds for the first start only, also when that is killed early', () =>
+test("autoOffsetReset \"latest\" applies only to the first start, even if that is killed early", () =>
   Stage.run(1, async (stage) => {
     await stage.start(counting().builder, { autoOffsetReset: "latest" });
     await stage.sim.clock.after(1_000);
@@ -89,7 +89,7 @@ test("an instance fails when its changelog is deleted", () =>
     });
   }));
 
-test("close without a time limit commits and ends", () =>
+test("close with an infinite timeout completes without warnings", () =>
   Stage.run(1, async (stage) => {
     const streams = await stage.start(counting().builder);
     await Promise.race([streams.close({ timeoutMs: Infinity }), stage.sim.clock.after(5_000)]);
@@ -97,7 +97,7 @@ test("close without a time limit commits and ends", () =>
     assert.deepEqual(stage.warnings, []);
   }));
 
-test("start finds a source topic that its broker learns of a moment later", () =>
+test("start tolerates a source topic that appears shortly after it is called", () =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder.stream(topic("late", text)).to(output);

@@ -6,10 +6,10 @@ import { changedResults, KEY_CHANGES, losesTopicBelow } from "./random-topologie
 import { ourOutcome, type Outcome } from "./random-topologies/outcome.ts";
 import { randomTrial } from "./random-topologies/trial.ts";
 
-test('"naru" gives each key the results of "none", with fewer repartition topics', () => {
+test("\"naru\" produces the same results per key as \"none\", with fewer repartition topics", () => {
   let mergedCount = 0;
   for (const seed of seedsOfTest({ first: 0, count: 60 })) {
-    // The cache would merge updates that now follow from one record of the topic.
+    // Disable the cache, which would merge updates that come from one record of a shared topic.
     const trial = { ...randomTrial(new SeededRandom(seed)), cacheBytes: 0 };
     const none = ourOutcome(trial);
     const naru = ourOutcome({ ...trial, optimization: "naru" });

@@ -17,7 +17,7 @@ const continuing = {
 for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const) {
   const options = { ...continuing, processingGuarantee, commitIntervalMs: 100 };
 
-  test(`${processingGuarantee}: a rejected result takes no valid result with it`, () =>
+  test(`${processingGuarantee}: a rejected output record does not drop valid records in its batch`, () =>
     Stage.run(1, async (stage) => {
       await stage.kafka
         .admin()

@@ -33,7 +33,7 @@ const results = kafka.consumer({
 });
 
 /**
- * One life of an instance. Gives the count of "kafka" at its start, and the records it restored.
+ * Runs an instance once. Returns the count of "kafka" at startup, and the restored record count.
  */
 async function life(
   line?: string,
@@ -52,9 +52,9 @@ async function life(
   return [count, streams.metrics()["restore-total"]];
 }
 
-test("a store on disk, from its first start on", async (context) => {
-  await context.test("it reads only the rest of its changelog", async () => {
-    // Two blanks make an empty key.
+test("an on-disk store across restarts", async (context) => {
+  await context.test("a restart restores only the records after the checkpoint", async () => {
+    // Two spaces produce an empty key.
     assert.deepEqual(await life("é  Kafka"), [null, 0]);
     assert.deepEqual(await life("Kafka", `${stateDir}/elsewhere`), [1, 3]);
     assert.deepEqual(await life(), [2, 1]);
@@ -63,7 +63,7 @@ test("a store on disk, from its first start on", async (context) => {
 
   await context.test("a damaged file is deleted and restored", async () => {
     const file = `${stateDir}/word-count/1/1_0/counts.sqlite`;
-    // Its header, which is read at once; then the page of its rows, which the query meets.
+    // Corrupt the header, which is read on open, then the page of rows, which the query reads.
     for (const at of [0, 4_096]) {
       fs.writeFileSync(file, fs.readFileSync(file).fill(0xab, at, at + 4_096));
       assert.deepEqual(await life(), [2, 4]);
@@ -71,7 +71,7 @@ test("a store on disk, from its first start on", async (context) => {
   });
 
   await context.test(
-    "a failure that nobody awaits ends the process, and names its record",
+    "an unawaited failure terminates the process and names the record",
     async () => {
       const main = path.join(import.meta.dirname, "usage/main.ts");
       const program = new RunningProcess(process.execPath, [
@@ -92,11 +92,11 @@ test("a store on disk, from its first start on", async (context) => {
     },
   );
 
-  await context.test("it is emptied when its changelog was made anew", async () => {
+  await context.test("the store is cleared when its changelog was recreated", async () => {
     const name = "word-count-counts-changelog";
     await kafka.admin().deleteTopics([name, "word-count-counts-repartition"]);
     await kafka.admin().createTopic({ name, numPartitions: 1 });
-    // Longer than the old one, so that only the topic's id tells them apart.
+    // The new changelog is longer than the old one, so only the topic id distinguishes them.
     await kafka
       .producer()
       .send(
@@ -106,8 +106,8 @@ test("a store on disk, from its first start on", async (context) => {
   });
 });
 
-// Apache Kafka's pull request 7259
-test("a global table whose topic is exchanged keeps no row of the old one", async () => {
+// Regression test for a bug fixed in Apache Kafka.
+test("a global table that switches to another topic keeps no rows from the old one", async () => {
   for (const name of ["old", "new"]) {
     await kafka.producer().send({ topic: name, key: name, value: "1" });
     const reading = new StreamsBuilder();
@@ -118,7 +118,7 @@ test("a global table whose topic is exchanged keeps no row of the old one", asyn
   }
 });
 
-test("without node:sqlite, start names the way out", async (context) => {
+test("without node:sqlite, start fails and suggests in-memory stores", async (context) => {
   context.mock.method(process, "getBuiltinModule", () => undefined);
   await assert.rejects(life(), { code: "NO_SQLITE", message: /defaultDslStore: "in_memory"/ });
 });

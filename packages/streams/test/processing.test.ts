@@ -22,7 +22,7 @@ test("the cache merges a backlog's updates, and is flushed long before the commi
     );
   }));
 
-test("a killed instance has its tasks back before its session ends, and its transaction is aborted", () =>
+test("a killed instance regains its tasks before its session expires, and its transaction is aborted", () =>
   Stage.run(2, async (stage) => {
     const { builder, counts } = counting();
     await stage.start(builder, {
@@ -39,7 +39,7 @@ test("a killed instance has its tasks back before its session ends, and its tran
     assert.equal(await again.store(counts).get("a"), 2);
   }));
 
-test("a restart with more topics gets a new assignment, though it is a static member", () =>
+test("a static member that restarts with more topics gets a new assignment", () =>
   Stage.run(1, async (stage) => {
     const copying = new StreamsBuilder();
     copying.stream(input).to(output);
@@ -48,7 +48,7 @@ test("a restart with more topics gets a new assignment, though it is a static me
     assert.deepEqual((await stage.start(counting().builder)).tasks(), ["0_0", "1_0"]);
   }));
 
-test("a second instance takes half of the tasks, the others go on, and queries name its server", () =>
+test("a second instance takes half of the tasks without restarting the rest, and queries name its server", () =>
   Stage.run(2, async (stage) => {
     const { builder, counts } = counting();
     const one = await stage.start(builder, { applicationServer: "one:80" });
@@ -62,7 +62,7 @@ test("a second instance takes half of the tasks, the others go on, and queries n
       ["w98", 1],
       ["w99", 1],
     ]);
-    // On the same machine, so it must take a folder and an identity of its own.
+    // It runs on the same machine, so it needs its own state directory and id.
     const two = stage.create(builder, { applicationServer: "two:80" });
     const [, moved] = await Promise.all([two.start(), listOf(two.store(counts).all())]);
     assert.deepEqual(
@@ -83,7 +83,7 @@ test("a second instance takes half of the tasks, the others go on, and queries n
     await assert.rejects(two.store(counts).get("w1"), { code: "NOT_RUNNING" });
   }));
 
-test("stream time survives a move to another machine: a late record stays late", () =>
+test("stream time survives a move to another machine, so a late record is still dropped", () =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const counts = builder
@@ -108,7 +108,7 @@ test("stream time survives a move to another machine: a late record stays late",
     ]);
   }));
 
-test("a task takes its partitions' records by timestamp, and waits for those on the broker", () =>
+test("a task processes its partitions in timestamp order, and waits for unfetched records", () =>
   Stage.run(1, async (stage) => {
     const times = Array.from({ length: 8 }, (_, index) => index * 10);
     for (const time of times) await stage.send([["k", `price ${time}`, time]], "prices");
@@ -118,7 +118,7 @@ test("a task takes its partitions' records by timestamp, and waits for those on 
       .stream(input)
       .leftJoin(builder.table(topic("prices", text)), (_, price) => price)
       .to(output);
-    // One batch a fetch: the table lags far behind the stream.
+    // One batch per fetch, so that the table lags far behind the stream.
     await stage.start(builder, {
       consumer: { maxPartitionFetchBytes: 1 },
       bufferedRecordsPerPartition: 2,
@@ -130,7 +130,7 @@ test("a task takes its partitions' records by timestamp, and waits for those on 
     );
   }));
 
-test("maxTaskIdleMs waits for an empty partition, and then goes on without it", () =>
+test("maxTaskIdleMs waits for an empty partition, then proceeds without it", () =>
   Stage.run(1, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "other", numPartitions: 1 });
     const builder = new StreamsBuilder();
@@ -165,7 +165,7 @@ test("a source topic that serves as changelog is restored only up to the committ
     assert.equal((await stage.results()).at(-1), "rows=2");
   }));
 
-test("a global table is read whole before the first join, and follows its topic", () =>
+test("a global table is fully loaded before the first join, and stays up to date", () =>
   Stage.run(1, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "names", numPartitions: 3 });
     await stage.send([["x", "1"]]);
@@ -204,7 +204,7 @@ test("a global table is read whole before the first join, and follows its topic"
     await streams.ended;
   }));
 
-test("serdes that return promises serve source and target topics, in order", () =>
+test("asynchronous serdes work for source and sink topics, and preserve order", () =>
   Stage.run(1, async (stage) => {
     const later = (value: string): Promise<string> =>
       stage.sim.clock.after(Number(value)).then(() => value);
@@ -226,7 +226,7 @@ test("serdes that return promises serve source and target topics, in order", () 
     assert.deepEqual(await stage.results(), ["a=90", "b=10"]);
   }));
 
-test("a punctuator on the wall clock runs without input, and its writes are committed", () =>
+test("a wall-clock punctuator runs without input, and its writes are committed", () =>
   Stage.run(1, async (stage) => {
     const ticks = stores.keyValue<string, number>("ticks");
     const builder = new StreamsBuilder();
@@ -252,7 +252,7 @@ test("a punctuator on the wall clock runs without input, and its writes are comm
     assert.deepEqual(await stage.results(), ["n=1", "n=2"]);
   }));
 
-test("a topology without state follows new partitions, and a partitioner places its results", () =>
+test("a stateless topology consumes new partitions, and uses a custom partitioner", () =>
   Stage.run(1, async (stage) => {
     await stage.kafka.admin().createTopic({ name: "wide", numPartitions: 5 });
     await stage.send([["old", "0"]]);

@@ -1,11 +1,11 @@
-// Restarts at which users of other stream processors have seen a hang, or lost state.
+// Restart scenarios in which users of other stream processors have reported hangs or lost state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { stores, StreamsBuilder } from "@naru/streams";
 import { counting, exactlyOnce, input, listOf, output, Stage, text } from "./test-cluster.ts";
 
-test("restoring ends though the changelog ends in an aborted transaction, or has lost its start", () =>
+test("a restore completes if the changelog ends in an aborted transaction or its start was deleted", () =>
   Stage.run(1, async (stage) => {
     const { builder, counts } = counting();
     const changelog = { topic: "app-counts-changelog", partition: 0 };
@@ -29,7 +29,7 @@ test("restoring ends though the changelog ends in an aborted transaction, or has
     assert.equal(await (await stage.start(builder, options)).store(counts).get("a"), null);
   }));
 
-test("state stays, and reading goes on, when retention has taken the committed offset", () =>
+test("state is kept and consumption continues when retention has deleted the committed offset", () =>
   Stage.run(1, async (stage) => {
     const first = await stage.start(counting().builder);
     await stage.send([["1", "a"]]);
@@ -42,8 +42,8 @@ test("state stays, and reading goes on, when retention has taken the committed o
   }));
 
 for (const topologyOptimization of ["none", "all"]) {
-  // KAFKA-8037: Java copies the bad record from the source topic into the store.
-  test(`${topologyOptimization}: a join finds its table after a restart, without the record that was dropped`, () =>
+  // Java copies the bad record from the source topic into the store (KAFKA-8037).
+  test(`${topologyOptimization}: a table restored after a restart excludes the record that was dropped`, () =>
     Stage.run(1, async (stage) => {
       await stage.send(
         [
@@ -70,8 +70,8 @@ for (const topologyOptimization of ["none", "all"]) {
     }));
 }
 
-// KAFKA-7895
-test("a suppressed window has one result, whatever restarts and late records come", () =>
+// Regression test for a bug in Java's `suppress` (KAFKA-7895).
+test("a suppressed window emits one result despite restarts and late records", () =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder
@@ -90,7 +90,7 @@ test("a suppressed window has one result, whatever restarts and late records com
     assert.deepEqual(await stage.results(), ["0=2", "500000=1"]);
   }));
 
-test("at least once, a store does not remember a record whose result was never written", () =>
+test("with at-least-once, a store keeps no state for a record whose output was never written", () =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     const seen = stores.keyValue("seen");
@@ -123,7 +123,7 @@ test("at least once, a store does not remember a record whose result was never w
     assert.deepEqual(await stage.results(), ["a=first"]);
   }));
 
-test("a serde that fails while a source topic is restored fails the start, and loses no row", () =>
+test("a serde failure during a restore from a source topic fails the start and loses no row", () =>
   Stage.run(1, async (stage) => {
     let isRegistryDown = false;
     const value = {
@@ -145,8 +145,8 @@ test("a serde that fails while a source topic is restored fails the start, and l
     assert.equal(await (await start()).store(table).get("k"), "1");
   }));
 
-// Streamiz 271
-test("windows whose retention is over are restored, and read again after the offsets are reset", () =>
+// Regression test for a problem reported with Streamiz.
+test("expired windows are restored, and reprocessed after an offset reset", () =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder
@@ -170,8 +170,8 @@ test("windows whose retention is over are restored, and read again after the off
     assert.deepEqual(await stage.results(), ["k=old", "k=new", "k=old", "k=new"]);
   }));
 
-// Quix Streams 1146, Streamiz 200
-test("tasks that move away and back while they restore lose no record", () =>
+// Regression test for problems reported with Quix Streams and Streamiz.
+test("tasks that move away and back during their restore lose no record", () =>
   Stage.run(2, async (stage) => {
     const { builder, counts } = counting();
     const words = ["a", "b", "c", "d"];
@@ -179,7 +179,7 @@ test("tasks that move away and back while they restore lose no record", () =>
     const first = await stage.start(builder);
     await send();
     await first.close();
-    // An open transaction holds the restores up.
+    // An open transaction blocks the restores.
     const transaction = await stage.kafka.producer({ transactionalId: "open" }).beginTransaction();
     await transaction.send(
       [0, 1].map((partition) => ({

@@ -14,7 +14,7 @@ export const input = topic("t", text);
 export const output = topic("out", text);
 export const exactlyOnce = { processingGuarantee: "exactly_once_v2" } as const;
 
-/** A broker with the topics `input` and `output`, and machines for instances, on virtual time. */
+/** A broker with the topics `input` and `output`, and machines for instances, in virtual time. */
 export class Stage {
   readonly sim: SimulatedRuntime;
   readonly kafka: Kafka;
@@ -65,7 +65,7 @@ export class Stage {
     this.#machines.set(machine, this.#machines.get(machine)!.kill());
   }
 
-  /** Sends records, and lets two seconds pass. */
+  /** Sends records, then advances time by two seconds. */
   async send(
     records: readonly (readonly [key: string, value: string | null, timestamp?: number])[],
     to: string = input.name,
@@ -94,7 +94,7 @@ export class Stage {
   }
 }
 
-/** Counts the values of the input, behind a repartition. */
+/** Counts the input's values, after a repartition. */
 export function counting(): { builder: StreamsBuilder; counts: KTable<string, number> } {
   const builder = new StreamsBuilder();
   const counts = builder

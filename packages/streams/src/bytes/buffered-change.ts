@@ -1,9 +1,9 @@
 /**
- * A value in the changelog of `suppress`, version 3 (header `v`). Fields in brackets stand behind
- * their length in four bytes, -1 for null:
+ * The value format of the `suppress` changelog, version 3 (header `v`). Fields in brackets have a
+ * four-byte length prefix, which is -1 for null:
  *
  *   timestamp(8) offset(8) [topic] partition(4) count(4) { [header name] [header value] }
- *   [prior value] [old value, or length -2: as the prior one] [new value] end of the window(8)
+ *   [prior value] [old value, or length -2 if equal to the prior value] [new value] window end(8)
  */
 import { recordHeaders } from "@naru/client";
 import type { StreamRecord } from "../stream-record.ts";
@@ -12,7 +12,7 @@ import { bufferOf, bytesOf, int32, int64, sized, type Bytes } from "./bytes.ts";
 
 /** The newest change of a window that is still open. */
 export interface BufferedChange extends Omit<StreamRecord, "key" | "value"> {
-  /** The value that nodes below `suppress` saw last. */
+  /** The value last emitted downstream of `suppress`. */
   readonly priorValue: Bytes | null;
   readonly oldValue: Bytes | null;
   readonly newValue: Bytes | null;

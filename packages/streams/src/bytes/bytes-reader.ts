@@ -1,6 +1,8 @@
 import { int32At, int64At, type Bytes } from "./bytes.ts";
 
-/** Reads Java's `ByteBuffer` formats. Throws a RangeError at a length that passes the end. */
+/**
+ * Reads Java's `ByteBuffer` formats. Throws a RangeError if a length exceeds the remaining bytes.
+ */
 export class BytesReader {
   readonly #bytes: Bytes;
   #at = 0;
@@ -32,7 +34,9 @@ export class BytesReader {
     return length === -1 ? null : this.take(length);
   }
 
-  /** A count, and so many items. Memory grows with the items that are really there. */
+  /**
+   * Reads a count followed by that many items. Does not preallocate, as the count may be corrupt.
+   */
   list<Item>(read: () => Item): Item[] {
     const items: Item[] = [];
     for (let left = this.int32(); left > 0; left -= 1) items.push(read());

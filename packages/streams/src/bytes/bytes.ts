@@ -2,8 +2,8 @@ import { recordHeaders, type HeadersInit, type Payload, type RecordHeaders } fro
 import { murmur2 } from "@naru/protocol";
 
 /**
- * Bytes as a string with one character for each (latin1). Unlike a Buffer it can be the key of a
- * Map, `<` compares it as Java compares keys, and it holds no pooled memory alive.
+ * Bytes as a latin1 string, one character per byte. Unlike a Buffer, it works as a Map key, `<`
+ * orders it as Java orders keys, and it does not retain pooled memory.
  */
 export type Bytes = string;
 
@@ -13,7 +13,7 @@ export function isAscii(text: string): boolean {
   return !NOT_ASCII.test(text);
 }
 
-/** Text counts as its UTF-8. */
+/** Converts a payload to bytes. A string is encoded as UTF-8. */
 export function bytesOf(payload: Payload): Bytes {
   if (typeof payload === "string" && isAscii(payload)) return payload;
   return asBuffer(payload).toString("latin1");
@@ -23,7 +23,7 @@ export function bufferOf(bytes: Bytes): Buffer {
   return Buffer.from(bytes, "latin1");
 }
 
-/** The cheapest form in which a producer writes these bytes. */
+/** Returns the cheapest payload for a producer: the string itself if it is ASCII. */
 export function payloadOf(bytes: Bytes): Payload {
   return isAscii(bytes) ? bytes : bufferOf(bytes);
 }
@@ -44,7 +44,7 @@ export function int64(value: number): Bytes {
   return int32(Math.floor(value / 2 ** 32)) + int32(value);
 }
 
-/** Bytes behind their length; -1 stands for null. */
+/** Prefixes bytes with their length, which is -1 for null. */
 export function sized(bytes: Bytes | null): Bytes {
   return bytes === null ? int32(-1) : int32(bytes.length) + bytes;
 }
@@ -58,7 +58,7 @@ export function int64At(bytes: Bytes, at: number): number {
   return int32At(bytes, at) * 2 ** 32 + (int32At(bytes, at + 4) >>> 0);
 }
 
-/** The first key behind this one. */
+/** Returns the smallest key that is greater than this one. */
 export function successor(key: Bytes): Bytes {
   return `${key}\0`;
 }

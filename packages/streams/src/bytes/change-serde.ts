@@ -1,5 +1,6 @@
 /**
- * The values in the repartition topic of a grouped table (KIP-904). The last byte says the form:
+ * The serde for the repartition topic of a grouped table (KIP-904). The last byte identifies the
+ * format:
  *
  *   old value                                          00
  *   new value                                          01

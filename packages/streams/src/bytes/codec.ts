@@ -11,16 +11,16 @@ export interface Serdes {
   readonly value: AnySerde;
 }
 
-/** The serde of a new value that names none. */
+/** The default serde for a computed value. */
 export const defaultJson: AnySerde = typedJson;
 
-/** Turns the keys or the values of one store into bytes and back. */
+/** Encodes and decodes the keys or the values of one store. */
 export interface Codec {
   encode(value: unknown): Bytes;
   decode(bytes: Bytes): unknown;
 }
 
-/** Text and counts, which most stores hold, are converted without a Buffer in between. */
+/** Creates a codec. Strings and longs, the most common types, bypass the intermediate Buffer. */
 export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Codec {
   const context = { ...of, headers: NO_HEADERS };
   const encode = (value: unknown): Bytes => {
@@ -50,7 +50,9 @@ export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Cod
   };
 }
 
-/** Serializes for a store or a repartition topic, where nothing can be awaited. */
+/**
+ * Serializes synchronously, as stores and repartition topics require. Throws for an async serde.
+ */
 export function serializeNow(serde: AnySerde, value: unknown, context: SerdeContext): Payload {
   const payload = serde.serialize(value, context);
   if (typeof payload === "string" || ArrayBuffer.isView(payload)) return payload;

@@ -12,7 +12,7 @@ import { typedJson } from "./typed-json.ts";
 
 const context = { topic: "t", isKey: false, headers: NO_HEADERS };
 
-/** A JSON serde whose schema is this function. It rejects what the function throws for. */
+/** Returns a JSON serde whose schema is `parse`. A value is invalid if `parse` throws. */
 function parsing(parse: (input: never) => unknown): AnySerde {
   const validate = (input: unknown) => {
     try {
@@ -24,7 +24,7 @@ function parsing(parse: (input: never) => unknown): AnySerde {
   return serdes.json({ "~standard": { version: 1, vendor: "test", validate } });
 }
 
-/** The value below a repartition and a store. */
+/** Returns the value after it has passed through a repartition topic and a store. */
 function stored(value: AnySerde, json: string): unknown {
   const builder = new StreamsBuilder();
   let seen: unknown;
@@ -50,7 +50,7 @@ test("a schema's transform is applied once, and its dates survive", () => {
   assert.deepEqual(stored(words, '"a b"'), ["a", "b"]);
 });
 
-test("dates that a topic's schema requires survive a store, and named rows read as before", () => {
+test("dates required by a topic's schema survive a store, and an explicit serde keeps plain JSON", () => {
   const dated = parsing((row: { at: Date }) => ({ at: new Date(row.at.getTime()) }));
   const json = '{"at":"1970-01-01T00:00:00.000Z"}';
   assert.deepEqual(stored(dated, json), { at: new Date(0) });
@@ -63,7 +63,7 @@ test("output that neither JSON nor the schema can restore is an error", () => {
   assert.throws(() => stored(tags, '"a b"'), /value is a Set/);
 });
 
-test("an earlier row gets the defaults of a newer schema", () => {
+test("a previously stored value gets the defaults of a newer schema", () => {
   const value = parsing((row: object) => ({ currency: "EUR", ...row }));
   const inherited = inheritedSerdes({ key: value, value }).value;
   assert.deepEqual(inherited.deserialize(Buffer.from('{"price":2}'), context), {
@@ -72,13 +72,13 @@ test("an earlier row gets the defaults of a newer schema", () => {
   });
 });
 
-test("a schema that an operator names validates writes, and does not change rows", () => {
+test("an operator's explicit schema validates writes and does not transform stored values", () => {
   const serde = namedSerde(parsing((text: string) => `${text.trim()}!`));
   assert.throws(() => serde.serialize(1, context), /does not match its schema/);
   assert.equal(serde.deserialize(Buffer.from('"a"'), context), "a");
 });
 
-test("a value that JSON changes is logged once", () => {
+test("a value that does not survive a JSON round trip is logged once", () => {
   const warnings: string[] = [];
   const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
   const [named, byDefault] = [serdes.json(), typedJson].map((each) =>

@@ -1,8 +1,8 @@
 /**
  * A schema describes the input of a topic, and may transform it. Stores and repartition topics hold
  * its output, which must be read back as it was written. The schema still runs on each read, but
- * may only restore the type of a stored part (a Date from its string) or add a missing property (a
- * default that is newer than the row).
+ * may only restore the type of a stored field (a Date from its string) or add a missing property (a
+ * default added after the value was stored).
  */
 import { isPlainData, isPlainObject } from "@naru/client/parts";
 import type { Logger } from "@naru/runtime";
@@ -16,7 +16,7 @@ const JSON_SERDE = Symbol.for("naru.serdes.json");
 
 interface JsonMark {
   readonly hasSchema: boolean;
-  /** These keep large integers exact if the serde does. */
+  /** `parse` and `stringify` preserve large integers if the serde does. */
   readonly parse?: (text: string) => unknown;
   readonly stringify?: (value: unknown) => string;
   /** The same serde without its round-trip checks, and without reviving dates. */
@@ -25,12 +25,14 @@ interface JsonMark {
 
 type MaybeJson = AnySerde & { readonly [JSON_SERDE]?: JsonMark };
 
-/** The serdes that flow down from a source topic, whose schemas have validated the record. */
+/**
+ * Returns the serdes that operators inherit from a source topic, which has validated the record.
+ */
 export function inheritedSerdes({ key, value }: Serdes): Serdes {
   return { key: internal(key, "inherited"), value: internal(value, "inherited") };
 }
 
-/** A serde that an operator names. Its schema validates each write. */
+/** Adapts a serde from an operator's options. Its schema validates each write. */
 export function namedSerde(serde: AnySerde): AnySerde {
   return internal(serde, "named");
 }
@@ -66,7 +68,9 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
   return { serialize, deserialize, [JSON_SERDE]: { hasSchema: false } };
 }
 
-/** `stored`, with each part taken from `parsed` where that has the same JSON. */
+/**
+ * Returns `stored`, with each field replaced by the one from `parsed` if both have the same JSON.
+ */
 function withTypesOf(parsed: unknown, stored: unknown): unknown {
   if (isPlainObject(parsed) && isPlainObject(stored)) {
     const kept = Object.entries(stored).map(([key, item]) => [key, withTypesOf(parsed[key], item)]);
@@ -79,7 +83,7 @@ function withTypesOf(parsed: unknown, stored: unknown): unknown {
     return stored.map((item, index) => withTypesOf(parsed[index], item));
   if (typeof parsed === "bigint") return String(parsed) === String(stored) ? parsed : stored;
   if (typeof parsed !== "object" || parsed === null) return stored;
-  // An instance of a class may have the defaults of newer properties, too.
+  // A class instance may also have defaults for newer properties, so compare only the stored keys.
   const json: unknown = JSON.parse(JSON.stringify(parsed));
   const isSame =
     isPlainObject(json) && isPlainObject(stored)
@@ -90,7 +94,7 @@ function withTypesOf(parsed: unknown, stored: unknown): unknown {
   return isSame ? parsed : stored;
 }
 
-/** Wraps a JSON serde so that it warns, once, of a value that would be read back changed. */
+/** Wraps a JSON serde so that it warns once about a value that does not survive a round trip. */
 export function warningOfJsonLoss(serde: MaybeJson, logger: Logger): AnySerde {
   if (serde !== typedJson && serde[JSON_SERDE] === undefined) return serde;
   let checksLeft = LOSS_CHECK_COUNT_MAX;

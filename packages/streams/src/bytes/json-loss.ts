@@ -1,6 +1,8 @@
 import { isPlainData, isPlainObject } from "@naru/client/parts";
 
-/** The first part of `value` whose type differs in `restored`: "value.tags[0] is a Set". */
+/**
+ * Describes the first part of `value` whose type differs in `restored`: "value.tags[0] is a Set".
+ */
 export function lossIn(value: unknown, restored: unknown, path: string): string | undefined {
   if (isPlainData(value ?? null)) return undefined;
   const type = typeOf(value);

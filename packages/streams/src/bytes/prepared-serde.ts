@@ -3,7 +3,7 @@ import { assert } from "@naru/runtime";
 import type { AnySerde } from "./codec.ts";
 import { typedJson } from "./typed-json.ts";
 
-/** Where a serde is used. A store that a source topic restores has its own `internalTopic`. */
+/** Where a serde is used. For a store restored from a source topic, `internalTopic` differs. */
 export interface SerdeUse extends Pick<SerdeContext, "topic" | "isKey"> {
   readonly internalTopic: string;
 }
@@ -37,7 +37,7 @@ export function preparedSerde(serde: AnySerde): AnySerde {
   return adapter;
 }
 
-/** Returns `outer`, whose preparation now prepares the serde that it wraps. */
+/** Returns `outer`, registered so that preparing it prepares `inner`. */
 export function wrapping<Outer extends AnySerde>(inner: AnySerde, outer: Outer): Outer {
   preparations.set(outer, (use) => prepareSerde(inner, use));
   return outer;
@@ -48,7 +48,7 @@ export async function prepareSerde(serde: AnySerde, use: SerdeUse): Promise<void
   await preparations.get(serde)?.(use);
 }
 
-/** It returns bytes, so that the test driver does not check them as the application's own JSON. */
+/** Used when unprepared. Returns bytes, so that the test driver's JSON check skips its output. */
 const offline: AnySerde = {
   serialize: (value, to) => Buffer.from(typedJson.serialize(value, to) as string),
   deserialize: (bytes, from) => typedJson.deserialize(bytes, from),

@@ -30,7 +30,7 @@ test("values keep their types, including objects that look like tags", () => {
   );
 });
 
-test("plain data has the bytes of plain JSON, so earlier state is read unchanged", () => {
+test("plain data is written as plain JSON, so existing state is read unchanged", () => {
   fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = JSON.stringify(value);

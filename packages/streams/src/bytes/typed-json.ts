@@ -45,7 +45,7 @@ export const typedJson: Serde<unknown> = {
 
 function stringify(value: unknown): string {
   let hasTags = false;
-  // `converted` has been through toJSON, which hides a Date or a Buffer.
+  // Tag the original value, because toJSON has already converted a Date or Buffer in `converted`.
   const text = JSON.stringify(
     value,
     function (this: Record<string, unknown>, key, converted: unknown) {

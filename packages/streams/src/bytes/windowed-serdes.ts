@@ -40,7 +40,7 @@ export const windowedSerdes = {
   },
 };
 
-/** The number of bytes that a serde puts behind the key for its window; 0 for other serdes. */
+/** Returns the size of the window suffix that a serde appends to the key, or 0 if it has none. */
 export function windowBytesOf(serde: AnySerde): number {
   return "windowBytes" in serde ? Number(serde.windowBytes) : 0;
 }

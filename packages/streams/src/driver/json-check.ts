@@ -4,7 +4,7 @@ import { lossMessage } from "../bytes/internal-serdes.ts";
 import { lossIn } from "../bytes/json-loss.ts";
 import { typedJson } from "../bytes/typed-json.ts";
 
-/** Wraps a serde so that, if it writes JSON, it refuses a value that would come back changed. */
+/** Wraps a serde so that it throws for a value that does not survive a JSON round trip. */
 export function refusingJsonLoss(serde: AnySerde): AnySerde {
   return {
     deserialize: (bytes, from) => serde.deserialize(bytes, from),
@@ -13,7 +13,8 @@ export function refusingJsonLoss(serde: AnySerde): AnySerde {
       if (typeof payload !== "string" || isPlainData(value)) return payload;
       if (serde !== typedJson && payload !== plainJson(value)) return payload;
       const part = to.isKey ? "key" : "value";
-      // A schema may bring it back, as zod's coerce.date() does.
+      // Deserialize with the serde, because a schema may restore the type, as zod's coerce.date()
+      // does.
       const loss = lossIn(value, serde.deserialize(Buffer.from(payload), to), part);
       if (loss === undefined) return payload;
       throw new TypeError(lossMessage(to.topic, loss, part));

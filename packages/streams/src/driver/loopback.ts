@@ -19,19 +19,20 @@ export interface LoopedRecord {
   readonly value: Buffer | null;
   readonly timestamp: number;
   readonly headers: RecordHeaders;
-  /** Key and value themselves, where a serde returns promises, which nobody can await here. */
+  /** The unserialized key and value, used for async serdes because the driver cannot await. */
   readonly decoded?: { readonly key: unknown; readonly value: unknown };
 }
 
 /**
- * A whole topology as one task with one partition of each topic, as in Java's test driver. It
- * commits after each record, and reads at once what it writes to a topic of its own.
+ * Runs a whole topology as one task with one partition per topic, like Java's test driver. It
+ * commits after each record, and immediately processes records that it writes to its own input
+ * topics.
  */
 export class Loopback {
   readonly host: TaskHost;
   readonly task: Task;
   readonly stores = new Map<string, Store>();
-  /** The records that were written and not read yet, by topic. */
+  /** Unread output records, by topic. */
   readonly written = new Map<string, LoopedRecord[]>();
   readonly #sent: OutputRecord[] = [];
   readonly #nextOffsets = new Map<string, number>();
@@ -78,7 +79,7 @@ export class Loopback {
     });
   }
 
-  /** Processes a record and all that follows from it. */
+  /** Processes a record and all records that result from it. */
   pipe(topic: string, record: LoopedRecord): void {
     if (!this.#nextOffsets.has(topic)) {
       throw new RangeError(
@@ -88,7 +89,7 @@ export class Loopback {
     this.settle(() => this.#append(topic, record));
   }
 
-  /** Does something to the task, and processes all that follows from it. */
+  /** Runs `work`, then processes all records that result from it. */
   settle(work: () => void): void {
     try {
       work();
@@ -98,7 +99,7 @@ export class Loopback {
         this.host.metrics["commit-total"] += 1;
       }
     } finally {
-      // The dead letter of a failure is among these.
+      // After a failure, the pending records include its dead letter.
       for (const output of this.#sent.splice(0)) this.#keep(output);
     }
   }
@@ -146,7 +147,9 @@ export class Loopback {
   }
 }
 
-/** A record from its serialized parts; where one is a promise, from the plain ones. */
+/**
+ * Builds a record from its serialized key and value. Keeps the originals if either is a promise.
+ */
 export function loopedRecord(
   { key, value }: Pick<OutputRecord, "key" | "value">,
   {

@@ -5,7 +5,7 @@ import { topicsOf, type SourceNode } from "../topology/plan.ts";
 import type { Topology } from "../topology/topology.ts";
 import { Loopback, type LoopedRecord } from "./loopback.ts";
 
-/** The names of the topics that a topology reads: users' own, and repartition topics. */
+/** Returns the names of the source topics and repartition topics that a topology reads. */
 export function topicsRead({ plan }: Topology): { sources: string[]; repartitions: string[] } {
   const all = [...plan.nodes.values()].filter((node) => node.kind === "source");
   const names = (sources: SourceNode[]): string[] =>
@@ -17,9 +17,9 @@ export function topicsRead({ plan }: Topology): { sources: string[]; repartition
 }
 
 /**
- * The bytes of keys and values that these records put into repartition topics. `foreach`, `peek`,
- * `print` and processors are not called, and records that fail are dropped. It uses the topology
- * up.
+ * Returns the key and value bytes that these records write to repartition topics. `foreach`,
+ * `peek`, `print` and processors are not called, and failing records are dropped. Modifies the
+ * topology, which cannot be used afterwards.
  */
 export async function repartitionBytes(
   { plan }: Topology,
@@ -29,7 +29,8 @@ export async function repartitionBytes(
   for (const node of plan.nodes.values()) {
     if (node.kind === "processor")
       plan.nodes.set(node.name, { ...node, create: node.withoutEffects ?? node.create });
-    // A target's serde may register schemas, and a source that reads the target has its own sample.
+    // Remove sinks: their serdes may register schemas, and a topic that is also read has its own
+    // sample.
     if (node.kind === "sink" && !node.isInternal) plan.nodes.delete(node.name);
   }
   const settings = streamsSettings({
@@ -44,7 +45,7 @@ export async function repartitionBytes(
       source.topics.map((topic) => [topic.name, new SourceReader({ source, topic })]),
     ),
   );
-  // Global tables are read first, as at a real start.
+  // Global tables are loaded first, as in a real instance.
   const timeOf = ({ topic, timestamp }: InputRecord): number =>
     loopback.task.queues.has(topic) ? timestamp : -1;
   for (const record of records.toSorted((a, b) => timeOf(a) - timeOf(b))) {

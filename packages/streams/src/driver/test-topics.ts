@@ -4,7 +4,7 @@ import type { AnySerde } from "../bytes/codec.ts";
 import type { ProcessorRecord } from "../processors/user-processor.ts";
 import { loopedRecord, type Loopback, type LoopedRecord } from "./loopback.ts";
 
-/** A record for an input topic. Without a timestamp it gets the topic's time. */
+/** A record for an input topic. `timestamp` defaults to the input topic's current time. */
 export interface TestRecord<K, V> {
   readonly key?: K | null;
   readonly value: V | null;
@@ -176,7 +176,7 @@ export class TestOutputTopic<K, V> {
   }
 }
 
-/** Checks a step of time. */
+/** Validates that a time step is not negative. */
 export function forward(ms: number): number {
   if (ms >= 0) return ms;
   throw new RangeError(`Time cannot advance by ${ms} ms, expected 0 or more.`);

@@ -14,7 +14,7 @@ function mapping(mapper: (value: string | null) => unknown): StreamsBuilder {
   return builder;
 }
 
-test("input topics give records their times, and output topics are read in every form", () => {
+test("input topics assign timestamps, and output topics support each read method", () => {
   using driver = new TopologyTestDriver(mapping(String));
   const records = driver.inputTopic(input, { startMs: 100, advanceMs: 10 });
   const results = driver.outputTopic(output);
@@ -39,7 +39,7 @@ test("input topics give records their times, and output topics are read in every
   assert.throws(() => driver.inputTopic(output).pipeInput(1), /does not read topic out/);
 });
 
-test("values that JSON would change are refused, and so are promises", () => {
+test("promises and values that do not survive a JSON round trip are rejected", () => {
   const refusals: [unknown, RegExp][] = [
     [{ tags: [new Set()] }, /value\.tags\[0\] is a Set/],
     [{ mean: Number.NaN }, /value\.mean is NaN/],
@@ -53,7 +53,7 @@ test("values that JSON would change are refused, and so are promises", () => {
   }
 });
 
-test("serdes that return promises are never called", () => {
+test("asynchronous serdes are never called", () => {
   const value: Serde<string> = {
     async: true,
     serialize: () => assert.fail(),
@@ -71,7 +71,7 @@ test("serdes that return promises are never called", () => {
   assert.equal(driver.outputTopic(to).readValue(), "a!");
 });
 
-test("an exception handler is asked once, with the place of the failure", () => {
+test("an exception handler is called once per failure, with the node and offset", () => {
   const asked: unknown[] = [];
   using driver = new TopologyTestDriver(
     mapping((value) => assert.fail(value!)),
@@ -92,7 +92,7 @@ test("an exception handler is asked once, with the place of the failure", () => 
   assert.equal(driver.metrics()["dropped-records-total"], 1);
 });
 
-test("stores are read by their tables, with times from a timestampExtractor", () => {
+test("stores are accessible through their tables, with timestamps from a timestampExtractor", () => {
   const builder = new StreamsBuilder();
   const grouped = builder
     .stream(input, { timestampExtractor: ({ value }) => Number(value) })
@@ -113,7 +113,7 @@ test("stores are read by their tables, with times from a timestampExtractor", ()
   assert.throws(() => driver.getSessionStore(windows), /it is a window store/);
 });
 
-test("a punctuator on the wall clock is called once for missed intervals, until it is cancelled", () => {
+test("a wall-clock punctuator is called once for missed intervals, until it is cancelled", () => {
   const builder = new StreamsBuilder();
   const rows = stores.keyValue("rows");
   builder
@@ -139,7 +139,7 @@ test("a punctuator on the wall clock is called once for missed intervals, until 
   ]);
 });
 
-test("a left join gives each of many unmatched records once, and none before its window closes", () => {
+test("a left join emits each unmatched record once, and only after its window closes", () => {
   const builder = new StreamsBuilder();
   builder
     .stream(input)
@@ -157,7 +157,7 @@ test("a left join gives each of many unmatched records once, and none before its
   assert.deepEqual(driver.outputTopic(output).readValuesToList(), times);
 });
 
-test("wrong options are named all at once", () => {
+test("all invalid options are reported in one error", () => {
   const options = {
     numStreamThreads: 4,
     numStandbyReplicas: 1,
@@ -175,7 +175,7 @@ test("wrong options are named all at once", () => {
   );
 });
 
-test("a processor may not change its key, write a global table, or forward before its start", () => {
+test("a processor cannot change the key, write to a global table or forward during init", () => {
   const misuses: [ProcessorSupplier<string | null, unknown, string | null, unknown>, RegExp][] = [
     [
       (context) => ({ process: () => context.forward({ key: "other", value: 1 }) }),
@@ -202,7 +202,7 @@ test("a processor may not change its key, write a global table, or forward befor
   }
 });
 
-test("a processor that closes writes nothing more", () => {
+test("writes from a processor's close are discarded", () => {
   const builder = new StreamsBuilder();
   const rows = stores.keyValue("rows");
   builder

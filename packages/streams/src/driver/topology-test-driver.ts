@@ -23,13 +23,13 @@ import { refusingJsonLoss } from "./json-check.ts";
 import { Loopback } from "./loopback.ts";
 import { forward, TestInputTopic, TestOutputTopic, type TestTimes } from "./test-topics.ts";
 
-/** The application's own options. `applicationId` is "test" unless it is set. */
+/** The application's options. `applicationId` defaults to "test". */
 export interface TestDriverOptions extends Partial<StreamsOptions> {
-  /** The driver's wall clock at the start, in milliseconds since 1970. Default: 0. */
+  /** The driver's initial wall-clock time, in ms since the epoch. Default: 0. */
   readonly initialWallClockMs?: number;
 }
 
-/** By their methods, since under `require` this entry has declarations of its own. */
+/** Typed structurally, because under `require` this entry point has separate declarations. */
 type BuilderOrTopology = { build(): { describe(): string } } | { describe(): string };
 type KeyValueHandle<K, V> =
   | KTable<K, V>

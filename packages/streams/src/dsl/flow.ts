@@ -6,26 +6,26 @@ import { invalid, notYet } from "../streams-error.ts";
 import { checkedName, type Graph, type GraphNode } from "../topology/graph.ts";
 import type { Stored } from "./options.ts";
 
-/** A `KStream` without its types. */
+/** The untyped internal representation of a `KStream`. */
 export interface StreamFlow {
   readonly kind: "stream";
   readonly graph: Graph;
   readonly node: GraphNode;
   /** Whether a key may have changed since the last topic. */
   readonly needsRepartition: boolean;
-  /** The repartition that its unnamed joins share. */
+  /** The repartition node shared by the stream's unnamed joins. */
   joinRepartition?: GraphNode;
 }
 
-/** A `KTable` or `GlobalKTable` without its types. Operators below may still ask it for more. */
+/** The untyped form of a `KTable` or `GlobalKTable`. Later operators can still materialize it. */
 export interface TableFlow {
   readonly kind: "table" | "globalTable";
   readonly graph: Graph;
   readonly node: GraphNode;
   readonly state: TableState;
-  /** Asks for old values in its changes. Unless it `must`, no store is added for that. */
+  /** Enables old values in the table's changes. Only "must" adds a store for that purpose. */
   sendOldValues(need: "must" | "may"): boolean;
-  /** Asks for its rows, which gives a source a store. */
+  /** Returns a lookup of the table's rows. Materializes a source table. */
   view(): { readonly stores: readonly StoreSpec[]; readonly lookup: Lookup };
 }
 
@@ -36,9 +36,7 @@ export interface TableState {
 
 export type AnyStored = Partial<Serdes> & Pick<Stored<unknown, unknown>, "name" | "store">;
 
-/**
- * The property under which a stream or table has its flow; the same in each copy of the package.
- */
+/** The property that holds the flow of a stream or table. Shared by all copies of the package. */
 export const FLOW = Symbol.for("naru.streams.flow");
 
 export function flowOf(given: unknown): StreamFlow | TableFlow {
@@ -51,7 +49,7 @@ export function flowOf(given: unknown): StreamFlow | TableFlow {
   );
 }
 
-/** Adds an operator of one node. */
+/** Adds an operator that consists of one processor node. */
 export function addProcessor(
   graph: Graph,
   node: Omit<GraphNode, "write">,
@@ -69,7 +67,7 @@ export function addProcessor(
   });
 }
 
-/** The serdes that options name, else those that flow down. */
+/** Returns the serdes from the options, falling back to the inherited ones. */
 export function serdesOf(
   given: { [Part in keyof Serdes]?: Serdes[Part] | undefined },
   flowing: Serdes,
@@ -84,7 +82,7 @@ export function storeNameOf({ store }: AnyStored): string | undefined {
   return typeof store === "string" ? store : store?.name;
 }
 
-/** Whether Java would need a `Materialized` for these options, which moves its counter. */
+/** Whether Java would need a `Materialized` for these options, which advances its name counter. */
 export function isMaterialized({ store, key, value }: AnyStored): boolean {
   return (store ?? key ?? value) !== undefined;
 }

@@ -1,5 +1,4 @@
-// The objects behind the interfaces of `kstream.ts`. Each method hands its arguments to an
-// operator.
+// Implements the interfaces of `kstream.ts`. Each method delegates to an operator.
 import { printRecord } from "../node/machine.ts";
 import type { UserFunction } from "../processors/node-context.ts";
 import { synchronous, type AnySupplier } from "../processors/user-processor.ts";

@@ -25,7 +25,9 @@ export interface AggregateCall extends Aggregation {
   readonly operator: "count" | "reduce" | "aggregate";
 }
 
-/** Adds one aggregate of a grouping. Those of a named grouping share one repartition topic. */
+/**
+ * Adds an aggregation to a grouping. Aggregations of a named grouping share a repartition topic.
+ */
 export type Grouping = (call: AggregateCall, options: AnyStored, windowing: Windowing) => TableFlow;
 
 export function groupStream(
@@ -38,7 +40,7 @@ export function groupStream(
   let shared: GraphNode | undefined;
   return (call, options, windowing) => {
     const prefix = call.operator === "reduce" ? "KSTREAM-REDUCE" : "KSTREAM-AGGREGATE";
-    // Java's `count` takes two numbers for a store without a name.
+    // Java's `count` advances the name counter twice for an unnamed store.
     if (call.operator === "count" && isMaterialized(options) && !windowing.isSliding)
       graph.storeName(prefix, storeNameOf(options));
     const storeName = graph.storeName(prefix, storeNameOf(options));
@@ -110,7 +112,7 @@ export function groupTable(
   };
 }
 
-/** Java places a shared repartition at its last use, which decides the sub-topologies' numbers. */
+/** Java places a shared repartition at its last use, which determines sub-topology numbering. */
 function addAgain(graph: Graph, node: GraphNode): GraphNode {
   graph.nodes.delete(node);
   return graph.add(node);
@@ -147,7 +149,7 @@ function resultSerdes(
   });
 }
 
-/** A row that stays in its group is one change (KIP-904); one that moves is two. */
+/** Emits one change for a row that stays in its group (KIP-904), and two for a row that moves. */
 function regroup(selector: UserFunction): NodeFactory {
   const select = (
     rowKey: unknown,

@@ -39,7 +39,7 @@ export function joinStreams(
   const { graph } = from;
   const { kind } = join;
   const { reachMs, graceMs, shape } = joinWindowsOf(options);
-  // Equal keys must have equal bytes, to meet in one partition.
+  // Both sides use one key serde, so that equal keys are sent to the same partition.
   const key = options.key ?? from.node.serdes.key;
   const given = { left: from, right: other };
   const serdes = bothSides((side) =>
@@ -124,7 +124,7 @@ export function joinGlobalTable(
   join: Join & { readonly keySelector: UserFunction },
   options: JoinOptions = {},
 ): StreamFlow {
-  // Java has this name for inner joins, too.
+  // Java uses this name for inner joins too.
   const node = resultNode(
     from.graph.name("KSTREAM-LEFTJOIN", options.name),
     join.kind,
@@ -232,7 +232,7 @@ function joinWindowsOf({ withinMs, beforeMs, afterMs, graceMs: grace }: JoinOpti
   shape: StoreShape;
 } {
   const graceMs = whole("graceMs", grace, 0);
-  // One bound may be negative, for a window that lies wholly before or behind the record.
+  // One bound may be negative, for a window entirely before or after the record.
   const right = whole(
     "beforeMs",
     beforeMs ?? whole("withinMs", withinMs, 0),

@@ -13,9 +13,9 @@ export type SerdeOptions = Named & Partial<Serdes>;
 type Pair = readonly [key: unknown, value: unknown];
 
 interface Stateless {
-  /** The middle of Java's name for its node. */
+  /** The operator's part of Java's node name, such as FILTER in KSTREAM-FILTER-0000000001. */
   readonly prefix: string;
-  /** The parts of a record that it makes anew, with their default serdes. */
+  /** The record fields that the operator replaces, with their default serdes. */
   readonly makes?: Partial<Serdes>;
   readonly hasEffects?: true;
   readonly run: (given: UserFunction, record: StreamRecord, forward: Process) => void;
@@ -218,9 +218,7 @@ export function repartition(
   );
 }
 
-/**
- * A repartition that is not yet in the graph. It takes three numbers even if it never gets there.
- */
+/** Creates a repartition node without adding it. It always advances the name counter by three. */
 export function newRepartition(
   { graph, node }: StreamFlow,
   name: string,
@@ -239,7 +237,7 @@ export function newRepartition(
   });
 }
 
-/** The stream of a node that follows another stream. */
+/** Returns the stream that a downstream node produces. */
 export function streamAt(
   { graph, needsRepartition: before }: StreamFlow,
   node: GraphNode,
@@ -269,7 +267,7 @@ function nodeBelow(
   }: { operator: string; prefix: string; makes?: Partial<Serdes> | undefined },
   options: SerdeOptions,
 ): Omit<GraphNode, "write"> {
-  // A processor with a name takes no number in Java; every other operator does.
+  // In Java, a named processor does not advance the name counter. Every other operator does.
   const own = prefix.startsWith("PROCESS") ? options.name : undefined;
   return {
     name: own === undefined ? graph.name(`KSTREAM-${prefix}`, options.name) : checkedName(own),

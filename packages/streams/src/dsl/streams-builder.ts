@@ -120,7 +120,8 @@ export class StreamsBuilder {
 }
 
 /**
- * Builds a builder. Java ignores an optimization that `build` did not get; here that is refused.
+ * Returns the topology, building it if necessary. Throws if a built topology has a different
+ * optimization, which Java silently ignores.
  */
 export function topologyOf(given: StreamsBuilder | Topology, options: BuildOptions): Topology {
   if ("build" in given) return given.build(options);

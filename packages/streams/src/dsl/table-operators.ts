@@ -28,7 +28,7 @@ import {
 import type { Named, Suppressed } from "./options.ts";
 import { newRepartition } from "./stream-operators.ts";
 
-/** A table that has a store, or gets it as soon as an operator below needs rows or old values. */
+/** Returns a table that is materialized, or will be once an operator needs rows or old values. */
 export function storedTable(
   graph: Graph,
   node: GraphNode,
@@ -51,7 +51,7 @@ export function storedTable(
   };
 }
 
-/** The store of a table in one task. Its changes go to the nodes below. */
+/** Returns a table's store in one task, and forwards its changes downstream. */
 export function tableStore(
   { task, forward }: NodeContext,
   { store: spec, sendsOldValues }: TableState,
@@ -61,7 +61,7 @@ export function tableStore(
   return store;
 }
 
-/** Hands a table's changes on: through its store, if it has one. */
+/** Returns a function that forwards a table's changes, through its store if it has one. */
 export function tableOutput(context: NodeContext, state: TableState): Process {
   if (state.store === undefined) return context.forward;
   const store = tableStore(context, state);
@@ -72,7 +72,7 @@ export function storesOf({ store }: TableState): StoreSpec[] {
   return store === undefined ? [] : [store];
 }
 
-/** Writes the node that turns records into the changes of a table. */
+/** Adds the node that converts records to table changes. */
 export function writeTableSource({ plan, parents }: Place, name: string, state: TableState): void {
   // Operators that are added to the builder later must not change this topology.
   const built = { ...state };
@@ -115,7 +115,9 @@ export function toTable(from: StreamFlow, options: AnyStored = {}): TableFlow {
   return storedTable(graph, node, state, store);
 }
 
-/** `filter`, `filterNot` and `mapValues`: each row follows from one row of the table above. */
+/**
+ * Implements `filter`, `filterNot` and `mapValues`, which derive each row from one upstream row.
+ */
 export function derivedTable(
   from: TableFlow,
   operator: "filter" | "filterNot" | "mapValues",
@@ -126,7 +128,7 @@ export function derivedTable(
   const isFilter = operator !== "mapValues";
   const prefix = isFilter ? "KTABLE-FILTER" : "KTABLE-MAPVALUES";
   const storeName = storeNameOf(options);
-  // Java takes a number for a store without a name, and then makes none.
+  // Java advances the name counter for an unnamed store, although it does not create one.
   if (isMaterialized(options)) graph.storeName(prefix, storeName);
   const serdes = serdesOf(
     options,

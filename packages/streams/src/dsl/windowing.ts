@@ -11,11 +11,11 @@ import type { StoreShape } from "../state/store-spec.ts";
 import { whole } from "./flow.ts";
 import type { Windows } from "./options.ts";
 
-/** All that depends on the kind of an aggregate's windows. */
+/** The parts of an aggregation that depend on the window type. */
 export interface Windowing {
   readonly aggregate: Aggregate;
   readonly shape: StoreShape;
-  /** How long behind its end a window still changes. */
+  /** How long after its end a window can still be updated. */
   readonly closeAfterMs?: number;
   readonly isSliding?: true;
   keySerde(inner: AnySerde): AnySerde;

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { assignTasks } from "./assign-tasks.ts";
 
-test("tasks are balanced, and the second rebalance takes none away again", () => {
-  // For each task of each sub-topology: the member that runs it, and one that has its files.
+test("tasks are balanced, and the second rebalance revokes none", () => {
+  // For each task of each sub-topology: the member that owns it, and one that has its state.
   const subTopologies = fc.array(fc.array(fc.tuple(fc.nat(5), fc.nat(5))), { maxLength: 4 });
   fc.assert(
     fc.property(subTopologies, fc.integer({ min: 1, max: 5 }), (given, length) => {
@@ -36,7 +36,7 @@ test("tasks are balanced, and the second rebalance takes none away again", () =>
   );
 });
 
-test("a task that nobody runs goes where its files are", () => {
+test("an unowned task is assigned to the member that has its state on disk", () => {
   const members = ["0_1", "0_0"].map((id) => ({ owned: new Set<string>(), stored: new Set([id]) }));
   assert.equal(assignTasks(["0_0", "0_1"], members).get("0_0"), members[1]);
 });

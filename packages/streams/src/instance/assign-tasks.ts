@@ -1,16 +1,17 @@
 import { groupBy } from "@naru/runtime";
 
-/** An instance, as the group's leader sees it. */
+/** An instance, as the group leader sees it during assignment. */
 export interface Candidate {
   /** The ids of the tasks that it runs. */
   readonly owned: ReadonlySet<string>;
-  /** The ids of the tasks whose files it has. */
+  /** The ids of the tasks whose state it has on disk. */
   readonly stored: ReadonlySet<string>;
 }
 
 /**
- * Gives each task an instance. Their numbers of tasks differ by at most one, in all and for each
- * sub-topology. Within that a task stays where it runs, or else goes where its files are.
+ * Assigns each task to an instance. Task counts differ by at most one, both in total and per
+ * sub-topology. Within that constraint, a task prefers its current owner, then an instance that has
+ * its state.
  */
 export function assignTasks<Member extends Candidate>(
   taskIds: readonly string[],

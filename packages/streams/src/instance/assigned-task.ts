@@ -13,18 +13,18 @@ import { StoreRestore } from "./store-restore.ts";
 
 export interface AssignedTaskOptions extends InstanceParts {
   readonly consumer: Consumer;
-  /** Runs the reading of a changelog when it is its turn. */
+  /** Runs a changelog read when one of the limited restore slots is free. */
   readonly inTurn: (read: () => Promise<void>) => Promise<void>;
   readonly onRestored: () => void;
 }
 
 /**
- * A task of this instance.
+ * A task assigned to this instance.
  *
  *   suspended ── advance ──> restoring, in the background ──> restored ── advance ──> running
  *       ^─────────────────────────────── suspend ───────────────────────────────────────┘
  *
- * An abort is a suspension: only the storages stay, and they hold nothing uncommitted.
+ * An abort suspends the task. Only its storages are kept, and they contain no uncommitted data.
  */
 export class AssignedTask {
   readonly layout: TaskLayout;
@@ -32,8 +32,8 @@ export class AssignedTask {
   readonly #options: AssignedTaskOptions;
   readonly #storages = new Map<string, Storage>();
   /**
-   * The offsets that `autoOffsetReset` gave, by topic: an abort before the first commit goes back
-   * there.
+   * The offsets chosen by `autoOffsetReset`, by topic. An abort before the first commit rewinds to
+   * them.
    */
   readonly #resetOffsets = new Map<string, number>();
   #restore: { readonly controller: AbortController; readonly done: Promise<void> } | undefined;
@@ -45,7 +45,7 @@ export class AssignedTask {
     this.#options = options;
   }
 
-  /** Takes the next step towards running. Throws the failure of its restore. */
+  /** Starts the restore, or starts running once it is complete. Throws if the restore failed. */
   advance(): void {
     if (this.#restore === undefined) {
       const controller = new AbortController();
@@ -54,11 +54,11 @@ export class AssignedTask {
     if (this.running !== undefined || this.#outcome === undefined) return;
     if (!("offsets" in this.#outcome)) throw this.#outcome;
     this.running = new RunningTask(this.#options, this.#options.consumer, this.#outcome);
-    // Without an offset, the start after a crash would pass over all records until then.
+    // Commit the start offset, or a restart after a crash would reset to a later log end.
     if (this.#beganAtLatest) this.running.task.requestCommit();
   }
 
-  /** Forgets all that was not committed to its storages, and closes their files. */
+  /** Discards all state that is not committed to the storages, and closes their files. */
   async suspend(): Promise<void> {
     this.#options.consumer.pause(...this.layout.partitions);
     this.running?.task.close();
@@ -74,7 +74,8 @@ export class AssignedTask {
     const { kafka, host, consumer, onRestored } = this.#options;
     const { id, subTopology, partitions } = this.layout;
     const attempt = async (): Promise<RestoredTask> => {
-      // First: it waits for the last owner's transaction, so the changelogs then have all of it.
+      // Fetch offsets first. This waits for the previous owner's transaction, so the changelogs are
+      // complete.
       const committed = await unlessAborted(consumer.committed(partitions), signal);
       const offsets = await Promise.all(
         partitions.map(
@@ -123,7 +124,8 @@ export class AssignedTask {
     let reading: Promise<void> | undefined;
     const read = async (): Promise<void> => {
       signal.throwIfAborted();
-      // Also at least once: the application may have run exactly once before.
+      // Use read_committed even with at-least-once, since an earlier run may have been
+      // exactly-once.
       await using consumer = consumerOf(
         this.#options,
         store.options.send === undefined ? {} : { isolationLevel: "read_committed" },
@@ -131,7 +133,7 @@ export class AssignedTask {
       await restore.run(consumer);
     };
     restorations.add(restore);
-    // A suspension waits for a reading that has begun, but not for its turn.
+    // A suspension waits for a read that has started, but not for one that is still queued.
     try {
       await unlessAborted(
         inTurn(() => (reading = read())),

@@ -5,20 +5,20 @@ import type { RecordCollector } from "./record-collector.ts";
 import type { RunningTask } from "./running-task.ts";
 
 /**
- * Behind a repartition, more is on its way while other tasks have a backlog: flushes are this far
- * apart.
+ * Minimum interval between cache flushes of a task that reads a repartition topic, while other
+ * tasks have a backlog and so will send it more records.
  */
 const BUSY_FLUSH_INTERVAL_MS = 1_000;
-/** Checkpoints that memory does not demand take about this share of the time at most. */
+/** Maximum fraction of time spent on checkpoints, unless memory pressure forces them. */
 const CHECKPOINT_SHARE_MAX = 0.1;
 
 /**
- * Decides when writes leave the record cache, and commits. The order of a commit is the guarantee:
+ * Decides when to flush the record cache and when to commit. Correctness depends on this order:
  *
- *   1. caches are flushed, into changelogs and results
- *   2. all records are acknowledged
- *   3. offsets are committed; exactly once, with the transaction
- *   4. stores commit their rows together with their changelogs' offsets
+ *   1. flush the caches to changelogs and output topics
+ *   2. wait until all records are acknowledged
+ *   3. commit the offsets, within the transaction for exactly-once
+ *   4. commit each store's rows together with its changelog offset
  */
 export class Committer {
   readonly #parts: InstanceParts;
@@ -35,9 +35,7 @@ export class Committer {
     this.#checkpointDueMs = this.#nowMs + CHECKPOINT_INTERVAL_MS;
   }
 
-  /**
-   * The time until the next commit; 0 or less when it is due, Infinity when nothing waits for one.
-   */
+  /** Returns the time until the next commit: 0 or less if it is due, Infinity if none is needed. */
   dueInMs(tasks: readonly RunningTask[]): number {
     const pendingBytes = pendingBytesOf(tasks);
     if (pendingBytes > PENDING_BYTES_MAX || tasks.some(({ task }) => task.isCommitRequested))
@@ -52,7 +50,8 @@ export class Committer {
   }
 
   /**
-   * Commits all running tasks: they share one transaction. With `isLast`, some are about to close.
+   * Commits all running tasks, which share one transaction. `isLast` means that some are about to
+   * close, and forces a checkpoint.
    */
   async commit({ isLast }: { readonly isLast: boolean }): Promise<void> {
     const tasks = this.#local.running;
@@ -77,7 +76,9 @@ export class Committer {
     if (isDue) this.#checkpointDueMs = this.#nowMs + restMs;
   }
 
-  /** Flushes the tasks that have nothing left to read, and keeps the cache within its size. */
+  /**
+   * Flushes the tasks that have no backlog, and evicts entries until the cache is within its limit.
+   */
   async relieveCaches(tasks: readonly RunningTask[]): Promise<void> {
     const idle = tasks.filter(({ hasBacklog }) => !hasBacklog);
     for (const task of idle.filter(({ hasDirtyCache }) => hasDirtyCache)) {
@@ -91,7 +92,7 @@ export class Committer {
       this.#parts.host.settings.statestoreCacheMaxBytes
     ) {
       const largest = stores.reduce((a, b) => (cachedBytesOf(a) >= cachedBytesOf(b) ? a : b));
-      // Clean entries go first, a quarter at a time.
+      // Evict clean entries first, a quarter of the store's cache at a time.
       const steps =
         largest.logged.cleanBytes > 0
           ? largest.logged.shrink(cachedBytesOf(largest) * 0.75 - largest.dirtyBytes)

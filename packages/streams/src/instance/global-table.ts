@@ -19,12 +19,14 @@ export class GlobalTable {
     this.#spec = spec;
   }
 
-  /** Resolves when it holds all that its topic had at the start. */
+  /** Resolves when the store has caught up with the end offsets that its topic had at startup. */
   get restored(): Promise<void> {
     return this.#restored.promise;
   }
 
-  /** Rejects when the signal aborts, or with a failure. The store can be read until `close`. */
+  /**
+   * Updates the store until the signal aborts or an error occurs. It stays readable until `close`.
+   */
   async run(signal: AbortSignal): Promise<never> {
     const parts = this.#parts;
     const { kafka, host, folder, layout } = parts;

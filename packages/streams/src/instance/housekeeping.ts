@@ -7,7 +7,8 @@ const WATCH_INTERVAL_MS = 15_000;
 const INTERVAL_MS_MIN = 100;
 
 /**
- * The chores beside the loop. Each promise rejects when the signal aborts, or with a StreamsError.
+ * Starts the periodic background jobs. Each promise rejects when the signal aborts, or with a
+ * StreamsError.
  */
 export function housekeeping(
   parts: InstanceParts,
@@ -27,7 +28,8 @@ export function housekeeping(
         lastError = undefined;
       } catch (error) {
         signal.throwIfAborted();
-        // Only the second time counts: a broker that has just started may not know a topic yet.
+        // Fail only on the second error in a row, because a restarted broker may not know a topic
+        // yet.
         if (isStreamsError(lastError) && isStreamsError(error)) throw error;
         if (lastError === undefined)
           logger.warn(`streams: ${subject} failed and will be retried. ${messageOf(error)}`);

@@ -4,7 +4,7 @@ import type { TopicLayout } from "../topics/topic-layout.ts";
 import type { TimeSlicer } from "./time-slicer.ts";
 import type { StateDirectory } from "./state-directory.ts";
 
-/** The parts that all work of a running instance shares. */
+/** The components shared by all tasks of a running instance. */
 export interface InstanceParts {
   readonly kafka: Kafka;
   readonly host: TaskHost;
@@ -17,18 +17,18 @@ export interface InstanceParts {
 
 /** The progress of one store's restoration. */
 export interface Restoration {
-  /** Offsets that are left to read. */
+  /** The number of offsets left to read. */
   readonly remainingCount: number;
 }
 
-/** Rows wait in memory for a checkpoint up to this size: it bounds memory, and the next restore. */
+/**
+ * Maximum bytes of rows awaiting a checkpoint. Bounds memory and the length of the next restore.
+ */
 export const PENDING_BYTES_MAX = 8 * 1024 * 1024;
-/** Commits may be frequent; a row that changes often is written to its file once in this time. */
+/** Checkpoints are rarer than commits, so a frequently updated row is written once per interval. */
 export const CHECKPOINT_INTERVAL_MS = 2_000;
 
-/**
- * A consumer with the application's `consumer` options. It has no group unless `options` name one.
- */
+/** Creates a consumer with the application's `consumer` options, by default without a group. */
 export function consumerOf(
   { kafka, host: { settings } }: InstanceParts,
   options: ConsumerOptions = {},

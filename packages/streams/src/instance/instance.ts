@@ -28,26 +28,26 @@ export interface CloseOptions {
 }
 
 const CLOSE_TIMEOUT_MS = 30_000;
-/** Brokers may need so long to learn of new internal topics. */
+/** Time allowed for the metadata of new internal topics to reach all brokers. */
 const PREPARE_TIMEOUT_MS = 30_000;
-/** A source topic that was just created may be unknown to the broker that is asked. */
+/** Retry delays for a missing source topic, whose metadata may still be propagating. */
 const NEW_TOPIC_BACKOFFS_MS = [200, 1_500];
 
-/** The life of one instance: it puts the parts together, runs them, and takes them apart. */
+/** The lifecycle of one instance: creates its components, runs them and shuts them down. */
 export class Instance implements QueriedInstance {
   readonly host: TaskHost;
   readonly layout: TopicLayout;
   readonly timeSlicer: TimeSlicer;
   readonly restorations = new Set<Restoration>();
   phase: "created" | "running" | "stopping" | "ended" = "created";
-  /** undefined until the global tables are restored, and for a topology of those alone. */
+  /** undefined until the global tables are restored, or if the topology has only global tables. */
   local: LocalTasks | undefined;
-  /** The first error that has stopped it. */
+  /** The first error that stopped the instance. */
   failure: Error | undefined;
   readonly #kafka: Kafka;
   readonly #collector: RecordCollector;
   readonly #stopping = new AbortController();
-  /** Aborts when stopping has taken too long. */
+  /** Aborts when the close timeout expires. */
   readonly #late = new AbortController();
   #deadline: { readonly atMs: number; readonly timer: Timer } | undefined;
   #leavesGroup = true;
@@ -76,12 +76,14 @@ export class Instance implements QueriedInstance {
     this.timeSlicer = new TimeSlicer(clock);
   }
 
-  /** Whether it has its tasks, and their state is restored. */
+  /** Whether the instance's tasks are assigned and their state is restored. */
   get isReady(): boolean {
     return this.local?.areAllRunning ?? this.#hasOnlyGlobals;
   }
 
-  /** Resolves when all is closed again; `failure` says why, unless `stop` was called. */
+  /**
+   * Runs the instance and resolves when it has shut down. `failure` is set if an error stopped it.
+   */
   async run(): Promise<void> {
     const { host, layout, timeSlicer, restorations } = this;
     const stopObserving = observeInstance(this);
@@ -137,7 +139,8 @@ export class Instance implements QueriedInstance {
         const result = attempt(this.local);
         if (result !== undefined) return result;
       } catch (error) {
-        // A query may be the first to meet a damaged file. It waits for the restore.
+        // A query may be the first to find a corrupt file. It then waits for the store to be
+        // restored.
         if (codeOf(error) !== "STORE_DAMAGED" || this.local === undefined) throw error;
         this.local.interrupt(toError(error));
       }

@@ -76,7 +76,7 @@ export class KafkaStreams implements AsyncDisposable {
       );
     this.#life = instance.run().then(() => {
       if (instance.failure === undefined) return this.#ended.resolve();
-      // `start` throws it.
+      // `start` rejects with the same error, so `ended` must not be an unhandled rejection.
       if (!this.#hasStarted) this.ended.catch(() => {});
       this.#ended.reject(instance.failure);
     });

@@ -7,21 +7,22 @@ import { tasksLost } from "./record-collector.ts";
 import type { RunningTask } from "./running-task.ts";
 import { nameOf, TaskAssignor } from "./task-assignor.ts";
 
-/** Changelogs that are read at once. Each has connections and rows in memory. */
+/** Maximum concurrent changelog restores. Each uses its own connections and buffers rows. */
 const RESTORE_COUNT_MAX = 4;
 
 /**
- * This instance's place in the group, and its tasks. The group's callbacks only take notes and wake
- * the loop, which acts on them between two records: `rearrange`.
+ * This instance's group membership and its tasks. Rebalance callbacks only record the change and
+ * wake the stream loop, which applies it between records by calling `rearrange`.
  */
 export class LocalTasks {
   readonly consumer: Consumer;
   readonly assignor: TaskAssignor;
-  /** Its `group.instance.id` and `transactional.id`. */
+  /** The instance's `group.instance.id` and `transactional.id`. */
   readonly instanceId: string;
   readonly tasks = new Map<string, AssignedTask>();
   /**
-   * Says why all tasks must go back to their last commit, when the loop did not meet that itself.
+   * An error from outside the stream loop that requires all tasks to roll back to their last
+   * commit.
    */
   interruption: Error | undefined;
   readonly #parts: InstanceParts;
@@ -29,7 +30,7 @@ export class LocalTasks {
   readonly #owned = new Set<string>();
   readonly #byPartition = new Map<string, AssignedTask>();
   readonly #restores = new Set<Promise<unknown>>();
-  /** The group waits for this before it hands partitions on. */
+  /** Resolved when revoked tasks are closed. The rebalance waits for it. */
   #givenBack: Deferred<void> | undefined;
   #isAssigned = false;
   #newsCount = 0;
@@ -70,7 +71,7 @@ export class LocalTasks {
     return [...this.tasks.values()].flatMap(({ running }) => running ?? []);
   }
 
-  /** Whether it has all tasks that the group means it to have. */
+  /** Whether the assignment is complete and has been applied. */
   get isSettled(): boolean {
     return this.#isAssigned && !this.#hasNews;
   }
@@ -88,15 +89,15 @@ export class LocalTasks {
     this.#wake();
   }
 
-  /** Source topics have more partitions than before. */
+  /** Triggers a rebalance after source topics have gained partitions. */
   layoutChanged(): void {
     this.consumer.enforceRebalance("the topics of the application have new partitions");
     this.#noteNews();
   }
 
   /**
-   * Closes the tasks that have moved, after `commit`; adds new ones; starts those that are
-   * restored.
+   * Applies the assignment: commits and closes revoked tasks, adds new ones and starts restored
+   * ones.
    */
   async rearrange(commit: () => Promise<void>): Promise<void> {
     if (this.#hasNews) {
@@ -123,7 +124,7 @@ export class LocalTasks {
     await Promise.all(Array.from(this.tasks.values(), (task) => task.suspend()));
   }
 
-  /** Its tasks must be suspended. */
+  /** Closes the consumer. All tasks must be suspended first. */
   async close(options: { timeoutMs: number; leaveGroup?: true }): Promise<void> {
     this.#isClosed = true;
     this.tasks.clear();
@@ -151,8 +152,9 @@ export class LocalTasks {
     for (const each of partitions) this.#owned.add(nameOf(each));
     const { layout, isComplete = false, servers } = this.assignor.roster;
     const { applicationServer } = this.#parts.host.settings;
-    // A static member gets its last assignment back without a rebalance. That may be of another
-    // topology, or wait for a second rebalance which the killed process was to begin.
+    // A restarted static member gets its previous assignment without a rebalance. That assignment
+    // may be for another topology, or may need a follow-up rebalance that the killed process never
+    // triggered.
     const isCurrent =
       isComplete &&
       layout === this.assignor.layout &&

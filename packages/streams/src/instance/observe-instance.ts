@@ -25,7 +25,7 @@ const counters = [
   ["naru.streams.restored.records", "restore-total", "Records read to restore state stores."],
 ] as const satisfies readonly (readonly [string, keyof StreamsMetrics, string])[];
 
-/** Keeps the counters of several instances in one process apart. */
+/** Distinguishes the metrics of several instances in one process. */
 let instanceCount = 0;
 
 /**

@@ -18,8 +18,8 @@ const forms = [
 ] as const;
 
 /**
- * Writes a dead letter that the instance's producer could not: compressed, then with fewer headers.
- * It has a producer of its own, outside the transaction, so it is written at least once.
+ * Writes a dead letter that was too large for the instance's producer, first compressed and then
+ * with fewer headers. Uses a separate, non-transactional producer, so delivery is at-least-once.
  */
 export async function sendOversizedDeadLetter(kafka: Kafka, letter: OutputRecord): Promise<void> {
   const { topic, key, value } = letter;
@@ -29,7 +29,7 @@ export async function sendOversizedDeadLetter(kafka: Kafka, letter: OutputRecord
     try {
       const limits = { maxRequestSize: RECORD_BYTES_MAX, bufferMemory: RECORD_BYTES_MAX };
       await using producer = kafka.producer({ ...limits, acks: "all", compressionType });
-      // Without its timestamp, which a topic may reject as too old.
+      // The timestamp is omitted, because the topic may reject it as too old.
       await producer.send({ topic, key, value, headers } as ProducerRecord);
       return;
     } catch (error) {

@@ -4,7 +4,7 @@ import { changelogTopic } from "../state/store-spec.ts";
 import { storeTopic, type TaskHost } from "../task/task-host.ts";
 import { topicName } from "../topology/plan.ts";
 
-/** Prepares the serdes of all stores and repartition topics, which tasks cannot await. */
+/** Prepares the serdes of all stores and repartition topics, because tasks cannot await. */
 export async function prepareSerdes(host: TaskHost): Promise<void> {
   const { applicationId } = host.settings;
   for (const { stores, sources } of host.plan.subTopologies()) {

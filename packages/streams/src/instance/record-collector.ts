@@ -18,11 +18,11 @@ import { codeOf, serdeFailure, StreamsError } from "../streams-error.ts";
 import { sendOversizedDeadLetter } from "./oversized-dead-letters.ts";
 import { mayPass } from "./retries.ts";
 
-/** Processing waits while so much is sent and not acknowledged. */
+/** Processing blocks while more than this many bytes are unacknowledged. */
 const IN_FLIGHT_BYTES_MAX = 4 * 1024 * 1024;
-/** The same while the changelog records of so many slices wait for their results. */
+/** Processing also blocks while more than this many batches of changelog records are held back. */
 const HELD_COUNT_MAX = 64;
-/** The memory of a record beside its value. */
+/** The approximate memory of a record, excluding its value. */
 const RECORD_BYTES = 200;
 const PARTITION_COUNT_AGE_MS_MAX = 300_000;
 
@@ -35,14 +35,18 @@ export class RecordCollector {
   #isOpen = false;
   #outbox: OutputRecord[] = [];
   /**
-   * At least once, changelog records wait for the results before them. Else a crash could keep the
-   * note that a window or a duplicate is dealt with, and lose its result.
+   * With at-least-once, changelog records are held until earlier output records are acknowledged.
+   * Otherwise a crash could persist the state that marks a window or duplicate as handled, but lose
+   * its output.
    */
   #held: { readonly records: readonly OutputRecord[]; isFree: boolean }[] = [];
   readonly #inFlight = new Set<Promise<void>>();
   #inFlightBytes = 0;
   #failures: [record: OutputRecord, error: Error][] = [];
-  /** A refused record aborts its transaction. When it comes again, its handler is asked at once. */
+  /**
+   * Records that were rejected and aborted their transaction. On replay, they go to the exception
+   * handler without being sent.
+   */
   readonly #refused = new Map<string, { readonly error: Error; metIn?: Transaction | undefined }>();
   readonly #partitionCounts = new Map<string, { count: number; atMs: number }>();
 
@@ -53,7 +57,9 @@ export class RecordCollector {
 
   readonly send = (record: OutputRecord): void => void this.#outbox.push(record);
 
-  /** Makes a new producer. Exactly once, that ends the transaction which the last one left open. */
+  /**
+   * Creates a new producer. With exactly-once, this ends any transaction left by the previous one.
+   */
   async open({ instanceId, consumer }: { instanceId: string; consumer: Consumer }): Promise<void> {
     const { isExactlyOnce, transactionTimeoutMs, producer } = this.#settings;
     this.#isOpen = true;
@@ -70,7 +76,7 @@ export class RecordCollector {
     await this.#writer();
   }
 
-  /** Hands the outbox to the producer. Throws when an earlier record has failed. */
+  /** Sends the outbox to the producer. Throws if an earlier record has failed. */
   async drain(): Promise<void> {
     if (this.#failures.length > 0) await this.#settle();
     while (this.#outbox.length > 0) await this.#sendOutbox();
@@ -89,22 +95,22 @@ export class RecordCollector {
     } while (this.#outbox.length > 0 || this.#held.length > 0);
   }
 
-  /** After a failure: sends results and dead letters, but no trace of the record in a store. */
+  /** After a failure, sends output records and dead letters but drops pending changelog records. */
   flushResults(): Promise<void> {
     this.#held = [];
     this.#outbox = this.#outbox.filter(({ changelog }) => changelog === undefined);
     return this.flush();
   }
 
-  /** Commits the offsets; exactly once, with all records since the last commit. */
+  /** Commits the offsets. With exactly-once, they commit with all records since the last commit. */
   async commit(offsets: readonly OffsetToCommit[], consumer: Consumer): Promise<void> {
     await this.flush();
     const writer = await this.#writer();
-    // A close that has timed out has dropped records which these offsets stand for.
+    // A close that timed out has dropped records that these offsets cover.
     if (!this.#isOpen) throw new ClosedError("The instance was closed before its commit.");
-    // A member that has lost its tasks gets no new generation before the loop has closed them.
+    // A member that lost its tasks gets no new generation until the loop has closed them.
     const currentGroup = (): GroupMetadata => {
-      // The coordinator would take offsets without a generation as those of a tool.
+      // The coordinator would accept offsets without a generation as an administrative commit.
       if (consumer.groupMetadata().generationId < 0) throw tasksLost();
       return consumer.groupMetadata();
     };
@@ -156,7 +162,7 @@ export class RecordCollector {
     );
   }
 
-  /** Awaits serdes and asks the partitioner. Returns false when the record is dropped. */
+  /** Awaits serdes and calls the partitioner. Returns false if the record is dropped. */
   async #complete(output: OutputRecord): Promise<boolean> {
     const { topic, partition, sink, record } = output;
     if (sink === undefined) return this.#completeDeadLetter(output);
@@ -175,7 +181,7 @@ export class RecordCollector {
     }
   }
 
-  /** Returns false when an earlier transaction could not take it, and it was written by itself. */
+  /** If an earlier transaction rejected the dead letter, sends it separately and returns false. */
   async #completeDeadLetter(output: OutputRecord): Promise<boolean> {
     const refusal = this.#refused.get(identityOf(output));
     if (refusal === undefined) return true;
@@ -214,7 +220,7 @@ export class RecordCollector {
     this.#inFlightBytes += bytes;
   }
 
-  /** Waits for all records in flight, and deals with those that have failed. */
+  /** Waits for all in-flight records, and handles those that failed. */
   async #settle(): Promise<void> {
     await Promise.all([this.#producer!.flush(), ...this.#inFlight]);
     const failures = this.#failures.splice(0);
@@ -247,9 +253,10 @@ export function tasksLost(): ProtocolError {
 }
 
 /**
- * At least once, brokers take the writes of an instance whose tasks have moved. Its old rows would
- * follow the new owner's in a changelog, and the next restore would lose what lies between. So the
- * producer ends for good when the session may be over. Java's Streams has no such fence.
+ * With at-least-once, brokers still accept writes from an instance whose tasks were reassigned. Its
+ * stale rows would follow the new owner's in the changelog and overwrite them at the next restore.
+ * The producer therefore fails permanently once the session may have expired. Java's Streams has no
+ * such fence.
  */
 function sessionFence(consumer: Consumer): () => Error | undefined {
   let error: Error | undefined;
@@ -263,7 +270,7 @@ function sessionFence(consumer: Consumer): () => Error | undefined {
   };
 }
 
-/** Whether the error is about the record itself, and not about the producer or its rights. */
+/** Whether the error is caused by the record itself, rather than by the producer or its ACLs. */
 function isRefusal(error: Error): boolean {
   return (
     !mayPass(error) &&
@@ -273,7 +280,7 @@ function isRefusal(error: Error): boolean {
   );
 }
 
-/** A valid record fails with its batch. Its error then has that of the invalid one as its cause. */
+/** Whether a valid record failed with its batch. The invalid record's error is then the cause. */
 function isOfAnotherRecord(error: Error): boolean {
   return (
     error.cause !== undefined &&
@@ -282,7 +289,7 @@ function isOfAnotherRecord(error: Error): boolean {
   );
 }
 
-/** Identifies a result when it is computed again. Its value may differ, but rarely its length. */
+/** Identifies an output record across a replay. Its value may differ, but rarely its length. */
 function identityOf(output: OutputRecord): string {
   const origin = output.record?.origin;
   return [

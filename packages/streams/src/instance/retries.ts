@@ -3,7 +3,8 @@ import { exponentialBackoffMs, messageOf, toError } from "@naru/runtime";
 import { codeOf, StreamsError } from "../streams-error.ts";
 
 /**
- * The group or a transaction went on without this instance. A new producer and a rejoin mend it.
+ * Errors that mean this instance was fenced or lost its transaction. A new producer and a rejoin
+ * recover from them.
  */
 const MIGRATION_CODES: ReadonlySet<unknown> = new Set([
   "ILLEGAL_GENERATION",
@@ -20,7 +21,7 @@ const MIGRATION_CODES: ReadonlySet<unknown> = new Set([
 ]);
 const BACKOFF = { initialMs: 20, maxMs: 1_000 };
 
-/** Whether starting again from the last commit may succeed. */
+/** Returns whether the error is recoverable by restarting from the last commit. */
 export function mayPass(error: unknown): boolean {
   return (
     (error as { retriable?: unknown } | null)?.retriable === true ||
@@ -28,7 +29,7 @@ export function mayPass(error: unknown): boolean {
   );
 }
 
-/** Bears errors that may pass, for `task.timeout.ms` in a row. */
+/** Retries recoverable errors until they have persisted for `task.timeout.ms`. */
 export class Retries {
   readonly #kafka: Kafka;
   readonly #timeoutMs: number;
@@ -43,7 +44,7 @@ export class Retries {
     this.#signal = signal;
   }
 
-  /** Repeats work until it succeeds. */
+  /** Runs `work`, and retries it after recoverable errors. */
   async run<Result>(work: () => Promise<Result>): Promise<Result> {
     for (;;) {
       try {
@@ -56,7 +57,9 @@ export class Retries {
     }
   }
 
-  /** Warns, and backs off. Throws TASK_TIMED_OUT when errors have gone on for too long. */
+  /**
+   * Logs a warning and backs off. Throws TASK_TIMED_OUT if errors have persisted past the timeout.
+   */
   async wait(cause: unknown, warning: string): Promise<void> {
     const {
       runtime: { clock },

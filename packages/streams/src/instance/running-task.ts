@@ -7,7 +7,7 @@ import type { InstanceParts } from "./instance-parts.ts";
 import { tasksLost } from "./record-collector.ts";
 import { Retries } from "./retries.ts";
 
-/** A task whose stores are restored, and the offsets at which it goes on. */
+/** A task whose stores are restored, and the offsets at which it resumes. */
 export interface RestoredTask extends TaskOptions {
   readonly offsets: readonly OffsetToCommit[];
 }
@@ -16,20 +16,20 @@ interface Input extends TopicPartition {
   readonly queue: RecordQueue;
   readonly serdeRetries: Retries;
   committedOffset: number;
-  /** Since when the task waits for this partition, on the monotonic clock. */
+  /** When the task began waiting for this partition, on the monotonic clock. */
   idleSinceMs: number | undefined;
 }
 
-/** Connects a task with the consumer: which partitions are read, when it may go on, its offsets. */
+/** Connects a task to the consumer: pauses inputs, decides when to process, and tracks offsets. */
 export class RunningTask {
   readonly task: Task;
   readonly readsRepartition: boolean;
-  /** When its caches were flushed last, on the monotonic clock. */
+  /** When its caches were last flushed, on the monotonic clock. */
   flushedMs = -Infinity;
   readonly #parts: InstanceParts;
   readonly #consumer: Consumer;
   readonly #inputs: readonly Input[];
-  /** Whether it may have written without moving an offset, as a processor's `init` can. */
+  /** Whether the task may have written without advancing an offset, as a processor's `init` can. */
   #isTouched = true;
 
   constructor(parts: InstanceParts, consumer: Consumer, restored: RestoredTask) {
@@ -55,7 +55,7 @@ export class RunningTask {
     return this.#inputs.some(({ queue }) => queue.size > 0);
   }
 
-  /** Whether records wait for it, here or on the broker. */
+  /** Whether the task has unprocessed records, either queued or not yet fetched. */
   get hasBacklog(): boolean {
     return this.#inputs.some(
       (input) => input.queue.size > 0 || (this.#consumer.currentLag(input) ?? 0) > 0,
@@ -89,7 +89,7 @@ export class RunningTask {
     }));
   }
 
-  /** Takes the records of one poll, which are of one partition. */
+  /** Queues the records of one poll, which all belong to one partition. */
   async add(records: readonly InputRecord[]): Promise<void> {
     const input = this.#inputs.find(({ topic }) => topic === records[0]!.topic)!;
     input.idleSinceMs = undefined;
@@ -97,7 +97,7 @@ export class RunningTask {
     try {
       prepared = await input.queue.reader.prepare(records);
     } catch (error) {
-      // Nothing of them was processed, so they are fetched again and no task has to roll back.
+      // None of the records was processed, so they can be fetched again without a rollback.
       this.#consumer.seek({
         topic: input.topic,
         partition: input.partition,
@@ -110,7 +110,9 @@ export class RunningTask {
     if (this.#isFull(input)) this.#consumer.pause(input);
   }
 
-  /** Processes until the slice is over or it must wait. Returns whether there was a record. */
+  /**
+   * Processes records until the time slice ends or input runs out. Returns false if none was ready.
+   */
   process(): boolean {
     const { task } = this;
     if (task.wallClock.run(task.nowMs())) this.#isTouched = true;
@@ -123,7 +125,7 @@ export class RunningTask {
     return true;
   }
 
-  /** The offsets behind all that it has processed, with its marks. Its caches must be empty. */
+  /** Returns the offsets to commit, with the task's metadata. The caches must be flushed first. */
   offsets(): OffsetToCommit[] {
     return this.task.marks.annotate(
       this.#inputs.map((input) => ({
@@ -135,20 +137,20 @@ export class RunningTask {
     );
   }
 
-  /** The result of `offsets` was committed. */
+  /** Records that the result of `offsets` was committed. */
   committed(offsets: readonly OffsetToCommit[]): void {
     for (const [at, input] of this.#inputs.entries()) input.committedOffset = offsets[at]!.offset;
     this.#isTouched = false;
     this.task.isCommitRequested = false;
   }
 
-  /** Commits the rows of its stores. All that it has processed must be committed. */
+  /** Writes the stores' pending rows to storage. All processed records must be committed first. */
   async checkpoint({ isDue }: { readonly isDue: boolean }): Promise<void> {
     const { layout, timeSlicer, kafka } = this.#parts;
     for (const store of this.task.stores.filter(({ logged }) => logged.pendingBytes > 0)) {
       const { topic, partition } = store.options;
       const topicId = layout.topic(topic)?.topicId;
-      // A store without a topic cannot wait: nothing would give its rows back.
+      // A store without a changelog is written at every commit, because it cannot be restored.
       if (!isDue && topicId !== undefined) continue;
       const offset =
         this.#inputs.find((input) => input.topic === topic)?.committedOffset ?? store.nextOffset;
@@ -169,7 +171,9 @@ export class RunningTask {
     return queue.size > this.#parts.host.settings.bufferedRecordsPerPartition;
   }
 
-  /** KIP-695: an empty partition may still bring an older record, so it is waited for. */
+  /**
+   * Task idling (KIP-695): waits for an empty partition, which may still deliver an older record.
+   */
   #mayProcess(): boolean {
     const { maxTaskIdleMs } = this.#parts.host.settings;
     if (!this.hasQueued || maxTaskIdleMs < 0) return this.hasQueued;

@@ -19,7 +19,7 @@ const ID_BYTES = 16;
 
 export class StateDirectory {
   readonly processId: string;
-  /** Whether an earlier process had this id, and so may still be a member of the group. */
+  /** Whether an earlier process used this id, and so may still be a member of the group. */
   readonly isInherited: boolean;
   readonly #disk: Disk;
   readonly #settings: StreamsSettings;
@@ -30,7 +30,7 @@ export class StateDirectory {
   readonly #removals = new Map<string, Promise<void>>();
 
   constructor({ disk, random }: Runtime, settings: StreamsSettings, stores: readonly StoreSpec[]) {
-    // SQLite cannot write to a simulated disk: there, stores stay in memory.
+    // SQLite cannot write to a simulated disk, so stores stay in memory there.
     const needsSqlite =
       disk.outlivesProcess === true && stores.some((store) => !isInMemory(store, settings));
     this.#openFile = settings.openStorage ?? (needsSqlite ? sqliteOpener() : undefined);

@@ -13,8 +13,9 @@ import type { LocalTasks } from "./local-tasks.ts";
 import type { TimeSlicer } from "./time-slicer.ts";
 
 /**
- * The rows of this instance's tasks, including uncommitted rows. A query waits while the tasks
- * restore, and rejects with NOT_RUNNING before `start` and after the instance has stopped.
+ * A read-only view of the rows in this instance's tasks, including uncommitted rows. A query waits
+ * while the tasks restore, and rejects with NOT_RUNNING before `start` and after the instance has
+ * stopped.
  */
 export interface ReadOnlyKeyValueStore<K, V> {
   /**
@@ -33,7 +34,8 @@ export interface ReadOnlyWindowStore<K, V> extends Omit<
   "range"
 > {
   /**
-   * A key's windows that start between two times, or its sessions that overlap them. Default: all.
+   * Iterates over a key's windows that start in the time range, or its sessions that overlap it.
+   * Default: all.
    */
   fetch(key: K, fromMs?: number, toMs?: number): AsyncIterable<[Windowed<K>, V]>;
 }
@@ -42,7 +44,7 @@ export interface QueriedInstance {
   readonly host: TaskHost;
   readonly layout: TopicLayout;
   readonly timeSlicer: TimeSlicer;
-  /** Calls `attempt` whenever the tasks have changed, until it gives a result. */
+  /** Calls `attempt` after each change of the tasks, until it returns a result. */
   until<Result>(attempt: (local: LocalTasks | undefined) => Result | undefined): Promise<Result>;
 }
 
@@ -88,7 +90,8 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
       }));
     for (;;) {
       const pages = await this.#instance.until((local) => this.#stores(local)?.map(readPage));
-      // Behind the end of the first full page, that task may have rows which were not read yet.
+      // Yield only up to the lowest end of a full page, because that task may have more unread
+      // rows.
       const [last] = pages.flatMap((page) => page[PAGE_ROWS - 1]?.row.key ?? []).sort();
       const found = pages.flat().filter(({ row }) => last === undefined || row.key <= last);
       for (const { store, row } of found.sort((a, b) => (a.row.key < b.row.key ? -1 : 1)))
@@ -100,7 +103,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   }
 
   /**
-   * Asks the task that the key's hash names, then the others: a producer may hash in another way.
+   * Queries the key's task by the default hash, then the others, in case of a custom partitioner.
    */
   #ofKey<Item>(key: unknown, read: (store: Store) => Item[]): Promise<Item[]> {
     const { name } = this.#spec;
@@ -114,7 +117,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
     });
   }
 
-  /** The id of a key's task; empty for a global table. */
+  /** Returns the id of the task that the key hashes to, or "" for a global table. */
   #homeOf(key: unknown): string {
     const { host, layout } = this.#instance;
     const tasks = layout.tasks.filter(({ subTopology }) => subTopology.stores.includes(this.#spec));
@@ -126,7 +129,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
     return tasks[partitionOf(bufferOf(keys.encode(key)), tasks.length)]!.id;
   }
 
-  /** All local parts of the store; undefined while any is on its way. */
+  /** Returns all local partitions of the store, or undefined during a rebalance or restore. */
   #stores(local: LocalTasks | undefined): Store[] | undefined {
     const { name } = this.#spec;
     const ofGlobalTable = this.#instance.host.globalStores.get(name);

@@ -7,12 +7,12 @@ import { noMetrics } from "../task/task-host.ts";
 import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import { unlessAborted } from "./retries.ts";
 
-/** Markers of transactions move the position and end no poll, so polls begin short. */
+/** Polls start short, because a transaction marker advances the position without ending a poll. */
 const POLL_MS_MIN = 2;
 const POLL_MS_MAX = 200;
 const REPORT_INTERVAL_MS = 30_000;
 
-/** Brings one store from its checkpoint up to date with its topic. */
+/** Restores one store from its checkpoint to the end of its topic. */
 export class StoreRestore {
   readonly #parts: InstanceParts;
   readonly #store: Store;
@@ -29,8 +29,8 @@ export class StoreRestore {
     this.#parts = parts;
     this.#store = store;
     this.#signal = options.signal;
-    // A bad record of a task was counted and got its dead letter when it was first read. One of a
-    // global table gets none, since each instance reads it.
+    // A task's bad record was already counted and dead-lettered when it was first read. A global
+    // table's is never dead-lettered, because every instance reads it.
     const metrics = source?.isGlobal === true ? parts.host.metrics : noMetrics();
     const failures = new TaskErrorHandler(
       { ...parts.host, metrics, send: () => {} },
@@ -48,10 +48,11 @@ export class StoreRestore {
   }
 
   /**
-   * Finds out what is to be read, and empties a store whose checkpoint does not fit its topic.
+   * Determines the offsets to read, and clears a store whose checkpoint does not match its topic.
    *
    * A source topic is read up to `committedOffset`. A changelog is read up to its high watermark,
-   * for just after a commit the last stable offset can lie before committed records (KAFKA-10167).
+   * because just after a commit the last stable offset can be behind committed records
+   * (KAFKA-10167).
    */
   async plan(indexes: readonly number[], committedOffset?: number): Promise<void> {
     const { topic, storage } = this.#store.options;
@@ -79,7 +80,7 @@ export class StoreRestore {
     this.#store.nextOffset = logs[0]!.end;
   }
 
-  /** Reads up to the ends that `plan` has found. */
+  /** Reads up to the end offsets found by `plan`. */
   async run(consumer: Consumer): Promise<void> {
     await this.#assign(consumer);
     const { clock } = this.#parts.kafka.runtime;
@@ -95,7 +96,7 @@ export class StoreRestore {
     }
   }
 
-  /** After `run`: reads on, also in new partitions, until the signal aborts. */
+  /** Keeps reading after `run`, including new partitions, until the signal aborts. */
   async follow(consumer: Consumer, checkpointIntervalMs: number): Promise<never> {
     const { clock } = this.#parts.kafka.runtime;
     const { topic } = this.#store.options;
@@ -112,7 +113,8 @@ export class StoreRestore {
         followedCount = partitions.length;
         await this.#assign(consumer);
       }
-      // Also without changes: it throws when a join or a query has found the file damaged.
+      // Checkpoint even without changes, because it throws if a join or query found the file
+      // corrupt.
       await this.#checkpoint();
       const dueMs = clock.monotonicMs() + checkpointIntervalMs;
       while (clock.monotonicMs() < dueMs) await this.#poll(consumer, checkpointIntervalMs);
@@ -173,7 +175,7 @@ export class StoreRestore {
       this.#store.checkpoint({ topicId: this.#topicId, offsets: this.#offsets }),
     );
     await this.#store.logged.storage.afterCommit?.(kafka.runtime.workers);
-    // The record cache's bound is kept among running tasks only.
+    // Evict all clean entries, because the cache limit is enforced only for running tasks.
     await timeSlicer.run(this.#store.logged.shrink(0));
   }
 }

@@ -8,21 +8,21 @@ import { mayPass, Retries, unlessAborted } from "./retries.ts";
 import type { RunningTask } from "./running-task.ts";
 
 /**
- * A fetch without records ends no poll, though it may end a task's waiting: polls grow from short
- * to long.
+ * An empty fetch does not end a poll, but may let an idling task proceed. Poll timeouts therefore
+ * start short and grow.
  */
 const POLL_MS_MIN = 1;
 const WAITING_POLL_MS_MAX = 100;
 const IDLE_POLL_MS = 1_000;
-/** How long the producer of an aborted attempt may deliver, or abort, before it is replaced. */
+/** Time that the old producer gets to flush or abort before it is replaced after an error. */
 const ABORT_MS = 5_000;
 
 /**
- * Java's `StreamThread`: polls, processes and commits, one after the other.
+ * The poll, process and commit loop, like Java's `StreamThread`.
  *
- * There is one way back from every error that may pass: all tasks are suspended, a new producer
- * ends the old one's transaction, and the tasks are restored from their checkpoints and committed
- * offsets. So it never matters whether a commit without a response came about.
+ * Every recoverable error is handled the same way. All tasks are suspended, a new producer ends the
+ * old producer's transaction, and the tasks are restored from their checkpoints and committed
+ * offsets. It therefore does not matter whether a commit without a response succeeded.
  */
 export class StreamLoop {
   readonly local: LocalTasks;
@@ -33,10 +33,10 @@ export class StreamLoop {
   readonly #stop: AbortSignal;
   #woken = new AbortController();
   #needsRestart = true;
-  /** Since the last restart. */
+  /** Whether a record was processed since the last restart. */
   #hasProcessed = false;
   #waitingPollMs = POLL_MS_MIN;
-  /** The task that begins the next slice. */
+  /** The round-robin position among the tasks. */
   #nextIndex = 0;
 
   constructor(parts: InstanceParts, collector: RecordCollector, stop: AbortSignal) {
@@ -50,7 +50,7 @@ export class StreamLoop {
     stop.addEventListener("abort", wake);
   }
 
-  /** Runs until it is stopped, then commits. `onTasks` is called whenever they may have changed. */
+  /** Runs until stopped, then commits. `onTasks` is called whenever the tasks may have changed. */
   async run(onTasks: () => void): Promise<void> {
     while (!this.#stop.aborted) {
       try {
@@ -94,7 +94,8 @@ export class StreamLoop {
     await this.#collector.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
       await this.#committer.commit({ isLast: false });
-      // The first commit after an abort may come before the records that have failed.
+      // The first commit after an abort may precede the failing records, so it alone is not
+      // progress.
       const hasProgress = this.#hasProcessed || !tasks.some(({ hasBacklog }) => hasBacklog);
       if (hasProgress && this.local.areAllRunning) this.#retries.succeeded();
     }
@@ -108,7 +109,7 @@ export class StreamLoop {
     );
   }
 
-  /** One slice of work. Returns whether any task had a record. */
+  /** Processes one time slice. Returns whether any task had a record. */
   #process(tasks: readonly RunningTask[]): boolean {
     let hasProcessed = false;
     for (let left = tasks.length; left > 0; left -= 1) {
@@ -133,7 +134,7 @@ export class StreamLoop {
     );
   }
 
-  /** Waits for the first records, then takes all that are fetched, until their queues are full. */
+  /** Waits for records, then queues all buffered ones until the time slice ends. */
   async #poll(firstTimeoutMs: number): Promise<void> {
     const { signal } = this.#woken;
     const { timeSlicer } = this.#parts;
@@ -170,7 +171,7 @@ export class StreamLoop {
       );
     }
     try {
-      // A record that cannot be deserialized has touched nothing: all before it can be committed.
+      // A record that failed to deserialize changed no state, so earlier records can be committed.
       if (code === "DESERIALIZATION_FAILED") await this.#committer.commit({ isLast: true });
       else if (!isExactlyOnce && !this.#needsRestart) await this.#collector.flushResults();
     } catch (cause) {

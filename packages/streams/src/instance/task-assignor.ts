@@ -16,9 +16,9 @@ interface Introduction {
 
 /** The user data of an assignment, as JSON. */
 export interface Roster {
-  /** A hash of the tasks that the leader has divided. */
+  /** A hash of the task list that the leader assigned. */
   readonly layout: number;
-  /** False while tasks wait for their old owners to give them back, in a second rebalance. */
+  /** False if some tasks must first be revoked, and will be assigned in a second rebalance. */
   readonly isComplete: boolean;
   /** The `applicationServer` of each task's instance. */
   readonly servers: Readonly<Record<string, string | null>>;
@@ -26,10 +26,12 @@ export interface Roster {
 
 /** Assigns whole tasks, cooperatively (KIP-429). */
 export class TaskAssignor implements PartitionAssignor {
-  /** Not Java's "stream": the coordinator must never let both kinds of instance into one group. */
+  /**
+   * Differs from Java's "stream", so that Java and Naru instances can never join the same group.
+   */
   readonly name = "naru-stream";
   readonly isCooperative = true;
-  /** That of the last assignment. */
+  /** The user data of the last assignment. */
   roster: Partial<Roster> = {};
   readonly #tasks: () => readonly TaskLayout[];
   readonly #introduce: () => Introduction;

@@ -11,7 +11,7 @@ export function mergeWal(path: string): { message: string; errcode: unknown } | 
     }
     return undefined;
   } catch (error) {
-    // A thrown error would lose its code between the threads.
+    // Returned, because a thrown error would lose its code when passed between threads.
     const { message, errcode } = error as Error & { errcode?: number };
     return { message, errcode };
   }

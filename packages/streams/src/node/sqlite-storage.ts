@@ -1,12 +1,12 @@
 /**
- * A store in one SQLite file: a table of rows, and the checkpoint in the same transaction.
+ * Stores rows in one SQLite file. The checkpoint is written in the same transaction as the rows.
  *
- * With a write-ahead log and `synchronous=NORMAL`, a power cut may take back the last commits but
- * leaves the file whole; the changelog gives them again. Pages have no checksums: SQLite notices a
- * damaged tree, but not a changed byte inside a value.
+ * With a write-ahead log and `synchronous=NORMAL`, a power failure may lose the last commits but
+ * does not corrupt the file. The changelog restores them. Pages have no checksums, so SQLite
+ * detects a damaged B-tree but not a changed byte inside a value.
  *
- * A transaction is always open, so a read takes no file lock of its own. A commit only appends to
- * the log: a thread copies that into the file and waits for the disk.
+ * A transaction is always open, so a read takes no additional file lock. A commit only appends to
+ * the write-ahead log. A worker thread merges the log into the file and syncs it.
  */
 import * as fs from "node:fs";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
@@ -42,14 +42,12 @@ const queries = {
 
 /** SQLITE_CORRUPT and SQLITE_NOTADB. */
 const DAMAGE_CODES: ReadonlySet<number> = new Set([11, 26]);
-/** An empty Buffer without memory behind it would be bound as NULL. */
+/** An empty Buffer without backing memory would be bound as NULL. */
 const EMPTY = Buffer.allocUnsafeSlow(128).subarray(0, 0);
 
 type Columns = { key: Uint8Array; value: Uint8Array; timestamp: number };
 
-/**
- * Gives the function that opens a store's file. Throws NO_SQLITE on a Node without `node:sqlite`.
- */
+/** Returns a function that opens a store's file. Throws NO_SQLITE if Node lacks `node:sqlite`. */
 export function sqliteOpener(): (path: string) => Storage {
   const sqlite = process.getBuiltinModule("node:sqlite") as
     | { DatabaseSync: typeof DatabaseSync }
@@ -128,7 +126,7 @@ class SqliteStorage implements Storage {
     const failure = await workers.run(mergeWalJob, path).catch(() => mergeWal(path));
     this.#call(() => {
       if (failure !== undefined) throw Object.assign(new Error(failure.message), failure);
-      // The log starts anew only for a transaction that began after the merge.
+      // The write-ahead log is reset only by a transaction that began after the merge.
       this.#database?.exec("COMMIT; BEGIN");
     });
   }

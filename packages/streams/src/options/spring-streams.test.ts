@@ -10,7 +10,7 @@ function kafkaOf(streams: string, notes: string[] = []): Kafka {
   return new Kafka(fromSpring(`spring.kafka.streams:${streams}`, { logger }));
 }
 
-test("spring.kafka.streams sets the options that the code leaves out", async () => {
+test("spring.kafka.streams provides the options that are not set in code", async () => {
   const notes: string[] = [];
   await using kafka = kafkaOf(
     `

@@ -21,7 +21,7 @@ const optionalText = {
   state: "has-effect",
 } as const;
 
-/** The keys of an application, with the defaults of Kafka Streams 4.3. */
+/** The configuration keys of an application, with the defaults of Kafka Streams 4.3. */
 export const streamsConfigs = {
   "application.id": {
     ...optionalText,

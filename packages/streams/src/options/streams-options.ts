@@ -27,7 +27,7 @@ export type ExceptionHandler =
 export type FailureKind = "deserialization" | "processing" | "production";
 type Handlers = Record<`${FailureKind}ExceptionHandler`, ExceptionHandler>;
 
-/** The keys of the clients that Streams sets itself. */
+/** The client options that Streams sets itself, and that cannot be overridden. */
 export const reserved = {
   consumer: [
     "groupId",
@@ -54,7 +54,7 @@ export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>,
 
 type Values = ConfigValues<typeof streamsConfigs>;
 
-/** Options with their defaults. */
+/** The resolved options, with defaults applied. */
 export interface StreamsSettings
   extends
     Omit<Values, keyof Handlers>,
@@ -81,7 +81,7 @@ export const StreamsConfig = {
   SINGLE_STORE_SELF_JOIN: "single.store.self.join",
 } as const;
 
-/** Throws a ConfigError that names every wrong option. */
+/** Validates options and applies defaults. Throws a ConfigError that lists every invalid option. */
 export function streamsSettings(options: StreamsOptions): StreamsSettings {
   const { consumer = {}, producer = {}, topic = {}, openStorage, ...rest } = options;
   const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";

@@ -9,18 +9,18 @@ import {
   type UserFunction,
 } from "./node-context.ts";
 
-/** `count`, `reduce` and `aggregate` in one form. */
+/** The common form of `count`, `reduce` and `aggregate`. */
 export interface Aggregation {
   readonly initialize: () => unknown;
   /** (key, value, aggregate) */
   readonly add: UserFunction;
-  /** Of a grouped table: (key, old value, aggregate). */
+  /** For a grouped table: (key, old value, aggregate). */
   readonly subtract?: UserFunction;
-  /** Of sessions: (key, aggregate, aggregate). */
+  /** For session windows: (key, aggregate, aggregate). */
   readonly merge?: UserFunction;
 }
 
-/** Makes an aggregating node. It writes to its store, which forwards the changes. */
+/** Creates an aggregating node. It writes to its store, which forwards the changes. */
 export type Aggregate = (aggregation: Aggregation, store: Store, context: NodeContext) => Process;
 
 export const NULL_KEY = "its key is null";
@@ -52,7 +52,7 @@ export const aggregateTable: Aggregate =
     );
   };
 
-/** Tumbling and hopping windows, aligned to 1970. */
+/** Aggregates into tumbling or hopping windows, aligned to the epoch. */
 export function aggregateTimeWindows(windows: {
   sizeMs: number;
   advanceMs: number;
@@ -75,7 +75,9 @@ export function aggregateTimeWindows(windows: {
   };
 }
 
-/** A record joins all sessions within the gap into one, and the old ones are deleted. */
+/**
+ * Aggregates into sessions. A record merges all sessions within the gap and deletes the old ones.
+ */
 export function aggregateSessions(windows: {
   inactivityGapMs: number;
   graceMs: number;
@@ -92,7 +94,7 @@ export function aggregateSessions(windows: {
         .fetch(key, timestamp - gapMs, Infinity)
         .map((row) => ({ row, ...store.keyOf(row.key).window }))
         .filter(({ start }) => start <= timestamp + gapMs)
-        // The changelog lacks the deletion of an expired session, so restoring can bring one back.
+        // Expired sessions get no tombstone, so a restore can bring back one that was merged.
         .filter(
           (session, _, all) => !all.some((other) => other !== session && contains(other, session)),
         );
@@ -103,7 +105,7 @@ export function aggregateSessions(windows: {
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),
         initialize(),
       );
-      // The user's function may throw: it runs before any session is deleted.
+      // Run the user's function before any session is deleted, because it may throw.
       const result = add(key, value, merged);
       if (start !== end) {
         for (const { row } of near) {
@@ -128,7 +130,7 @@ function addTo(
 ): void {
   const old = store.get(key);
   const result = add(record.key, record.value, old === undefined ? initialize() : old.value);
-  // Without a cache, Java gives the initial value as the old one of a new row.
+  // Without a cache, Java forwards the initial value as the old value of a new row.
   const oldValue = old === undefined && store.needsOldValues ? initialize() : store.oldValue(key);
   store.update(
     key,

@@ -2,10 +2,10 @@ import type { RowVersion, Store, Timestamped } from "../state/store.ts";
 import type { Mark } from "../state/task-marks.ts";
 import type { StreamRecord } from "../stream-record.ts";
 
-/** A node at work in one task. */
+/** Processes one record at a node of a task. */
 export type Process = (record: StreamRecord) => void;
 
-/** Makes a node for one task. */
+/** Instantiates a node for one task. */
 export type NodeFactory = (context: NodeContext) => Process;
 
 /** Creates the function that reads a table's row in one task. */
@@ -14,17 +14,17 @@ export type Lookup = (
   version: RowVersion,
 ) => (key: unknown) => Timestamped | undefined;
 
-/** A user's function. Its types were checked where the topology was written. */
+/** A user-supplied function. Its types were checked by the DSL. */
 export type UserFunction<Result = unknown> = (...values: unknown[]) => Result;
 
-/** The clock of a punctuator: the records' timestamps, or the machine's time. */
+/** The clock that drives a punctuator: stream time or wall-clock time. */
 export type PunctuationType = "streamTime" | "wallClockTime";
 
 export interface Cancellable {
   cancel(): void;
 }
 
-/** The task, as its nodes see it. */
+/** The task interface that nodes use. */
 export interface TaskContext {
   readonly id: string;
   readonly applicationId: string;
@@ -45,18 +45,18 @@ export interface TaskContext {
 export interface NodeContext {
   readonly name: string;
   readonly task: TaskContext;
-  /** Hands a record to all nodes below, depth first. */
+  /** Forwards a record to all child nodes, depth first. */
   readonly forward: Process;
   readonly children: ReadonlyMap<string, Process>;
   /** Counts a record in `dropped-records-total`. */
   readonly drop: (record: StreamRecord, reason: string) => void;
-  /** Puts work under the `processingExceptionHandler`. */
+  /** Wraps `work` so that its errors go to the `processingExceptionHandler`. */
   readonly guard: (work: Process) => Process;
 }
 
 /**
- * The highest timestamp that has reached a windowed operator. After Java, which commits none, it is
- * the newest in the changelog.
+ * Returns the mark for the highest timestamp that has reached a windowed operator. Java does not
+ * commit this mark, so after a migration it starts at the newest timestamp in the changelog.
  */
 export function observedStreamTime(task: TaskContext, store: Store): Mark {
   return task.mark(

@@ -1,10 +1,10 @@
 /**
- * Sliding windows (KIP-450): one window for each distinct set of records within `differenceMs`.
- * A record at t has a left window [t - difference, t] and, once a later record falls into it, a
- * right window that starts at t + 1. Records before `differenceMs` share the left window from 0.
+ * Sliding windows (KIP-450): one window for each distinct set of records within `differenceMs`. A
+ * record at t has a left window [t - difference, t] and, once a later record falls into it, a right
+ * window that starts at t + 1. Records before `differenceMs` share the left window from 0.
  *
  * A new window starts from the aggregate of its neighbour. A row's timestamp is that of its newest
- * record, which says where the record before this one lies. Updates come in Java's order.
+ * record, which locates the previous record. Updates are emitted in the same order as in Java.
  */
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Row } from "../state/storage.ts";
@@ -13,7 +13,9 @@ import { observedStreamTime } from "./node-context.ts";
 
 type Stored = Row & { readonly start: number };
 
-/** The record is added to the window at `start`, which begins as `base`; a copy leaves it out. */
+/**
+ * Adds the record to the window at `start`, initialized from `base`. `isCopy` only copies `base`.
+ */
 interface Update {
   readonly start: number;
   readonly base?: Row | undefined;
@@ -62,7 +64,7 @@ function laterUpdates(near: readonly Stored[], timestamp: number, leftStart: num
   const holding = near.filter(({ start }) => start >= leftStart && start <= timestamp).reverse();
   const updates: Update[] = holding.map((base) => ({ start: base.start, base }));
   const left = holding.find(({ start }) => start === leftStart);
-  // Another record of this timestamp has made all windows already.
+  // An earlier record with the same timestamp has already created all windows.
   if (newestOf(left) >= timestamp) return updates;
   const before = near.findLast(({ start }) => start < leftStart);
   const previous = before ?? left;
@@ -83,13 +85,13 @@ function earlyUpdates(near: readonly Stored[], timestamp: number): Update[] {
   ];
 }
 
-/** The right window of the newest record in `previous`, unless it exists. */
+/** Creates the right window of the newest record in `previous`, unless it exists. */
 function windowBehind(previous: Row | undefined, near: readonly Stored[]): Update[] {
   const start = newestOf(previous) + 1;
   return previous === undefined || near.some((each) => each.start === start) ? [] : [{ start }];
 }
 
-/** The record's own right window, if `base` holds later records and it does not exist. */
+/** Creates the record's right window, if it is missing and `base` contains later records. */
 function rightWindow(base: Row | undefined, near: readonly Stored[], timestamp: number): Update[] {
   const start = timestamp + 1;
   return newestOf(base) >= start && near.at(-1)?.start !== start

@@ -4,16 +4,14 @@ import type { Store } from "../state/store.ts";
 import type { Change } from "../stream-record.ts";
 import type { Lookup, NodeFactory } from "./node-context.ts";
 
-/**
- * Holds the changes of a window back until `closeAfterMs` behind its end, then forwards the last.
- */
+/** Buffers a window's changes until `closeAfterMs` after its end, then forwards the last one. */
 export function suppressUntilClosed(storeName: string, closeAfterMs: number): NodeFactory {
   return ({ task, forward }) => {
     const store = task.store(storeName);
     const time = task.mark(`${storeName} time`);
     const encode = (value: unknown): Bytes | null =>
       value === null ? null : store.values.encode(value);
-    /** No window in the store ends before this. */
+    /** A lower bound on the end time of all buffered windows. */
     let firstEnd = 0;
     const emitUpTo = (lastEnd: number): void => {
       for (const row of store.scan({ from: int64(firstEnd) })) {
@@ -22,7 +20,7 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
         const { timestamp, headers, origin, newValue, oldValue } = decodeBufferedChange(row.value);
         const value = { newValue: decode(store, newValue), oldValue: decode(store, oldValue) };
         const record = { key: store.keyOf(row.key), value, timestamp, headers, origin };
-        // Nobody below has seen the window, so nobody needs its deletion.
+        // Downstream nodes never received the window, so its deletion is not forwarded.
         if (newValue !== null) forward(record);
         store.write(row.key, null, record);
       }
@@ -49,7 +47,7 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
   };
 }
 
-/** A join sees a window that is held back as it was before. */
+/** Returns a lookup that gives a buffered window's value from before it was suppressed. */
 export function suppressedLookup(storeName: string, parent: Lookup): Lookup {
   return (context, version) => {
     const store = context.task.store(storeName);

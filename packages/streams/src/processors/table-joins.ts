@@ -10,7 +10,7 @@ export interface Join {
   readonly joiner: UserFunction;
 }
 
-/** Joins each record of a stream with the row that `rowKeyOf(key, value)` names. */
+/** Joins each stream record with the table row whose key is `rowKeyOf(key, value)`. */
 export function joinStreamWithTable(
   { kind, joiner }: Join,
   lookup: Lookup,
@@ -30,7 +30,7 @@ export function joinStreamWithTable(
   };
 }
 
-/** One side of a join of two tables: joins each of its changes with the other table's row. */
+/** Creates one side of a table-table join, which joins each change with the other table's row. */
 export function joinTableWithTable(
   join: Join,
   side: Side,
@@ -38,7 +38,8 @@ export function joinTableWithTable(
   result: { readonly sendsOldValues: boolean },
 ): NodeFactory {
   return (context) => {
-    // An aggregate subtracts each old value, so it must be a result that was forwarded before.
+    // A downstream aggregate subtracts each old value, so it must equal a previously forwarded
+    // result.
     const get = other(context, result.sendsOldValues ? "forwarded" : "latest");
     return (record) => {
       const { key } = record;

@@ -1,5 +1,5 @@
 /**
- * The records of a left or outer join that have no partner yet, in the store that both sides share.
+ * The records of a left or outer join that have no match yet, in a store shared by both sides.
  *
  *   key     timestamp(8)  side(1)  key                     side: 01 left, 00 right
  *   value   01  count(4) { length(4)  side(1)  value }     Java's ListSerde
@@ -23,18 +23,20 @@ export interface Unmatched {
 
 const sideBytes = { left: "\x01", right: "\x00" };
 const NONE = Number.MAX_SAFE_INTEGER;
-/** Java walks over all open records, and therefore at most once a second. This walk is bounded. */
+/** Maximum open rows per scan. Java scans all of them, and so scans at most once a second. */
 const OPEN_COUNT_MAX = 64;
 
 export class UnmatchedRecords {
   readonly #store: Store;
-  /** How long behind its timestamp a record of each side waits, grace included. */
+  /**
+   * How long after its timestamp a record of each side can be matched, including the grace period.
+   */
   readonly #waitMs: Readonly<Record<Side, number>>;
-  /** As in Java, the next walk comes when the record at which the last one ended is due. */
+  /** The timestamp at which the last scan ended. As in Java, the next scan runs when it is due. */
   readonly #walkedTo: Mark;
-  /** No record is older than this: a walk need not pass the deletions before it. */
+  /** A lower bound on stored timestamps, so that a scan skips the tombstones before it. */
   #oldest = 0;
-  /** After a walk that met its bound: the stream time at which the first record closes. */
+  /** After a scan that reached its limit, the stream time at which the first open record closes. */
   #restsUntil = -1;
 
   constructor(task: TaskContext, storeName: string, waitMs: Readonly<Record<Side, number>>) {
@@ -54,14 +56,15 @@ export class UnmatchedRecords {
     this.#restsUntil = Math.min(this.#restsUntil, timestamp + this.#waitMs[side]);
   }
 
-  /** The records of a side at `timestamp` have found this partner. */
+  /** Removes the records of `side` at `timestamp`, which `partner` has matched. */
   matched(side: Side, timestamp: number, partner: StreamRecord): void {
     const key = this.#rowKey(side, partner.key, timestamp);
     if (this.#store.row(key) !== undefined) this.#store.write(key, null, partner);
   }
 
   /**
-   * Takes out the records whose windows are closed by `newest`, a record of `side` at stream time.
+   * Removes and yields the records whose windows `newest` has closed. `newest` is a record of
+   * `side` whose timestamp is the stream time.
    */
   *takeClosed(side: Side, newest: StreamRecord): Generator<Unmatched, void> {
     const { value } = this.#walkedTo;
@@ -83,7 +86,7 @@ export class UnmatchedRecords {
         closes[side] = Math.min(closes[side], timestamp + this.#waitMs[side]);
         oldest = Math.min(oldest, timestamp);
         openCount += 1;
-        // Java's walk ends one record behind this point, which may lie in the same row.
+        // Java's scan ends one record after this point, which may be in the same row.
         if (values.length > 1 && Math.max(closes.left, closes.right) < NONE) break;
         continue;
       }

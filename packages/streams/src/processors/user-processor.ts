@@ -7,7 +7,7 @@ import { derive, NO_HEADERS, type RecordMetadata, type StreamRecord } from "../s
 import { invalid, StreamsError } from "../streams-error.ts";
 import type { Cancellable, NodeFactory, PunctuationType, UserFunction } from "./node-context.ts";
 
-/** The result of a function that is called for its effect: anything but a promise. */
+/** The result type of a function called for its side effect. Anything but a promise. */
 export type NoPromise = void | null | boolean | number | string | (object & { then?: never });
 
 /** A record passed to a processor. */
@@ -77,7 +77,7 @@ interface ProcessorRules {
   readonly globalStores: ReadonlySet<string>;
 }
 
-/** The node of `process` and `processValues`. */
+/** Creates the node for `process` and `processValues`. */
 export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeFactory {
   return ({ name, task, forward, guard }) => {
     let current: StreamRecord | undefined;
@@ -133,7 +133,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
   };
 }
 
-/** A later call could fall into the middle of a commit, or come after the task has moved. */
+/** A deferred call could run during a commit, or after the task has been reassigned. */
 function refuseLateCall(node: string): never {
   invalid(
     `${node}: a processor called forward, commit or a store write outside of init, ` +
@@ -169,7 +169,7 @@ function forwarded(
   return headers === current.headers ? record : { ...record, headers: headersOf(headers) };
 }
 
-/** Wraps a user's function so that a promise, which plain JavaScript lets through, is an error. */
+/** Wraps a user's function so that returning a promise throws, which types alone cannot enforce. */
 export function synchronous<Result>(given: UserFunction<Result>): UserFunction<Result> {
   if (typeof given !== "function")
     invalid(`An operator got a value of type ${typeof given}, expected a function.`);

@@ -18,18 +18,18 @@ export interface WindowJoinOptions {
   readonly kind: JoinKind;
   /** (left, right, key) */
   readonly joiner: UserFunction;
-  /** How far behind its own timestamp a record of each side finds partners. */
+  /** How far after its own timestamp a record of each side can find matches. */
   readonly reachMs: Readonly<Record<Side, number>>;
   readonly graceMs: number;
   readonly storeNames: Readonly<Record<Side | "unmatched", string>>;
 }
 
-/** Whether a record of this side gives a result without a partner. */
+/** Returns whether an unmatched record of this side produces a result. */
 export function standsAlone(kind: JoinKind, side: Side): boolean {
   return kind === "outerJoin" || (kind === "leftJoin" && side === "left");
 }
 
-/** The nodes of a join of two streams. Each side keeps its records, and looks among the other's. */
+/** The nodes of a stream-stream join. Each side stores its records and probes the other's store. */
 export class WindowJoin {
   readonly #options: WindowJoinOptions;
   readonly #unmatched = new WeakMap<TaskContext, UnmatchedRecords>();
@@ -38,7 +38,7 @@ export class WindowJoin {
     this.#options = options;
   }
 
-  /** Keeps a record after it was joined, so that it does not find itself. */
+  /** Stores a record after it is joined, so that it does not match itself. */
   keep(side: Side): NodeFactory {
     return ({ task, forward }) => {
       const store = this.#store(task, side);
@@ -81,7 +81,7 @@ export class WindowJoin {
     };
   }
 
-  /** Joins a stream with itself on the left store alone (KIP-862). */
+  /** Joins a stream with itself, using only the left store (KIP-862). */
   joinWithItself(): NodeFactory {
     const { reachMs } = this.#options;
     return ({ task, forward, drop }) => {

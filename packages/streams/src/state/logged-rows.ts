@@ -5,13 +5,13 @@ import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./st
 import { firstRows, paged, WriteLayer } from "./write-layer.ts";
 
 /**
- * The rows of a store as its changelog has them. Writes stay in memory until `checkpoint`, so an
- * abort takes them back by dropping this object.
+ * The rows of a store that have been sent to its changelog. Writes stay in memory until
+ * `checkpoint`, so an abort rolls them back by discarding this object.
  */
 export class LoggedRows {
   readonly storage: Storage;
   #pending = new WriteLayer<Write>();
-  /** Copies of rows in the storage, oldest first: the clean entries of the record cache. */
+  /** The clean entries of the record cache: copies of stored rows, oldest first. */
   readonly #clean: WriteLayer<Row> | undefined;
 
   constructor(storage: Storage, { cachesReads }: { readonly cachesReads: boolean }) {
@@ -44,7 +44,7 @@ export class LoggedRows {
     this.#pending.put(write);
   }
 
-  /** Drops the oldest clean entries until so many bytes are left. */
+  /** Evicts the oldest clean entries until at most `cleanBytes` remain. */
   *shrink(cleanBytes: number): Steps {
     for (const { key } of this.#clean?.values() ?? []) {
       if (this.cleanBytes <= cleanBytes) return;
@@ -54,12 +54,12 @@ export class LoggedRows {
   }
 
   /**
-   * Commits the writes to the storage, and deletes the keys before `liveFrom`. Reads may come
-   * between the steps, writes may not.
+   * Commits the pending writes to the storage, and deletes the keys before `liveFrom`. Reads are
+   * allowed between the steps, but writes are not.
    */
   *checkpoint(checkpoint: Checkpoint, liveFrom: Bytes): Steps {
     const { storage } = this;
-    // A B-tree takes keys in their order twice as fast.
+    // B-tree inserts are twice as fast in key order.
     const writes = yield* sortInSteps([...this.#pending.values()], (a, b) =>
       a.key < b.key ? -1 : 1,
     );

@@ -4,9 +4,9 @@
  *   changelog   key                              time(8)  rest
  *   row         segment(8)  escaped key  00 00   time(8)  rest
  *
- * Of a window, time is the start and rest a sequence number (4); of a session, time is the end and
- * rest the start (8). A segment is a span of times, so expired rows are the first in the store. A
- * 00 in the key is written 00 01, so the rows of one key stand together.
+ * For a window, time is the start and rest is a sequence number (4). For a session, time is the end
+ * and rest is the start (8). A segment is a time range, so expired rows sort first. A 00 in the key
+ * is escaped as 00 01, so the rows of one key are contiguous within a segment.
  */
 import { assert } from "@naru/runtime";
 import { int32, int64, int64At, type Bytes } from "../bytes/bytes.ts";
@@ -24,12 +24,12 @@ const SEGMENT_MS_MIN = 60_000;
 
 export class SegmentedStore extends Store {
   readonly shape: Extract<StoreShape, { retentionMs: number }>;
-  /** Bytes of time and rest. */
+  /** The combined size of the time and rest fields. */
   readonly #tailBytes: number;
-  /** The highest time that was written. Retention counts back from it. */
+  /** The highest time written so far. Retention is measured from it. */
   readonly #newest: Mark;
   #sequence: Mark | undefined;
-  /** The segments that have rows, in order; looked up at the first use. */
+  /** The sorted segments that contain rows. Loaded on first use. */
   #knownSegments: number[] | undefined;
 
   constructor(options: StoreOptions) {
@@ -41,7 +41,7 @@ export class SegmentedStore extends Store {
     this.#newest = options.marks.get(newestMarkOf(name));
   }
 
-  /** The rows of a key whose time lies between two times, both included; oldest first. */
+  /** Returns the rows of a key within an inclusive time range, oldest first. */
   fetch(key: unknown, fromMs: number, toMs: number): Row[] {
     const prefix = escaped(this.keys.encode(key));
     const from = Math.max(0, fromMs, this.#visibleFromMs);
@@ -82,7 +82,7 @@ export class SegmentedStore extends Store {
   }
 
   override checkpoint(checkpoint: Checkpoint): Steps {
-    // A late record reaches back by up to another retention, to a session or a sliding window.
+    // A late record can update a session or sliding window up to one more retention period back.
     const marginMs = this.isCached ? this.shape.retentionMs : 0;
     const live = this.#segmentOf(Math.max(0, this.#retainedFromMs - marginMs));
     this.#knownSegments = this.#knownSegments?.filter((segment) => segment >= live);
@@ -126,7 +126,8 @@ export class SegmentedStore extends Store {
   }
 
   protected override log({ key, value, timestamp, headers }: Write & Cause): void {
-    // A null among duplicates moves the time of Java's store in memory, but not of that on disk.
+    // With duplicates, a null value advances time in Java's in-memory store but not in its disk
+    // store.
     if (value !== null || !this.#retainsDuplicates || this.options.isInMemory) {
       this.#newest.value = Math.max(this.#newest.value, this.timeOf(key));
     }
@@ -146,7 +147,7 @@ export class SegmentedStore extends Store {
     return this.#newest.value - this.shape.retentionMs + 1;
   }
 
-  /** Java's cache still shows rows whose retention is over, and aggregates build on them. */
+  /** Java's cache still returns rows past their retention, and aggregates depend on that. */
   get #visibleFromMs(): number {
     return this.isCached ? 0 : this.#retainedFromMs;
   }
@@ -170,7 +171,7 @@ export class SegmentedStore extends Store {
   }
 
   #nextSequence(): Bytes {
-    // No number in a changelog that Java wrote is higher than the changelog's length.
+    // Start at the changelog's end offset, which no sequence number written by Java exceeds.
     this.#sequence ??= this.options.marks.get(
       `${this.options.spec.name} sequence`,
       this.nextOffset,

@@ -1,23 +1,21 @@
 import type { Bytes } from "../bytes/bytes.ts";
 
-/** Keys from `from` on, and before `to` if there is one. */
+/** The keys from `from` (inclusive) to `to` (exclusive, or unbounded if undefined). */
 export interface KeyRange {
   readonly from: Bytes;
   readonly to?: Bytes | undefined;
 }
 
-/** A run of keys is split at twice this length, so an insert moves few of them. */
+/** A run of keys is split at twice this length, so that an insert shifts few keys. */
 const RUN_LENGTH = 256;
 
-/**
- * A Map that can be read in the order of its keys. It keeps that order from the first `range` on.
- */
+/** A Map that can be iterated in key order. The order is maintained from the first `range` call. */
 export class SortedMap<Value> {
   readonly #values = new Map<Bytes, Value>();
-  /** All keys in order, in runs that are never empty. */
+  /** All keys in order, split into non-empty runs. */
   #runs: Bytes[][] | undefined;
 
-  /** With `sortsAtOnce` it keeps the order from the start, so no `range` sorts all keys. */
+  /** `sortsAtOnce` maintains the order from the start, so that no `range` call sorts all keys. */
   constructor({ sortsAtOnce = false } = {}) {
     if (sortsAtOnce) this.#runs = [];
   }
@@ -30,7 +28,7 @@ export class SortedMap<Value> {
     return this.#values.get(key);
   }
 
-  /** In no particular order. */
+  /** Returns the values, not sorted by key. */
   values(): Iterable<Value> {
     return this.#values.values();
   }
@@ -75,7 +73,7 @@ function runsOf(keys: readonly Bytes[]): Bytes[][] {
   return Array.from({ length }, (_, at) => keys.slice(at * RUN_LENGTH, (at + 1) * RUN_LENGTH));
 }
 
-/** The place where a key stands, or would. */
+/** Returns the position of a key, or its insertion point. */
 function locate(runs: readonly Bytes[][], key: Bytes): [runIndex: number, index: number] {
   const runIndex = firstIndex(runs.length - 1, (at) => runs[at]!.at(-1)! >= key);
   const run = runs[runIndex]!;

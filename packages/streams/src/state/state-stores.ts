@@ -27,7 +27,7 @@ export interface WindowStore<K, V> {
   all(): Iterable<[Windowed<K>, V]>;
 }
 
-/** A processor's rows by key and session. */
+/** A session store. */
 export interface SessionStore<K, V> {
   put(session: Windowed<K>, value: V | null): void;
   remove(session: Windowed<K>): void;
@@ -36,7 +36,7 @@ export interface SessionStore<K, V> {
   findSessions(key: K, earliestEndMs: number, latestStartMs: number): [Windowed<K>, V][];
 }
 
-/** A value with the time of its row, in milliseconds since 1970. */
+/** A value with its timestamp in ms since the epoch. */
 export interface ValueAndTimestamp<V> {
   readonly value: V;
   readonly timestamp: number;
@@ -48,7 +48,7 @@ interface Access {
   entries<K>(rows: Iterable<Row>): Iterable<[K, unknown]>;
 }
 
-/** A store as users see it. `cause` gives the record that is being processed. */
+/** Returns the public interface of a store. `cause` returns the record being processed. */
 export function stateStoreOf(
   store: Store,
   cause: () => Cause,

@@ -1,10 +1,10 @@
-/** Long work in small steps. Its caller gives the event loop a turn between them. */
+/** Long-running work, split into steps so that the caller can yield to the event loop. */
 export type Steps<Result = void> = Generator<void, Result>;
 
-/** The items that one step sorts or merges. */
+/** The number of items that one step sorts or merges. */
 const STEP_ITEM_COUNT = 512;
 
-/** A merge sort: `Array.sort` would hold the event loop for all rows of a cache. */
+/** An incremental merge sort, because `Array.sort` would block the event loop for a large cache. */
 export function* sortInSteps<Item>(
   items: readonly Item[],
   compare: (a: Item, b: Item) => number,

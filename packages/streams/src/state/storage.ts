@@ -2,7 +2,7 @@ import type { Workers } from "@naru/runtime";
 import type { Bytes } from "../bytes/bytes.ts";
 import { SortedMap, type KeyRange } from "./sorted-map.ts";
 
-/** A row of a store, or with a null value its deletion. */
+/** A write to a store. A null value is a deletion. */
 export interface Write {
   readonly key: Bytes;
   readonly value: Bytes | null;
@@ -13,9 +13,9 @@ export interface Row extends Write {
   readonly value: Bytes;
 }
 
-/** The part of a changelog that a store's rows reflect. */
+/** The changelog position that a store's rows reflect. */
 export interface Checkpoint {
-  /** Tells the topic from an earlier one of the same name. */
+  /** Distinguishes the topic from an earlier one with the same name. */
   readonly topicId: string;
   /** The offset of the next record, by partition. */
   readonly offsets: Readonly<Record<number, number>>;
@@ -29,18 +29,20 @@ export interface Storage {
   /** undefined before the first commit. */
   readonly checkpoint: Checkpoint | undefined;
   get(key: Bytes): Row | undefined;
-  /** In the order of the keys. Nothing is written while the result is read. */
+  /** Iterates in key order. The storage must not be written during iteration. */
   range(range: KeyRange): Iterable<Row>;
   write(write: Write): void;
   commit(checkpoint: Checkpoint): void;
-  /** Slow work on its file, off the event loop. It may be read meanwhile, but not written. */
+  /**
+   * Runs slow file maintenance off the event loop. Reads are allowed meanwhile, but writes are not.
+   */
   afterCommit?(workers: Workers): Promise<void>;
   /** Deletes all rows and the checkpoint. */
   clear(): void;
   close(): void;
 }
 
-/** Rows that live as long as their task stays in this process. */
+/** In-memory storage, which lasts while its task stays assigned to this process. */
 export class MemoryStorage implements Storage {
   checkpoint: Checkpoint | undefined;
   #rows = new SortedMap<Row>({ sortsAtOnce: true });

@@ -1,12 +1,12 @@
 /**
  * Detects state that was written by a store of another kind under the same name. Neither changelogs
- * nor files record the kind, so the ends of their keys decide:
+ * nor files record the kind, so it is inferred from the key suffix:
  *
  *   window    key  start(8)  sequence(4)     the sequence is 0 unless duplicates are retained
  *   session   key  end(8)    start(8)
  *
- * A key-value store may have any key, so there a windowed key counts only if the task's committed
- * marks show that the store had windows. After an offset reset, that case is not detected.
+ * A key-value store may contain any key, so a windowed key is a mismatch only if the task's
+ * committed marks show that the store had windows. That case is not detected after an offset reset.
  */
 import { int64At, type Bytes } from "../bytes/bytes.ts";
 import { StreamsError } from "../streams-error.ts";

@@ -1,6 +1,6 @@
 import type { Serdes } from "../bytes/codec.ts";
 
-/** The kind of a store, which decides the keys of its changelog. */
+/** The kind of a store, which determines the key format of its changelog. */
 export type StoreShape =
   | { readonly kind: "keyValue" | "suppress" }
   | { readonly kind: "session"; readonly retentionMs: number }
@@ -11,16 +11,16 @@ export type StoreShape =
       readonly retainDuplicates: boolean;
     };
 
-/** A store of a topology; each task has its own part. `key` is the serde without the window. */
+/** The definition of a store, instantiated once per task. The `key` serde excludes the window. */
 export interface StoreSpec extends Serdes {
   readonly name: string;
   readonly shape: StoreShape;
-  /** undefined: as `defaultDslStore` says. */
+  /** If undefined, `defaultDslStore` applies. */
   readonly type: "disk" | "memory" | undefined;
   readonly caching: boolean;
-  /** The configuration of its changelog beside Java's defaults; false when it has no changelog. */
+  /** Changelog configuration that overrides Java's defaults, or false for no changelog. */
   readonly logging: Readonly<Record<string, string>> | false;
-  /** Of a join's window stores: their changelogs have the records' headers, since Kafka 4.3. */
+  /** Set for a join's window stores, whose changelogs include record headers since Kafka 4.3. */
   readonly logsHeaders?: true;
 }
 

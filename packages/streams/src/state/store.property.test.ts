@@ -1,4 +1,4 @@
-// Goal: through cache, pending writes and storage, a store reads as a sorted map does.
+// Goal: a store behaves like a sorted map across its cache, pending writes and storage.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes } from "@naru/client";
@@ -42,7 +42,7 @@ for (const [name, open] of Object.entries({
   memory: () => new MemoryStorage(),
   SQLite: () => sqliteOpener()(":memory:"),
 })) {
-  test(`a store in ${name} reads its writes, and an abort leaves those of the last checkpoint`, () => {
+  test(`a store in ${name} reads its own writes, and an abort rolls back to the last checkpoint`, () => {
     const text = fc.string({ unit: fc.constantFrom("\0", "a", "b", "é"), maxLength: 2 });
     const action = fc.constantFrom("put", "put", "put", "put", "flush", "checkpoint", "abort");
     const property = fc.property(
@@ -78,7 +78,7 @@ for (const [name, open] of Object.entries({
     fc.assert(property, { numRuns: 20 });
   });
 
-  test(`windows in ${name} are found across segments, and deleted behind their retention`, () => {
+  test(`windows in ${name} are fetched across segments, and deleted after their retention`, () => {
     const options = optionsOf(open(), {
       kind: "window",
       sizeMs: 1,

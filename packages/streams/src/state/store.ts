@@ -1,11 +1,11 @@
 /**
- * One store of one task. A write sinks through three layers, and a read looks at them in this
- * order:
+ * One store of one task. A write moves down through three layers, and a read checks them in the
+ * same order:
  *
  *   record cache   the last write of each key
- *        │ flush: the write goes to the changelog and to the nodes below
- *   pending        in memory; lost with an abort
- *        │ checkpoint: after a commit, together with the changelog's offset
+ *        │ flush: the write is sent to the changelog and forwarded downstream
+ *   pending        in memory, discarded on abort
+ *        │ checkpoint: after a commit, together with the changelog offset
  *   storage        SQLite, or memory
  */
 import { bytesOf, payloadOf, successor, type Bytes } from "../bytes/bytes.ts";
@@ -24,10 +24,10 @@ export interface StoreOptions {
   readonly spec: StoreSpec;
   readonly storage: Storage;
   readonly isInMemory: boolean;
-  /** The partition that restores it: of its changelog, or of a source topic that serves as one. */
+  /** The topic that restores the store: its changelog, or a source topic used as one. */
   readonly topic: string;
   readonly partition: number;
-  /** Takes its changelog records; undefined when it writes none. */
+  /** Sends a changelog record. undefined if the store writes no changelog. */
   readonly send: ((record: OutputRecord) => void) | undefined;
   readonly marks: TaskMarks;
   readonly cacheMaxBytes: number;
@@ -55,11 +55,11 @@ export class Store {
   readonly keys: Codec;
   readonly values: Codec;
   readonly logged: LoggedRows;
-  /** The offset behind the last changelog record that was restored or acknowledged. */
+  /** The offset after the last changelog record that was restored or acknowledged. */
   nextOffset = 0;
   /** The highest timestamp among the records that were restored. */
   restoredTimestamp = -1;
-  /** Of a table's store: gets each change when it leaves the cache. */
+  /** Set for a table's store. Receives each change when it is flushed from the cache. */
   listener:
     | { readonly sendsOldValues: boolean; readonly forward: (record: StreamRecord) => void }
     | undefined;
@@ -97,20 +97,20 @@ export class Store {
     else this.write(this.rowKey(key), this.values.encode(value), cause, timestamp);
   }
 
-  /** Whether `update` must be told the old value. A cache finds it by itself. */
+  /** Whether `update` needs the old value from its caller. A cached store looks it up itself. */
   get needsOldValues(): boolean {
     return !this.isCached && this.listener?.sendsOldValues === true;
   }
 
   /**
-   * A row's value, if `update` needs it: a copy of its own, since aggregators may change theirs.
+   * Returns the old value if `update` needs it, as a separate copy since aggregators may mutate.
    */
   oldValue(key: unknown): unknown {
     return this.needsOldValues ? this.get(key)?.value : null;
   }
 
   /**
-   * Changes a table's row. Without a cache the nodes below get the operator's own change, as in
+   * Updates a table's row. Without a cache, the operator's change is forwarded directly, as in
    * Java.
    */
   update(key: unknown, change: Change, cause: Cause, timestamp = cause.timestamp): void {
@@ -139,7 +139,7 @@ export class Store {
     else this.#flush(write);
   }
 
-  /** The rows of a range, in order. Their reader may write meanwhile. */
+  /** Iterates over a range in key order. The store may be written during iteration. */
   scan(whole: KeyRange): Iterable<Row> {
     return paged(
       (range, count) => firstRows(this.#dirty.over(this.logged.range(range), range), count),
@@ -147,7 +147,7 @@ export class Store {
     );
   }
 
-  /** The range between two keys, both included; null leaves that end open. */
+  /** Returns the inclusive range between two keys. null means unbounded. */
   between(from: unknown, to: unknown): KeyRange {
     return {
       from: from === null ? "" : this.rowKey(from),
@@ -164,7 +164,7 @@ export class Store {
       [...this.#dirty.values()],
       (a, b) => a.order - b.order,
     )) {
-      // A processor below may have written the key again.
+      // A downstream processor may have overwritten the key.
       if (this.#dirty.get(write.key) === write) this.#dirty.delete(write.key);
       this.#flush(write);
       yield;
@@ -184,7 +184,7 @@ export class Store {
     this.restoredTimestamp = Math.max(this.restoredTimestamp, timestamp);
   }
 
-  /** Throws STORE_KIND_CHANGED if another kind of store has written the rows of its storage. */
+  /** Throws STORE_KIND_CHANGED if the stored rows were written by another kind of store. */
   checkKind(): void {
     const [row] = this.options.storage.range({ from: "" });
     if (row !== undefined) this.#checkKey(row.key);
@@ -194,7 +194,7 @@ export class Store {
     return this.logged.checkpoint(checkpoint, "");
   }
 
-  /** The key of the row that holds this key. */
+  /** Encodes a key as a row key. */
   rowKey(key: unknown): Bytes {
     return this.keys.encode(key);
   }
@@ -212,7 +212,7 @@ export class Store {
     return this.logged.get(key);
   }
 
-  /** The timestamp of a row for the nodes below. */
+  /** Returns the timestamp with which a row's change is forwarded. */
   protected changeTimestamp(write: Write): number {
     return write.timestamp;
   }
@@ -252,7 +252,7 @@ export class Store {
         : undefined;
     this.logged.write({ key, value, timestamp });
     if (listener === undefined) return this.log(write);
-    // Java's cache swallows the deletion of a row that never left it.
+    // Like Java's cache, drop the deletion of a row that was never flushed.
     if (value === null && old === undefined) return;
     this.log(write);
     const change = {

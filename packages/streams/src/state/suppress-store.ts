@@ -4,11 +4,9 @@ import type { Windowed } from "../bytes/windowed-serdes.ts";
 import type { Write } from "./storage.ts";
 import { Store } from "./store.ts";
 
-/**
- * The buffer of `suppress`. A row's key begins with its window's end: the next to close is first.
- */
+/** The buffer of `suppress`. Row keys start with the window end, so they sort in closing order. */
 export class SuppressStore extends Store {
-  /** As in Java, only a flush writes the changelog, however small the cache is. */
+  /** As in Java, the changelog is written only on flush, regardless of the cache size. */
   protected override readonly isCached = true;
 
   override rowKey(key: Windowed<unknown>): Bytes {

@@ -1,14 +1,14 @@
 /**
- * The numbers of a task that must move with its offsets: stream times and sequence numbers. They
- * travel as the metadata of each committed offset, in Java's format, as base64:
+ * Marks are the task state that is committed with its offsets: stream times and sequence numbers.
+ * They are stored in the metadata of each committed offset, in Java's format, as base64:
  *
  *   02  partition time(8)  count(4) { length(4) name  value(8) }
  *
- * The changelog cannot give them back: at least once it runs ahead of the offsets, and its newest
- * timestamp would make records late that are read again.
+ * They cannot be restored from the changelog. With at-least-once it is ahead of the offsets, so its
+ * newest timestamp would make reprocessed records late.
  *
- * Java copies marks that it does not know into its own commits. So one mark is the sum of the
- * offsets, and when that does not fit, the others are stale.
+ * Java copies unknown marks into its own commits. One mark therefore holds the sum of the offsets.
+ * If it does not match, the other marks are stale.
  */
 import type { OffsetToCommit } from "@naru/client";
 import { murmur2 } from "@naru/protocol";
@@ -20,7 +20,7 @@ export interface Mark {
 }
 
 const OFFSET_SUM = "naru";
-/** So many fit into Kafka's default `offset.metadata.max.bytes`. Others begin anew, as in Java. */
+/** This many fit the default `offset.metadata.max.bytes`. Further marks are reset, as in Java. */
 const MARK_COUNT_MAX = 150;
 
 export class TaskMarks {
@@ -38,7 +38,7 @@ export class TaskMarks {
     }
   }
 
-  /** The mark of this name; `initial` is its value when none was committed. */
+  /** Returns the named mark. `initial` is its value if none was committed. */
   get(name: string, initial = -1): Mark {
     const short = shortName(name);
     const mark = this.#marks.get(short) ?? { value: initial };
@@ -50,7 +50,7 @@ export class TaskMarks {
     return this.#marks.has(shortName(name));
   }
 
-  /** The offsets of all partitions of the task, with their metadata. */
+  /** Adds the metadata to the offsets, which must cover all partitions of the task. */
   annotate(offsets: readonly (OffsetToCommit & { partitionTime: number })[]): OffsetToCommit[] {
     const marks = [...this.#marks].slice(0, MARK_COUNT_MAX);
     marks.push([OFFSET_SUM, { value: sumOf(offsets) }]);
@@ -77,7 +77,7 @@ function decode(metadata: string): { partitionTime: number; marks: Map<string, n
       return { partitionTime, marks: new Map(bytes.length > 9 ? reader.list(read) : []) };
     }
   } catch {
-    // A tool has set the offset, with no metadata or with its own.
+    // A tool set the offset, with no metadata or in another format.
   }
   return { partitionTime: -1, marks: new Map() };
 }

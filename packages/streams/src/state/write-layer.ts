@@ -2,11 +2,11 @@ import { successor, type Bytes } from "../bytes/bytes.ts";
 import { SortedMap, type KeyRange } from "./sorted-map.ts";
 import { isRow, type Row, type Write } from "./storage.ts";
 
-/** The bytes that an entry counts beside its key and value; about what Java's cache counts. */
+/** The overhead per entry in addition to its key and value, similar to that of Java's cache. */
 const ENTRY_BYTES = 64;
 const PAGE_ROWS_MAX = 512;
 
-/** Writes in memory that hide the rows of a layer below. */
+/** In-memory writes that shadow the rows of a lower layer. */
 export class WriteLayer<Entry extends Write> extends SortedMap<Entry> {
   sizeBytes = 0;
 
@@ -28,14 +28,14 @@ export class WriteLayer<Entry extends Write> extends SortedMap<Entry> {
   }
 }
 
-/** The first rows of a range. */
+/** Returns the first `count` rows. */
 export function firstRows(rows: Iterable<Row>, count = PAGE_ROWS_MAX): Row[] {
   const page: Row[] = [];
   for (const row of rows) if (page.push(row) === count) break;
   return page;
 }
 
-/** Reads a range in growing pages, so that its reader may write meanwhile or stop early. */
+/** Reads a range in growing pages, so that the caller can write during iteration or stop early. */
 export function* paged(
   read: (range: KeyRange, count: number) => Row[],
   { from, to }: KeyRange,

@@ -34,7 +34,7 @@ export class TaskErrorHandler {
 
   /** Calls the exception handler. Throws a StreamsError unless the handler returns "continue". */
   handle(kind: FailureKind, node: string, record: StreamRecord, thrown: unknown): void {
-    // A node below has asked already, or a store has failed, which no handler may pass over.
+    // A downstream node already called the handler, or a store failed, which cannot be skipped.
     if (isStreamsError(thrown)) throw thrown;
     let error = toError(thrown);
     const handler = this.#host.settings[`${kind}ExceptionHandler`];

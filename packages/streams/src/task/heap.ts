@@ -1,4 +1,4 @@
-/** A binary heap. Equal items leave it in the order in which Java's `PriorityQueue` gives them. */
+/** A binary min-heap. Equal items are popped in the same order as from Java's `PriorityQueue`. */
 export class Heap<Item extends { readonly time: number }> {
   readonly #items: Item[] = [];
 

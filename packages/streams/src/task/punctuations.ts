@@ -24,7 +24,9 @@ export class Punctuations {
     return { cancel: () => void (schedule.isCancelled = true) };
   }
 
-  /** Calls each that is due once, however many intervals it has missed. Returns whether any was. */
+  /**
+   * Calls each due punctuator once, however many intervals it missed. Returns whether any was due.
+   */
   run(now: number): boolean {
     const isDue = this.nextTime <= now;
     while (this.nextTime <= now) {

@@ -2,17 +2,15 @@ import type { Process } from "../processors/node-context.ts";
 import type { InputRecord, StreamRecord } from "../stream-record.ts";
 import type { SourceReader } from "./source-reader.ts";
 
-/**
- * The records of one partition that wait for their task. The first is deserialized, for its time.
- */
+/** The buffered records of one partition. The head is deserialized to extract its timestamp. */
 export class RecordQueue {
   readonly reader: SourceReader;
   readonly forward: Process;
   /** The timestamp of the first record. */
   time = -1;
-  /** The highest timestamp that was taken. */
+  /** The highest timestamp taken from the queue so far. */
   partitionTime: number;
-  /** Whole fetches, so that each is released when its last record is taken. */
+  /** Records are kept in their fetched batches, each released when its last record is taken. */
   #batches: (readonly InputRecord[])[] = [];
   #index = 0;
   #size = 0;
@@ -28,7 +26,7 @@ export class RecordQueue {
     return this.#size;
   }
 
-  /** The offset of the first record that is not processed; undefined when none waits. */
+  /** The offset of the first unprocessed record, or undefined if the queue is empty. */
   get firstOffset(): number | undefined {
     return this.#batches[0]?.[this.#index]?.offset;
   }
@@ -38,7 +36,7 @@ export class RecordQueue {
     this.#size += records.length;
   }
 
-  /** Deserializes up to the next record that is not dropped. Returns whether that is a new head. */
+  /** Deserializes the next record, skipping dropped ones. Returns whether there is a new head. */
   advance(): boolean {
     while (this.#head === undefined && this.#size > 0) {
       this.#head = this.reader.read(this.#batches[0]![this.#index]!, this.partitionTime);

@@ -11,7 +11,7 @@ import type { TaskHost } from "./task-host.ts";
 
 type SetHeader = NonNullable<SerdeContext["setHeader"]>;
 
-/** The node that serializes records for a topic. */
+/** Creates a sink node, which serializes records for a topic. */
 export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHandler): Process {
   const { name, topic: target } = node;
   const sink = {
@@ -33,7 +33,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
         const payload = node.isInternal
           ? serializeNow(serde, plain, context)
           : serde.serialize(plain, context);
-        // It is awaited when the record is sent.
+        // Prevents an unhandled rejection. The promise is awaited when the record is sent.
         if (isPromise(payload)) payload.catch(() => {});
         return payload;
       };

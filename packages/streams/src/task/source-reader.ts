@@ -11,13 +11,13 @@ import type { TaskErrorHandler } from "./error-handler.ts";
 export interface SourceReaderOptions {
   readonly source: SourceNode;
   readonly topic: Topic;
-  /** They decide on bad records. `prepare` alone needs none. */
+  /** Handles bad records. Not needed if only `prepare` is called. */
   readonly failures?: TaskErrorHandler;
   /** Whether records keep their bytes, for dead letters. */
   readonly keepsInput?: boolean;
 }
 
-/** Deserializes the records of one source topic, and finds their times. */
+/** Deserializes the records of one source topic and extracts their timestamps. */
 export class SourceReader {
   readonly #options: SourceReaderOptions;
 
@@ -26,14 +26,14 @@ export class SourceReader {
   }
 
   /**
-   * Runs the serdes that return promises, if there are any, so that `read` need not wait.
-   * Rejects with SERDE_UNAVAILABLE when one of them asks for a retry.
+   * Runs asynchronous serdes in advance, so that `read` is synchronous. Rejects with
+   * SERDE_UNAVAILABLE if a serde throws a retriable error.
    */
   async prepare(records: readonly InputRecord[]): Promise<readonly InputRecord[]> {
     const { topic } = this.#options;
     if (!topic.key.async && !topic.value.async) return records;
     const prepared: InputRecord[] = [];
-    // One after the other: a schema registry is asked once, and not once for each record.
+    // Sequential, so that a schema is fetched from the registry once instead of once per record.
     for (const input of records) {
       const decoded = await this.#deserializeLater(input).catch((error: unknown) => {
         if (isMarkedRetriable(error)) throw serdeFailure(input.topic, error);
@@ -44,7 +44,7 @@ export class SourceReader {
     return prepared;
   }
 
-  /** undefined when the record is dropped. Throws when its handler says "fail". */
+  /** Returns undefined if the record is dropped. Throws if the exception handler returns "fail". */
   read(input: InputRecord, partitionTime: number): StreamRecord | undefined {
     const { source, failures, keepsInput } = this.#options;
     const { topic, partition, offset, headers, decoded } = input;
@@ -80,7 +80,7 @@ export class SourceReader {
     return undefined;
   }
 
-  /** Applies a record to the store of a table that this topic restores. */
+  /** Applies a record to a table's store that is restored from this topic. */
   restore(store: Store, input: InputRecord): void {
     const record = this.read(input, -1);
     if (record === undefined) return;
@@ -123,7 +123,7 @@ export class SourceReader {
   }
 }
 
-/** A plain record, which does not hold the response of its fetch in memory. */
+/** Copies a record to a plain object, which does not retain its fetch response. */
 function copyOf({
   topic,
   partition,

@@ -22,7 +22,7 @@ export interface StreamsMetrics {
   "task-created-total": number;
 }
 
-/** The surroundings of a task: a running instance, or the test driver. */
+/** The environment of a task: a running instance or the test driver. */
 export interface TaskHost {
   readonly plan: Plan;
   readonly settings: StreamsSettings;
@@ -31,7 +31,7 @@ export interface TaskHost {
   readonly globalStores: Map<string, Store>;
   readonly nowMs: () => number;
   readonly send: (record: OutputRecord) => void;
-  /** Adds a check of each value that is written. An output topic's values are never read back. */
+  /** Wraps a serde to check each written value. Values of an output topic are never read back. */
   readonly wrapSerde: (serde: AnySerde, use?: "output") => AnySerde;
 }
 

@@ -21,18 +21,18 @@ import type { TaskHost } from "./task-host.ts";
 export interface TaskOptions {
   readonly id: string;
   readonly subTopology: SubTopology;
-  /** Restored, and in the order of the sub-topology's. */
+  /** The restored stores, in the sub-topology's order. */
   readonly stores: readonly Store[];
   readonly marks: TaskMarks;
 }
 
-/** One sub-topology at work on one partition of each of its topics. It never waits. */
+/** Runs one sub-topology on one partition of each of its topics. All methods are synchronous. */
 export class Task implements TaskContext {
   readonly id: string;
   readonly applicationId: string;
   readonly stores: readonly Store[];
   readonly marks: TaskMarks;
-  /** By the name of their topic on the cluster. */
+  /** The input queues, by full topic name. */
   readonly queues = new Map<string, RecordQueue>();
   readonly wallClock = new Punctuations();
   /** The highest timestamp that was processed; -1 before the first. */
@@ -64,9 +64,7 @@ export class Task implements TaskContext {
     if (queue.advance()) this.#ready.push(queue);
   }
 
-  /**
-   * Processes the waiting record with the lowest timestamp. Returns its queue, if there was one.
-   */
+  /** Processes the queued record with the lowest timestamp. Returns its queue, if there was one. */
   process(): RecordQueue | undefined {
     const queue = this.#ready.pop();
     if (queue === undefined) return undefined;
@@ -79,9 +77,9 @@ export class Task implements TaskContext {
     return queue;
   }
 
-  /** Empties the record caches, from the sources down. */
+  /** Flushes the record caches in topological order. */
   *flush(): Steps {
-    // A processor may write to a store that it shares with one above.
+    // Repeat, because a processor may write to a store that it shares with an upstream one.
     while (this.stores.some(({ dirtyBytes }) => dirtyBytes > 0)) {
       for (const store of this.stores) yield* store.flush();
     }
@@ -122,7 +120,7 @@ export class Task implements TaskContext {
       throw new TypeError(
         `a punctuator's type is ${String(type)}, expected streamTime or wallClockTime.`,
       );
-    // A restored task goes on in its rhythm: it has punctuated up to its stream time already.
+    // A restored task has already punctuated up to its stream time, so it keeps its schedule.
     const isRestored = this.queues.size === 0;
     const first = isRestored ? (Math.floor(this.streamTime / intervalMs) + 1) * intervalMs : 0;
     return this.#streamClock.add(first, intervalMs, punctuate);

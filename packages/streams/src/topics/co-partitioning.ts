@@ -18,7 +18,7 @@ export function partitionCounts(
       fixed.set(topicsOf(applicationId, [source])[0]!, source.numberOfPartitions);
   }
   const counts = new Map(fixed);
-  // A sink stands behind at least one of its sources, so that one's count is known by then.
+  // A sink follows at least one of its sources in node order, so that count is already known.
   for (const node of plan.nodes.values()) {
     if (node.kind !== "sink" || !node.isInternal || typeof node.topic === "function") continue;
     const name = topicName(applicationId, node, node.topic);

@@ -2,11 +2,11 @@ import type { StreamsSettings } from "../options/streams-options.ts";
 import { changelogTopic, type StoreSpec } from "../state/store-spec.ts";
 import { topicsOf, type Plan, type SubTopology } from "../topology/plan.ts";
 
-/** A topic that the application creates for itself. */
+/** A repartition or changelog topic, which the application creates. */
 export interface InternalTopic {
   readonly name: string;
   readonly configs: Readonly<Record<string, string>>;
-  /** Of a changelog, which has a partition for each task of this sub-topology. */
+  /** Set for a changelog, which has one partition per task of this sub-topology. */
   readonly changelogOf?: SubTopology;
 }
 
@@ -18,7 +18,7 @@ const ofRepartition = {
   "segment.bytes": "52428800",
 };
 
-/** Repartition topics and changelogs, with Java's names and configuration. */
+/** Returns the repartition and changelog topics, with Java's names and configuration. */
 export function internalTopics(plan: Plan, settings: StreamsSettings): InternalTopic[] {
   const { applicationId } = settings;
   return plan.subTopologies().flatMap((subTopology) => [
@@ -37,8 +37,8 @@ export function internalTopics(plan: Plan, settings: StreamsSettings): InternalT
 }
 
 /**
- * The internal topics of an application among a cluster's. A topic belongs to the longest group id
- * that fits: `sales-eu-counts-changelog` is not of `sales` when there is a group `sales-eu`.
+ * Returns the application's internal topics among `topics`. A topic belongs to the longest matching
+ * group id, so `sales-eu-counts-changelog` does not belong to `sales` if a group `sales-eu` exists.
  */
 export function internalTopicsAmong(
   topics: readonly string[],
@@ -53,7 +53,7 @@ export function internalTopicsAmong(
   );
 }
 
-/** The last form is that of Java's foreign-key joins. */
+/** The last alternative matches the topics of Java's foreign-key joins. */
 const INTERNAL_NAME =
   /.-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i;
 
@@ -67,7 +67,7 @@ function changelogConfigs(
   const retentionMs = shape.retentionMs + settings.windowstoreChangelogAdditionalRetentionMs;
   return {
     ...common,
-    // Duplicates have a key each, so compaction would find nothing.
+    // Each duplicate has a unique key, so compaction would remove nothing.
     "cleanup.policy":
       shape.kind === "window" && shape.retainDuplicates ? "delete" : "compact,delete",
     ...settings.topic,

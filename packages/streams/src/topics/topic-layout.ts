@@ -9,7 +9,7 @@ import { createDeadLetterTopic } from "./dead-letter-topic.ts";
 import { internalTopics, internalTopicsAmong, type InternalTopic } from "./internal-topics.ts";
 import { highestCount, partitionCounts } from "./co-partitioning.ts";
 
-/** One task of the application, wherever it runs. */
+/** One task of the application, on any instance. */
 export interface TaskLayout {
   /** Sub-topology and partition, as in "0_3". */
   readonly id: string;
@@ -18,7 +18,7 @@ export interface TaskLayout {
   readonly partitions: readonly TopicPartition[];
 }
 
-/** The application's topics on the cluster, and the tasks that follow from their partitions. */
+/** The application's topics on the cluster, and the tasks derived from their partitions. */
 export class TopicLayout {
   tasks: readonly TaskLayout[] = [];
   readonly internal: readonly InternalTopic[];
@@ -52,7 +52,7 @@ export class TopicLayout {
     return this.#topics.get(name);
   }
 
-  /** Checks all topics, and only then creates the internal ones that are missing. */
+  /** Validates all topics, then creates the missing internal ones. */
   async prepare(): Promise<void> {
     const { topics, counts } = await this.#inspect();
     const missing = this.internal.filter(({ name }) => !topics.has(name));
@@ -70,7 +70,7 @@ export class TopicLayout {
     await this.#warnOfUncompacted();
   }
 
-  /** Looks at the topics again, and throws if they do not fit any more. */
+  /** Refreshes topic metadata and tasks. Throws if a topic was deleted or no longer matches. */
   async refresh(): Promise<void> {
     const { topics, counts } = await this.#inspect();
     const replaced = [...this.#topics.values()].find(
@@ -149,7 +149,7 @@ export class TopicLayout {
     return { topics, counts };
   }
 
-  /** A generated name without a topic, beside a topic with a generated name that no node has. */
+  /** Throws NAMES_SHIFTED if a generated topic is missing while an unused generated one exists. */
   async #refuseShiftedNames(missing: readonly InternalTopic[]): Promise<void> {
     const { applicationId } = this.#host.settings;
     const wanted = missing.map(({ name }) => name).filter(isGenerated);

@@ -11,7 +11,9 @@ export function describePlan(plan: Plan): string {
   return `Topologies:\n ${parts.join("")}`;
 }
 
-/** Nodes are round boxes inside their sub-topology, topics are framed, stores are cylinders. */
+/**
+ * Renders a Mermaid flowchart. Nodes are rounded boxes, topics are framed, stores are cylinders.
+ */
 export function mermaidOf(plan: Plan): string {
   const ids = new Map<string, string>();
   const box = (open: string, name: string, close: string): string => {

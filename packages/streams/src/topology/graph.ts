@@ -3,44 +3,46 @@ import type { StoreSpec } from "../state/store-spec.ts";
 import { invalid } from "../streams-error.ts";
 import type { Plan, SourceNode } from "./plan.ts";
 
-/** One operator as it was written. The optimizer moves these; then each writes its nodes. */
+/**
+ * One operator of the DSL. The optimizer rearranges these, then each adds its nodes to the plan.
+ */
 export interface GraphNode {
-  /** The name of the node whose records the operator's children get. */
+  /** The name of the plan node that produces the operator's output. */
   readonly name: string;
-  /** The method that made it, such as "mapValues". */
+  /** The DSL method that created it, such as "mapValues". */
   readonly operator: string;
   readonly parents: readonly GraphNode[];
-  /** Those of its records. */
+  /** The serdes of its output records. */
   readonly serdes: Serdes;
   readonly changes?: "key" | "value" | undefined;
-  /** Of a left or outer join, which has a result for a record without a key (KIP-962). */
+  /** Set for a left or outer join, which emits a result for a record with a null key (KIP-962). */
   readonly takesNullKeys?: boolean;
-  /** Of a repartition. Those that the user asked for, and those of tables, are never merged. */
+  /** Set for a repartition. Explicit repartitions and those of tables are never merged. */
   readonly repartition?: { readonly topic: string; readonly isMergeable: boolean };
-  /** Of `builder.stream`. */
+  /** Set for `builder.stream`. */
   readonly source?: SourceNode;
-  /** Of a windowed aggregate: how long behind its end a window still changes. */
+  /** For a windowed aggregate, how long after its end a window can still be updated. */
   readonly closeAfterMs?: number | undefined;
   write(place: Place): void;
 }
 
-/** An operator's place after optimization. */
+/** An operator's position in the optimized topology. */
 export interface Place {
   readonly plan: Plan;
   readonly parents: readonly string[];
-  /** Whether a record without a key matters to a node below. */
+  /** Whether a downstream node needs records with null keys. */
   readonly needsNullKeys: boolean;
   readonly reusesSourceTopics: boolean;
-  /** Whether this join of two streams runs on a single store. */
+  /** Whether a stream-stream join is a self-join that uses a single store. */
   readonly isSelfJoin: (join: GraphNode) => boolean;
 }
 
-/** The operators of a builder, and Java's counter behind their names. */
+/** The operators of a builder, and the counter that generates Java-compatible names. */
 export class Graph {
-  /** In the order of their making. */
+  /** In creation order. */
   readonly nodes = new Set<GraphNode>();
   readonly globalStores = new Set<string>();
-  /** Those of `addStateStore`, which processors may name. */
+  /** The stores from `addStateStore`, which processors can refer to by name. */
   readonly addedStores = new Map<string, StoreSpec>();
   #counter = 0;
 
@@ -57,20 +59,20 @@ export class Graph {
       );
   }
 
-  /** The given name with its suffix, or a generated one. Either takes a number. */
+  /** Returns the given name with its suffix, or a generated one. Always advances the counter. */
   name(prefix: string, given?: string, suffix = ""): string {
     const number = String(this.#counter).padStart(10, "0");
     this.#counter += 1;
     return given === undefined ? `${prefix}-${number}` : checkedName(given + suffix);
   }
 
-  /** The given name, which takes no number, or a generated one. */
+  /** Returns the given name without advancing the counter, or a generated one. */
   storeName(prefix: string, given?: string): string {
     return given ?? this.name(`${prefix}-STATE-STORE`);
   }
 }
 
-/** Names become parts of topic names and of paths. */
+/** Validates a name, which becomes part of topic names and file paths. */
 export function checkedName(name: string): string {
   if (isValidName(name)) return name;
   return invalid(
@@ -82,12 +84,12 @@ export function isValidName(name: string): boolean {
   return /^(?!\.\.?$)[\w.-]{1,249}$/.test(name);
 }
 
-/** Whether a name has a number of the counter in it. */
+/** Returns whether a name contains a generated number. */
 export function isGenerated(name: string): boolean {
   return /K(STREAM|TABLE)-[A-Z-]+-\d{10}|STATE-STORE-\d{10}/.test(name);
 }
 
-/** An operator as the optimizer's reasons name it. */
+/** Formats an operator for the optimizer's explanations. */
 export function labelOf({ operator, name }: GraphNode): string {
   return `${operator} (${name})`;
 }

@@ -1,16 +1,16 @@
 /**
- * `merge.repartition.topics`, as Java does it: the repartitions below a key change become one,
- * directly below that change, or below a `merge` that stands above all of them.
+ * Java's `merge.repartition.topics`. The repartitions downstream of a key change become one, placed
+ * directly after that change, or after a `merge` that is upstream of all of them.
  *
- * It does not follow Java into wrong results. A repartition stays where it is below a processor,
- * which may change keys and values; and below a `merge` with another key change, whose records
- * would miss the topic.
+ * It differs where Java would give wrong results. A repartition is not moved above a processor,
+ * which may change keys and values. Nor is it moved above a `merge` with another key change, whose
+ * records would bypass the topic.
  */
 import { labelOf, type GraphNode } from "./graph.ts";
 import { repartitionNode } from "./repartition-node.ts";
 import { ALONE, mergedWith, notMerged, type MergeOutcomes, type Wiring } from "./wiring.ts";
 
-/** Repartitions by the node that their common topic will follow. */
+/** Repartitions, grouped by the node that their shared topic will follow. */
 type Groups = Map<GraphNode, GraphNode[]>;
 
 export function mergeAsJava(wiring: Wiring): MergeOutcomes {
@@ -54,7 +54,7 @@ function mergeBelow(
     const text = `moved above ${labelOf(moved[0] ?? first)}, so it carries every record of ${labelOf(top)}`;
     outcomes.set(first, moved[0] === first ? notMerged(first, ALONE) : { topic, text });
   }
-  // Java takes the first one's serde also where it was made for the results of a join.
+  // Java uses the first repartition's value serde, even if that serde is for the results of a join.
   const alike = group.find((node) =>
     pathsTo(wiring, top, node)
       .slice(1)
@@ -69,7 +69,7 @@ function mergeBelow(
 function belowMerges(wiring: Wiring, groups: Groups): Groups {
   const result = new Map(groups);
   const isBelow = (top: GraphNode, node: GraphNode): boolean => wiring.below(top).includes(node);
-  // Of several merges in a row the last one takes the topic.
+  // With consecutive merges, the topic goes after the last one.
   for (const merge of wiring.nodes.filter(({ operator }) => operator === "merge").reverse()) {
     const taken = [...groups].filter(
       ([change, nodes]) => isBelow(change, merge) && nodes.every((node) => isBelow(merge, node)),
@@ -83,7 +83,7 @@ function belowMerges(wiring: Wiring, groups: Groups): Groups {
   return result;
 }
 
-/** The nodes up to `top` through which records with changed keys reach a repartition. */
+/** Returns the nodes below `top` through which records with changed keys reach a repartition. */
 function pathsTo(wiring: Wiring, top: GraphNode, node: GraphNode): GraphNode[] {
   const found = new Set([node]);
   for (const each of found) {
@@ -95,7 +95,7 @@ function pathsTo(wiring: Wiring, top: GraphNode, node: GraphNode): GraphNode[] {
   return [...found];
 }
 
-/** The operators that forward records as they are. */
+/** The operators that forward records unchanged. */
 export const KEEPS_RECORDS: ReadonlySet<string> = new Set([
   "filter",
   "filterNot",
@@ -106,12 +106,12 @@ export const KEEPS_RECORDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The operators that may move behind the topic. A join here is one with a global table. `mapValues`
- * gets here on the second side of a `merge`, where Java does not look for it.
+ * The operators that may move downstream of the topic. A join here is one with a global table.
+ * `mapValues` can occur on the second input of a `merge`, where Java does not check for it.
  */
 const MOVABLE = new Set([...KEEPS_RECORDS, "join", "leftJoin", "mapValues", "flatMapValues"]);
 
-/** The node itself, or the first above it, depth first. */
+/** Returns the first matching node, searching depth first from `node` upstream. */
 function findAbove(
   wiring: Wiring,
   node: GraphNode,

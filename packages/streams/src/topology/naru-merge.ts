@@ -1,13 +1,13 @@
 /**
- * The merge of `"naru"`: groupings and joins below one key change share one topic, directly below
- * the last node that they have in common.
+ * The "naru" optimization. Groupings and joins downstream of one key change share one topic, placed
+ * directly after the last node that they have in common.
  *
  *   before   selectKey ─ filter ┬ mapValues ─ [topic] ─ reduce
  *                               └ [topic] ─ count
  *   after    selectKey ─ filter ─ [topic] ┬ mapValues ─ reduce
  *                                         └ count
  *
- * Only operators without state move behind the topic, so each key's results stay as they were.
+ * Only stateless operators move downstream of the topic, so each key's results are unchanged.
  */
 import { groupBy } from "@naru/runtime";
 import { defaultJson } from "../bytes/codec.ts";
@@ -48,19 +48,19 @@ export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
   return outcomes;
 }
 
-/** The nodes from the highest one that a repartition could follow, down to the repartition. */
+/** Returns the path to a repartition from the furthest upstream node that it could follow. */
 function pathTo(wiring: Wiring, node: GraphNode): GraphNode[] {
   const parent = wiring.parents(node)[0]!;
   const mayMove = keepsKeys(wiring, parent) && statefulBelow(wiring, parent) === undefined;
   return [...(mayMove ? pathTo(wiring, parent) : [parent]), node];
 }
 
-/** Returns why it does not merge them, if so. */
+/** Merges the repartitions of these paths. Returns the reason if they cannot be merged. */
 function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefined {
   const first = paths[0]!;
   const group = paths.map((path) => path.at(-1)!);
   let depth = first.findIndex((node, at) => paths.some((path) => path[at] !== node));
-  // A split hands each record to one branch, so nothing can stand between it and them.
+  // A split routes records directly to its branches, so no node can be inserted between them.
   if (first[depth - 1]!.operator === "split") depth -= 1;
   const common = first[depth - 1];
   if (common === undefined) return whyAlone(wiring, first[0]!);
@@ -100,7 +100,7 @@ function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefine
   return undefined;
 }
 
-/** Keeps from a grouping the records without a key that its own topic would not have carried. */
+/** Creates a filter for the null-key records that the replaced repartition would have dropped. */
 function nullKeyFilter(replaced: GraphNode): GraphNode {
   const name = `${replaced.repartition!.topic}-null-filter`;
   return {
@@ -124,7 +124,7 @@ function keepsKeys(wiring: Wiring, node: GraphNode): boolean {
   return KEEPS_KEYS.has(node.operator) && wiring.parents(node).length === 1;
 }
 
-/** A node below, and before any repartition, whose results depend on the task that it runs in. */
+/** Finds a downstream node, before any repartition, whose results depend on which task runs it. */
 function statefulBelow(wiring: Wiring, node: GraphNode): GraphNode | undefined {
   return wiring
     .below(node, ({ repartition }) => repartition !== undefined)

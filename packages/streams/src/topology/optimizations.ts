@@ -6,9 +6,7 @@ const javaParts = [
 
 type Optimization = (typeof javaParts)[number] | "naru";
 
-/**
- * The parts that a value of `topology.optimization` asks for; undefined when it is no such value.
- */
+/** Parses `topology.optimization` into its optimizations. Returns undefined if it is invalid. */
 export function parseOptimizations(text: string): ReadonlySet<Optimization> | undefined {
   if (text === "none") return new Set();
   if (text === "all") return new Set(javaParts);

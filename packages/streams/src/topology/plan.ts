@@ -8,7 +8,7 @@ export interface SourceNode {
   readonly kind: "source";
   readonly name: string;
   readonly topics: readonly Topic[];
-  /** Of a repartition topic, whose name lacks the application id. */
+  /** Set for a repartition topic, whose name here lacks the application id prefix. */
   readonly isInternal?: true;
   readonly numberOfPartitions?: number | undefined;
   readonly isGlobal?: boolean;
@@ -22,7 +22,7 @@ export interface ProcessorNode {
   readonly parents: readonly string[];
   readonly stores: readonly StoreSpec[];
   readonly create: NodeFactory;
-  /** Takes the place of a user's function that may have effects, when only bytes are counted. */
+  /** Replaces a node that may have side effects, when the topology is run only to count bytes. */
   readonly withoutEffects?: NodeFactory | undefined;
 }
 
@@ -37,7 +37,7 @@ export interface SinkNode {
 
 export type PlanNode = SourceNode | ProcessorNode | SinkNode;
 
-/** Nodes that are connected by records or stores. Each partition of its sources is one task. */
+/** Nodes connected by records or shared stores. It has one task per partition of its sources. */
 export interface SubTopology {
   readonly id: number;
   /** Parents come before their children. */
@@ -45,16 +45,16 @@ export interface SubTopology {
   readonly sources: readonly SourceNode[];
   /** In the order in which their caches are flushed. */
   readonly stores: readonly StoreSpec[];
-  /** Of a global table: every instance reads all of it, and it has no tasks. */
+  /** Whether this is a global table, which every instance reads in full and which has no tasks. */
   readonly isGlobal: boolean;
 }
 
-/** The nodes that run: Java's `InternalTopologyBuilder`. */
+/** The physical topology, like Java's `InternalTopologyBuilder`. */
 export class Plan {
   readonly nodes = new Map<string, PlanNode>();
-  /** By store: the source whose topic restores it in place of a changelog. */
+  /** The source topics that serve as changelogs, by store name. */
   readonly restoredFrom = new Map<string, SourceNode>();
-  /** Names of joined nodes. The topics above them need equal numbers of partitions. */
+  /** The names of joined nodes. Their upstream topics must be co-partitioned. */
   readonly joined: (readonly string[])[] = [];
   readonly #stores = new Map<string, StoreSpec>();
   readonly #topics = new Set<string>();
@@ -76,7 +76,7 @@ export class Plan {
     this.add({ kind: "processor", name, parents, create, stores });
   }
 
-  /** Numbered in the order of their first nodes, as in Java. */
+  /** Returns the sub-topologies, numbered in the order of their first nodes, as in Java. */
   subTopologies(): SubTopology[] {
     const nodes = [...this.nodes.values()];
     const groups = new Map<string, Set<PlanNode>>();
@@ -133,7 +133,7 @@ export function parentsOf(node: PlanNode): readonly string[] {
   return node.kind === "source" ? [] : node.parents;
 }
 
-/** The name that a topic of a source or sink has on the cluster. */
+/** Returns the full name of a source's or sink's topic. */
 export function topicName(
   applicationId: string,
   node: SourceNode | SinkNode,
@@ -142,7 +142,7 @@ export function topicName(
   return node.isInternal ? `${applicationId}-${topic.name}` : topic.name;
 }
 
-/** The topics that these sources read, as the cluster names them. */
+/** Returns the full names of the topics that these sources read. */
 export function topicsOf(applicationId: string, sources: readonly SourceNode[]): string[] {
   return sources.flatMap((source) =>
     source.topics.map((topic) => topicName(applicationId, source, topic)),

@@ -4,10 +4,10 @@ import type { GraphNode } from "./graph.ts";
 
 export interface Repartition {
   readonly topic: string;
-  /** The operator that needs it. */
+  /** The operator that requires the repartition. */
   readonly operator: string;
   readonly serdes: Serdes;
-  /** Generated names of its nodes; without them they are named after the topic. */
+  /** The generated names of its nodes. By default they are named after the topic. */
   readonly names?: Readonly<Record<"sink" | "filter" | "source", string>> | undefined;
   readonly numberOfPartitions?: number | undefined;
   readonly partitioner?: UserFunction<number> | undefined;

@@ -17,7 +17,7 @@ function belowKeyChange(below: Below): StreamsBuilder {
   return builder;
 }
 
-/** Repartition topics and their bytes with none, all and naru, for ten records of 100 bytes. */
+/** Returns the repartition topic count and bytes for none, all and naru, given ten records. */
 function costs(below: Below): Promise<string[]> {
   const record = {
     topic: sales.name,
@@ -59,7 +59,7 @@ test('"all" moves a repartition above its filter, and "naru" does not', async ()
   ]);
 });
 
-test('"naru" does not write a value that has JSON only by default, and says so', () => {
+test("\"naru\" does not merge if the value has only the default serde, and explains why", () => {
   const builder = belowKeyChange((stream) => {
     const common = stream.mapValues((sale) => new Set(sale));
     for (const store of ["a", "b"])
@@ -91,7 +91,7 @@ test("no optimizer moves a repartition across processValues", () => {
     });
 });
 
-test('"all" moves a repartition above a join with a global table, with the serde of that place', async () => {
+test("\"all\" moves a repartition above a global table join, and uses the upstream serde", async () => {
   const joining: Below = (stream, builder) =>
     stream
       .leftJoin(
@@ -105,7 +105,7 @@ test('"all" moves a repartition above a join with a global table, with the serde
   assert.deepEqual(await costs(joining), ["1: 90", "1: 1010", "1: 90"]);
 });
 
-test('"all" moves both sides of a merge behind the topic, also a second one with mapValues', async () => {
+test("\"all\" moves both inputs of a merge after the topic, even if the second has mapValues", async () => {
   const merging: Below = (stream) => {
     stream.groupByKey().count();
     stream.merge(stream.mapValues(String)).groupByKey().count();
@@ -129,7 +129,7 @@ test("toMermaid draws nodes, stores and topics", () => {
   ]);
 });
 
-test("a wrong topology is refused with the way out", () => {
+test("an invalid topology is rejected with a specific error", () => {
   const refusals: [Below, RegExp][] = [
     [
       (stream) => stream.peek(() => {}, { name: "a" }).print({ name: "a" }),

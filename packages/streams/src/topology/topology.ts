@@ -12,7 +12,8 @@ export interface RepartitionExplanation {
   /** The topic name without the application id prefix. */
   readonly topic: string;
   /**
-   * As in "groupByKey follows selectKey (KSTREAM-KEY-SELECT-0000000001), which changes the key".
+   * For example, "groupByKey follows selectKey (KSTREAM-KEY-SELECT-0000000001), which changes the
+   * key".
    */
   readonly reason: string;
   readonly all: MergeOutcome;
@@ -52,12 +53,12 @@ export class Topology {
     return describePlan(this.plan);
   }
 
-  /** A flowchart for a `mermaid` block in Markdown. */
+  /** Returns a flowchart for a `mermaid` block in Markdown. */
   toMermaid(): string {
     return mermaidOf(this.plan);
   }
 
-  /** The reason for each repartition topic, and what `"all"` and `"naru"` do with it. */
+  /** Returns the reason for each repartition topic, and how `"all"` and `"naru"` optimize it. */
   explain(): RepartitionExplanation[] {
     const all = mergeAsJava(new Wiring(this.#graph));
     const naru = mergeBelowCommonNode(new Wiring(this.#graph));
@@ -85,7 +86,7 @@ function reasonFor(wiring: Wiring, node: GraphNode): string {
   return `${node.operator} follows ${labelOf(wiring.keyChangeAt(parent)!)}, which changes the key`;
 }
 
-/** Streams of the same topics share one source. */
+/** Merges streams that read the same topics into one source. */
 function mergeEqualSources(wiring: Wiring): void {
   const streams = wiring.nodes.filter(({ source }) => source !== undefined);
   for (const node of streams) {

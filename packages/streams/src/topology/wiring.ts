@@ -1,8 +1,8 @@
 import type { Graph, GraphNode } from "./graph.ts";
 
-/** A copy of a graph's edges for the optimizer to change, so that a builder can be built again. */
+/** A mutable copy of a graph's edges for the optimizer, so that the builder stays unchanged. */
 export class Wiring {
-  /** The order in which nodes are written, where their parents allow it. */
+  /** The preferred order of the nodes. `inOrder` also puts parents first. */
   readonly nodes: GraphNode[];
   readonly #parents: Map<GraphNode, Set<GraphNode>>;
 
@@ -19,7 +19,9 @@ export class Wiring {
     return this.nodes.filter((each) => this.#parents.get(each)?.has(node));
   }
 
-  /** The nodes below one, down to and with those at which `isLast` holds. */
+  /**
+   * Returns a node's descendants. Includes nodes that match `isLast`, but does not go past them.
+   */
   below(node: GraphNode, isLast: (node: GraphNode) => boolean = () => false): GraphNode[] {
     const found = new Set(this.children(node));
     for (const each of found)
@@ -27,7 +29,7 @@ export class Wiring {
     return [...found];
   }
 
-  /** The operator that has changed the keys of a node's records since their last topic. */
+  /** Returns the operator that changed the keys of a node's records since their last topic. */
   keyChangeAt(node: GraphNode): GraphNode | undefined {
     const above = new Set([node]);
     for (const each of above) {
@@ -42,21 +44,21 @@ export class Wiring {
     return this.below(node).some(({ takesNullKeys }) => takesNullKeys);
   }
 
-  /** Puts a new node between a parent and some of its children. */
+  /** Inserts a node between a parent and some of its children. */
   insert(node: GraphNode, parent: GraphNode, children: Iterable<GraphNode>): void {
     this.nodes.splice(this.nodes.indexOf(parent) + 1, 0, node);
     this.#parents.set(node, new Set([parent]));
     for (const child of children) this.#move(child, parent, [node]);
   }
 
-  /** Takes a node out, and hands its children to `heirs`. */
+  /** Removes a node, and connects its children to `heirs`. */
   remove(node: GraphNode, heirs = this.parents(node)): void {
     for (const child of this.children(node)) this.#move(child, node, heirs);
     this.nodes.splice(this.nodes.indexOf(node), 1);
     this.#parents.delete(node);
   }
 
-  /** All nodes, each behind its parents. */
+  /** Returns all nodes in topological order. */
   inOrder(): GraphNode[] {
     const done = new Set<GraphNode>();
     const isNext = (node: GraphNode): boolean =>
@@ -73,11 +75,11 @@ export class Wiring {
   }
 }
 
-/** The fate of one repartition topic under an optimization. */
+/** What an optimization does with one repartition topic. */
 export interface MergeOutcome {
   /** The topic that carries its records afterwards. */
   readonly topic: string;
-  /** As in "merged with latest-repartition". */
+  /** For example, "merged with latest-repartition". */
   readonly text: string;
 }
 
@@ -87,7 +89,7 @@ export function notMerged(node: GraphNode, because: string): MergeOutcome {
   return { topic: node.repartition!.topic, text: `not merged, because ${because}` };
 }
 
-/** The merged topic has the name of the first in its group. */
+/** The merged topic takes the name of the group's first topic. */
 export function mergedWith(node: GraphNode, group: readonly GraphNode[]): MergeOutcome {
   const others = group.filter((each) => each !== node).map(({ repartition }) => repartition!.topic);
   return { topic: group[0]!.repartition!.topic, text: `merged with ${others.join(", ")}` };

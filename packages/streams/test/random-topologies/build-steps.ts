@@ -1,4 +1,4 @@
-// The steps of a trial in our DSL, with the same functions as `kafka-streams/Topologies.java`.
+// Builds a trial's steps with Naru's DSL, using the functions of `kafka-streams/Topologies.java`.
 import { serdes, topic, type Serde, type Topic } from "@naru/client";
 import {
   stores,

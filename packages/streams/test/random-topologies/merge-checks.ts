@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { byKey, type Outcome } from "./outcome.ts";
 import { branchesMeet, type Step } from "./trial.ts";
 
-/** The nodes of these operators, and the generated names of their kind. */
+/** A class of nodes: its operators, and the pattern of its generated names. */
 interface NodeKind {
   readonly operators: readonly string[];
   readonly generated: RegExp;
@@ -18,8 +18,9 @@ export const PROCESS_VALUES: NodeKind = {
 };
 
 /**
- * Whether a node of this kind has lost a repartition topic below it, by `describe()` alone. Below a
- * key change that splits a key's state over tasks, which no driver with one partition shows.
+ * Returns whether a node of this kind has lost a downstream repartition topic, according to
+ * `describe()`. After a key change, that would split a key's state across tasks, which a
+ * single-partition driver cannot detect.
  */
 export function losesTopicBelow(
   { operators, generated }: NodeKind,
@@ -41,14 +42,14 @@ export function losesTopicBelow(
     });
 }
 
-/** The target topics in which a key has other results. Both outcomes are made without a cache. */
+/** Returns the output topics in which a key's results differ. Both runs must disable the cache. */
 export function changedResults(
   steps: readonly Step[],
   { none, merged }: Record<"none" | "merged", Outcome>,
 ): string[] {
   return (
     steps
-      // Of two branches, either of two equal timestamps may come first.
+      // Where two branches meet, the order of records with equal timestamps is undefined.
       .filter(({ operator }, index) => operator === "to" && !branchesMeet(steps, index))
       .map(({ topic }) => topic!)
       .filter(

@@ -50,7 +50,8 @@ export function ourOutcome({
 }
 
 /**
- * Sorts what Java takes out of a HashMap: nodes, names in lists, and the keys that `suppress` logs.
+ * Normalizes an outcome by sorting everything that Java reads from a HashMap: nodes, names in
+ * lists, and the keys that `suppress` logs.
  */
 export function comparable({ description, topics }: Outcome): object {
   const sortedLists = description.replaceAll(/(?<=--> |<-- |\[)[^\]\n]*/g, (list) =>
@@ -71,7 +72,7 @@ export function comparable({ description, topics }: Outcome): object {
   };
 }
 
-/** Keeps the order of each key's records. */
+/** Sorts lines by key, preserving the order of each key's records. */
 export function byKey(lines: readonly string[]): string[] {
   const keyOf = (line: string): string => line.slice(0, line.indexOf(" "));
   return lines.toSorted((a, b) => keyOf(a).localeCompare(keyOf(b)));

@@ -1,6 +1,6 @@
 import type { SeededRandom } from "@naru/harness/seeded-random";
 
-/** One call of the DSL, as both `Topologies.java` and `build-steps.ts` read it. */
+/** One DSL call, interpreted by both `Topologies.java` and `build-steps.ts`. */
 export interface Step {
   readonly operator: string;
   readonly kind:
@@ -11,10 +11,10 @@ export interface Step {
     | "tableGroups"
     | "branches"
     | "none";
-  /** The serdes of its result; a number is the size of a time window. */
+  /** The serdes of its result. A number is the size of a time window. */
   readonly key: "string" | "session" | number;
   readonly value: "string" | "json" | "long";
-  /** Makes its functions differ from those of other steps. */
+  /** Makes the step's functions differ from those of other steps. */
   readonly salt: number;
   /** Indexes of earlier steps. */
   readonly from?: number;
@@ -67,7 +67,7 @@ export function randomTrial(dice: SeededRandom): Trial {
   };
 }
 
-/** Whether two branches of one stream meet again at or above a step. */
+/** Returns whether two branches of one stream rejoin at or upstream of a step. */
 export function branchesMeet(steps: readonly Step[], index: number): boolean {
   const sourcesOf = (at: number): string[] => {
     const { from, other, topic } = steps[at]!;
@@ -94,7 +94,7 @@ class RandomSteps {
     const dice = this.#dice;
     const steps = this.#steps;
     let at = this.#source(dice.chance(0.8) ? "stream" : "table");
-    // The optimizers work on groupings below one key change.
+    // The optimizers act on groupings downstream of one key change.
     if (steps[at]!.kind === "stream" && dice.chance(0.4)) at = this.#fanOut(this.#newKeys(at));
     for (let left = dice.between(1, 7); left > 0; left -= 1) {
       const from = dice.chance(0.6)

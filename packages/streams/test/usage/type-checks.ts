@@ -1,5 +1,4 @@
-// Never run: the compiler checks that right types flow through a topology, and that wrong ones
-// fail.
+// Only type-checked, never run. Valid types must flow through a topology, and invalid ones fail.
 import { serdes, topic } from "@naru/client";
 import {
   stores,
@@ -79,33 +78,33 @@ builder.stream(lines).mapValues((line) => line.length);
 counts.toStream().to(lines);
 // @ts-expect-error -- the keys are windowed
 windows.toStream().to(wordCounts);
-// @ts-expect-error -- a key that is no string names its serde
+// @ts-expect-error -- a non-string key requires a serde
 orders.groupBy((_key, order) => order.total);
-// @ts-expect-error -- the same for map
+// @ts-expect-error -- a non-string key from map requires a serde
 orders.map((key, order) => [order.total, key]);
-// @ts-expect-error -- the serde is for other keys
+// @ts-expect-error -- the serde does not match the key type
 orders.selectKey((_key, order) => order.total, { key: serdes.string });
-// @ts-expect-error -- the serde is for other values
+// @ts-expect-error -- the serde does not match the value type
 orders.mapValues((order) => order.total, { value: serdes.string });
-// @ts-expect-error -- the keys of a join differ
+// @ts-expect-error -- the key types of the stream and the table differ
 orders.join(windows, () => 1);
-// @ts-expect-error -- the same for streams
+// @ts-expect-error -- the key types of the two streams differ
 orders.join(windows.toStream(), () => 1, within);
-// @ts-expect-error -- a left join may have no partner
+// @ts-expect-error -- a left join may have no match
 orders.leftJoin(counts, (_order, count) => count + 1);
 // @ts-expect-error -- graceMs has no default
 orders.join(orders, () => 1, { withinMs: 1 });
-// @ts-expect-error -- the same for windows
+// @ts-expect-error -- windows also require graceMs
 orders.groupByKey().windowedBy({ sizeMs: 10 });
 // @ts-expect-error -- functions are synchronous
 orders.mapValues(async (order) => order.total);
-// @ts-expect-error -- so are joiners
+// @ts-expect-error -- joiners are synchronous
 orders.join(counts, async () => 1);
-// @ts-expect-error -- and actions
+// @ts-expect-error -- actions are synchronous
 orders.foreach(async () => {});
-// @ts-expect-error -- and processors
+// @ts-expect-error -- processors are synchronous
 orders.process(() => ({ async process() {} }));
-// @ts-expect-error -- only windows close
+// @ts-expect-error -- suppress requires a windowed table
 counts.suppress({ until: "windowCloses" });
 // @ts-expect-error -- the store's keys are text
 await streams.store(counts).get(1);
