@@ -6,7 +6,7 @@ import { APP_FILTER, ExternalContextCreator, NestFactory } from "@nestjs/core";
 import { of, throwError } from "rxjs";
 import { HandlerContext, type FilterOptions } from "./handler-context.ts";
 
-/** Calls a handler that throws, below an application-wide filter. */
+/** Calls a handler that throws, with a global exception filter installed. */
 async function filtered(
   thrown: unknown,
   filter: (error: unknown) => unknown,
@@ -63,7 +63,7 @@ test("commitOnReturnedError counts a returned error as handled", async () => {
   assert.equal(await filtered(down, (error) => error, { commitOnReturnedError: true }), down);
 });
 
-// nestjs/nest 14930: a filter written for HTTP throws when it is called for a record.
+// A filter written for HTTP throws when it is called for a record.
 test("a filter that throws has not handled the error", async () => {
   await assert.rejects(
     filtered(down, () => assert.fail("no response")),

@@ -4,13 +4,13 @@ import { isObservable, lastValueFrom } from "rxjs";
 
 export type Called = (...words: unknown[]) => unknown;
 
-/** Where Nest keeps what decorates a method's parameters: `@Payload()`, `@Ctx()` and others. */
+/** Nest's metadata key for parameter decorators such as `@Payload()` and `@Ctx()`. */
 const NEST_PARAMETERS = "__routeArguments__";
 const PARAMETERS = "naru:parameters";
 /** `RpcParamtype` of @nestjs/microservices. */
 const PAYLOAD = 3;
 const CONTEXT = 4;
-/** Guards and the like that were written for microservices know this type. */
+/** The context type that guards and interceptors for microservices expect. */
 const CONTEXT_TYPE = "rpc";
 
 /** Without parameter decorators a method gets the message and the record. */
@@ -26,7 +26,7 @@ const parameters = {
   },
 };
 
-/** The part of Nest's creator that this package changes; the last is private to its types. */
+/** The members of ExternalContextCreator that are overridden. `externalErrorProxy` is private. */
 interface Creator {
   getParamValue(value: unknown, metadata: { type: unknown }, pipes: unknown[]): Promise<unknown>;
   transformToResult(result: unknown): Promise<unknown>;
@@ -39,7 +39,7 @@ interface ErrorProxy {
 
 interface Filters {
   next(error: unknown, host: unknown): unknown;
-  /** null or undefined when no filter is for this error. */
+  /** Returns null or undefined if no filter matches the error. */
   invokeCustomFilters(error: unknown, host: unknown): unknown;
 }
 
@@ -47,7 +47,7 @@ export interface FilterOptions {
   readonly commitOnReturnedError?: boolean | undefined;
 }
 
-/** A method's object, and the provider that it came from where each record has an object anew. */
+/** A handler method and its instance. The ids are set for request-scoped providers. */
 export interface HandlerPlace {
   readonly instance: object;
   readonly method: string;
@@ -55,14 +55,14 @@ export interface HandlerPlace {
   readonly providerId?: string | undefined;
 }
 
-/** Puts Nest's guards, interceptors, pipes and filters round the methods of listeners. */
+/** Applies Nest's guards, interceptors, pipes and exception filters to listener methods. */
 export class HandlerContext {
   readonly #creator: ExternalContextCreator;
 
   constructor(creator: ExternalContextCreator, options: FilterOptions) {
     const nest = creator as unknown as Creator;
     this.#creator = Object.assign(Object.create(creator) as ExternalContextCreator, {
-      // A pipe of the method or the application is for the message; it could not read a record.
+      // Pipes apply only to the message, because they cannot handle the record argument.
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
       transformToResult: resultOf,
@@ -70,7 +70,7 @@ export class HandlerContext {
     });
   }
 
-  /** The method as a listener calls it: with the message and the record. */
+  /** Returns a function that the listener calls with the message and the record. */
   wrap({ instance, method, contextId, providerId }: HandlerPlace): Called {
     const { constructor } = instance;
     const own: unknown = Reflect.getMetadata(NEST_PARAMETERS, constructor, method);
@@ -89,15 +89,15 @@ export class HandlerContext {
   }
 }
 
-/** An interceptor that lets nothing through has not failed. */
+/** Unwraps an Observable. One that completes without a value is not a failure. */
 async function resultOf(result: unknown): Promise<unknown> {
   return isObservable(result) ? lastValueFrom(result, { defaultValue: undefined }) : result;
 }
 
 /**
- * An error stands, and the listener tries the record again, unless a filter returns a value in its
- * place. Nest does so for filters that are no async functions, and takes the promise of the others
- * for a value. What no filter catches it logs as an error; the listener has its own way to say so.
+ * Rethrows an error, so that the listener retries the record, unless a filter returns a value.
+ * Nest's own proxy mistakes the promise of an async filter for such a value. It also logs uncaught
+ * errors, which the listener already does.
  */
 function errorsThatStand(nest: ErrorProxy, options: FilterOptions): ErrorProxy {
   return {

@@ -15,7 +15,7 @@ interface ListenersOptions extends FilterOptions {
   readonly closeTimeoutMs: number;
 }
 
-/** Starts the listeners when the application is ready, and closes them before all else ends. */
+/** Starts the listeners after the application is ready, and closes them before other providers. */
 class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
   readonly #moduleRef: ModuleRef;
   readonly #options: ListenersOptions;
@@ -30,8 +30,8 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
           "share its providers.",
       );
     }
-    // Nest calls the hooks of modules by their distance from the root: the farthest start first and
-    // end last. Before the root, handlers find all other providers ready, up to the last record.
+    // Nest orders lifecycle hooks by distance from the root module: the farthest start first and
+    // stop last. A distance of -1 keeps all other providers available for as long as handlers run.
     if (own !== undefined) own.distance = -1;
   }
 
@@ -48,7 +48,7 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
     return this.#moduleRef.get(KafkaListeners, { strict: false });
   }
 }
-// What decorators of the parameters would do: Node cannot parse them.
+// Applies the parameter decorators manually, because Node cannot parse decorator syntax.
 for (const [index, token] of [ModuleRef, ModulesContainer, OPTIONS].entries()) {
   Inject(token)(ListenersModule, undefined, index);
 }

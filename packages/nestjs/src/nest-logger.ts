@@ -1,7 +1,7 @@
 import { Logger as NestLogger } from "@nestjs/common";
 import type { KafkaOptions } from "@naru/client";
 
-/** Has the client and the listeners log through Nest's logger, whatever the application made it. */
+/** Returns a logger that writes to the application's Nest logger. */
 export function nestLogger(): NonNullable<KafkaOptions["logger"]> {
   const logger = new NestLogger("Kafka");
   return {

@@ -25,7 +25,7 @@ export function registerProviders(
   for (const provider of [...discovery.getProviders(), ...discovery.getControllers()]) {
     const isStatic = provider.isDependencyTreeStatic() && !provider.isTransient;
     const instance: unknown = isStatic ? provider.instance : provider.metatype?.prototype;
-    // `useExisting` gives one object several names.
+    // `useExisting` registers one instance under several tokens.
     if (typeof instance !== "object" || instance === null || seen.has(instance)) continue;
     seen.add(instance);
     if (!isDecorated(instance)) continue;
@@ -39,8 +39,8 @@ export function registerProviders(
 }
 
 /**
- * With request scope each record is a request: `@Inject(REQUEST)` gives the record, or for durable
- * providers the payload that the application's strategy attaches to it.
+ * Resolves a request-scoped provider for each record. `@Inject(REQUEST)` gives the record or, for a
+ * durable provider, the payload from the application's context strategy.
  */
 function perRecord(
   provider: Provider,

@@ -8,7 +8,7 @@ import { NestFactory } from "@nestjs/core";
 import { importCompiled } from "@naru/harness/compile-decorators";
 import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
 
-/** `Diary` of the application, whose types need legacy decorators. */
+/** The application's `Diary`, redeclared because its source requires legacy decorators. */
 interface Diary {
   readonly lines: readonly string[];
   heard: () => void;
@@ -26,7 +26,7 @@ const { Diary, emailModule } = (await importCompiled(
   "legacy",
 )) as EmailApp;
 
-/** Runs the application in virtual time, beside a broker that has its topics. */
+/** Runs the application in virtual time, against a broker with its topics. */
 function withApplication(
   program: (app: INestApplicationContext, kafka: Kafka, clock: Clock) => Promise<void>,
 ): Promise<void> {
@@ -45,7 +45,7 @@ function withApplication(
   });
 }
 
-/** Resolves when something was written so often. */
+/** Resolves when the diary has `count` lines. */
 function lines(diary: Diary, count: number): Promise<void> {
   return new Promise((resolve) => {
     diary.heard = () => {
@@ -82,7 +82,7 @@ test("a method gets records through Nest's pipes, guards, interceptors and filte
     assert.equal(await committed(kafka, "email-sent-group"), 2);
   }));
 
-test("an application that ends waits for records in work, before its other providers end", () =>
+test("shutdown waits for records in progress before it destroys other providers", () =>
   withApplication(async (app, kafka, clock) => {
     const diary = app.get(Diary);
     const sending = deferred<void>();

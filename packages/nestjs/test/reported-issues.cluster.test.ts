@@ -24,7 +24,7 @@ const { Diary, complaintsModule } = (await importCompiled(
   "legacy",
 )) as ComplaintsApp;
 
-/** The application's module, in a world of its own where a broker has its topics. */
+/** Creates the application's module and a simulated broker with its topics. */
 function withModule(
   program: (module: DynamicModule, kafka: Kafka) => Promise<void>,
 ): Promise<void> {
@@ -43,7 +43,7 @@ function start(module: DynamicModule): Promise<INestApplicationContext> {
   return NestFactory.createApplicationContext(module, { logger: false, abortOnError: false });
 }
 
-/** What was written without the lines of the interceptor that watches all handlers. */
+/** Waits for `count` lines, excluding those of the global interceptor, and returns them sorted. */
 async function written(diary: Diary, count: number): Promise<readonly string[]> {
   const told = (): string[] => diary.lines.filter((line) => !line.endsWith("is called"));
   await new Promise<void>((resolve) => {
@@ -55,8 +55,8 @@ async function written(diary: Diary, count: number): Promise<readonly string[]> 
   return told().toSorted();
 }
 
-// nestjs/nest 3074, 10184: one of two handlers was called, or its interceptor alone.
-test("two consumers of request scope hear of one topic, each in its group", () =>
+// Reported problem: only one of two handlers was called, or only its interceptor.
+test("two request-scoped consumers in different groups both receive a record", () =>
   withModule(async (module) => {
     const app = await start(module);
     await app.get(KafkaTemplate).send("customer-deleted", "ann");
@@ -65,8 +65,8 @@ test("two consumers of request scope hear of one topic, each in its group", () =
     await app.close();
   }));
 
-// nestjs/nest 353, 1373, 8715: global interceptors and pipes did not run for records.
-test("an interceptor of the whole application sees each handler that is called", () =>
+// Reported problem: global interceptors and pipes did not run for records.
+test("a global interceptor runs for listener methods", () =>
   withModule(async (module) => {
     const app = await start(module);
     await app.get(KafkaTemplate).send("customer-deleted", "ann");
@@ -75,8 +75,8 @@ test("an interceptor of the whole application sees each handler that is called",
     await app.close();
   }));
 
-// nestjs/nest 3537, 3726: records without headers were an error, and bytes came as text alone.
-test("a record without headers, with bytes or without a value is taken as it is", () =>
+// Reported problem: records without headers caused an error, and binary values became text.
+test("records without headers, with binary values or with null values are delivered unchanged", () =>
   withModule(async (module) => {
     const app = await start(module);
     const template = app.get(KafkaTemplate);
@@ -87,8 +87,8 @@ test("a record without headers, with bytes or without a value is taken as it is"
     await app.close();
   }));
 
-// nestjs/nest 9784, 10449: of what was sent before the client was ready only the first came.
-test("what is sent before the application has started arrives, and what its end sends", () =>
+// Reported problem: only the first record sent before the client was ready was delivered.
+test("records sent during startup and during shutdown are delivered", () =>
   withModule(async (module, kafka) => {
     await (await start(module)).close();
     const values: string[] = [];
@@ -97,7 +97,7 @@ test("what is sent before the application has started arrives, and what its end 
     assert.deepEqual(values, ["1", "2", "3", "end"]);
   }));
 
-test("a module that is imported with options twice is refused", () =>
+test("importing KafkaModule with options twice is an error", () =>
   withModule(async (module) => {
     const twice = { ...module, imports: [...module.imports!, KafkaModule.forRoot({})] };
     await assert.rejects(start(twice), /KafkaModule is imported with options twice/);

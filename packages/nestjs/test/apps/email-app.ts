@@ -35,12 +35,12 @@ export interface Email {
   readonly to: string;
 }
 
-/** What happened, in its order. */
+/** An ordered log of events, for assertions. */
 @Injectable()
 export class Diary implements OnModuleDestroy {
   readonly lines: string[] = [];
   heard = (): void => {};
-  /** What each email waits for. */
+  /** The handler awaits this promise before it sends each email. */
   sending = Promise.resolve();
 
   write(line: string): void {
@@ -62,7 +62,7 @@ export class ParseEmail implements PipeTransform<string, Email> {
 
 export class NoSuchAddress extends Error {}
 
-/** Answers for addresses that do not exist, and leaves all other errors as they are. */
+/** Handles only NoSuchAddress errors. */
 @Catch(NoSuchAddress)
 export class AddressFilter implements ExceptionFilter<NoSuchAddress> {
   readonly #diary: Diary;
@@ -77,7 +77,7 @@ export class AddressFilter implements ExceptionFilter<NoSuchAddress> {
   }
 }
 
-/** Looks on: a filter that returns nothing has not handled the error. */
+/** Catches every error without handling it, because it returns nothing. */
 @Catch()
 export class LookingFilter implements ExceptionFilter<Error> {
   async catch(): Promise<void> {}
@@ -90,7 +90,7 @@ export class NotForBob implements CanActivate {
   }
 }
 
-/** Lets no email to nobody through: that is no failure. */
+/** Skips emails to "nobody", which does not count as a failure. */
 @Injectable()
 export class SkipNobody implements NestInterceptor {
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
@@ -129,7 +129,7 @@ export class EmailConsumer {
   }
 }
 
-/** A new one for each record. */
+/** Instantiated once per record. */
 @Injectable({ scope: Scope.REQUEST })
 export class SentConsumer {
   static count = 0;

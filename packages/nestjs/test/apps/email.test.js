@@ -1,4 +1,4 @@
-// Goal: a test in Jest, which loads CommonJS alone, can run an application with its listeners.
+// Goal: an application with listeners runs in Jest, which loads only CommonJS.
 const { startBroker } = require("@naru/broker");
 const { Kafka, KafkaTemplate } = require("@naru/nestjs");
 const { NestFactory } = require("@nestjs/core");

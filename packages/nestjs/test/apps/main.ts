@@ -1,4 +1,4 @@
-// Runs the application until a signal ends it, and prints what happens.
+// Runs the application until it receives a signal, and prints its events.
 import { NestFactory } from "@nestjs/core";
 import { Diary, emailModule } from "./email-app.js";
 

@@ -48,7 +48,7 @@ export class Pass implements NestInterceptor {
   }
 }
 
-/** Two of request scope with an interceptor hear of one topic. */
+/** One of two request-scoped providers with an interceptor that consume the same topic. */
 @Injectable({ scope: Scope.REQUEST })
 @UseInterceptors(Pass)
 export class Orders {
@@ -81,7 +81,7 @@ export class Users {
   }
 }
 
-/** Sends before the application has started, and when it ends. */
+/** Sends during module initialization and during shutdown. */
 @Injectable()
 export class Sender implements OnModuleInit, OnApplicationShutdown {
   readonly #kafkaTemplate: KafkaTemplate;
