@@ -47,10 +47,10 @@ function logicalLines(text: string): LogicalLine[] {
     const content = raw.replace(/^[ \t\f]+/, "");
     // A continuation line is never a comment, even if it starts with # or !.
     if (begun.line === 0 && /^(?:$|[#!])/.test(content)) continue;
-    const goesOn = endsInBackslash(content);
-    const joined = begun.content + (goesOn ? content.slice(0, -1) : content);
+    const isContinued = endsInBackslash(content);
+    const joined = begun.content + (isContinued ? content.slice(0, -1) : content);
     begun = { content: joined, line: begun.line === 0 ? index + 1 : begun.line };
-    if (goesOn) continue;
+    if (isContinued) continue;
     lines.push(begun);
     begun = { content: "", line: 0 };
   }
