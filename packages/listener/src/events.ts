@@ -49,26 +49,26 @@ export interface ListenerEvents {
 /** Calls event callbacks, and logs the errors that they throw. */
 export class Emitter<Events extends object> {
   readonly #logger: Logger;
-  readonly #heard = new Map<keyof Events, Set<(event: never) => void>>();
+  readonly #callbacks = new Map<keyof Events, Set<(event: never) => void>>();
 
   constructor(logger: Logger) {
     this.#logger = logger;
   }
 
-  on<Name extends keyof Events>(name: Name, heard: (event: Events[Name]) => void): void {
-    let all = this.#heard.get(name);
-    if (all === undefined) this.#heard.set(name, (all = new Set()));
-    all.add(heard);
+  on<Name extends keyof Events>(name: Name, callback: (event: Events[Name]) => void): void {
+    let all = this.#callbacks.get(name);
+    if (all === undefined) this.#callbacks.set(name, (all = new Set()));
+    all.add(callback);
   }
 
-  off<Name extends keyof Events>(name: Name, heard: (event: Events[Name]) => void): void {
-    this.#heard.get(name)?.delete(heard);
+  off<Name extends keyof Events>(name: Name, callback: (event: Events[Name]) => void): void {
+    this.#callbacks.get(name)?.delete(callback);
   }
 
   emit<Name extends keyof Events>(name: Name, event: Events[Name]): void {
-    for (const heard of this.#heard.get(name) ?? []) {
+    for (const callback of this.#callbacks.get(name) ?? []) {
       try {
-        (heard as (event: Events[Name]) => void)(withEagerRecord(event));
+        (callback as (event: Events[Name]) => void)(withEagerRecord(event));
       } catch (error) {
         const { message } = toError(error);
         this.#logger.error(

@@ -65,11 +65,11 @@ export class Listener {
         : new ModuleHandler({ ...settings, url: handler, workers: runtime.workers, topics: typed });
     const handled = { handler: this.#module?.handle ?? (handler as AnyHandler), topics: typed };
     const handlerCall = isBatch ? new BatchCall(handled) : new HandlerCall(handled);
-    const attended = (each: Call): Call =>
+    const instrument = (each: Call): Call =>
       this.#watch.watched(
         traced(withHandlerTimeout(each, clock, settings.handlerTimeoutMs), settings, clock),
       );
-    const call = attended((delivery) => handlerCall.call(delivery));
+    const call = instrument((delivery) => handlerCall.call(delivery));
     this.#retries =
       settings.retryableTopic === undefined
         ? undefined
@@ -77,7 +77,7 @@ export class Listener {
             container,
             settings,
             call,
-            attended,
+            instrument,
             processes: this.#processes,
           });
     const policy =
@@ -86,7 +86,7 @@ export class Listener {
     const work = { call, isBatch, policy };
     this.#source = this.#createSource(
       container,
-      settings.reply === true ? answered(container, work) : work,
+      settings.reply === true ? withReplies(container, work) : work,
     );
   }
 
@@ -272,7 +272,10 @@ function typedTopics({ topics, retryableTopic }: ListenerSettings): Map<string, 
 }
 
 /** Wraps a handler so that its result or error is sent to the requester as a reply. */
-function answered({ kafka, events }: Pick<ContainerOptions, "kafka" | "events">, work: Work): Work {
+function withReplies(
+  { kafka, events }: Pick<ContainerOptions, "kafka" | "events">,
+  work: Work,
+): Work {
   const replier = new Replier(kafka, events);
-  return { ...work, call: replier.answering(work.call), policy: replier };
+  return { ...work, call: replier.replying(work.call), policy: replier };
 }

@@ -387,12 +387,12 @@ test("a listener retries a redriven record, and dead-letters it again if it stil
     await using listeners = new KafkaListeners(kafka);
     const tries: string[] = [];
     const retryableTopic = { attempts: 3, backoff: { delay: 1_000, multiplier: 2 } };
-    let isMended = false;
+    let isFixed = false;
     let dead = deferred<void>();
     const sent = deferred<void>();
     const listener = listeners.listen("t", { groupId: "g", retryableTopic }, (message, record) => {
       tries.push(`${message} ${record.topic} ${record.attempt}`);
-      if (!isMended) throw new RangeError("no such address");
+      if (!isFixed) throw new RangeError("no such address");
       sent.resolve();
     });
     listener.on("dead", () => dead.resolve());
@@ -413,7 +413,7 @@ test("a listener retries a redriven record, and dead-letters it again if it stil
         assert.equal(origin?.groupId, "g");
         assert.equal(failure?.name, "RangeError");
       }
-      isMended = round === 2;
+      isFixed = round === 2;
       assert.deepEqual(await letters.redrive({ error: "RangeError" }), {
         count: 1,
         topics: { [RETRY]: 1 },

@@ -3,7 +3,7 @@
 import type { HandlerCall, Moment, RecordPlace } from "./handler-log.ts";
 
 /** The listener's configuration, from which its guarantees follow. */
-export interface Promised {
+export interface Guarantees {
   readonly ordering: "partition" | "key" | "none";
   /** Where a failed record is retried. */
   readonly retries: "in place" | "from topics";
@@ -38,27 +38,27 @@ export interface History {
 }
 
 /** Returns one message for each violation of a guarantee. */
-export function violatedGuarantees(history: History, promised: Promised): string[] {
-  const ends = firstEnds(history.calls, promised);
+export function violatedGuarantees(history: History, guarantees: Guarantees): string[] {
+  const ends = firstEnds(history.calls, guarantees);
   return [
-    ...lostMessages(history, promised),
-    ...brokenOrder(history, ends, promised),
+    ...lostMessages(history, guarantees),
+    ...brokenOrder(history, ends, guarantees),
     ...earlyCommits(history, ends),
-    ...wrongTries(history, promised),
-    ...earlyDeaths(history, promised),
+    ...wrongAttempts(history, guarantees),
+    ...earlyDeadLetters(history, guarantees),
     ...callsAfterClose(history),
-    ...(promised.isPeaceful ? doneTwice(history) : []),
+    ...(guarantees.isPeaceful ? doneTwice(history) : []),
   ];
 }
 
 /** Returns when each record was first finished: processed, forwarded or out of attempts. */
-function firstEnds(calls: readonly HandlerCall[], promised: Promised): Map<string, Moment> {
+function firstEnds(calls: readonly HandlerCall[], guarantees: Guarantees): Map<string, Moment> {
   const ends = new Map<string, Moment>();
   for (const call of calls) {
     const isOver =
       call.outcome === "done" ||
-      isLastTry(call, promised) ||
-      (promised.retries === "from topics" && hasFailed(call));
+      isLastAttempt(call, guarantees) ||
+      (guarantees.retries === "from topics" && hasFailed(call));
     if (!isOver) continue;
     const before = ends.get(nameOf(call));
     if (before === undefined || before.order > call.ended!.order) {
@@ -69,10 +69,10 @@ function firstEnds(calls: readonly HandlerCall[], promised: Promised): Map<strin
 }
 
 /** Checks that each record was processed, skipped after its last attempt, or dead-lettered. */
-function lostMessages({ written, calls, dead }: History, promised: Promised): string[] {
+function lostMessages({ written, calls, dead }: History, guarantees: Guarantees): string[] {
   const over = new Set(dead.keys());
   for (const call of calls) {
-    const isGivenUp = promised.retries === "in place" && isLastTry(call, promised);
+    const isGivenUp = guarantees.retries === "in place" && isLastAttempt(call, guarantees);
     if (call.outcome === "done" || isGivenUp) over.add(call.message);
   }
   const lost = written.filter(({ message }) => !over.has(message));
@@ -85,7 +85,7 @@ function lostMessages({ written, calls, dead }: History, promised: Promised): st
 function brokenOrder(
   { written, calls }: History,
   ends: ReadonlyMap<string, Moment>,
-  { ordering }: Promised,
+  { ordering }: Guarantees,
 ): string[] {
   const lanes = new Map<string, string>();
   /** For each record, when all earlier records in its lane were finished. */
@@ -149,8 +149,8 @@ function earlyCommits(
 /**
  * Checks that attempts count from 1 without gaps, respect their delay and stay within the limit.
  */
-function wrongTries({ calls }: History, promised: Promised): string[] {
-  const { retries, attempts = Infinity, delayBefore } = promised;
+function wrongAttempts({ calls }: History, guarantees: Guarantees): string[] {
+  const { retries, attempts = Infinity, delayBefore } = guarantees;
   const found: string[] = [];
   /** Failed attempts. They are tracked per process for retries in place, and globally otherwise. */
   const failures = new Map<string, HandlerCall>();
@@ -175,9 +175,9 @@ function wrongTries({ calls }: History, promised: Promised): string[] {
 }
 
 /** Checks that each dead letter exhausted its attempts or was rejected. */
-function earlyDeaths({ calls, dead }: History, promised: Promised): string[] {
+function earlyDeadLetters({ calls, dead }: History, guarantees: Guarantees): string[] {
   const last = new Map(
-    calls.filter((call) => isLastTry(call, promised)).map((call) => [call.message, call]),
+    calls.filter((call) => isLastAttempt(call, guarantees)).map((call) => [call.message, call]),
   );
   const early = [...dead.keys()].filter((message) => !last.has(message));
   return early.map((message) => `message ${message} is a dead letter before its last attempt`);
@@ -197,7 +197,7 @@ function callsAfterClose({ calls, closed }: History): string[] {
   return late.map((call) => `${describe(call)} began after its listener was closed`);
 }
 
-function isLastTry(call: HandlerCall, { attempts }: Promised): boolean {
+function isLastAttempt(call: HandlerCall, { attempts }: Guarantees): boolean {
   return call.outcome === "rejected" || (hasFailed(call) && call.attempt === attempts);
 }
 
@@ -207,7 +207,7 @@ function hasFailed({ outcome }: HandlerCall): boolean {
 
 function laneOf(
   { topic, partition, key }: WrittenRecord,
-  ordering: Promised["ordering"],
+  ordering: Guarantees["ordering"],
 ): string | undefined {
   if (ordering === "none" || (ordering === "key" && key === null)) return undefined;
   return ordering === "key" ? `${topic}-${partition} ${key}` : `${topic}-${partition}`;

@@ -91,7 +91,7 @@ export class HandlerLog {
     this.closed.set(process, this.#now());
   }
 
-  die(message: string): void {
+  deadLetter(message: string): void {
     if (!this.dead.has(message)) this.dead.set(message, this.#now());
   }
 

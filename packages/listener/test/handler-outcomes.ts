@@ -13,9 +13,12 @@ export interface OutcomeOptions {
  * for the record across all processes, including this one, so that a rebalance does not restart a
  * temporary failure.
  */
-type Fate = (clock: Clock, record: { readonly offset: number; readonly calls: number }) => unknown;
+type Behaviour = (
+  clock: Clock,
+  record: { readonly offset: number; readonly calls: number },
+) => unknown;
 
-const fates = {
+const behaviours = {
   quick: () => undefined,
   slow: (clock, { offset }) => clock.after(10 + (offset % 10) * 30),
   "very slow": (clock, { offset }) => clock.after(1_000 + (offset % 10) * 700),
@@ -29,10 +32,10 @@ const fates = {
   holds: async (_, { calls }) => {
     if (calls === 1) throw new Hold("too early");
   },
-} satisfies Record<string, Fate>;
+} satisfies Record<string, Behaviour>;
 
 /** Behaviours that require `handlerTimeoutMs`. */
-const lateFates = {
+const lateBehaviours = {
   hangs: (_, { calls }) => (calls === 1 ? new Promise(() => {}) : undefined),
   "throws late": async (clock, { calls }) => {
     if (calls > 1) return;
@@ -40,10 +43,10 @@ const lateFates = {
     throw new Error("too late");
   },
   "resolves late": (clock, { calls }) => (calls === 1 ? clock.after(15_000) : undefined),
-} satisfies Record<string, Fate>;
+} satisfies Record<string, Behaviour>;
 
 /** Permanent failures, which require a limit on attempts. */
-const deadlyFates = {
+const permanentFailures = {
   "always fails": async (clock) => {
     await clock.after(5);
     throw new Error("always");
@@ -51,14 +54,14 @@ const deadlyFates = {
   rejects: () => {
     throw new Reject("never");
   },
-} satisfies Record<string, Fate>;
+} satisfies Record<string, Behaviour>;
 
 /** Picks a behaviour by seed and message, so that it is the same in every process. */
-export function outcomeOf(message: string, options: OutcomeOptions): Fate {
+export function outcomeOf(message: string, options: OutcomeOptions): Behaviour {
   const chance = new SimulatedRandom(`${options.seed}, message ${message}`);
-  if (chance.next() < 0.5) return fates.quick;
-  const possible: Fate[] = Object.values(fates);
-  if (options.handlerTimeoutMs !== undefined) possible.push(...Object.values(lateFates));
-  if (options.attempts !== undefined) possible.push(...Object.values(deadlyFates));
+  if (chance.next() < 0.5) return behaviours.quick;
+  const possible: Behaviour[] = Object.values(behaviours);
+  if (options.handlerTimeoutMs !== undefined) possible.push(...Object.values(lateBehaviours));
+  if (options.attempts !== undefined) possible.push(...Object.values(permanentFailures));
   return possible[chance.integer(possible.length)]!;
 }

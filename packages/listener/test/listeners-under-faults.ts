@@ -106,13 +106,13 @@ class ListenersUnderFaults {
         commitCount = commits.length;
         const { calls, closed, dead } = this.#log;
         const firstDelayMs = firstDelaysMs[this.#plan.retries];
-        const promised = {
+        const guarantees = {
           ...this.#plan,
           delayBefore: (attempt: number) => firstDelayMs * 2 ** (attempt - 2),
         };
         const written = await writtenRecords(kafka, TOPIC);
         const history = { written, calls, closed, dead, commits };
-        this.#broken.push(...violatedGuarantees(history, promised));
+        this.#broken.push(...violatedGuarantees(history, guarantees));
       },
     });
     return {
@@ -224,7 +224,7 @@ class ListenersUnderFaults {
     return {
       retryableTopic: { attempts, backoff: { delay: firstDelaysMs[retries], multiplier: 2 } },
       dltHandler: (message) => {
-        this.#log.die(message);
+        this.#log.deadLetter(message);
         this.#over.add(message);
       },
     };
@@ -255,9 +255,9 @@ class ListenersUnderFaults {
       if (workedMs === this.#plan.handlerTimeoutMs) end("timed out");
       else this.#log.abort(call);
     });
-    const fate = outcomeOf(message, { seed: this.#seed, ...this.#plan });
+    const behaviour = outcomeOf(message, { seed: this.#seed, ...this.#plan });
     try {
-      const result = fate(clock, { offset, calls: this.#log.callCount(message) });
+      const result = behaviour(clock, { offset, calls: this.#log.callCount(message) });
       if (result instanceof Promise) return result.then(() => end("done"), fail);
       end("done");
       return undefined;

@@ -58,33 +58,33 @@ for (const [kind, consumer] of Object.entries(kinds)) {
 
   test(`a rebalance waits for records in progress, with ${kind}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
-      const told: string[] = [];
+      const events: string[] = [];
       const slow: Handler = async (message) => {
-        told.push(`first begins ${message}`);
+        events.push(`first begins ${message}`);
         await sim.clock.after(60_000);
-        told.push(`first ends ${message}`);
+        events.push(`first ends ${message}`);
       };
       const first = join(sim, "first", slow, { concurrency: PARTITIONS });
       await first.start();
       await write(sim, kafka, 2 * PARTITIONS);
-      const second = join(sim, "second", (message) => void told.push(`second ${message}`));
+      const second = join(sim, "second", (message) => void events.push(`second ${message}`));
       await second.start();
-      while (told.length < 3 * PARTITIONS) await sim.clock.after(1_000);
-      const begun = told.flatMap((line) => /begins (.*)/.exec(line)?.[1] ?? []);
+      while (events.length < 3 * PARTITIONS) await sim.clock.after(1_000);
+      const begun = events.flatMap((line) => /begins (.*)/.exec(line)?.[1] ?? []);
       for (const message of begun) {
-        assert.ok(!told.includes(`second ${message}`), `${message} comes once`);
+        assert.ok(!events.includes(`second ${message}`), `${message} comes once`);
       }
       await Promise.all([first.close({ timeoutMs: 100_000 }), second.close()]);
     }));
 
   test(`a hanging handler delays a rebalance by at most maxPollIntervalMs, with ${kind}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
-      const told: string[] = [];
+      const events: string[] = [];
       const hang: Handler = async (message, { signal }) => {
         await new Promise((resolve) => {
           signal.addEventListener("abort", resolve);
         });
-        told.push(`aborted ${message}`);
+        events.push(`aborted ${message}`);
       };
       const options = { concurrency: PARTITIONS, consumer: { maxPollIntervalMs: 60_000 } };
       const first = join(sim, "first", hang, options);
@@ -92,16 +92,21 @@ for (const [kind, consumer] of Object.entries(kinds)) {
       await write(sim, kafka, PARTITIONS);
       await sim.clock.after(1_000);
       const joinedMs = sim.clock.monotonicMs();
-      const second = join(sim, "second", (message) => void told.push(`second ${message}`), options);
+      const second = join(
+        sim,
+        "second",
+        (message) => void events.push(`second ${message}`),
+        options,
+      );
       await second.start();
-      while (told.filter((line) => line.startsWith("second")).length < PARTITIONS / 2) {
+      while (events.filter((line) => line.startsWith("second")).length < PARTITIONS / 2) {
         await sim.clock.after(100);
       }
       const tookMs = sim.clock.monotonicMs() - joinedMs;
       assert.ok(tookMs > 40_000 && tookMs < 70_000, `${tookMs} ms`);
-      for (const [index, line] of told.entries()) {
+      for (const [index, line] of events.entries()) {
         const [who, message] = line.split(" ");
-        if (who === "second") assert.ok(told.indexOf(`aborted ${message}`) < index, line);
+        if (who === "second") assert.ok(events.indexOf(`aborted ${message}`) < index, line);
       }
       await Promise.all([first.close({ timeoutMs: 1_000 }), second.close()]);
     }));

@@ -36,20 +36,20 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     name: "a handler that runs longer than every group timeout keeps its partition",
     async run(stage) {
       const topic = await stage.topic("long", 1);
-      const told: string[] = [];
+      const events: string[] = [];
       const listeners = await stage.listen(topic, async (message) => {
-        told.push(message);
+        events.push(message);
         await stage.after(stage.longMs);
-        told.push(`${message} is done`);
+        events.push(`${message} is done`);
       });
       const listener = listeners.get(stage.groupId)!;
-      listener.on("revoked", () => told.push("revoked"));
-      listener.on("assigned", () => told.push("assigned"));
+      listener.on("revoked", () => events.push("revoked"));
+      listener.on("assigned", () => events.push("assigned"));
       await stage.send(topic, ["a"]);
       await stage.after(stage.longMs);
-      await stage.until(() => told.length >= 2);
+      await stage.until(() => events.length >= 2);
       await listeners.close();
-      assert.deepEqual(told, ["a", "a is done", "revoked"]);
+      assert.deepEqual(events, ["a", "a is done", "revoked"]);
       assert.equal(await stage.committed(), 1);
     },
   },
@@ -104,13 +104,13 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     name: "dead letters can be selectively redriven or discarded after a fix",
     async run(stage) {
       const topic = await stage.topic("letters", 1);
-      let isMended = false;
+      let isFixed = false;
       let deadCount = 0;
       const done: string[] = [];
       const listeners = await stage.listen(
         topic,
         (message) => {
-          if (!isMended) throw new Reject("no such address");
+          if (!isFixed) throw new Reject("no such address");
           done.push(message);
         },
         { retryableTopic: {} },
@@ -118,7 +118,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
       listeners.get(stage.groupId)!.on("dead", () => (deadCount += 1));
       await stage.send(topic, numbers(4));
       await stage.until(() => deadCount === 4);
-      isMended = true;
+      isFixed = true;
       const letters = deadLetters(stage.kafka, `${topic}-dlt`);
       assert.deepEqual(await letters.redrive({ limit: 1 }), {
         count: 1,

@@ -32,14 +32,14 @@ describe("start", () => {
     besideBroker(1, async (sim, kafka) => {
       const machine = sim.node("first");
       const first = new KafkaListeners(clientOn(machine));
-      const isInWork = deferred<void>();
+      const isRunning = deferred<void>();
       first.listen("t", { groupId: "g" }, async () => {
-        isInWork.resolve();
+        isRunning.resolve();
         await machine.clock.after(1_000_000);
       });
       await first.start();
       await new KafkaTemplate(kafka).send("t", "first");
-      await isInWork.promise;
+      await isRunning.promise;
       machine.crash();
       const second = new KafkaListeners(kafka);
       const seen = deferred<string>();
@@ -106,15 +106,15 @@ describe("close", () => {
   test("it waits for records in progress and commits them", () =>
     besideBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
-      const isInWork = deferred<void>();
+      const isRunning = deferred<void>();
       listeners.listen("t", earliest, async () => {
-        isInWork.resolve();
+        isRunning.resolve();
         await sim.clock.after(20_000);
       });
       await listeners.start();
       const template = new KafkaTemplate(kafka);
       for (const message of ["a", "b", "c"]) await template.send("t", message);
-      await isInWork.promise;
+      await isRunning.promise;
       await listeners.close();
       assert.deepEqual(await committed(kafka), [1]);
     }));
@@ -147,11 +147,11 @@ describe("close", () => {
   test("it meets its timeout when a handler hangs, and commits the processed records", () =>
     besideBroker(2, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
-      const isInWork = deferred<void>();
+      const isRunning = deferred<void>();
       let reason: unknown;
       listeners.listen("t", { ...earliest, concurrency: 2 }, async (message, record) => {
         if (message !== "hangs") return;
-        isInWork.resolve();
+        isRunning.resolve();
         record.signal.addEventListener("abort", () => (reason = record.signal.reason));
         await new Promise(() => {});
       });
@@ -160,7 +160,7 @@ describe("close", () => {
       await template.send("t", 1, null, "done");
       await template.send("t", 0, null, "done");
       await template.send("t", 0, null, "hangs");
-      await isInWork.promise;
+      await isRunning.promise;
       const beganMs = sim.clock.monotonicMs();
       await listeners.close({ timeoutMs: 5_000 });
       assert.ok(sim.clock.monotonicMs() - beganMs <= 5_000);

@@ -1,7 +1,7 @@
 import type { ForwardingWriter } from "../delivery/forwarding-writer.ts";
 import {
   failuresOf,
-  whatIsLeft,
+  combinedOutcome,
   type FailedRecord,
   type RecordsCall,
 } from "../delivery/failed-records.ts";
@@ -18,17 +18,17 @@ export function batchAttempts(
   copies: ForwardingWriter,
 ): PlainProcess {
   const judge = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
-    const fate = await policy.failed(delivery, thrown);
-    return isCopy(fate) ? copies.write(delivery, fate) : fate;
+    const failureOutcome = await policy.failed(delivery, thrown);
+    return isCopy(failureOutcome) ? copies.write(delivery, failureOutcome) : failureOutcome;
   };
   return async (delivery) => {
-    if (isCopy(delivery.fate)) return copies.write(delivery, delivery.fate);
-    delivery.beginTry();
+    if (isCopy(delivery.failureOutcome)) return copies.write(delivery, delivery.failureOutcome);
+    delivery.beginAttempt();
     const failed = await failuresOf(call, delivery);
     if (delivery.isAbandoned) return "stop";
     const judged = failed.map(async (each) => {
       return { delivery: each.delivery, verdict: await judge(each) };
     });
-    return whatIsLeft(delivery, await Promise.all(judged));
+    return combinedOutcome(delivery, await Promise.all(judged));
   };
 }

@@ -25,7 +25,7 @@ export class RedriveClaim {
   #granted = grant();
   #isGranted = false;
   #lost: Error | undefined;
-  #isForgotten = false;
+  #usesDefaultRetention = false;
 
   /** Acquires the claim. Rejects with IN_USE if another process holds it. */
   static async take(
@@ -35,7 +35,7 @@ export class RedriveClaim {
     const claim = new RedriveClaim(kafka, partitions);
     try {
       if (await claim.#hasMembers()) throw claim.#inUse();
-      void claim.#stay();
+      void claim.#keepPolling();
       await claim.#grant();
     } catch (error) {
       await claim.release();
@@ -79,13 +79,13 @@ export class RedriveClaim {
     if (offsets.length === 0) return;
     const admin = this.#kafka.admin();
     const member = this.#consumer.groupMetadata();
-    const retentionMs = this.#isForgotten ? undefined : RETENTION_MS;
+    const retentionMs = this.#usesDefaultRetention ? undefined : RETENTION_MS;
     try {
       await admin.alterConsumerGroupOffsets(this.#groupId, offsets, { member, retentionMs });
     } catch (error) {
       const isTooNew = isError(error) && "code" in error && error.code === "UNSUPPORTED_VERSION";
-      if (!isTooNew || this.#isForgotten) throw error;
-      this.#isForgotten = true;
+      if (!isTooNew || this.#usesDefaultRetention) throw error;
+      this.#usesDefaultRetention = true;
       this.#kafka.logger.warn(
         `dead letters of ${this.#topic}: the broker does not support a retention time for ` +
           "commits (OffsetCommit 2 to 4). After offsets.retention.minutes, 7 days by default, " +
@@ -121,7 +121,7 @@ export class RedriveClaim {
   }
 
   /** Keeps polling, because a member that stops polling is removed from its group. */
-  async #stay(): Promise<void> {
+  async #keepPolling(): Promise<void> {
     try {
       for await (const _ of this.#consumer.batches());
     } catch (error) {

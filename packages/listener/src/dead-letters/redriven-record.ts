@@ -1,5 +1,5 @@
 import type { ProducerRecord } from "@naru/client";
-import { groupHeader, nextTry, type Header } from "../retry-topics/retry-headers.ts";
+import { groupHeader, nextAttemptHeaders, type Header } from "../retry-topics/retry-headers.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 import type { Route } from "./routes.ts";
 
@@ -54,6 +54,6 @@ function originOf(headers: readonly Header[]): Header[] {
 
 /** Returns the retry headers of a first failure, with the next attempt due immediately. */
 function failedOnce({ topic, groupId }: Route, nowMs: number): Header[] {
-  const next = nextTry({ firstWrittenMs: nowMs, attempt: 2, dueMs: nowMs });
+  const next = nextAttemptHeaders({ firstWrittenMs: nowMs, attempt: 2, dueMs: nowMs });
   return groupId === undefined ? next : [...next, groupHeader(topic, groupId)];
 }

@@ -76,7 +76,7 @@ export class Routes {
     if (groupId === undefined || (isNamed && retryTopicsOf(source, [this.#to]).length === 0)) {
       return undefined;
     }
-    this.#names ??= this.#askNames();
+    this.#names ??= this.#listNames();
     const { topics, groups } = await this.#names;
     const known = retryTopicsOf(source, isNamed ? [this.#to] : topics).filter(({ suffix }) =>
       groups.has(groupId + suffix),
@@ -91,7 +91,7 @@ export class Routes {
     return known[0];
   }
 
-  async #askNames(): Promise<Names> {
+  async #listNames(): Promise<Names> {
     const admin = this.#kafka.admin();
     const [topics, groups] = await Promise.all([admin.listTopics(), admin.listGroups()]);
     return {

@@ -11,10 +11,10 @@ import { progressOf, RangeWalk } from "./offset-ranges.ts";
 
 type State = "gap" | "done" | "left" | "chosen";
 
-const states = fc.array(
-  fc.constantFrom<State>("gap", "done", "left", "left", "chosen", "chosen"),
-  { minLength: 1, maxLength: 60 },
-);
+const states = fc.array(fc.constantFrom<State>("gap", "done", "left", "left", "chosen", "chosen"), {
+  minLength: 1,
+  maxLength: 60,
+});
 
 test("a commit marks exactly the handled dead letters", () => {
   fc.assert(

@@ -25,10 +25,10 @@ export function declaredListeners(
   handlerOf: HandlerOf = methodsOf(consumer),
 ): DeclaredListener[] {
   const methods = [...marksOf(consumer)];
-  const faults: string[] = [];
+  const errors: string[] = [];
   const dltHandlers = methods.filter(([, marks]) => marks.DltHandler).map(([name]) => name);
   if (dltHandlers.length > 1) {
-    faults.push(`@DltHandler is on ${dltHandlers.map(String).join(" and ")}, expected one method.`);
+    errors.push(`@DltHandler is on ${dltHandlers.map(String).join(" and ")}, expected one method.`);
   }
   const [dltHandler] = dltHandlers;
   const dead = dltHandler === undefined ? {} : { dltHandler: handlerOf(dltHandler) };
@@ -42,12 +42,12 @@ export function declaredListeners(
       const own = RetryableTopic !== undefined || isDeadForAll ? dead : {};
       listeners.push([topics, { ...options, ...retry, ...own }, handlerOf(name)]);
     } else if (RetryableTopic !== undefined) {
-      faults.push(`${String(name)} has @RetryableTopic, but no @KafkaListener that names a topic.`);
+      errors.push(`${String(name)} has @RetryableTopic, but no @KafkaListener that names a topic.`);
     }
   }
-  if (methods.length === 0) faults.push("no method has @KafkaListener.");
-  if (faults.length === 0) return listeners;
-  throw new TypeError(`${consumer.constructor.name}: ${faults.join(" ")}`);
+  if (methods.length === 0) errors.push("no method has @KafkaListener.");
+  if (errors.length === 0) return listeners;
+  throw new TypeError(`${consumer.constructor.name}: ${errors.join(" ")}`);
 }
 
 /** Resolves each method at call time, so that a test can replace it. */

@@ -25,8 +25,8 @@ export function recordAttempts(
   const failed = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
     // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
     if (delivery.isAbandoned) return "stop";
-    const fate = await policy.failed(delivery, thrown);
-    return isCopy(fate) ? copies.write(delivery, fate) : fate;
+    const failureOutcome = await policy.failed(delivery, thrown);
+    return isCopy(failureOutcome) ? copies.write(delivery, failureOutcome) : failureOutcome;
   };
   const end = async (delivery: Delivery, result: PromiseLike<unknown>): Promise<Verdict> => {
     try {
@@ -37,8 +37,8 @@ export function recordAttempts(
     }
   };
   return (delivery) => {
-    if (isCopy(delivery.fate)) return copies.write(delivery, delivery.fate);
-    delivery.beginTry();
+    if (isCopy(delivery.failureOutcome)) return copies.write(delivery, delivery.failureOutcome);
+    delivery.beginAttempt();
     try {
       const result = call(delivery);
       return isPromise(result) ? end(delivery, result) : "done";
@@ -48,8 +48,8 @@ export function recordAttempts(
   };
 }
 
-export function isCopy(fate: FailureOutcome | undefined): fate is Copy {
-  return typeof fate === "object" && "record" in fate;
+export function isCopy(failureOutcome: FailureOutcome | undefined): failureOutcome is Copy {
+  return typeof failureOutcome === "object" && "record" in failureOutcome;
 }
 
 function isPromise(value: unknown): value is PromiseLike<unknown> {

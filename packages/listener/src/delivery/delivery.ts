@@ -33,7 +33,7 @@ export interface Lane {
 }
 
 /** The memory of a batch, which is retained until its last record is processed. */
-export interface Load {
+export interface BatchMemory {
   bytes: number;
   deliveryCount: number;
 }
@@ -53,13 +53,13 @@ export class Delivery {
   attempt = 0;
   failure: Failure | undefined;
   /** The pending outcome after a failure. Once it is set, the handler is not called again. */
-  fate: Copy | "done" | undefined;
+  failureOutcome: Copy | "done" | undefined;
   /** With transactions: how many forms of its copy were rejected. */
   rejectedFormCount = 0;
   /** The start time of the first attempt, in monotonic milliseconds. */
   beganMs = -1;
   isDone = false;
-  isInWork = false;
+  isInProgress = false;
   /** Whether the listener stopped waiting for the running attempt, whose result is then ignored. */
   isAbandoned = false;
   /** Whether processing has started at least once. */
@@ -69,7 +69,7 @@ export class Delivery {
   previousEpoch = -1;
   /** The lane that this delivery blocks until it is done. undefined if it is unordered. */
   lane: Lane | undefined;
-  load: Load | undefined;
+  load: BatchMemory | undefined;
   /** Links in the partition's list of unprocessed deliveries, sorted by offset. */
   previous: Delivery | undefined;
   next: Delivery | undefined;
@@ -92,14 +92,14 @@ export class Delivery {
   }
 
   /** Starts a new attempt, with a new signal. */
-  beginTry(): void {
+  beginAttempt(): void {
     this.attempt += 1;
     this.#abort = undefined;
     this.#endReason = undefined;
   }
 
   /** Aborts the signal of the current attempt, even if the handler accesses it only later. */
-  endTry(reason: Error): void {
+  abortAttempt(reason: Error): void {
     this.#endReason ??= reason;
     this.#abort?.abort(reason);
   }

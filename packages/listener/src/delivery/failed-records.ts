@@ -34,18 +34,18 @@ export async function failuresOf(
 export function allFailed(delivery: Delivery, thrown: unknown): readonly FailedRecord[] {
   const singles = singlesOf(delivery);
   const isShared = singles.length > 1 && !isHold(thrown) && !isSerdeUnavailable(thrown);
-  const reason = isShared ? withoutVerdict(thrown) : thrown;
+  const reason = isShared ? asRetriable(thrown) : thrown;
   return singles.map((single) => ({ delivery: single, thrown: reason }));
 }
 
 /** Copies an error into a plain Error, so that it no longer counts as non-retriable. */
-function withoutVerdict(thrown: unknown): Error {
+function asRetriable(thrown: unknown): Error {
   const { name, message, stack } = failureOf(thrown);
   return Object.assign(new Error(message, { cause: thrown }), { name, stack });
 }
 
 /** Returns the outcome of a delivery from the verdicts on its failed records. */
-export function whatIsLeft(
+export function combinedOutcome(
   delivery: Delivery,
   failed: readonly { readonly delivery: Delivery; readonly verdict: Verdict }[],
 ): Outcome {

@@ -28,7 +28,7 @@ export class ForwardingWriter {
    */
   async write(delivery: Delivery, copy: Copy): Promise<Verdict> {
     const { logger, runtime } = this.#kafka;
-    delivery.fate = copy;
+    delivery.failureOutcome = copy;
     try {
       copy.written(await this.#producer.send([copy, ...(copy.smaller ?? [])]));
       return "done";

@@ -14,7 +14,7 @@ export function withHandlerTimeout(call: Call, clock: Clock, timeoutMs: number |
         const error = new TimeoutError(
           `the handler timed out after ${timeoutMs} ms (handlerTimeoutMs).`,
         );
-        delivery.endTry(error);
+        delivery.abortAttempt(error);
         reject(error);
       });
       const run = async (): Promise<unknown> => call(delivery);

@@ -17,13 +17,13 @@ import { WorkQueue } from "./work-queue.ts";
 /** Backoff after a consumer error. The delay doubles with each consecutive error. */
 const BACKOFF = { initialMs: 1_000, maxMs: 30_000 };
 /** How long a partition is paused after its next records could not be read. */
-const REST_MS = 30_000;
+const PARTITION_BACKOFF_MS = 30_000;
 /** Maximum time reserved on close for the final commit and for leaving the group. */
 const LEAVING_MS_MAX = 3_000;
 /** A long wait keeps idle listeners cheap, since an empty fetch costs as much as any other. */
 const FETCH_MAX_WAIT_MS = 15_000;
 /** Number of records to enqueue before yielding to the event loop. */
-const RECORDS_A_TURN = 500;
+const RECORDS_PER_TICK = 500;
 
 /**
  * One group membership of a listener, from join to leave, like Spring's ListenerConsumer. It keeps
@@ -40,15 +40,15 @@ export class ListenerConsumer {
   readonly #logger: Logger;
   readonly #clock: Clock;
   readonly #consumer: Consumer;
-  readonly #works: PartitionWorkers;
+  readonly #workers: PartitionWorkers;
   readonly #queue: WorkQueue;
   readonly #started = deferred<void>();
   /** Aborted on close, to cancel a pending backoff. */
   readonly #ending = new AbortController();
   /** Wakes `#catchUp` when a delivery is done. Set only while it waits. */
-  #heard: (() => void) | undefined;
+  #onDeliveryDone: (() => void) | undefined;
   #hasStarted = false;
-  #recordsInTurn = 0;
+  #recordsInTick = 0;
   #failureCount = 0;
   #closing: Promise<void> | undefined;
 
@@ -63,14 +63,14 @@ export class ListenerConsumer {
       clock,
       concurrency,
       process,
-      onDone: (work) => this.#done(work),
-      onFault: (work, { message }) =>
+      onDone: (worker) => this.#done(worker),
+      onInternalError: (worker, { message }) =>
         this.#logger.error(
-          `listener: ${nameOf(work)} stopped after an unrecoverable error. ${message}`,
+          `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
         ),
     });
     const flowControl: FlowControl = {
-      acceptedBytes: (place) => this.#works.acceptedBytes(place),
+      acceptedBytes: (place) => this.#workers.acceptedBytes(place),
       recordOverheadBytes: DELIVERY_BYTES,
       isSaturated: () => this.#queue.isSaturated,
     };
@@ -80,10 +80,10 @@ export class ListenerConsumer {
       ...keys,
       // Not awaited, so that looking up the start offsets does not delay the rebalance.
       onPartitionsAssigned: (partitions) => void this.#assigned(partitions),
-      onPartitionsRevoked: (partitions) => this.#works.revoked(partitions),
-      onPartitionsLost: (partitions) => this.#works.lost(partitions),
+      onPartitionsRevoked: (partitions) => this.#workers.revoked(partitions),
+      onPartitionsLost: (partitions) => this.#workers.lost(partitions),
     });
-    this.#works = new PartitionWorkers({
+    this.#workers = new PartitionWorkers({
       ...options,
       clock,
       closeClock: testHooks.closeClock,
@@ -95,14 +95,14 @@ export class ListenerConsumer {
       onFirstCommitFailed: (error) => this.#firstCommitFailed(error),
     });
     if (this.#hasGroup) {
-      this.#works.commits = new OffsetCommits({
+      this.#workers.commits = new OffsetCommits({
         clock,
         logger: this.#logger,
         commitIntervalMs,
         testHooks,
         consumer: this.#consumer,
         transactions: options.transactions,
-        works: () => this.#works.all,
+        workers: () => this.#workers.all,
       });
     }
     // Prevents an unhandled rejection if no caller awaits `started`.
@@ -117,8 +117,8 @@ export class ListenerConsumer {
     return this.#started.promise;
   }
 
-  get works(): PartitionWorkers {
-    return this.#works;
+  get workers(): PartitionWorkers {
+    return this.#workers;
   }
 
   get isClosing(): boolean {
@@ -131,8 +131,8 @@ export class ListenerConsumer {
   }
 
   /** Schedules a partition that may have ready deliveries again. */
-  wake(work: PartitionWorker): void {
-    this.#queue.wake(work);
+  wake(worker: PartitionWorker): void {
+    this.#queue.wake(worker);
   }
 
   /** Resolves within `timeoutMs`, even if handlers or brokers hang. */
@@ -145,16 +145,16 @@ export class ListenerConsumer {
       new Error(`listener ${this.#options.name}: closed before it had started.`),
     );
     this.#ending.abort();
-    this.#heard?.();
+    this.#onDeliveryDone?.();
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
-    await this.#works.close(timeoutMs - leavingMs);
+    await this.#workers.close(timeoutMs - leavingMs);
     await this.#consumer.close({ timeoutMs: Math.max(0, deadlineMs - this.#clock.monotonicMs()) });
-    this.#works.commits?.stop();
+    this.#workers.commits?.stop();
   }
 
   async #assigned(partitions: readonly TopicPartition[]): Promise<void> {
-    await this.#works.assigned(partitions);
+    await this.#workers.assigned(partitions);
     if (this.#hasGroup) this.#start();
   }
 
@@ -185,17 +185,17 @@ export class ListenerConsumer {
         const batches = this.#consumer.batches(isCatchingUp ? { until: "end" } : {});
         for await (const batch of batches) {
           this.#take(batch);
-          this.#recordsInTurn += batch.records.length;
+          this.#recordsInTick += batch.records.length;
           // The consumer frees the memory of paused partitions between event-loop iterations.
-          if (this.#recordsInTurn >= RECORDS_A_TURN || this.#works.isFull(batch))
-            await this.#nextTurn();
+          if (this.#recordsInTick >= RECORDS_PER_TICK || this.#workers.isFull(batch))
+            await this.#yieldToEventLoop();
         }
         if (isCatchingUp) await this.#catchUp();
       } catch (error) {
         const failure: Error & { code?: unknown } = toError(error);
         // A topic that does not exist yet has no records to catch up with.
         if (isCatchingUp && failure.code === "UNKNOWN_TOPIC_OR_PARTITION") await this.#catchUp();
-        else await this.#goOnAfter(toError(error));
+        else await this.#handleError(toError(error));
       }
     }
   }
@@ -203,35 +203,35 @@ export class ListenerConsumer {
   #take(batch: ConsumerBatch<RawRecord>): void {
     const { records } = batch;
     const first = records[0]!;
-    let work = this.#works.find(batch);
+    let worker = this.#workers.find(batch);
     // The partition was lost while this batch was in flight.
-    if (work === undefined) return;
-    if (first.offset < work.position) {
-      if (work.isClosed) return;
-      work = this.#works.restartAt(batch, first.offset);
+    if (worker === undefined) return;
+    if (first.offset < worker.position) {
+      if (worker.isClosed) return;
+      worker = this.#workers.restartAt(batch, first.offset);
     }
     // A closed partition also accepts the records, so that no commit skips them.
-    work.add(
+    worker.add(
       this.#options.isBatch
-        ? work.together(batch)
+        ? worker.batchDeliveries(batch)
         : records.map((record) => new Delivery(record, batch, record.offset + 1)),
     );
     this.#failureCount = 0;
-    this.#works.applyBackpressure(work);
-    this.#queue.wake(work);
+    this.#workers.applyBackpressure(worker);
+    this.#queue.wake(worker);
     // Records that the previous member already processed advance the offset without a handler call.
-    this.#works.commits?.soon();
+    this.#workers.commits?.soon();
   }
 
-  #done(work: PartitionWorker): void {
-    this.#works.commits?.soon();
-    this.#works.applyBackpressure(work);
-    this.#heard?.();
+  #done(worker: PartitionWorker): void {
+    this.#workers.commits?.soon();
+    this.#workers.applyBackpressure(worker);
+    this.#onDeliveryDone?.();
   }
 
   /** Yields to the event loop, so that synchronous handlers do not starve timers and sockets. */
-  #nextTurn(): Promise<void> {
-    this.#recordsInTurn = 0;
+  #yieldToEventLoop(): Promise<void> {
+    this.#recordsInTick = 0;
     return new Promise((resolve) => {
       this.#clock.atEndOfTurn(resolve);
     });
@@ -239,28 +239,28 @@ export class ListenerConsumer {
 
   /** Waits until all existing records are processed, then marks the consumer as started. */
   async #catchUp(): Promise<void> {
-    while (!this.isClosing && ![...this.#works.all].every(({ isDone }) => isDone)) {
+    while (!this.isClosing && ![...this.#workers.all].every(({ isDone }) => isDone)) {
       await new Promise<void>((resolve) => {
-        this.#heard = resolve;
+        this.#onDeliveryDone = resolve;
       });
     }
-    this.#heard = undefined;
+    this.#onDeliveryDone = undefined;
     this.#start();
   }
 
-  async #goOnAfter(failure: Error & Partial<PartitionError> & ErrorTraits): Promise<void> {
+  async #handleError(failure: Error & Partial<PartitionError> & ErrorTraits): Promise<void> {
     if (this.isClosing) return;
     const { code, topicPartition, message } = failure;
     const name = `listener ${this.#options.name}`;
-    const work = topicPartition === undefined ? undefined : this.#works.find(topicPartition);
+    const worker = topicPartition === undefined ? undefined : this.#workers.find(topicPartition);
     // A missing offset with autoOffsetReset "none" must fail the start instead of being retried.
     const isWithoutOffset = code === "OFFSET_OUT_OF_RANGE" && !this.#hasStarted;
-    if (work !== undefined && !isWithoutOffset) {
+    if (worker !== undefined && !isWithoutOffset) {
       this.#logger.error(
-        `${name}: ${nameOf(work)} cannot be read. Retrying in ${REST_MS} ms. Other ` +
+        `${name}: ${nameOf(worker)} cannot be read. Retrying in ${PARTITION_BACKOFF_MS} ms. Other ` +
           `partitions are not affected. ${message}`,
       );
-      this.#works.backOff(work, REST_MS, message);
+      this.#workers.backOff(worker, PARTITION_BACKOFF_MS, message);
       return;
     }
     const isOver = code === "CLOSED" || code === "FENCED_INSTANCE_ID";

@@ -71,7 +71,7 @@ export class ListenerContainer {
 
   /** Yields the unprocessed deliveries of all partitions. */
   *open(): Iterable<Delivery> {
-    for (const work of this.workers) yield* work.open();
+    for (const worker of this.workers) yield* worker.open();
   }
 
   /**
@@ -89,7 +89,7 @@ export class ListenerContainer {
   }
 
   get workers(): Iterable<PartitionWorker> {
-    return this.#consumer?.works.all ?? [];
+    return this.#consumer?.workers.all ?? [];
   }
 
   #isPausedAt(place: TopicPartition): boolean {
@@ -102,11 +102,11 @@ export class ListenerContainer {
       this.#pauses.clear();
     } else for (const place of partitions) this.#pauses.set(nameOf(place), isPaused);
     const named = new Set(partitions?.map(nameOf));
-    for (const work of this.workers) {
-      if (partitions !== undefined && !named.has(nameOf(work))) continue;
-      work.isPaused = isPaused;
-      if (!isPaused) work.stoppedBy = undefined;
-      this.#consumer?.wake(work);
+    for (const worker of this.workers) {
+      if (partitions !== undefined && !named.has(nameOf(worker))) continue;
+      worker.isPaused = isPaused;
+      if (!isPaused) worker.stoppedBy = undefined;
+      this.#consumer?.wake(worker);
     }
   }
 }

@@ -12,14 +12,14 @@ export interface OffsetCommitsOptions {
   /** If set, handlers' transactions commit the offsets. This class commits only idle partitions. */
   readonly transactions: OffsetTransactions | undefined;
   /** Returns the currently assigned partitions. */
-  readonly works: () => Iterable<PartitionWorker>;
+  readonly workers: () => Iterable<PartitionWorker>;
 }
 
 /**
  * Interval for checking whether a position has advanced without a record: past a transaction
  * marker, aborted records or deleted records.
  */
-const IDLE_LOOK_MS = 30_000;
+const IDLE_CHECK_MS = 30_000;
 
 /** Commits offsets in a transaction that contains no records. */
 export interface OffsetTransactions {
@@ -27,8 +27,8 @@ export interface OffsetTransactions {
 }
 
 /** A partition whose progress differs from its last commit. */
-interface News {
-  readonly work: PartitionWorker;
+interface PendingCommit {
+  readonly worker: PartitionWorker;
   readonly progress: Progress;
 }
 
@@ -42,44 +42,44 @@ export class OffsetCommits {
 
   constructor(options: OffsetCommitsOptions) {
     this.#options = options;
-    this.#lookAfter(IDLE_LOOK_MS);
+    this.#scheduleCommit(IDLE_CHECK_MS);
     options.testHooks.committers.add(this.#commitEarly);
   }
 
   readonly #commitEarly = (): void => {
-    if (this.#isSoon) this.#lookAfter(0);
+    if (this.#isSoon) this.#scheduleCommit(0);
   };
 
   /** Schedules a commit within `commitIntervalMs`. */
   soon(): void {
     if (this.#isSoon) return;
     this.#isSoon = true;
-    this.#lookAfter(this.#options.commitIntervalMs);
+    this.#scheduleCommit(this.#options.commitIntervalMs);
   }
 
-  #lookAfter(delayMs: number): void {
+  #scheduleCommit(delayMs: number): void {
     if (this.#isStopped) return;
-    const { clock, logger, works } = this.#options;
+    const { clock, logger, workers } = this.#options;
     this.#timer?.cancel();
     this.#timer = clock.schedule(delayMs, () => {
       this.#isSoon = false;
-      void this.now(works()).then((error) => {
+      void this.now(workers()).then((error) => {
         if (error !== undefined) {
           // Expected during a rebalance or a coordinator change.
           logger.debug(
             `listener: offsets were not committed. The commit will be retried. ${error.message}`,
           );
           this.soon();
-        } else if (!this.#isSoon) this.#lookAfter(IDLE_LOOK_MS);
+        } else if (!this.#isSoon) this.#scheduleCommit(IDLE_CHECK_MS);
       });
     });
   }
 
   /** Commits the partitions whose progress has changed. Returns the error instead of rejecting. */
-  async now(works: Iterable<PartitionWorker>): Promise<Error | undefined> {
-    const news = [...works].flatMap((work) => this.#newsOf(work));
-    const error = await this.#commit(news);
-    const topics = groupBy(news, ({ work }) => work.topic);
+  async now(workers: Iterable<PartitionWorker>): Promise<Error | undefined> {
+    const pending = [...workers].flatMap((worker) => this.#pendingCommitOf(worker));
+    const error = await this.#commit(pending);
+    const topics = groupBy(pending, ({ worker }) => worker.topic);
     if (topics.size <= 1 || !isOfTopic(error)) return error;
     // Retry per topic, so that a deleted topic does not block the commits of the others.
     const errors: (Error | undefined)[] = [];
@@ -93,18 +93,18 @@ export class OffsetCommits {
     this.#timer?.cancel();
   }
 
-  #newsOf(work: PartitionWorker): News[] {
-    if (!work.hasBegun || (this.#options.transactions !== undefined && !work.isDone)) return [];
-    const progress = work.progress(this.#position(work));
-    const last = work.committed;
-    const isNews = progress.offset !== last?.offset || progress.metadata !== last.metadata;
-    return isNews ? [{ work, progress }] : [];
+  #pendingCommitOf(worker: PartitionWorker): PendingCommit[] {
+    if (!worker.hasBegun || (this.#options.transactions !== undefined && !worker.isDone)) return [];
+    const progress = worker.progress(this.#position(worker));
+    const last = worker.committed;
+    const hasChanged = progress.offset !== last?.offset || progress.metadata !== last.metadata;
+    return hasChanged ? [{ worker, progress }] : [];
   }
 
-  async #commit(news: readonly News[]): Promise<Error | undefined> {
-    if (news.length === 0) return undefined;
+  async #commit(pending: readonly PendingCommit[]): Promise<Error | undefined> {
+    if (pending.length === 0) return undefined;
     const { consumer, transactions } = this.#options;
-    const offsets = news.map(({ work: { topic, partition }, progress }) => {
+    const offsets = pending.map(({ worker: { topic, partition }, progress }) => {
       return { topic, partition, ...progress };
     });
     try {
@@ -113,7 +113,7 @@ export class OffsetCommits {
     } catch (error) {
       return toError(error);
     }
-    for (const { work, progress } of news) work.committed = progress;
+    for (const { worker, progress } of pending) worker.committed = progress;
     return undefined;
   }
 

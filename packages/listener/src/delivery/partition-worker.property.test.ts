@@ -7,23 +7,23 @@ import fc from "fast-check";
 import type { Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker, type Ordering, type Progress } from "./partition-worker.ts";
-import { deliveriesOf, epochAt, type LogRecord } from "./some-deliveries.test.ts";
+import { deliveriesOf, epochAt, type LogRecord } from "./example-deliveries.test.ts";
 
 /** Successive members process one log, and each step is checked against the processed set. */
 class Model {
   readonly #log: readonly LogRecord[];
   readonly #ordering: Ordering;
   readonly done = new Set<number>();
-  #work: PartitionWorker;
+  #worker: PartitionWorker;
   #readCount = 0;
-  #inWork: Delivery[] = [];
-  #aside: Delivery[] = [];
+  #inProgress: Delivery[] = [];
+  #parked: Delivery[] = [];
 
   constructor(log: readonly LogRecord[], ordering: Ordering) {
     this.#log = log;
     this.#ordering = ordering;
-    this.#work = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
-    this.#work.begin({ offset: 0, done: [] });
+    this.#worker = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
+    this.#worker.begin({ offset: 0, done: [] });
   }
 
   step(choice: number): void {
@@ -46,7 +46,7 @@ class Model {
         break;
       default:
         if (amount % 8 === 0) this.#handOver();
-        else this.#tryAgain();
+        else this.#requeue();
     }
     this.#check();
   }
@@ -55,24 +55,24 @@ class Model {
   finish(): void {
     while (this.done.size < this.#log.length) {
       this.#read(100);
-      this.#tryAgain();
+      this.#requeue();
       this.#start();
-      assert.ok(this.#inWork.length > 0, "a delivery is in progress");
+      assert.ok(this.#inProgress.length > 0, "a delivery is in progress");
       this.#finish(0);
       this.#check();
     }
-    assert.equal(this.#work.bytes, 0);
-    assert.ok(this.#work.isDone);
+    assert.equal(this.#worker.bytes, 0);
+    assert.ok(this.#worker.isDone);
   }
 
   #read(count: number): void {
     const records = this.#log.slice(this.#readCount, this.#readCount + count);
     this.#readCount += records.length;
-    if (records.length > 0) this.#work.add(deliveriesOf(records));
+    if (records.length > 0) this.#worker.add(deliveriesOf(records));
   }
 
   #start(): void {
-    const delivery = this.#work.take();
+    const delivery = this.#worker.take();
     if (delivery === undefined) return;
     const { offset } = delivery.record;
     assert.ok(!this.done.has(offset), `${offset} is done already`);
@@ -85,40 +85,40 @@ class Model {
         [],
       );
     }
-    this.#inWork.push(delivery);
+    this.#inProgress.push(delivery);
   }
 
   #finish(which: number): void {
-    const [delivery] = this.#inWork.splice(which % (this.#inWork.length || 1), 1);
+    const [delivery] = this.#inProgress.splice(which % (this.#inProgress.length || 1), 1);
     if (delivery === undefined) return;
-    this.#work.finish(delivery);
+    this.#worker.finish(delivery);
     this.done.add(delivery.record.offset);
   }
 
   #fail(which: number): void {
-    const [delivery] = this.#inWork.splice(which % (this.#inWork.length || 1), 1);
+    const [delivery] = this.#inProgress.splice(which % (this.#inProgress.length || 1), 1);
     if (delivery === undefined) return;
-    this.#work.setAside(delivery);
-    this.#aside.push(delivery);
+    this.#worker.park(delivery);
+    this.#parked.push(delivery);
   }
 
-  #tryAgain(): void {
-    for (const delivery of this.#aside) this.#work.tryAgain(delivery);
-    this.#aside = [];
+  #requeue(): void {
+    for (const delivery of this.#parked) this.#worker.requeue(delivery);
+    this.#parked = [];
   }
 
   /** Starts a new member at the committed offset. Running and failed records are redelivered. */
   #handOver(): void {
-    const { offset, metadata } = this.#work.progress();
-    this.#work = new PartitionWorker({ topic: "t", partition: 0 }, this.#ordering);
-    this.#work.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
+    const { offset, metadata } = this.#worker.progress();
+    this.#worker = new PartitionWorker({ topic: "t", partition: 0 }, this.#ordering);
+    this.#worker.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
     this.#readCount = this.#log.filter((each) => each.offset < offset).length;
-    this.#inWork = [];
-    this.#aside = [];
+    this.#inProgress = [];
+    this.#parked = [];
   }
 
   #check(): void {
-    const { offset, leaderEpoch, metadata }: Progress = this.#work.progress();
+    const { offset, leaderEpoch, metadata }: Progress = this.#worker.progress();
     const noted = decodeOffsetMetadata(offset, metadata);
     const isNoted = (at: number): boolean => noted.some(({ from, to }) => from <= at && at < to);
     for (const each of this.#log) {

@@ -72,7 +72,7 @@ export class PartitionWorker implements TopicPartition {
   #startedCount = 0;
   /** The end of the furthest delivery that this or the previous member started. */
   #startedEnd = -1;
-  #inWork = 0;
+  #inProgress = 0;
   #bytes = 0;
   #isClosed = false;
   #settled: (() => void)[] = [];
@@ -105,8 +105,8 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** The number of deliveries that a handler is processing. */
-  get inWork(): number {
-    return this.#inWork;
+  get inProgress(): number {
+    return this.#inProgress;
   }
 
   /** Whether all received records are processed. */
@@ -132,7 +132,7 @@ export class PartitionWorker implements TopicPartition {
    * Returns one delivery for all records of a batch. The batch is split around records that the
    * previous member processed, and where offset metadata could not describe a partial result.
    */
-  together(batch: Delivery["batch"]): Delivery[] {
+  batchDeliveries(batch: Delivery["batch"]): Delivery[] {
     const parts: RawRecord[][] = [];
     let wasDone: boolean | undefined;
     for (const record of batch.records) {
@@ -184,18 +184,18 @@ export class PartitionWorker implements TopicPartition {
       this.#startedCount += 1;
       this.#startedEnd = Math.max(this.#startedEnd, delivery.nextOffset);
     }
-    delivery.isInWork = true;
-    this.#inWork += 1;
+    delivery.isInProgress = true;
+    this.#inProgress += 1;
     return delivery;
   }
 
   /** Parks a delivery until its next attempt. Later deliveries in its lane wait too. */
-  setAside(delivery: Delivery): void {
-    this.#leaveWork(delivery);
+  park(delivery: Delivery): void {
+    this.#endInProgress(delivery);
   }
 
   /** Makes a parked delivery ready for its next attempt. */
-  tryAgain(delivery: Delivery): void {
+  requeue(delivery: Delivery): void {
     this.#ready.push(delivery);
   }
 
@@ -206,9 +206,9 @@ export class PartitionWorker implements TopicPartition {
     const load = delivery.load!;
     load.deliveryCount -= 1;
     if (load.deliveryCount === 0) this.#bytes -= load.bytes;
-    if (delivery.lane !== undefined) this.#goOn(delivery.lane);
+    if (delivery.lane !== undefined) this.#advanceLane(delivery.lane);
     this.#remove(delivery);
-    this.#leaveWork(delivery);
+    this.#endInProgress(delivery);
   }
 
   /**
@@ -230,7 +230,7 @@ export class PartitionWorker implements TopicPartition {
     load!.deliveryCount += left.length - 1;
     const [first, ...others] = left;
     first!.isStarted = true;
-    first!.isInWork = true;
+    first!.isInProgress = true;
     if (lane === undefined) return;
     const later = lane.waiting;
     lane.waiting = new Fifo();
@@ -252,7 +252,7 @@ export class PartitionWorker implements TopicPartition {
   close(): Promise<void> {
     this.#isClosed = true;
     for (const delivery of this.open()) delivery.retryTimer?.cancel();
-    if (this.#inWork === 0) return Promise.resolve();
+    if (this.#inProgress === 0) return Promise.resolve();
     return new Promise((resolve) => {
       this.#settled.push(resolve);
     });
@@ -260,12 +260,12 @@ export class PartitionWorker implements TopicPartition {
 
   /** Stops waiting for the deliveries in progress and returns them. They stay unprocessed. */
   abandon(): Delivery[] {
-    const inWork = [...this.open()].filter(({ isInWork }) => isInWork);
-    for (const delivery of inWork) {
+    const inProgress = [...this.open()].filter(({ isInProgress }) => isInProgress);
+    for (const delivery of inProgress) {
       delivery.isAbandoned = true;
-      this.#leaveWork(delivery);
+      this.#endInProgress(delivery);
     }
-    return inWork;
+    return inProgress;
   }
 
   #append(delivery: Delivery): void {
@@ -314,7 +314,7 @@ export class PartitionWorker implements TopicPartition {
     return next?.previousEnd ?? this.#position;
   }
 
-  #goOn(lane: Lane): void {
+  #advanceLane(lane: Lane): void {
     const next = lane.waiting.shift();
     if (next !== undefined) this.#ready.push(next);
     else {
@@ -323,10 +323,10 @@ export class PartitionWorker implements TopicPartition {
     }
   }
 
-  #leaveWork(delivery: Delivery): void {
-    delivery.isInWork = false;
-    this.#inWork -= 1;
-    if (this.#inWork > 0 || this.#settled.length === 0) return;
+  #endInProgress(delivery: Delivery): void {
+    delivery.isInProgress = false;
+    this.#inProgress -= 1;
+    if (this.#inProgress > 0 || this.#settled.length === 0) return;
     for (const resolve of this.#settled) resolve();
     this.#settled = [];
   }

@@ -27,14 +27,14 @@ export interface PartitionWorkersOptions {
 }
 
 /** The reason why fetching from a partition is paused. */
-type HoldReason = "begins" | "is full" | "is in trouble";
+type HoldReason = "starting" | "buffer full" | "fetch error";
 
 /** Manages a worker for each assigned partition: assignment, backpressure and revocation. */
 export class PartitionWorkers {
   /** Commits the workers' progress. undefined without a group. */
   commits: OffsetCommits | undefined;
   readonly #options: PartitionWorkersOptions;
-  readonly #works = new Map<string, PartitionWorker>();
+  readonly #workers = new Map<string, PartitionWorker>();
   readonly #holds = new Map<PartitionWorker, Set<HoldReason>>();
   #isClosing = false;
 
@@ -43,34 +43,34 @@ export class PartitionWorkers {
   }
 
   get all(): Iterable<PartitionWorker> {
-    return this.#works.values();
+    return this.#workers.values();
   }
 
   find(place: TopicPartition): PartitionWorker | undefined {
-    return this.#works.get(nameOf(place));
+    return this.#workers.get(nameOf(place));
   }
 
   /** Resolves when the start offsets are known and the first records can be processed. */
   async assigned(partitions: readonly TopicPartition[]): Promise<void> {
-    const works = new Set(partitions.map((place) => this.#add(place)));
+    const workers = new Set(partitions.map((place) => this.#add(place)));
     this.#options.events.emit("assigned", { partitions });
     const begin = await this.#options.consumer.startingPositions(partitions);
     for (const { offset, metadata, ...place } of begin) {
-      const work = this.find(place);
-      if (work === undefined || !works.has(work)) continue;
-      work.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
+      const worker = this.find(place);
+      if (worker === undefined || !workers.has(worker)) continue;
+      worker.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
       if (metadata !== undefined) {
-        work.committed = { offset, metadata: metadata ?? "" };
+        worker.committed = { offset, metadata: metadata ?? "" };
       }
     }
-    await this.#release([...works]);
+    await this.#release([...workers]);
   }
 
   /** Resolves when the partitions have no records in progress and their progress is committed. */
   async revoked(partitions: readonly TopicPartition[]): Promise<void> {
-    const works = partitions.flatMap((place) => this.find(place) ?? []);
-    await this.settle(works, this.#options.handOverMs);
-    const error = await this.commits?.now(works);
+    const workers = partitions.flatMap((place) => this.find(place) ?? []);
+    await this.settle(workers, this.#options.handOverMs);
+    const error = await this.commits?.now(workers);
     if (error !== undefined) {
       this.#options.logger.warn(
         "listener: offsets were not committed before partitions were revoked. Uncommitted " +
@@ -85,10 +85,10 @@ export class PartitionWorkers {
    */
   lost(partitions: readonly TopicPartition[]): void {
     for (const place of partitions) {
-      const work = this.find(place);
-      if (work === undefined) continue;
-      void work.close();
-      this.#options.queue.abandon(work, `${nameOf(place)} was reassigned to another member.`);
+      const worker = this.find(place);
+      if (worker === undefined) continue;
+      void worker.close();
+      this.#options.queue.abandon(worker, `${nameOf(place)} was reassigned to another member.`);
     }
     this.#remove(partitions);
   }
@@ -100,28 +100,29 @@ export class PartitionWorkers {
   }
 
   /** Waits for records in progress and starts no new ones. Aborts their signals at the deadline. */
-  async settle(works: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
+  async settle(workers: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
     const { closeClock, queue, logger } = this.#options;
-    await waitAtMost(closeClock, timeoutMs, Promise.all(works.map((work) => work.close())));
-    for (const work of works) {
-      if (work.inWork === 0) continue;
-      const place = `${nameOf(work)} at offset ${work.progress().offset}`;
+    await waitAtMost(closeClock, timeoutMs, Promise.all(workers.map((worker) => worker.close())));
+    for (const worker of workers) {
+      if (worker.inProgress === 0) continue;
+      const place = `${nameOf(worker)} at offset ${worker.progress().offset}`;
       logger.warn(
         `listener: ${place} was still being processed after ${timeoutMs} ms, so its signal ` +
           "was aborted. The record will be redelivered. Awaiting close() inside a handler " +
           "blocks until this timeout.",
       );
-      queue.abandon(work, `the listener waited for ${timeoutMs} ms.`);
+      queue.abandon(worker, `the listener waited for ${timeoutMs} ms.`);
     }
   }
 
   /**
    * Applies backpressure: pauses a partition while its buffer is full, and resumes it afterwards.
    */
-  applyBackpressure(work: PartitionWorker): void {
+  applyBackpressure(worker: PartitionWorker): void {
     const bytesMax = this.#shareBytes;
-    if (work.bytes >= bytesMax) this.#hold(work, "is full");
-    else if (this.#holds.has(work) && work.bytes < bytesMax / 2) this.#letGo(work, "is full");
+    if (worker.bytes >= bytesMax) this.#hold(worker, "buffer full");
+    else if (this.#holds.has(worker) && worker.bytes < bytesMax / 2)
+      this.#releaseHold(worker, "buffer full");
   }
 
   isFull(place: TopicPartition): boolean {
@@ -141,16 +142,16 @@ export class PartitionWorkers {
   }
 
   get #shareBytes(): number {
-    return this.#options.maxBufferedBytes / 2 / Math.max(1, this.#works.size);
+    return this.#options.maxBufferedBytes / 2 / Math.max(1, this.#workers.size);
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
-  backOff(work: PartitionWorker, restMs: number, error: string): void {
-    work.fetchError = error;
-    this.#hold(work, "is in trouble");
-    this.#options.clock.schedule(restMs, () => {
-      work.fetchError = undefined;
-      this.#letGo(work, "is in trouble");
+  backOff(worker: PartitionWorker, backoffMs: number, error: string): void {
+    worker.fetchError = error;
+    this.#hold(worker, "fetch error");
+    this.#options.clock.schedule(backoffMs, () => {
+      worker.fetchError = undefined;
+      this.#releaseHold(worker, "fetch error");
     });
   }
 
@@ -162,66 +163,66 @@ export class PartitionWorkers {
       this.#options.queue.abandon(old, `the log of ${nameOf(place)} was truncated to ${offset}.`);
       this.#holds.delete(old);
     }
-    const work = this.#add(place);
-    work.begin({ offset, done: [] });
-    this.#letGo(work, "begins");
-    return work;
+    const worker = this.#add(place);
+    worker.begin({ offset, done: [] });
+    this.#releaseHold(worker, "starting");
+    return worker;
   }
 
   #add(place: TopicPartition): PartitionWorker {
-    const work = new PartitionWorker(place, this.#options.ordering);
-    work.isPaused = this.#options.isPaused(place);
-    if (this.#isClosing) void work.close();
-    this.#works.set(nameOf(place), work);
-    this.#hold(work, "begins");
-    return work;
+    const worker = new PartitionWorker(place, this.#options.ordering);
+    worker.isPaused = this.#options.isPaused(place);
+    if (this.#isClosing) void worker.close();
+    this.#workers.set(nameOf(place), worker);
+    this.#hold(worker, "starting");
+    return worker;
   }
 
   /**
    * Starts processing once the group has a committed offset. Otherwise, after a crash, the next
    * member would start at the log end and skip the records that were in progress.
    */
-  async #release(works: readonly PartitionWorker[]): Promise<void> {
+  async #release(workers: readonly PartitionWorker[]): Promise<void> {
     const { clock, onFirstCommitFailed } = this.#options;
-    let told: string | undefined;
-    for (let open = works; ;) {
+    let lastMessage: string | undefined;
+    for (let open = workers; ;) {
       const error = await this.commits?.now(
         open.filter(({ committed }) => committed === undefined),
       );
-      open = open.filter((work) => {
-        const isReady = this.commits === undefined || work.committed !== undefined;
-        if (isReady) this.#letGo(work, "begins");
-        return !isReady && !work.isClosed && work.hasBegun;
+      open = open.filter((worker) => {
+        const isReady = this.commits === undefined || worker.committed !== undefined;
+        if (isReady) this.#releaseHold(worker, "starting");
+        return !isReady && !worker.isClosed && worker.hasBegun;
       });
       if (open.length === 0) return;
-      if (error !== undefined && error.message !== told) onFirstCommitFailed(error);
-      told = error?.message;
+      if (error !== undefined && error.message !== lastMessage) onFirstCommitFailed(error);
+      lastMessage = error?.message;
       await clock.after(COMMIT_RETRY_MS);
     }
   }
 
-  #hold(work: PartitionWorker, reason: HoldReason): void {
-    const reasons = this.#holds.get(work);
+  #hold(worker: PartitionWorker, reason: HoldReason): void {
+    const reasons = this.#holds.get(worker);
     if (reasons !== undefined) {
       reasons.add(reason);
       return;
     }
-    this.#holds.set(work, new Set([reason]));
-    this.#options.consumer.pause(work);
+    this.#holds.set(worker, new Set([reason]));
+    this.#options.consumer.pause(worker);
   }
 
-  #letGo(work: PartitionWorker, reason: HoldReason): void {
-    const reasons = this.#holds.get(work);
+  #releaseHold(worker: PartitionWorker, reason: HoldReason): void {
+    const reasons = this.#holds.get(worker);
     if (reasons?.delete(reason) !== true || reasons.size > 0) return;
-    this.#holds.delete(work);
-    if (!work.isClosed) this.#options.consumer.resume(work);
+    this.#holds.delete(worker);
+    if (!worker.isClosed) this.#options.consumer.resume(worker);
   }
 
   #remove(partitions: readonly TopicPartition[]): void {
     for (const place of partitions) {
-      const work = this.find(place);
-      if (work !== undefined) this.#holds.delete(work);
-      this.#works.delete(nameOf(place));
+      const worker = this.find(place);
+      if (worker !== undefined) this.#holds.delete(worker);
+      this.#workers.delete(nameOf(place));
     }
     this.#options.events.emit("revoked", { partitions });
   }

@@ -4,7 +4,7 @@ import { deferred, type Deferred } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "./delivery.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
-import { deliveriesOf } from "./some-deliveries.test.ts";
+import { deliveriesOf } from "./example-deliveries.test.ts";
 import { WorkQueue, type Verdict } from "./work-queue.ts";
 
 /** The offset gap between unordered records, as in a compacted log. */
@@ -14,7 +14,7 @@ const DISTANCE = 1_000;
 class Bench {
   readonly sim = simulatedRuntime({ seed: 1 });
   readonly begun: string[] = [];
-  readonly faults: string[] = [];
+  readonly errors: string[] = [];
   readonly ends = new Map<string, Deferred<Verdict>>();
   readonly queue: WorkQueue;
 
@@ -24,20 +24,20 @@ class Bench {
       concurrency,
       process: (delivery) => this.#process(delivery),
       onDone: () => {},
-      onFault: (_, { message }) => this.faults.push(message),
+      onInternalError: (_, { message }) => this.errors.push(message),
     });
   }
 
   /** Adds a partition with `count` records, keyed by the partition number. */
   partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWorker {
-    const work = new PartitionWorker({ topic: "t", partition }, ordering);
-    work.begin({ offset: 0, done: [] });
+    const worker = new PartitionWorker({ topic: "t", partition }, ordering);
+    worker.begin({ offset: 0, done: [] });
     const log = Array.from({ length: count }, (_, index) => {
       return { offset: index * (ordering === "none" ? DISTANCE : 1), key: `${partition}` };
     });
-    work.add(deliveriesOf(log));
-    this.queue.wake(work);
-    return work;
+    worker.add(deliveriesOf(log));
+    this.queue.wake(worker);
+    return worker;
   }
 
   async end(name: string, verdict: Verdict = "done"): Promise<void> {
@@ -78,11 +78,11 @@ test("a record waiting for a retry frees its concurrency slot and blocks only it
 
 test("a record that stops its partition is retried when the partition is resumed", async () => {
   const bench = new Bench(1);
-  const work = bench.partition(0, 2);
+  const worker = bench.partition(0, 2);
   await bench.end("0-0", "stop");
   assert.deepEqual(bench.begun, ["0-0"]);
-  work.isPaused = false;
-  bench.queue.wake(work);
+  worker.isPaused = false;
+  bench.queue.wake(worker);
   assert.deepEqual(bench.begun, ["0-0", "0-0"]);
 });
 
@@ -102,21 +102,21 @@ test("an abandoned record frees its concurrency slot, and its result is ignored"
 
 test("an internal error stops the partition and is reported", async () => {
   const bench = new Bench(1);
-  const work = bench.partition(0, 2);
+  const worker = bench.partition(0, 2);
   bench.ends.get("0-0")!.reject(new Error("a bug"));
   await bench.sim.clock.settle();
-  assert.deepEqual(bench.faults, ["a bug"]);
-  assert.ok(work.isPaused);
+  assert.deepEqual(bench.errors, ["a bug"]);
+  assert.ok(worker.isPaused);
 });
 
 test("finishing the first record starts several records that full offset metadata had blocked", async () => {
   const bench = new Bench(3);
   // The first record hangs, and every second record after it fails.
-  const work = bench.partition(0, 1_000, "none");
+  const worker = bench.partition(0, 1_000, "none");
   for (let at = 1; bench.ends.has(`0-${at * DISTANCE}`); at += 1) {
     await bench.end(`0-${at * DISTANCE}`, at % 2 === 1 ? "done" : { retryAtMs: 1_000_000 });
   }
-  assert.equal(work.inWork, 1);
+  assert.equal(worker.inProgress, 1);
   await bench.end("0-0");
-  assert.equal(work.inWork, 2);
+  assert.equal(worker.inProgress, 2);
 });

@@ -20,7 +20,7 @@ export interface PartlyDone {
 export type Outcome = Verdict | PartlyDone;
 
 /** Processes a delivery. An exception is an internal error, and stops the partition. */
-export type Process = (delivery: Delivery, work: PartitionWorker) => Outcome | Promise<Outcome>;
+export type Process = (delivery: Delivery, worker: PartitionWorker) => Outcome | Promise<Outcome>;
 
 /** A `Process` without transactions, which needs no partition. */
 export type PlainProcess = (delivery: Delivery) => Outcome | Promise<Outcome>;
@@ -30,119 +30,127 @@ export interface WorkQueueOptions {
   /** Maximum deliveries in progress, across all partitions. */
   readonly concurrency: number;
   readonly process: Process;
-  readonly onDone: (work: PartitionWorker) => void;
+  readonly onDone: (worker: PartitionWorker) => void;
   /** Called when `process` throws. The partition is stopped. */
-  readonly onFault: (work: PartitionWorker, error: Error) => void;
+  readonly onInternalError: (worker: PartitionWorker, error: Error) => void;
 }
 
 /** Processes ready deliveries round-robin across partitions, up to `concurrency` at a time. */
 export class WorkQueue {
   readonly #options: WorkQueueOptions;
-  readonly #turns = new Fifo<PartitionWorker>();
+  readonly #readyWorkers = new Fifo<PartitionWorker>();
   /** The number of concurrency slots in use. */
-  #handCount = 0;
+  #usedSlotCount = 0;
 
   constructor(options: WorkQueueOptions) {
     this.#options = options;
   }
 
   get isSaturated(): boolean {
-    return this.#handCount >= this.#options.concurrency;
+    return this.#usedSlotCount >= this.#options.concurrency;
   }
 
   /** Schedules a partition that may have ready deliveries. */
-  wake(work: PartitionWorker): void {
-    this.#queue(work);
-    this.#raiseHands();
+  wake(worker: PartitionWorker): void {
+    this.#queue(worker);
+    this.#fillSlots();
   }
 
   /**
    * Stops waiting for a partition's running deliveries. Aborts their signals and frees their slots.
    */
-  abandon(work: PartitionWorker, reason: string): void {
-    const abandoned = work.abandon();
-    this.#handCount -= abandoned.length;
-    for (const delivery of abandoned) delivery.endTry(new Error(reason));
-    this.#raiseHands();
+  abandon(worker: PartitionWorker, reason: string): void {
+    const abandoned = worker.abandon();
+    this.#usedSlotCount -= abandoned.length;
+    for (const delivery of abandoned) delivery.abortAttempt(new Error(reason));
+    this.#fillSlots();
   }
 
-  #raiseHands(): void {
-    while (this.#handCount < this.#options.concurrency) {
-      const work = this.#next();
-      if (work === undefined) return;
-      this.#handCount += 1;
-      void this.#work(work);
+  #fillSlots(): void {
+    while (this.#usedSlotCount < this.#options.concurrency) {
+      const worker = this.#next();
+      if (worker === undefined) return;
+      this.#usedSlotCount += 1;
+      void this.#runSlot(worker);
     }
   }
 
   /** The loop of one concurrency slot. Processes deliveries until none is ready. */
-  async #work(first: PartitionWorker): Promise<void> {
-    for (let work: PartitionWorker | undefined = first; work !== undefined; work = this.#next()) {
-      const delivery = work.take()!;
-      this.#queue(work);
+  async #runSlot(first: PartitionWorker): Promise<void> {
+    for (
+      let worker: PartitionWorker | undefined = first;
+      worker !== undefined;
+      worker = this.#next()
+    ) {
+      const delivery = worker.take()!;
+      this.#queue(worker);
       let outcome: Outcome;
       try {
-        const worked = this.#options.process(delivery, work);
+        const worked = this.#options.process(delivery, worker);
         outcome = worked instanceof Promise ? await worked : worked;
       } catch (error) {
         outcome = "stop";
-        if (!delivery.isAbandoned) this.#fault(work, delivery, toError(error));
+        if (!delivery.isAbandoned) this.#internalError(worker, delivery, toError(error));
       }
       // `abandon` has already released this slot.
       if (delivery.isAbandoned) return;
       if (typeof outcome === "object" && "left" in outcome) {
-        work.split(delivery, outcome.left);
-        this.#options.onDone(work);
-        this.#judge(work, outcome.left[0]!, outcome.verdict);
-      } else this.#judge(work, delivery, outcome);
+        worker.split(delivery, outcome.left);
+        this.#options.onDone(worker);
+        this.#judge(worker, outcome.left[0]!, outcome.verdict);
+      } else this.#judge(worker, delivery, outcome);
       // Finishing one delivery may have unblocked several others.
-      if (this.#turns.size > 0) this.#raiseHands();
+      if (this.#readyWorkers.size > 0) this.#fillSlots();
     }
-    this.#handCount -= 1;
+    this.#usedSlotCount -= 1;
   }
 
-  #fault(work: PartitionWorker, { record }: Delivery, error: Error): void {
-    work.stoppedBy ??= { offset: record.offset, reason: error.message };
-    this.#options.onFault(work, error);
+  #internalError(worker: PartitionWorker, { record }: Delivery, error: Error): void {
+    worker.stoppedBy ??= { offset: record.offset, reason: error.message };
+    this.#options.onInternalError(worker, error);
   }
 
-  #judge(work: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
+  #judge(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
     if (verdict === "done") {
-      work.finish(delivery);
-      this.#options.onDone(work);
+      worker.finish(delivery);
+      this.#options.onDone(worker);
     } else {
-      work.setAside(delivery);
+      worker.park(delivery);
       if (verdict === "stop") {
         const reason = delivery.failure?.message ?? "the record could not be processed";
-        work.stoppedBy ??= { offset: delivery.record.offset, reason };
-        work.isPaused = true;
-        work.tryAgain(delivery);
-      } else this.#tryLater(work, delivery, verdict.retryAtMs);
+        worker.stoppedBy ??= { offset: delivery.record.offset, reason };
+        worker.isPaused = true;
+        worker.requeue(delivery);
+      } else this.#retryLater(worker, delivery, verdict.retryAtMs);
     }
-    this.#queue(work);
+    this.#queue(worker);
   }
 
-  #tryLater(work: PartitionWorker, delivery: Delivery, atMs: number): void {
-    if (work.isClosed) return;
+  #retryLater(worker: PartitionWorker, delivery: Delivery, atMs: number): void {
+    if (worker.isClosed) return;
     const { clock } = this.#options;
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;
-      work.tryAgain(delivery);
-      this.wake(work);
+      worker.requeue(delivery);
+      this.wake(worker);
     });
   }
 
-  #queue(work: PartitionWorker): void {
-    if (work.isQueued || !work.hasReady) return;
-    work.isQueued = true;
-    this.#turns.push(work);
+  #queue(worker: PartitionWorker): void {
+    if (worker.isQueued || !worker.hasReady) return;
+    worker.isQueued = true;
+    this.#readyWorkers.push(worker);
   }
 
   /** Returns the next partition that has a ready delivery. */
   #next(): PartitionWorker | undefined {
-    for (let work = this.#turns.shift(); work !== undefined; work = this.#turns.shift()) {
-      work.isQueued = false;
-      if (work.hasReady) return work;
+    for (
+      let worker = this.#readyWorkers.shift();
+      worker !== undefined;
+      worker = this.#readyWorkers.shift()
+    ) {
+      worker.isQueued = false;
+      if (worker.hasReady) return worker;
     }
     return undefined;
   }

@@ -21,11 +21,11 @@ export class ForwardRecord implements FailurePolicy {
 
   failed(delivery: Delivery, thrown: unknown): FailureOutcome {
     const { record, attempt } = delivery;
-    const onward = this.#topics.onward(record, { from: this.#from, attempt, thrown });
-    this.#topics.options.events.emit("failed", { record, attempt, error: onward.failure });
-    const written = (): void => this.#topics.report(onward, thrown);
-    if (onward.copy !== undefined) {
-      return { record: onward.copy, smaller: smallerForms(onward.copy), written };
+    const decision = this.#topics.decide(record, { from: this.#from, attempt, thrown });
+    this.#topics.options.events.emit("failed", { record, attempt, error: decision.failure });
+    const written = (): void => this.#topics.report(decision, thrown);
+    if (decision.copy !== undefined) {
+      return { record: decision.copy, smaller: smallerForms(decision.copy), written };
     }
     written();
     return "done";

@@ -14,7 +14,7 @@ export interface CopiesOptions {
 
 /** Processes the records of a retry topic, each at its due time and with its attempt number. */
 export function retriedCopies({ clock, groupId, delayMs, process }: CopiesOptions): Process {
-  return (delivery, work) => {
+  return (delivery, worker) => {
     const { record } = delivery;
     if (isForOtherGroup(record, groupId)) return "done";
     // Add 1 ms because timestamps are truncated to whole milliseconds, and a retry must not be
@@ -25,16 +25,16 @@ export function retriedCopies({ clock, groupId, delayMs, process }: CopiesOption
       delivery.attempt = attemptOf(record) - 1;
       readFailure(delivery);
     }
-    return process(delivery, work);
+    return process(delivery, worker);
   };
 }
 
 /** Processes dead letters. The handler receives the original error, and attempts count from 1. */
 export function deadLetterCopies(groupId: string, process: Process): Process {
-  return (delivery, work) => {
+  return (delivery, worker) => {
     if (isForOtherGroup(delivery.record, groupId)) return "done";
     readFailure(delivery);
-    return process(delivery, work);
+    return process(delivery, worker);
   };
 }
 

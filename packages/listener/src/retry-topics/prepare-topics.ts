@@ -3,8 +3,8 @@ import { isErrorNamed, messageOf, toError } from "@naru/runtime";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
 /** Poll interval while the metadata of a new topic propagates to the brokers. */
-const LOOK_AGAIN_MS = 100;
-const LOOKS_MAX = 100;
+const POLL_INTERVAL_MS = 100;
+const POLL_COUNT_MAX = 100;
 const SIZE_LIMIT = "max.message.bytes";
 /** Space for the headers that a copy gains: the error, its stack trace and the origin. */
 const ADDED_HEADER_BYTES = 128 * 1024;
@@ -124,10 +124,10 @@ async function newPartitionCounts(
   topics: readonly NewTopic[],
 ): Promise<Map<string, number>> {
   const names = topics.map(({ name }) => name);
-  for (let looks = 1; ; looks += 1) {
+  for (let pollCount = 1; ; pollCount += 1) {
     const counts = await partitionCounts(kafka, names);
-    if (counts.size === names.length || looks === LOOKS_MAX) return counts;
-    await kafka.runtime.clock.after(LOOK_AGAIN_MS);
+    if (counts.size === names.length || pollCount === POLL_COUNT_MAX) return counts;
+    await kafka.runtime.clock.after(POLL_INTERVAL_MS);
   }
 }
 

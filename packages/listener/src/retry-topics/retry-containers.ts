@@ -21,7 +21,7 @@ export interface RetryContainersOptions {
   /** The listener's handler. */
   readonly call: Call;
   /** Wraps a handler call with the listener's timeout, tracing and monitoring. */
-  readonly attended: (call: Call) => Call;
+  readonly instrument: (call: Call) => Call;
   readonly processes: RecordProcessing;
 }
 
@@ -34,7 +34,7 @@ export class RetryContainers {
   readonly deadLetters: readonly ListenerContainer[];
   readonly #container: RetryContainersOptions["container"];
   readonly #options: ListenerOptions;
-  readonly #attended: RetryContainersOptions["attended"];
+  readonly #instrument: RetryContainersOptions["instrument"];
   readonly #sources: readonly string[];
   readonly #groupId: string;
   readonly #topics: RetryTopics;
@@ -45,12 +45,12 @@ export class RetryContainers {
   /** Groups whose starting offsets `prepare` could not commit, because they have members. */
   #uncommitted: readonly ReadTopics[] = [];
 
-  constructor({ container, settings, call, attended, processes }: RetryContainersOptions) {
+  constructor({ container, settings, call, instrument, processes }: RetryContainersOptions) {
     const { kafka, events } = container;
     const { retryableTopic = {}, dltHandler, groupId = "" } = settings;
     this.#container = container;
     this.#options = settings;
-    this.#attended = attended;
+    this.#instrument = instrument;
     this.#sources = settings.topics.names;
     this.#groupId = groupId;
     this.#topics = new RetryTopics({ kafka, events, groupId, retryableTopic });
@@ -152,7 +152,7 @@ export class RetryContainers {
     // No serdes are used, because the record may have been dead-lettered for failing to
     // deserialize.
     const handlerCall = new HandlerCall({ handler, topics: new Map() });
-    const call = this.#attended((delivery) => handlerCall.call(delivery));
+    const call = this.#instrument((delivery) => handlerCall.call(delivery));
     const process = this.#processes.of({ call, isBatch: false, policy });
     // Dead letters are unordered, so that a failing one blocks no others. Transactions require
     // partition ordering.

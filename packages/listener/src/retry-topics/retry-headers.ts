@@ -58,7 +58,7 @@ export function headersOfCopy(record: RawRecord, hop: Hop): Header[] {
     text(EXCEPTION_MESSAGE, message),
     text(EXCEPTION_STACK_TRACE, stack),
     ...(record.headers.get(ORIGINAL_TOPIC) && !hop.isFirst ? [] : originOf(record, hop.groupId)),
-    ...nextTry({
+    ...nextAttemptHeaders({
       firstWrittenMs: hop.isFirst ? record.timestamp : firstWrittenMs(record),
       attempt: hop.attempt,
       dueMs: hop.dueMs,
@@ -82,7 +82,7 @@ export function withoutMessage(headers: readonly Header[]): Header[] {
 }
 
 /** Returns the retry_topic headers that describe the next attempt. */
-export function nextTry(next: {
+export function nextAttemptHeaders(next: {
   readonly firstWrittenMs: number;
   readonly attempt: number;
   readonly dueMs: number;

@@ -6,7 +6,7 @@ import type { Emitter, ListenerEvents } from "../events.ts";
 import { isHold } from "../hold-and-reject.ts";
 import { firstWrittenMs, headersOfCopy } from "./retry-headers.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
-import { route, type FailedTry } from "./routing.ts";
+import { route, type FailedAttempt } from "./routing.ts";
 import { topicChain, type RetryTopic, type TopicChain } from "./topic-chain.ts";
 
 export interface RetryTopicsOptions {
@@ -18,7 +18,7 @@ export interface RetryTopicsOptions {
 }
 
 /** The routing decision for a failed record. */
-export interface Onward {
+export interface RoutingDecision {
   readonly record: RawRecord;
   readonly failure: Failure;
   /** The number of the failed attempt. */
@@ -43,7 +43,7 @@ export class RetryTopics {
   }
 
   /** Decides where a failed record goes and builds its copy, without sending it. */
-  onward(record: RawRecord, failed: Omit<FailedTry, "ageMs">): Onward {
+  decide(record: RawRecord, failed: Omit<FailedAttempt, "ageMs">): RoutingDecision {
     const { kafka, groupId, retryableTopic } = this.options;
     const { clock, random } = kafka.runtime;
     const { from, attempt, thrown } = failed;
@@ -72,17 +72,20 @@ export class RetryTopics {
   }
 
   /** Logs the outcome and emits its event. Called after the copy is written. */
-  report({ record, failure, attempt, isDead, delayMs, copy }: Onward, thrown: unknown): void {
+  report(
+    { record, failure, attempt, isDead, delayMs, copy }: RoutingDecision,
+    thrown: unknown,
+  ): void {
     const { events, kafka } = this.options;
     const level = isHold(thrown) ? "info" : isDead ? "error" : "warn";
-    const fate = isDead
+    const action = isDead
       ? copy === undefined
         ? "is dropped because there is no dead-letter topic"
         : `was sent to dead-letter topic ${copy.topic}`
       : `will be retried in ${delayMs} ms from ${copy?.topic}`;
     const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
     kafka.logger[level](
-      `listener: ${place} failed on attempt ${attempt} and ${fate}. ${failure.message}`,
+      `listener: ${place} failed on attempt ${attempt} and ${action}. ${failure.message}`,
     );
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });

@@ -4,7 +4,7 @@ import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 import type { DeadLetterTopic, RetryTopic, TopicChain } from "./topic-chain.ts";
 
 /** A failed attempt. */
-export interface FailedTry {
+export interface FailedAttempt {
   /** The retry topic that the record was read from, or undefined for the source topic. */
   readonly from: RetryTopic | undefined;
   /** The attempt number, starting at 1. */
@@ -20,10 +20,14 @@ export type Route =
   | { readonly kind: "dead"; readonly topic: DeadLetterTopic | undefined };
 
 /** Chooses the next topic for a failed record, like Spring's DefaultDestinationTopicResolver. */
-export function route(chain: TopicChain, options: RetryableTopicOptions, failed: FailedTry): Route {
+export function route(
+  chain: TopicChain,
+  options: RetryableTopicOptions,
+  failed: FailedAttempt,
+): Route {
   const { from, attempt, thrown, ageMs } = failed;
   const { timeout = Infinity, traversingCauses = false } = options;
-  if (attempt < chain.attempts && ageMs <= timeout && isTriedAgain(thrown, options)) {
+  if (attempt < chain.attempts && ageMs <= timeout && isRetriable(thrown, options)) {
     const next = from?.isReused ? from : chain.retries[nextIndex(chain, failed)];
     if (next !== undefined) return { kind: "retry", topic: next };
   }
@@ -33,14 +37,14 @@ export function route(chain: TopicChain, options: RetryableTopicOptions, failed:
   return { kind: "dead", topic };
 }
 
-function nextIndex({ retries }: TopicChain, { from, attempt }: FailedTry): number {
+function nextIndex({ retries }: TopicChain, { from, attempt }: FailedAttempt): number {
   if (from === undefined) return 0;
   const index = retries.indexOf(from);
   // A record from an obsolete topic joins the current chain at its attempt.
   return index >= 0 ? index + 1 : Math.min(attempt, retries.length) - 1;
 }
 
-function isTriedAgain(thrown: unknown, options: RetryableTopicOptions): boolean {
+function isRetriable(thrown: unknown, options: RetryableTopicOptions): boolean {
   if (isReject(thrown)) return false;
   if (isSerdeUnavailable(thrown)) return true;
   const { include = [], includeNames = [], exclude = [], excludeNames = [] } = options;

@@ -3,7 +3,7 @@ import type { ListenerOptions } from "../listener-options.ts";
 import { chainProblem } from "../retry-topics/topic-chain.ts";
 import { retryableTopicRules } from "./listener-rules.ts";
 import type { ListenerSettings } from "./listener-settings.ts";
-import { judgeOptions } from "./option-rules.ts";
+import { validateOptions } from "./option-rules.ts";
 import { isValidSubscription, sharedTopic } from "./subscription.ts";
 
 type Conflict = (
@@ -47,7 +47,7 @@ const conflicts: readonly Conflict[] = [
   },
 
   ({ retryableTopic }) => {
-    const isReadable = judgeOptions(retryableTopic ?? {}, retryableTopicRules).length === 0;
+    const isReadable = validateOptions(retryableTopic ?? {}, retryableTopicRules).length === 0;
     const problem = isReadable ? chainProblem(retryableTopic ?? {}) : undefined;
     if (problem === undefined) return undefined;
     return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${problem}` };

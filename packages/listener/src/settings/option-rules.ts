@@ -71,7 +71,7 @@ export const anyOptions: OptionRule = {
 };
 
 /** Validates each option against its rule. An undefined option counts as unset. */
-export function judgeOptions(
+export function validateOptions(
   options: object,
   rules: Readonly<Record<string, OptionRule>>,
   path = "",
@@ -88,7 +88,7 @@ export function judgeOptions(
     if (!rule.holds(value)) {
       return { key, problem: `${key} is ${shown(value)}, expected ${rule.expected}.` };
     }
-    return rule.inner === undefined ? [] : judgeOptions(value as object, rule.inner, `${key}.`);
+    return rule.inner === undefined ? [] : validateOptions(value as object, rule.inner, `${key}.`);
   });
 }
 

@@ -11,7 +11,7 @@ import {
   transactionalSettings,
   type ListenerSettings,
 } from "./listener-settings.ts";
-import { judgeOptions } from "./option-rules.ts";
+import { validateOptions } from "./option-rules.ts";
 import { subscriptionText, subscriptionOf } from "./subscription.ts";
 
 export interface ListenCall {
@@ -38,11 +38,11 @@ export function readListener(call: ListenCall): ListenerSettings {
   const defaults = defaultsFor({ ...own, topics, groupId }, { common, handler });
   const settings = { ...defaults, ...own, id, groupId, topics };
   const problems = [
-    ...judgeOptions(options, listenerRules),
-    ...judgeHandler(handler, settings),
+    ...validateOptions(options, listenerRules),
+    ...validateHandler(handler, settings),
     ...findConflicts(settings, others),
     ...findShareConflicts(settings, own),
-    ...judgeConsumer(kafka, settings),
+    ...validateConsumer(kafka, settings),
   ];
   if (problems.length === 0) return settings;
   throw new ConfigError(problems.map((each) => ({ ...each, source: `listener '${id}'` })));
@@ -69,7 +69,7 @@ function given(options: ListenerOptions): Given {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 
-function judgeHandler(handler: unknown, settings: ListenerSettings): ConfigProblem[] {
+function validateHandler(handler: unknown, settings: ListenerSettings): ConfigProblem[] {
   const key = "handler";
   if (typeof handler === "function") return [];
   if (!(handler instanceof URL)) {
@@ -91,7 +91,7 @@ function judgeHandler(handler: unknown, settings: ListenerSettings): ConfigProbl
 }
 
 /** Validates the consumer options by creating a consumer, which checks them before it connects. */
-function judgeConsumer(kafka: Kafka, settings: ListenerSettings): ConfigProblem[] {
+function validateConsumer(kafka: Kafka, settings: ListenerSettings): ConfigProblem[] {
   const { consumer, groupId, groupType, topics } = settings;
   try {
     if (groupType === "share") {

@@ -198,7 +198,7 @@ export class ShareDeliveries {
     if (!this.jobs.has(job) || (job.isRunning && this.#isDeadLetter(job))) return;
     job.delivery.isAbandoned = true;
     this.#release(job, error);
-    if (job.isRunning) job.delivery.endTry(error);
+    if (job.isRunning) job.delivery.abortAttempt(error);
     // The other locks of the session are dropped first.
     void Promise.resolve().then(() => this.advance());
   }

@@ -20,7 +20,7 @@ export class ListenerMonitor {
   readonly #nextMs = new WeakMap<Delivery, number>();
   /** When a handler was last called. */
   #activeMs = 0;
-  #toldIdleMs = 0;
+  #idleReportedMs = 0;
   #timer: Timer | undefined;
 
   constructor(options: ListenerMonitorOptions) {
@@ -30,7 +30,7 @@ export class ListenerMonitor {
   start(): void {
     if (this.#timer !== undefined) return;
     this.#activeMs = this.#options.clock.monotonicMs();
-    this.#toldIdleMs = this.#activeMs;
+    this.#idleReportedMs = this.#activeMs;
     this.#check();
   }
 
@@ -62,11 +62,11 @@ export class ListenerMonitor {
       if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);
       else this.#stuck(delivery, nowMs);
     }
-    if (nowMs >= Math.max(this.#activeMs, this.#toldIdleMs) + idleAfterMs) {
+    if (nowMs >= Math.max(this.#activeMs, this.#idleReportedMs) + idleAfterMs) {
       if (isIdle) events.emit("idle", { idleMs: nowMs - this.#activeMs });
-      this.#toldIdleMs = nowMs;
+      this.#idleReportedMs = nowMs;
     }
-    nextMs = Math.min(nextMs, Math.max(this.#activeMs, this.#toldIdleMs) + idleAfterMs);
+    nextMs = Math.min(nextMs, Math.max(this.#activeMs, this.#idleReportedMs) + idleAfterMs);
     this.#timer = clock.schedule(nextMs - nowMs, () => this.#check());
   }
 

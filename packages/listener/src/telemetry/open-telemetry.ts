@@ -25,8 +25,8 @@ export function openTelemetry(): OpenTelemetry | undefined {
   if (api === undefined) return undefined;
   const tracer = api.trace.getTracer(SCOPE);
   const meter = api.metrics.getMeter(SCOPE);
-  const isHeard = !(tracer instanceof api.ProxyTracer) || meter !== api.createNoopMeter();
-  return isHeard ? { api, tracer, meter } : undefined;
+  const hasSdk = !(tracer instanceof api.ProxyTracer) || meter !== api.createNoopMeter();
+  return hasSdk ? { api, tracer, meter } : undefined;
 }
 
 /** Returns the attributes common to a topic's spans and metrics, per the Kafka conventions. */

@@ -8,7 +8,7 @@ import type { Call, FailureOutcome, FailurePolicy } from "../delivery/attempts.t
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { currentTransaction } from "../transactions/handler-transaction.ts";
 import { payloadOf } from "./payload.ts";
-import { answerHeaders, errorHeaders, replyAddressOf, type ReplyAddress } from "./reply-headers.ts";
+import { replyHeaders, errorHeaders, replyAddressOf, type ReplyAddress } from "./reply-headers.ts";
 
 /** Limits how long an undeliverable reply blocks its partition. The requester has timed out. */
 const REPLY_TIMEOUT_MS = 10_000;
@@ -22,14 +22,14 @@ export class Replier implements FailurePolicy {
   readonly #kafka: Kafka;
   readonly #events: Emitter<ListenerEvents>;
   /** The failure policy for records without a reply address. */
-  readonly #withoutCaller: FailurePolicy;
+  readonly #noReplyPolicy: FailurePolicy;
   #producer: Producer | undefined;
 
   constructor(kafka: Kafka, events: Emitter<ListenerEvents>) {
     const { clock, random } = kafka.runtime;
     this.#kafka = kafka;
     this.#events = events;
-    this.#withoutCaller = new RetryInPlace({
+    this.#noReplyPolicy = new RetryInPlace({
       attempts: 1,
       clock,
       random,
@@ -39,14 +39,14 @@ export class Replier implements FailurePolicy {
   }
 
   /** Wraps a handler call so that its result is sent as the reply. */
-  answering(call: Call): Call {
+  replying(call: Call): Call {
     return async (delivery) => {
       const answer = await call(delivery);
       const address = replyAddressOf(delivery.record.headers);
       if (address === undefined) return;
       // An undefined result is also sent, because the requester is waiting for completion.
       const value = answer === undefined ? null : payloadOf(address.topic, answer);
-      const reply = { key: delivery.record.key, value, headers: answerHeaders(address) };
+      const reply = { key: delivery.record.key, value, headers: replyHeaders(address) };
       const error = await this.#send(delivery, address, reply);
       // The error is small enough to reach the caller in place of the reply.
       if (isTooLarge(error)) throw error;
@@ -56,7 +56,7 @@ export class Replier implements FailurePolicy {
   async failed(delivery: Delivery, thrown: unknown): Promise<FailureOutcome> {
     const { record, attempt } = delivery;
     const address = replyAddressOf(record.headers);
-    if (address === undefined) return this.#withoutCaller.failed(delivery, thrown);
+    if (address === undefined) return this.#noReplyPolicy.failed(delivery, thrown);
     this.#events.emit("failed", { record, attempt, error: failureOf(thrown) });
     const reply = { value: null, headers: errorHeaders(address, thrown) };
     const error = await this.#send(delivery, address, { ...reply, key: record.key });

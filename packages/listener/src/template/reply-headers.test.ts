@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RecordHeaders } from "@naru/client";
-import { answerHeaders, errorHeaders, errorOf, replyAddressOf } from "./reply-headers.ts";
+import { replyHeaders, errorHeaders, errorOf, replyAddressOf } from "./reply-headers.ts";
 
 type Written = Readonly<Record<string, string | Uint8Array | null>>;
 
@@ -41,7 +41,7 @@ test("the correlation id is returned unchanged, even if it is binary", () => {
   const address = replyAddressOf(
     asRead({ kafka_correlationId: correlationId, kafka_replyTopic: "r" }),
   );
-  const [[name, value]] = answerHeaders(address!) as [[string, Buffer]];
+  const [[name, value]] = replyHeaders(address!) as [[string, Buffer]];
   assert.equal(name, "kafka_correlationId");
   assert.deepEqual(value, correlationId);
 });

@@ -41,7 +41,7 @@ export function replyAddressOf(headers: RecordHeaders): ReplyAddress | undefined
   return { topic, partition: partitionOf(headers.get(REPLY_PARTITION)), correlationId };
 }
 
-export function answerHeaders({ correlationId }: ReplyAddress): HeaderPairs {
+export function replyHeaders({ correlationId }: ReplyAddress): HeaderPairs {
   return [
     [CORRELATION_ID, correlationId],
     [IS_LAST, new Uint8Array(1)],
@@ -50,7 +50,7 @@ export function answerHeaders({ correlationId }: ReplyAddress): HeaderPairs {
 
 export function errorHeaders(address: ReplyAddress, thrown: unknown): HeaderPairs {
   const { name, message } = describeThrown(thrown);
-  return [...answerHeaders(address), [ERROR, JSON.stringify({ name, message })]];
+  return [...replyHeaders(address), [ERROR, JSON.stringify({ name, message })]];
 }
 
 /** Returns the correlation id of a reply. */

@@ -30,14 +30,14 @@ export class Requests {
   readonly #kafka: Kafka;
   readonly #inboxes = new Map<string, ReplyInbox>();
   /** A random prefix for correlation ids, because other processes consume the same reply topic. */
-  readonly #idBegin: string;
+  readonly #idPrefix: string;
   #idCount = 0;
   #waitingCount = 0;
 
   constructor(kafka: Kafka) {
     this.#kafka = kafka;
     const ofProcess = kafka.runtime.random.bytes(new Uint8Array(12));
-    this.#idBegin = Buffer.from(ofProcess).toString("hex");
+    this.#idPrefix = Buffer.from(ofProcess).toString("hex");
   }
 
   /** Resolves to the reply. Rejects on timeout, abort, `close` or a failed send. */
@@ -65,7 +65,7 @@ export class Requests {
     });
     const inbox = this.#inbox(replyTopic);
     this.#idCount += 1;
-    const id = `${this.#idBegin}-${this.#idCount}`;
+    const id = `${this.#idPrefix}-${this.#idCount}`;
     this.#waitingCount += 1;
     inbox.await(id, reply);
     try {

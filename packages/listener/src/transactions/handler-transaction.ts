@@ -12,7 +12,7 @@ import { asyncContext } from "@naru/runtime/node";
 const current = asyncContext<HandlerTransaction>("listener.transaction");
 
 /** The Kafka instances for which the warning has been logged. */
-const strangers = new WeakSet<Kafka>();
+const warned = new WeakSet<Kafka>();
 
 /**
  * Returns the transaction of the calling handler, or undefined outside of a transaction. Also
@@ -22,8 +22,8 @@ const strangers = new WeakSet<Kafka>();
 export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined {
   const found = current.get();
   if (found === undefined || found.kafka === kafka) return found;
-  if (!strangers.has(kafka)) {
-    strangers.add(kafka);
+  if (!warned.has(kafka)) {
+    warned.add(kafka);
     kafka.logger.warn(
       "listener: a transactional handler used a template of a different Kafka instance, so " +
         "the send is not part of its transaction. Create the template from the listener's " +
@@ -94,7 +94,7 @@ export class HandlerTransaction implements AsyncDisposable {
   /**
    * The error that prevents the commit, if the handler did not cause it. The record is redelivered.
    */
-  get trouble(): Error | undefined {
+  get externalError(): Error | undefined {
     return this.failure === undefined ? this.#options.transaction.error : undefined;
   }
 

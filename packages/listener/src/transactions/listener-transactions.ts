@@ -21,17 +21,17 @@ const CLOSE_TIMEOUT_MS = 1_000;
  */
 export class ListenerTransactions {
   readonly #options: ListenerTransactionsOptions;
-  readonly #idBegin: string;
+  readonly #idPrefix: string;
   /** Idle producers by compression type. Only large forwarded records request compression. */
   readonly #idle = new Map<Compression | undefined, Producer[]>();
   readonly #producers = new Set<Producer>();
   #idCount = 0;
-  #offsetsAlone: Promise<void> = Promise.resolve();
+  #offsetsOnlyCommit: Promise<void> = Promise.resolve();
 
   constructor(options: ListenerTransactionsOptions) {
     this.#options = options;
     const ofProcess = options.kafka.runtime.random.bytes(new Uint8Array(6));
-    this.#idBegin = `${options.idPrefix}-${Buffer.from(ofProcess).toString("hex")}`;
+    this.#idPrefix = `${options.idPrefix}-${Buffer.from(ofProcess).toString("hex")}`;
   }
 
   /** Rejects if transactions fail permanently, for example if the ids are not authorized. */
@@ -64,11 +64,11 @@ export class ListenerTransactions {
    * offsets that only pass transaction markers.
    */
   commitOffsets(offsets: readonly OffsetToCommit[], group: GroupMetadata): Promise<void> {
-    const committed = this.#offsetsAlone.then(async () => {
+    const committed = this.#offsetsOnlyCommit.then(async () => {
       await using transaction = await this.begin();
       await transaction.commit(offsets, group);
     });
-    this.#offsetsAlone = committed.catch(() => {});
+    this.#offsetsOnlyCommit = committed.catch(() => {});
     return committed;
   }
 
@@ -78,7 +78,7 @@ export class ListenerTransactions {
    * first.
    */
   offsetsSettled(): Promise<void> {
-    return this.#offsetsAlone;
+    return this.#offsetsOnlyCommit;
   }
 
   /** Aborts open transactions and closes the producers. The instance can be used again. */
@@ -95,7 +95,7 @@ export class ListenerTransactions {
     const { requestTimeoutMs = timeoutMs } = kafka.defaults.producer ?? {};
     this.#idCount += 1;
     const producer = kafka.producer({
-      transactionalId: `${this.#idBegin}-${this.#idCount}`,
+      transactionalId: `${this.#idPrefix}-${this.#idCount}`,
       transactionTimeoutMs: timeoutMs,
       acks: "all",
       ...forwardingProducerOptions(compression),

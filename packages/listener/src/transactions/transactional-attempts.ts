@@ -5,7 +5,7 @@ import { recordsOf, type Copy, type Delivery } from "../delivery/delivery.ts";
 import {
   allFailed,
   failuresOf,
-  whatIsLeft,
+  combinedOutcome,
   type FailedRecord,
   type RecordsCall,
 } from "../delivery/failed-records.ts";
@@ -26,9 +26,9 @@ export interface TransactionalAttemptsOptions {
 const BACKOFF = { initialMs: 50, maxMs: 5_000 };
 
 /** A delivery in progress, and the partition whose offset is committed with it. */
-interface InWork {
+interface InProgress {
   readonly delivery: Delivery;
-  readonly work: PartitionWorker;
+  readonly worker: PartitionWorker;
 }
 
 /** A failed record and its outcome. Only "done" is final. */
@@ -57,33 +57,34 @@ export class TransactionalAttempts {
     this.#options = options;
   }
 
-  readonly process: Process = async (delivery, work) => {
-    const inWork = { delivery, work };
-    if (delivery.fate !== undefined) return this.#settle(inWork, [{ delivery, verdict: "done" }]);
-    delivery.beginTry();
+  readonly process: Process = async (delivery, worker) => {
+    const inProgress = { delivery, worker };
+    if (delivery.failureOutcome !== undefined)
+      return this.#settle(inProgress, [{ delivery, verdict: "done" }]);
+    delivery.beginAttempt();
     let failed: readonly FailedRecord[];
     try {
-      failed = await this.#call(inWork);
+      failed = await this.#call(inProgress);
     } catch (error) {
       delivery.attempt -= 1;
-      return this.#again(error);
+      return this.#backOff(error);
     }
-    return this.#settle(inWork, await Promise.all(failed.map((each) => this.#judge(each))));
+    return this.#settle(inProgress, await Promise.all(failed.map((each) => this.#judge(each))));
   };
 
   /** Resolves to the failed records and commits the rest. Rejects if all must be redelivered. */
-  async #call(inWork: InWork): Promise<readonly FailedRecord[]> {
+  async #call(inProgress: InProgress): Promise<readonly FailedRecord[]> {
     const { call, transactions } = this.#options;
-    const { delivery } = inWork;
+    const { delivery } = inProgress;
     await using transaction = await transactions.begin();
     const failed = await transaction.run(() => failuresOf(call, delivery));
     if (failed.length === recordsOf(delivery).length) {
-      if (transaction.trouble !== undefined) throw transaction.trouble;
+      if (transaction.externalError !== undefined) throw transaction.externalError;
       return failed;
     }
     try {
       const left = failed.map((each) => each.delivery);
-      await this.#commit(transaction, inWork, left);
+      await this.#commit(transaction, inProgress, left);
       return failed;
     } catch (error) {
       if (transaction.failure === undefined) throw error;
@@ -92,37 +93,38 @@ export class TransactionalAttempts {
   }
 
   async #judge({ delivery, thrown }: FailedRecord): Promise<Judged> {
-    const fate = await this.#options.policy.failed(delivery, thrown);
-    if (fate !== "done" && !isCopy(fate)) return { delivery, verdict: fate };
-    delivery.fate = fate;
+    const failureOutcome = await this.#options.policy.failed(delivery, thrown);
+    if (failureOutcome !== "done" && !isCopy(failureOutcome))
+      return { delivery, verdict: failureOutcome };
+    delivery.failureOutcome = failureOutcome;
     return { delivery, verdict: "done" };
   }
 
   /** Commits the final outcomes. The remaining records are retried. */
-  async #settle(inWork: InWork, judged: readonly Judged[]): Promise<Outcome> {
+  async #settle(inProgress: InProgress, judged: readonly Judged[]): Promise<Outcome> {
     const decided = judged.filter(({ verdict }) => verdict === "done");
     const left = judged.filter(({ verdict }) => verdict !== "done");
     if (decided.length > 0) {
       try {
-        await this.#forward(inWork, { decided, left });
+        await this.#forward(inProgress, { decided, left });
       } catch (error) {
-        const verdict = this.#again(error);
-        return whatIsLeft(
-          inWork.delivery,
+        const verdict = this.#backOff(error);
+        return combinedOutcome(
+          inProgress.delivery,
           judged.map(({ delivery }) => ({ delivery, verdict })),
         );
       }
     }
-    return whatIsLeft(inWork.delivery, left);
+    return combinedOutcome(inProgress.delivery, left);
   }
 
   /** Forwards failed records, and commits them as processed. */
   async #forward(
-    inWork: InWork,
+    inProgress: InProgress,
     { decided, left }: { readonly decided: readonly Judged[]; readonly left: readonly Judged[] },
   ): Promise<void> {
     const copies = decided.flatMap(({ delivery }) => {
-      const copy = delivery.fate;
+      const copy = delivery.failureOutcome;
       return isCopy(copy) ? [{ delivery, copy, form: formOf(delivery, copy) }] : [];
     });
     const compression = (["zstd", "gzip"] as const).find((each) =>
@@ -134,7 +136,7 @@ export class TransactionalAttempts {
     );
     await this.#commit(
       transaction,
-      inWork,
+      inProgress,
       left.map(({ delivery }) => delivery),
     );
     for (const [index, { copy }] of copies.entries()) copy.written(written[index]!);
@@ -143,23 +145,23 @@ export class TransactionalAttempts {
   /** Commits the delivery as processed, except for `left`. */
   async #commit(
     transaction: HandlerTransaction,
-    { delivery, work }: InWork,
+    { delivery, worker }: InProgress,
     left: readonly Delivery[],
   ): Promise<void> {
     const origin = delivery.batch.origin!;
-    const { topic, partition } = work;
+    const { topic, partition } = worker;
     await this.#options.transactions.offsetsSettled();
     if (delivery.isAbandoned || !origin.isOwned()) {
       throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }
-    const progress = work.progressAfter(delivery, left);
+    const progress = worker.progressAfter(delivery, left);
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
-    work.committed = progress;
+    worker.committed = progress;
     this.#abortedInRow = 0;
   }
 
   /** Backs off, because the cause of an aborted transaction takes time to clear. */
-  #again(error: unknown): Verdict {
+  #backOff(error: unknown): Verdict {
     const { clock } = this.#options.kafka.runtime;
     const delayMs = exponentialBackoffMs(this.#abortedInRow, BACKOFF);
     this.#abortedInRow += 1;

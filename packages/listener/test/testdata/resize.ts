@@ -12,6 +12,6 @@ export default async function work(message: string, record: ListenerRecord): Pro
     });
   }
   if (message === "busy" && attempt === 1) for (;;);
-  const told = `${key?.toString()} ${value?.length} ${headers.get("h")?.toString()} ${partition}`;
-  throw new RangeError(`${threadId > 0 ? "on a thread" : "here"}: ${told}; ${failure?.name}`);
+  const events = `${key?.toString()} ${value?.length} ${headers.get("h")?.toString()} ${partition}`;
+  throw new RangeError(`${threadId > 0 ? "on a thread" : "here"}: ${events}; ${failure?.name}`);
 }

@@ -8,22 +8,22 @@ import fc from "fast-check";
 import { singlesOf, type Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
-import { deliveriesOf } from "./some-deliveries.test.ts";
+import { deliveriesOf } from "./example-deliveries.test.ts";
 
 function workOn(
   batches: readonly (readonly number[])[],
   committed?: PartitionWorker,
 ): PartitionWorker {
-  const work = new PartitionWorker({ topic: "t", partition: 0 }, "partition");
+  const worker = new PartitionWorker({ topic: "t", partition: 0 }, "partition");
   const { offset, metadata } = committed?.progress() ?? { offset: 0, metadata: "" };
-  work.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
+  worker.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
   for (const offsets of batches) {
     const left = offsets.filter((each) => each >= offset);
     if (left.length === 0) continue;
     const [first] = deliveriesOf(left.map((each) => ({ offset: each, key: null })));
-    work.add(work.together(first!.batch));
+    worker.add(worker.batchDeliveries(first!.batch));
   }
-  return work;
+  return worker;
 }
 
 const batchesOf = fc
@@ -43,8 +43,8 @@ test("failed records of a batch are retried individually, and no record is proce
   fc.assert(
     fc.property(batchesOf, fc.infiniteStream(fc.boolean()), fc.nat(40), (batches, fails, steps) => {
       const done: number[] = [];
-      const step = (work: PartitionWorker): boolean => {
-        const delivery = work.take();
+      const step = (worker: PartitionWorker): boolean => {
+        const delivery = worker.take();
         if (delivery === undefined) return false;
         const isFailed = (): boolean => fails.next().value === true;
         const left: Delivery[] = [];
@@ -52,14 +52,14 @@ test("failed records of a batch are retried individually, and no record is proce
           if (single !== delivery && isFailed()) left.push(single);
           else done.push(single.record.offset);
         }
-        const expected = work.progressAfter(delivery, left);
-        if (left.length === 0) work.finish(delivery);
+        const expected = worker.progressAfter(delivery, left);
+        if (left.length === 0) worker.finish(delivery);
         else {
-          work.split(delivery, left);
-          work.setAside(left[0]!);
-          work.tryAgain(left[0]!);
+          worker.split(delivery, left);
+          worker.park(left[0]!);
+          worker.requeue(left[0]!);
         }
-        assert.deepEqual(work.progress(), expected);
+        assert.deepEqual(worker.progress(), expected);
         return true;
       };
       const first = workOn(batches);
