@@ -68,7 +68,7 @@ test("a source's autoOffsetReset overrides the application's", () =>
     assert.deepEqual(await stage.results(), ["k=new price"]);
   }));
 
-test("autoOffsetReset \"latest\" applies only to the first start, even if that is killed early", () =>
+test('autoOffsetReset "latest" applies only to the first start, even if that is killed early', () =>
   Stage.run(1, async (stage) => {
     await stage.start(counting().builder, { autoOffsetReset: "latest" });
     await stage.sim.clock.after(1_000);

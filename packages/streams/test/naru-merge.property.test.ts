@@ -6,7 +6,7 @@ import { changedResults, KEY_CHANGES, losesTopicBelow } from "./random-topologie
 import { ourOutcome, type Outcome } from "./random-topologies/outcome.ts";
 import { randomTrial } from "./random-topologies/trial.ts";
 
-test("\"naru\" produces the same results per key as \"none\", with fewer repartition topics", () => {
+test('"naru" produces the same results per key as "none", with fewer repartition topics', () => {
   let mergedCount = 0;
   for (const seed of seedsOfTest({ first: 0, count: 60 })) {
     // Disable the cache, which would merge updates that come from one record of a shared topic.

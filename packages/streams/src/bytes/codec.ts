@@ -59,7 +59,7 @@ export function serializeNow(serde: AnySerde, value: unknown, context: SerdeCont
   const part = context.isKey ? "key" : "value";
   if (isPromise(payload)) {
     payload.catch(() => {});
-    refuseAsyncSerde(context.topic, part);
+    rejectAsyncSerde(context.topic, part);
   }
   throw new TypeError(
     `${context.topic}: the serde did not return bytes for a ${part} of type ` +
@@ -67,7 +67,7 @@ export function serializeNow(serde: AnySerde, value: unknown, context: SerdeCont
   );
 }
 
-export function refuseAsyncSerde(subject: string, part: keyof Serdes): never {
+export function rejectAsyncSerde(subject: string, part: keyof Serdes): never {
   invalid(
     `${subject}: the ${part} serde is asynchronous, which only source and target topics ` +
       `support. Specify a synchronous serde, such as { ${part}: serdes.json() }, ` +

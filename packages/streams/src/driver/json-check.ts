@@ -5,7 +5,7 @@ import { lossIn } from "../bytes/json-loss.ts";
 import { typedJson } from "../bytes/typed-json.ts";
 
 /** Wraps a serde so that it throws for a value that does not survive a JSON round trip. */
-export function refusingJsonLoss(serde: AnySerde): AnySerde {
+export function rejectingJsonLoss(serde: AnySerde): AnySerde {
   return {
     deserialize: (bytes, from) => serde.deserialize(bytes, from),
     serialize(value, to) {

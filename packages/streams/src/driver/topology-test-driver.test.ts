@@ -40,12 +40,12 @@ test("input topics assign timestamps, and output topics support each read method
 });
 
 test("promises and values that do not survive a JSON round trip are rejected", () => {
-  const refusals: [unknown, RegExp][] = [
+  const rejections: [unknown, RegExp][] = [
     [{ tags: [new Set()] }, /value\.tags\[0\] is a Set/],
     [{ mean: Number.NaN }, /value\.mean is NaN/],
     [Promise.resolve(), /functions in a topology are synchronous/],
   ];
-  for (const [value, message] of refusals) {
+  for (const [value, message] of rejections) {
     assert.throws(
       () => new TopologyTestDriver(mapping(() => value)).inputTopic(input).pipeInput("a"),
       message,

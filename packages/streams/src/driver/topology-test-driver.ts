@@ -19,7 +19,7 @@ import { NO_HEADERS } from "../stream-record.ts";
 import { notYet, StreamsError } from "../streams-error.ts";
 import type { StreamsMetrics } from "../task/task-host.ts";
 import type { Topology } from "../topology/topology.ts";
-import { refusingJsonLoss } from "./json-check.ts";
+import { rejectingJsonLoss } from "./json-check.ts";
 import { Loopback } from "./loopback.ts";
 import { forward, TestInputTopic, TestOutputTopic, type TestTimes } from "./test-topics.ts";
 
@@ -56,7 +56,7 @@ export class TopologyTestDriver implements Disposable {
       settings: streamsSettings({ applicationId: "test", ...options }),
       plan: topologyOf(topology as StreamsBuilder | Topology, options).plan,
       nowMs: () => this.#nowMs,
-      wrapSerde: (serde) => (serde.async ? bypass : refusingJsonLoss(serde)),
+      wrapSerde: (serde) => (serde.async ? bypass : rejectingJsonLoss(serde)),
     });
   }
 

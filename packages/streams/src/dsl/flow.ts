@@ -109,11 +109,11 @@ export function storeSpec(
     invalid(`store ${name}: retentionMs applies only to windowed stores. Remove it.`);
   return {
     ...spec,
-    shape: { ...shape, retentionMs: whole("retentionMs", retentionMs, shape.retentionMs) },
+    shape: { ...shape, retentionMs: checkedInteger("retentionMs", retentionMs, shape.retentionMs) },
   };
 }
 
-export function whole(name: string, value: number | undefined, min: number): number {
+export function checkedInteger(name: string, value: number | undefined, min: number): number {
   if (value !== undefined && Number.isSafeInteger(value) && value >= min) return value;
   return invalid(`${name} is ${value}, expected an integer of at least ${min}.`);
 }

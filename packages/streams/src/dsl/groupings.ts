@@ -1,6 +1,6 @@
 import { serdes as builtIn } from "@naru/client";
 import { changeSerde } from "../bytes/change-serde.ts";
-import { defaultJson, refuseAsyncSerde, type Serdes } from "../bytes/codec.ts";
+import { defaultJson, rejectAsyncSerde, type Serdes } from "../bytes/codec.ts";
 import { isDeepStrictEqual } from "../node/machine.ts";
 import { aggregateTable, type Aggregation } from "../processors/aggregates.ts";
 import type { NodeFactory, UserFunction } from "../processors/node-context.ts";
@@ -73,7 +73,7 @@ export function groupTable(
     { name: graph.name("KTABLE-SELECT", grouped.name), operator, parents: [from.node], serdes },
     regroup(selector),
   );
-  if (serdes.value.async) refuseAsyncSerde(select.name, "value");
+  if (serdes.value.async) rejectAsyncSerde(select.name, "value");
   from.sendOldValues("must");
   let shared: GraphNode | undefined;
   return (call, options) => {

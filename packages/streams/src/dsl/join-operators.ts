@@ -18,7 +18,7 @@ import {
   serdesOf,
   storeNameOf,
   storeSpec,
-  whole,
+  checkedInteger,
   type AnyStored,
   type StreamFlow,
   type TableFlow,
@@ -231,14 +231,14 @@ function joinWindowsOf({ withinMs, beforeMs, afterMs, graceMs: grace }: JoinOpti
   graceMs: number;
   shape: StoreShape;
 } {
-  const graceMs = whole("graceMs", grace, 0);
+  const graceMs = checkedInteger("graceMs", grace, 0);
   // One bound may be negative, for a window entirely before or after the record.
-  const right = whole(
+  const right = checkedInteger(
     "beforeMs",
-    beforeMs ?? whole("withinMs", withinMs, 0),
+    beforeMs ?? checkedInteger("withinMs", withinMs, 0),
     Number.MIN_SAFE_INTEGER,
   );
-  const left = whole("afterMs", afterMs ?? withinMs, -right);
+  const left = checkedInteger("afterMs", afterMs ?? withinMs, -right);
   const sizeMs = left + right;
   return {
     reachMs: { left, right },

@@ -3,7 +3,7 @@ import type { StoreBuilder } from "../processors/user-processor.ts";
 import type { KeyValueStore, SessionStore, WindowStore } from "../state/state-stores.ts";
 import type { StoreShape } from "../state/store-spec.ts";
 import { StreamsError } from "../streams-error.ts";
-import { flowOf, serdesOf, storeSpec, whole } from "./flow.ts";
+import { flowOf, serdesOf, storeSpec, checkedInteger } from "./flow.ts";
 import type { StoreOptions } from "./options.ts";
 import { NEW_SERDES } from "./stream-operators.ts";
 
@@ -33,7 +33,11 @@ export const stores = {
     },
   ): StoreBuilder<WindowStore<K, V>> {
     const { sizeMs, retainDuplicates = false } = options;
-    const retentionMs = whole("retentionMs", options.retentionMs, whole("sizeMs", sizeMs, 0));
+    const retentionMs = checkedInteger(
+      "retentionMs",
+      options.retentionMs,
+      checkedInteger("sizeMs", sizeMs, 0),
+    );
     return storeBuilder(name, options, { kind: "window", sizeMs, retentionMs, retainDuplicates });
   },
 
@@ -44,7 +48,7 @@ export const stores = {
   ): StoreBuilder<SessionStore<K, V>> {
     return storeBuilder(name, options, {
       kind: "session",
-      retentionMs: whole("retentionMs", options.retentionMs, 0),
+      retentionMs: checkedInteger("retentionMs", options.retentionMs, 0),
     });
   },
 };

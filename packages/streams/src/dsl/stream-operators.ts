@@ -6,7 +6,7 @@ import { derive, type StreamRecord } from "../stream-record.ts";
 import { invalid } from "../streams-error.ts";
 import { checkedName, type GraphNode } from "../topology/graph.ts";
 import { passThrough, repartitionNode, type Repartition } from "../topology/repartition-node.ts";
-import { addProcessor, serdesOf, whole, type StreamFlow } from "./flow.ts";
+import { addProcessor, serdesOf, checkedInteger, type StreamFlow } from "./flow.ts";
 import type { Named, Processed } from "./options.ts";
 
 export type SerdeOptions = Named & Partial<Serdes>;
@@ -209,7 +209,7 @@ export function repartition(
   from: StreamFlow,
   options: SerdeOptions & Pick<Repartition, "partitioner" | "numberOfPartitions"> = {},
 ): StreamFlow {
-  whole("numberOfPartitions", options.numberOfPartitions ?? 1, 1);
+  checkedInteger("numberOfPartitions", options.numberOfPartitions ?? 1, 1);
   const name = options.name ?? from.graph.name("KSTREAM-REPARTITION");
   const serdes = serdesOf(options, from.node.serdes);
   return streamAt(

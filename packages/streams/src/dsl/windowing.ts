@@ -8,7 +8,7 @@ import {
 } from "../processors/aggregates.ts";
 import { aggregateSlidingWindows } from "../processors/sliding-windows.ts";
 import type { StoreShape } from "../state/store-spec.ts";
-import { whole } from "./flow.ts";
+import { checkedInteger } from "./flow.ts";
 import type { Windows } from "./options.ts";
 
 /** The parts of an aggregation that depend on the window type. */
@@ -28,9 +28,9 @@ export const NO_WINDOWS: Windowing = {
 };
 
 export function windowingOf(windows: Windows): Windowing {
-  const graceMs = whole("graceMs", windows.graceMs, 0);
+  const graceMs = checkedInteger("graceMs", windows.graceMs, 0);
   if ("inactivityGapMs" in windows) {
-    const closeAfterMs = whole("inactivityGapMs", windows.inactivityGapMs, 0) + graceMs;
+    const closeAfterMs = checkedInteger("inactivityGapMs", windows.inactivityGapMs, 0) + graceMs;
     const shape = { kind: "session", retentionMs: closeAfterMs } as const;
     return {
       aggregate: aggregateSessions(windows),
@@ -46,13 +46,17 @@ export function windowingOf(windows: Windows): Windowing {
     keySerde: (inner) => windowedSerdes.time(inner, sizeMs),
   });
   if ("differenceMs" in windows) {
-    const sizeMs = whole("differenceMs", windows.differenceMs, 1);
+    const sizeMs = checkedInteger("differenceMs", windows.differenceMs, 1);
     return {
       ...timed(aggregateSlidingWindows(windows), sizeMs, 2 * sizeMs + graceMs),
       isSliding: true,
     };
   }
-  const sizeMs = whole("sizeMs", windows.sizeMs, whole("advanceMs", windows.advanceMs ?? 1, 1));
+  const sizeMs = checkedInteger(
+    "sizeMs",
+    windows.sizeMs,
+    checkedInteger("advanceMs", windows.advanceMs ?? 1, 1),
+  );
   return timed(
     aggregateTimeWindows({ sizeMs, advanceMs: windows.advanceMs ?? sizeMs, graceMs }),
     sizeMs,

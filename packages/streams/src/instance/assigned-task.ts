@@ -14,7 +14,7 @@ import { StoreRestore } from "./store-restore.ts";
 export interface AssignedTaskOptions extends InstanceParts {
   readonly consumer: Consumer;
   /** Runs a changelog read when one of the limited restore slots is free. */
-  readonly inTurn: (read: () => Promise<void>) => Promise<void>;
+  readonly withRestoreSlot: (read: () => Promise<void>) => Promise<void>;
   readonly onRestored: () => void;
 }
 
@@ -105,9 +105,9 @@ export class AssignedTask {
     { id, marks, offsets }: RestoredTask,
     signal: AbortSignal,
   ): Promise<Store> {
-    const { host, folder, layout, inTurn, restorations } = this.#options;
+    const { host, stateDirectory, layout, withRestoreSlot, restorations } = this.#options;
     const { partition } = this.layout;
-    const storage = await folder.open(id, spec, this.#storages.get(spec.name));
+    const storage = await stateDirectory.open(id, spec, this.#storages.get(spec.name));
     this.#storages.set(spec.name, storage);
     const store = createStore(host, { spec, storage, partition, marks });
     if (layout.topic(store.options.topic)?.partitions[partition] === undefined) {
@@ -136,7 +136,7 @@ export class AssignedTask {
     // A suspension waits for a read that has started, but not for one that is still queued.
     try {
       await unlessAborted(
-        inTurn(() => (reading = read())),
+        withRestoreSlot(() => (reading = read())),
         signal,
       );
     } finally {

@@ -79,7 +79,7 @@ export class Committer {
   /**
    * Flushes the tasks that have no backlog, and evicts entries until the cache is within its limit.
    */
-  async relieveCaches(tasks: readonly RunningTask[]): Promise<void> {
+  async maintainCaches(tasks: readonly RunningTask[]): Promise<void> {
     const idle = tasks.filter(({ hasBacklog }) => !hasBacklog);
     for (const task of idle.filter(({ hasDirtyCache }) => hasDirtyCache)) {
       const expectsMore = task.readsRepartition && idle.length < tasks.length;

@@ -29,12 +29,12 @@ export class GlobalTable {
    */
   async run(signal: AbortSignal): Promise<never> {
     const parts = this.#parts;
-    const { kafka, host, folder, layout } = parts;
+    const { kafka, host, stateDirectory, layout } = parts;
     const spec = this.#spec;
     await using consumer = consumerOf(parts);
     const retries = new Retries(kafka, host.settings.taskTimeoutMs, signal);
     return await retries.run(async () => {
-      this.#storage = await folder.open("global", spec, this.#storage);
+      this.#storage = await stateDirectory.open("global", spec, this.#storage);
       const store = createStore(host, {
         spec,
         storage: this.#storage,

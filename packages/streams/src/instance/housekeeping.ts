@@ -19,12 +19,12 @@ export function housekeeping(
   const every = async (
     intervalMs: number,
     subject: string,
-    chore: () => Promise<void>,
+    job: () => Promise<void>,
   ): Promise<never> => {
     for (let lastError: unknown; ;) {
       await parts.kafka.runtime.clock.after(Math.max(intervalMs, INTERVAL_MS_MIN), signal);
       try {
-        await chore();
+        await job();
         lastError = undefined;
       } catch (error) {
         signal.throwIfAborted();
@@ -76,14 +76,17 @@ function purging(
   };
 }
 
-function cleaning({ kafka, host, folder }: InstanceParts, local: LocalTasks): () => Promise<void> {
+function cleaning(
+  { kafka, host, stateDirectory }: InstanceParts,
+  local: LocalTasks,
+): () => Promise<void> {
   const ownedMs = new Map<string, number>();
   return async () => {
     const nowMs = kafka.runtime.clock.monotonicMs();
-    for (const id of folder.storedTasks()) {
+    for (const id of stateDirectory.storedTasks()) {
       if (local.tasks.has(id) || !local.isSettled || !ownedMs.has(id)) ownedMs.set(id, nowMs);
       else if (nowMs >= ownedMs.get(id)! + host.settings.stateCleanupDelayMs)
-        await folder.remove(id);
+        await stateDirectory.remove(id);
     }
   };
 }

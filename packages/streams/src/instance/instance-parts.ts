@@ -9,7 +9,7 @@ export interface InstanceParts {
   readonly kafka: Kafka;
   readonly host: TaskHost;
   readonly layout: TopicLayout;
-  readonly folder: StateDirectory;
+  readonly stateDirectory: StateDirectory;
   readonly timeSlicer: TimeSlicer;
   /** The restorations that are running or queued. */
   readonly restorations: Set<Restoration>;

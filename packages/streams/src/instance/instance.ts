@@ -48,11 +48,11 @@ export class Instance implements QueriedInstance {
   readonly #collector: RecordCollector;
   readonly #stopping = new AbortController();
   /** Aborts when the close timeout expires. */
-  readonly #late = new AbortController();
+  readonly #closeTimeout = new AbortController();
   #deadline: { readonly atMs: number; readonly timer: Timer } | undefined;
   #leavesGroup = true;
   #hasOnlyGlobals = false;
-  #news: Deferred<void> | undefined;
+  #tasksChanged: Deferred<void> | undefined;
 
   constructor(kafka: Kafka, plan: Plan, settings: StreamsSettings) {
     const {
@@ -90,9 +90,9 @@ export class Instance implements QueriedInstance {
     const kafka = this.#kafka;
     const alive = kafka.runtime.clock.keepAlive();
     this.phase = "running";
-    let folder: StateDirectory | undefined;
+    let stateDirectory: StateDirectory | undefined;
     try {
-      folder = new StateDirectory(
+      stateDirectory = new StateDirectory(
         kafka.runtime,
         host.settings,
         layout.subTopologies.flatMap(({ stores }) => stores),
@@ -104,12 +104,12 @@ export class Instance implements QueriedInstance {
       await new Retries(kafka, host.settings.taskTimeoutMs, signal).run(() =>
         unlessAborted(prepareSerdes(host), signal),
       );
-      await this.#runParts({ kafka, host, layout, folder, timeSlicer, restorations });
+      await this.#runParts({ kafka, host, layout, stateDirectory, timeSlicer, restorations });
     } catch (error) {
       this.#fail(error);
     }
     stopObserving();
-    folder?.release();
+    stateDirectory?.release();
     this.#deadline?.timer.cancel();
     alive.cancel();
     this.phase = "ended";
@@ -125,10 +125,10 @@ export class Instance implements QueriedInstance {
     this.#deadline?.timer.cancel();
     this.#deadline = {
       atMs: clock.monotonicMs() + timeoutMs,
-      timer: closeClock.schedule(timeoutMs, () => this.#late.abort()),
+      timer: closeClock.schedule(timeoutMs, () => this.#closeTimeout.abort()),
     };
     this.#stopping.abort();
-    this.#announce();
+    this.#notifyWaiters();
   }
 
   async until<Result>(
@@ -144,7 +144,7 @@ export class Instance implements QueriedInstance {
         if (codeOf(error) !== "STORE_DAMAGED" || this.local === undefined) throw error;
         this.local.interrupt(toError(error));
       }
-      await (this.#news ??= deferred()).promise;
+      await (this.#tasksChanged ??= deferred()).promise;
     }
     const found = this.phase === "created" ? "has not started. Call start() first" : "has stopped";
     throw new StreamsError(
@@ -185,7 +185,7 @@ export class Instance implements QueriedInstance {
     ];
     await Promise.all(
       work.map((each) =>
-        unlessAborted(each, this.#late.signal).catch((error: unknown) => this.#fail(error)),
+        unlessAborted(each, this.#closeTimeout.signal).catch((error: unknown) => this.#fail(error)),
       ),
     );
     await this.local?.suspend();
@@ -203,18 +203,18 @@ export class Instance implements QueriedInstance {
     this.#hasOnlyGlobals = this.layout.tasks.length === 0;
     const loop = this.#hasOnlyGlobals ? undefined : new StreamLoop(parts, this.#collector, signal);
     this.local = loop?.local;
-    for (const chore of housekeeping(parts, this.local, signal))
-      chore.catch((error: unknown) => this.#fail(error));
-    this.#announce();
+    for (const job of housekeeping(parts, this.local, signal))
+      job.catch((error: unknown) => this.#fail(error));
+    this.#notifyWaiters();
     if (loop === undefined) return;
     const { committers } = clusterBehind(this.#kafka).testHooks;
     committers.add(loop.commitEarly);
-    await loop.run(() => this.#announce()).finally(() => committers.delete(loop.commitEarly));
+    await loop.run(() => this.#notifyWaiters()).finally(() => committers.delete(loop.commitEarly));
   }
 
   #fail(error: unknown): void {
     if (this.#stopping.signal.aborted && error === this.#stopping.signal.reason) return;
-    if (this.#late.signal.aborted) {
+    if (this.#closeTimeout.signal.aborted) {
       this.host.logger.warn(
         "streams: closing timed out. Records after the last commit will be reprocessed at " +
           "the next start.",
@@ -225,8 +225,8 @@ export class Instance implements QueriedInstance {
     this.stop();
   }
 
-  #announce(): void {
-    this.#news?.resolve();
-    this.#news = undefined;
+  #notifyWaiters(): void {
+    this.#tasksChanged?.resolve();
+    this.#tasksChanged = undefined;
   }
 }

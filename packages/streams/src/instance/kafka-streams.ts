@@ -37,7 +37,7 @@ export type StreamsState =
 export class KafkaStreams implements AsyncDisposable {
   readonly #instance: Instance;
   readonly #ended = deferred<void>();
-  #life: Promise<void> | undefined;
+  #runPromise: Promise<void> | undefined;
   #hasStarted = false;
 
   /**
@@ -74,7 +74,7 @@ export class KafkaStreams implements AsyncDisposable {
         "NOT_RUNNING",
         "An instance can be started only once. Create a new KafkaStreams.",
       );
-    this.#life = instance.run().then(() => {
+    this.#runPromise = instance.run().then(() => {
       if (instance.failure === undefined) return this.#ended.resolve();
       // `start` rejects with the same error, so `ended` must not be an unhandled rejection.
       if (!this.#hasStarted) this.ended.catch(() => {});
@@ -83,7 +83,7 @@ export class KafkaStreams implements AsyncDisposable {
     try {
       this.#hasStarted = await instance.until(() => instance.isReady || undefined);
     } catch (error) {
-      await this.#life;
+      await this.#runPromise;
       throw instance.failure ?? error;
     }
   }
@@ -140,8 +140,8 @@ export class KafkaStreams implements AsyncDisposable {
   /** Commits, closes the stores and leaves the group. Call it before the `Kafka` is closed. */
   async close(options?: CloseOptions): Promise<void> {
     this.#instance.stop(options);
-    if (this.#life === undefined) this.#ended.resolve();
-    await this.#life;
+    if (this.#runPromise === undefined) this.#ended.resolve();
+    await this.#runPromise;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -31,9 +31,9 @@ export class LocalTasks {
   readonly #byPartition = new Map<string, AssignedTask>();
   readonly #restores = new Set<Promise<unknown>>();
   /** Resolved when revoked tasks are closed. The rebalance waits for it. */
-  #givenBack: Deferred<void> | undefined;
+  #revocation: Deferred<void> | undefined;
   #isAssigned = false;
-  #newsCount = 0;
+  #changeCount = 0;
   #handledCount = 0;
   #mayBeStale: boolean;
   #isClosed = false;
@@ -42,16 +42,19 @@ export class LocalTasks {
     const {
       host: { settings },
       layout,
-      folder,
+      stateDirectory,
     } = parts;
     this.#parts = parts;
     this.#wake = wake;
     const { groupInstanceId } = settings.consumer;
-    this.#mayBeStale = folder.isInherited || groupInstanceId !== undefined;
-    this.instanceId = `${settings.applicationId}-${groupInstanceId ?? folder.processId}`;
+    this.#mayBeStale = stateDirectory.isInherited || groupInstanceId !== undefined;
+    this.instanceId = `${settings.applicationId}-${groupInstanceId ?? stateDirectory.processId}`;
     this.assignor = new TaskAssignor({
       tasks: () => layout.tasks,
-      introduce: () => ({ server: settings.applicationServer, stored: folder.storedTasks() }),
+      memberData: () => ({
+        server: settings.applicationServer,
+        stored: stateDirectory.storedTasks(),
+      }),
     });
     this.consumer = consumerOf(parts, {
       topics: layout.tasks.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)),
@@ -59,10 +62,10 @@ export class LocalTasks {
       groupInstanceId: groupInstanceId ?? this.instanceId,
       partitionAssignmentStrategy: this.assignor,
       onPartitionsAssigned: (partitions) => this.#assigned(partitions),
-      onPartitionsRevoked: (partitions) => this.#giveBack(partitions),
+      onPartitionsRevoked: (partitions) => this.#revoke(partitions),
       onPartitionsLost: (partitions) => {
         this.interrupt(tasksLost());
-        return this.#giveBack(partitions);
+        return this.#revoke(partitions);
       },
     });
   }
@@ -73,7 +76,7 @@ export class LocalTasks {
 
   /** Whether the assignment is complete and has been applied. */
   get isSettled(): boolean {
-    return this.#isAssigned && !this.#hasNews;
+    return this.#isAssigned && !this.#hasPendingChange;
   }
 
   get areAllRunning(): boolean {
@@ -92,7 +95,7 @@ export class LocalTasks {
   /** Triggers a rebalance after source topics have gained partitions. */
   layoutChanged(): void {
     this.consumer.enforceRebalance("the topics of the application have new partitions");
-    this.#noteNews();
+    this.#recordChange();
   }
 
   /**
@@ -100,10 +103,10 @@ export class LocalTasks {
    * ones.
    */
   async rearrange(commit: () => Promise<void>): Promise<void> {
-    if (this.#hasNews) {
+    if (this.#hasPendingChange) {
       const wanted = this.#ownedTasks();
-      const givenBack = this.#givenBack;
-      const newsCount = this.#newsCount;
+      const revocation = this.#revocation;
+      const changeCount = this.#changeCount;
       const isWanted = ({ layout }: AssignedTask): boolean =>
         wanted.some(
           ({ id, partitions }) =>
@@ -113,8 +116,8 @@ export class LocalTasks {
       if (leaving.some(({ running }) => running !== undefined)) await commit();
       for (const task of leaving) await this.#remove(task);
       for (const layout of wanted) if (!this.tasks.has(layout.id)) this.#add(layout);
-      this.#handledCount = newsCount;
-      givenBack?.resolve();
+      this.#handledCount = changeCount;
+      revocation?.resolve();
     }
     for (const task of this.tasks.values()) task.advance();
   }
@@ -128,16 +131,16 @@ export class LocalTasks {
   async close(options: { timeoutMs: number; leaveGroup?: true }): Promise<void> {
     this.#isClosed = true;
     this.tasks.clear();
-    this.#givenBack?.resolve();
+    this.#revocation?.resolve();
     await this.consumer.close(options);
   }
 
-  get #hasNews(): boolean {
-    return this.#handledCount < this.#newsCount;
+  get #hasPendingChange(): boolean {
+    return this.#handledCount < this.#changeCount;
   }
 
-  #noteNews(): void {
-    this.#newsCount += 1;
+  #recordChange(): void {
+    this.#changeCount += 1;
     this.#wake();
   }
 
@@ -150,7 +153,7 @@ export class LocalTasks {
   #assigned(partitions: readonly TopicPartition[]): void {
     this.consumer.pause(...partitions);
     for (const each of partitions) this.#owned.add(nameOf(each));
-    const { layout, isComplete = false, servers } = this.assignor.roster;
+    const { layout, isComplete = false, servers } = this.assignor.assignmentData;
     const { applicationServer } = this.#parts.host.settings;
     // A restarted static member gets its previous assignment without a rebalance. That assignment
     // may be for another topology, or may need a follow-up rebalance that the killed process never
@@ -164,24 +167,24 @@ export class LocalTasks {
       this.consumer.enforceRebalance("the assignment of a restarted instance is out of date");
     this.#mayBeStale = false;
     this.#isAssigned = isComplete && !isStale;
-    this.#noteNews();
+    this.#recordChange();
   }
 
-  async #giveBack(partitions: readonly TopicPartition[]): Promise<void> {
+  async #revoke(partitions: readonly TopicPartition[]): Promise<void> {
     if (this.#isClosed) return;
     for (const each of partitions) this.#owned.delete(nameOf(each));
     this.#isAssigned = false;
-    this.#givenBack?.resolve();
-    this.#givenBack = deferred();
-    this.#noteNews();
-    await this.#givenBack.promise;
+    this.#revocation?.resolve();
+    this.#revocation = deferred();
+    this.#recordChange();
+    await this.#revocation.promise;
   }
 
   #add(layout: TaskLayout): void {
     const task = new AssignedTask(layout, {
       ...this.#parts,
       consumer: this.consumer,
-      inTurn: (read) => this.#inTurn(read),
+      withRestoreSlot: (read) => this.#withRestoreSlot(read),
       onRestored: this.#wake,
     });
     this.tasks.set(layout.id, task);
@@ -194,7 +197,7 @@ export class LocalTasks {
     for (const each of task.layout.partitions) this.#byPartition.delete(nameOf(each));
   }
 
-  async #inTurn(read: () => Promise<void>): Promise<void> {
+  async #withRestoreSlot(read: () => Promise<void>): Promise<void> {
     while (this.#restores.size >= RESTORE_COUNT_MAX) await Promise.race(this.#restores);
     const reading = read();
     const over: Promise<unknown> = reading.catch(() => {}).then(() => this.#restores.delete(over));

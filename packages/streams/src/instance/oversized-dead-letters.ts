@@ -2,7 +2,7 @@ import type { Kafka, ProducerRecord } from "@naru/client";
 import { messageOf } from "@naru/runtime";
 import type { OutputRecord } from "../stream-record.ts";
 import { codeOf, StreamsError } from "../streams-error.ts";
-import { mayPass } from "./retries.ts";
+import { isRecoverable } from "./retries.ts";
 
 /** The producer measures a record before compression. The topic's limit decides, not this one. */
 const RECORD_BYTES_MAX = 1024 * 1024 * 1024;
@@ -33,7 +33,7 @@ export async function sendOversizedDeadLetter(kafka: Kafka, letter: OutputRecord
       await producer.send({ topic, key, value, headers } as ProducerRecord);
       return;
     } catch (error) {
-      if (mayPass(error)) throw error;
+      if (isRecoverable(error)) throw error;
       cause = error;
     }
   }

@@ -16,7 +16,7 @@ import type { StreamsSettings } from "../options/streams-options.ts";
 import type { OutputRecord } from "../stream-record.ts";
 import { codeOf, serdeFailure, StreamsError } from "../streams-error.ts";
 import { sendOversizedDeadLetter } from "./oversized-dead-letters.ts";
-import { mayPass } from "./retries.ts";
+import { isRecoverable } from "./retries.ts";
 
 /** Processing blocks while more than this many bytes are unacknowledged. */
 const IN_FLIGHT_BYTES_MAX = 4 * 1024 * 1024;
@@ -47,7 +47,10 @@ export class RecordCollector {
    * Records that were rejected and aborted their transaction. On replay, they go to the exception
    * handler without being sent.
    */
-  readonly #refused = new Map<string, { readonly error: Error; metIn?: Transaction | undefined }>();
+  readonly #rejected = new Map<
+    string,
+    { readonly error: Error; seenIn?: Transaction | undefined }
+  >();
   readonly #partitionCounts = new Map<string, { count: number; atMs: number }>();
 
   constructor(kafka: Kafka, settings: StreamsSettings) {
@@ -118,7 +121,8 @@ export class RecordCollector {
     if (!("commit" in writer)) return consumer.commit(offsets);
     await writer.sendOffsets(offsets, member, { currentGroup });
     await writer.commit();
-    for (const [key, { metIn }] of this.#refused) if (metIn === writer) this.#refused.delete(key);
+    for (const [key, { seenIn }] of this.#rejected)
+      if (seenIn === writer) this.#rejected.delete(key);
     this.#transaction = undefined;
   }
 
@@ -155,7 +159,7 @@ export class RecordCollector {
 
   #isComplete({ key, value, partition }: OutputRecord): boolean {
     return (
-      this.#refused.size === 0 &&
+      this.#rejected.size === 0 &&
       typeof partition !== "function" &&
       !isPromise(key) &&
       !isPromise(value)
@@ -171,10 +175,10 @@ export class RecordCollector {
       [output.key, output.value] = [await output.key, await output.value];
       if (typeof partition === "function")
         output.partition = checkedPartition(partition(count), count);
-      const refusal = this.#refused.get(identityOf(output));
-      if (refusal === undefined) return true;
-      refusal.metIn = this.#transaction;
-      throw refusal.error;
+      const rejection = this.#rejected.get(identityOf(output));
+      if (rejection === undefined) return true;
+      rejection.seenIn = this.#transaction;
+      throw rejection.error;
     } catch (error) {
       sink.failed(toError(serdeFailure(topic, error)), record!);
       return false;
@@ -183,9 +187,9 @@ export class RecordCollector {
 
   /** If an earlier transaction rejected the dead letter, sends it separately and returns false. */
   async #completeDeadLetter(output: OutputRecord): Promise<boolean> {
-    const refusal = this.#refused.get(identityOf(output));
-    if (refusal === undefined) return true;
-    refusal.metIn = this.#transaction;
+    const rejection = this.#rejected.get(identityOf(output));
+    if (rejection === undefined) return true;
+    rejection.seenIn = this.#transaction;
     await sendOversizedDeadLetter(this.#kafka, output);
     return false;
   }
@@ -224,8 +228,8 @@ export class RecordCollector {
   async #settle(): Promise<void> {
     await Promise.all([this.#producer!.flush(), ...this.#inFlight]);
     const failures = this.#failures.splice(0);
-    const refusals = failures.filter(([, error]) => isRefusal(error));
-    for (const [output, error] of refusals) {
+    const rejections = failures.filter(([, error]) => isRejection(error));
+    for (const [output, error] of rejections) {
       const { topic, sink, record } = output;
       if (sink === undefined && output.isDeadLetter !== true) {
         const text =
@@ -233,17 +237,17 @@ export class RecordCollector {
           error.message;
         throw new StreamsError("PRODUCTION_FAILED", text, { cause: error });
       }
-      if (this.#settings.isExactlyOnce) this.#refused.set(identityOf(output), { error });
+      if (this.#settings.isExactlyOnce) this.#rejected.set(identityOf(output), { error });
       else if (sink === undefined) await sendOversizedDeadLetter(this.#kafka, output);
       else sink.failed(error, record!);
     }
-    if (this.#settings.isExactlyOnce && refusals.length > 0) {
+    if (this.#settings.isExactlyOnce && rejections.length > 0) {
       throw new ProtocolError(
         "TRANSACTION_ABORTABLE",
-        `An output record was rejected: ${refusals[0]![1].message}`,
+        `An output record was rejected: ${rejections[0]![1].message}`,
       );
     }
-    const other = failures.find(([, error]) => !isRefusal(error));
+    const other = failures.find(([, error]) => !isRejection(error));
     if (other !== undefined) throw other[1];
   }
 }
@@ -271,9 +275,9 @@ function sessionFence(consumer: Consumer): () => Error | undefined {
 }
 
 /** Whether the error is caused by the record itself, rather than by the producer or its ACLs. */
-function isRefusal(error: Error): boolean {
+function isRejection(error: Error): boolean {
   return (
-    !mayPass(error) &&
+    !isRecoverable(error) &&
     !isOfAnotherRecord(error) &&
     !isErrorNamed(error, "TransactionError") &&
     !/AUTH|CLOSED/.test(String(codeOf(error)))

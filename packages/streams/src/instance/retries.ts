@@ -22,7 +22,7 @@ const MIGRATION_CODES: ReadonlySet<unknown> = new Set([
 const BACKOFF = { initialMs: 20, maxMs: 1_000 };
 
 /** Returns whether the error is recoverable by restarting from the last commit. */
-export function mayPass(error: unknown): boolean {
+export function isRecoverable(error: unknown): boolean {
   return (
     (error as { retriable?: unknown } | null)?.retriable === true ||
     MIGRATION_CODES.has(codeOf(error))
@@ -51,7 +51,7 @@ export class Retries {
         return await work();
       } catch (error) {
         this.#signal.throwIfAborted();
-        if (!mayPass(error)) throw error;
+        if (!isRecoverable(error)) throw error;
         await this.wait(error, messageOf(error));
       }
     }

@@ -36,7 +36,7 @@ export class StateDirectory {
     this.#openFile = settings.openStorage ?? (needsSqlite ? sqliteOpener() : undefined);
     this.#disk = disk;
     this.#settings = settings;
-    [this.#path, this.#lock] = lockFreeFolder(
+    [this.#path, this.#lock] = lockUnusedDirectory(
       disk,
       `${settings.stateDir ?? defaultStateDir()}/${settings.applicationId}`,
     );
@@ -84,7 +84,7 @@ export class StateDirectory {
   }
 }
 
-function lockFreeFolder(disk: Disk, parent: string): [path: string, lock: DiskLock] {
+function lockUnusedDirectory(disk: Disk, parent: string): [path: string, lock: DiskLock] {
   for (let number = 1; ; number += 1) {
     const path = `${parent}/${number}`;
     disk.makeFolder(path);

@@ -108,7 +108,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   #ofKey<Item>(key: unknown, read: (store: Store) => Item[]): Promise<Item[]> {
     const { name } = this.#spec;
     return this.#instance.until((local) => {
-      const home = this.#homeOf(key);
+      const home = this.#taskIdOf(key);
       const store = local?.tasks.get(home)?.running?.task.store(name);
       const atHome = store === undefined ? [] : read(store);
       const found = atHome.length > 0 ? atHome : this.#stores(local)?.flatMap(read);
@@ -118,7 +118,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   }
 
   /** Returns the id of the task that the key hashes to, or "" for a global table. */
-  #homeOf(key: unknown): string {
+  #taskIdOf(key: unknown): string {
     const { host, layout } = this.#instance;
     const tasks = layout.tasks.filter(({ subTopology }) => subTopology.stores.includes(this.#spec));
     if (tasks.length === 0) return "";
@@ -144,7 +144,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
 }
 
 function elsewhere(store: string, taskId: string, local: LocalTasks | undefined): StreamsError {
-  const applicationServer = local?.assignor.roster.servers?.[taskId] ?? undefined;
+  const applicationServer = local?.assignor.assignmentData.servers?.[taskId] ?? undefined;
   const where =
     applicationServer === undefined
       ? "on another instance. Set applicationServer on every instance to find out which"

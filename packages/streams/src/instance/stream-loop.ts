@@ -4,7 +4,7 @@ import { Committer } from "./committer.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { LocalTasks } from "./local-tasks.ts";
 import type { RecordCollector } from "./record-collector.ts";
-import { mayPass, Retries, unlessAborted } from "./retries.ts";
+import { isRecoverable, Retries, unlessAborted } from "./retries.ts";
 import type { RunningTask } from "./running-task.ts";
 
 /**
@@ -56,14 +56,14 @@ export class StreamLoop {
       try {
         await this.#arrangeTasks();
         onTasks();
-        await this.#turn();
+        await this.#runOnce();
       } catch (error) {
         await this.#recover(error);
       }
     }
     if (this.#needsRestart) return;
     await this.#committer.commit({ isLast: true }).catch((error: unknown) => {
-      if (!mayPass(error)) throw error;
+      if (!isRecoverable(error)) throw error;
       this.#warnOfLastCommit(error);
     });
   }
@@ -86,11 +86,11 @@ export class StreamLoop {
     await this.local.rearrange(() => this.#committer.commit({ isLast: true }));
   }
 
-  async #turn(): Promise<void> {
+  async #runOnce(): Promise<void> {
     const tasks = this.local.running;
     const hasProcessed = this.#process(tasks);
     this.#hasProcessed ||= hasProcessed;
-    await this.#committer.relieveCaches(tasks);
+    await this.#committer.maintainCaches(tasks);
     await this.#collector.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
       await this.#committer.commit({ isLast: false });
@@ -161,7 +161,7 @@ export class StreamLoop {
           "until they have left.",
       );
     }
-    if (mayPass(error)) {
+    if (isRecoverable(error)) {
       this.#needsRestart = true;
       await this.local.suspend();
       await this.#collector.close(ABORT_MS);

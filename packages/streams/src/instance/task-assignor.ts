@@ -9,13 +9,13 @@ import type { TaskLayout } from "../topics/topic-layout.ts";
 import { assignTasks } from "./assign-tasks.ts";
 
 /** A member's user data, as JSON. */
-interface Introduction {
+interface MemberData {
   readonly server: string | null;
   readonly stored: readonly string[];
 }
 
 /** The user data of an assignment, as JSON. */
-export interface Roster {
+export interface AssignmentData {
   /** A hash of the task list that the leader assigned. */
   readonly layout: number;
   /** False if some tasks must first be revoked, and will be assigned in a second rebalance. */
@@ -32,14 +32,14 @@ export class TaskAssignor implements PartitionAssignor {
   readonly name = "naru-stream";
   readonly isCooperative = true;
   /** The user data of the last assignment. */
-  roster: Partial<Roster> = {};
+  assignmentData: Partial<AssignmentData> = {};
   readonly #tasks: () => readonly TaskLayout[];
-  readonly #introduce: () => Introduction;
-  #decided: Uint8Array | null = null;
+  readonly #memberData: () => MemberData;
+  #encodedAssignment: Uint8Array | null = null;
 
-  constructor(options: { tasks: () => readonly TaskLayout[]; introduce: () => Introduction }) {
+  constructor(options: { tasks: () => readonly TaskLayout[]; memberData: () => MemberData }) {
     this.#tasks = options.tasks;
-    this.#introduce = options.introduce;
+    this.#memberData = options.memberData;
   }
 
   get layout(): number {
@@ -47,7 +47,7 @@ export class TaskAssignor implements PartitionAssignor {
   }
 
   userData(): Uint8Array {
-    return encode(this.#introduce());
+    return encode(this.#memberData());
   }
 
   assign(group: GroupToAssign): GroupAssignment {
@@ -58,7 +58,7 @@ export class TaskAssignor implements PartitionAssignor {
     const members = group.members
       .toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1))
       .map(({ memberId, ownedPartitions, userData }) => {
-        const { server = null, stored } = decode<Introduction>(userData);
+        const { server = null, stored } = decode<MemberData>(userData);
         const owned = new Set(ownedPartitions.flatMap((each) => taskIds.get(nameOf(each)) ?? []));
         return {
           memberId,
@@ -77,20 +77,20 @@ export class TaskAssignor implements PartitionAssignor {
     );
     for (const { id, partitions } of free) targets.get(id)!.partitions.push(...partitions);
     const servers = Object.fromEntries(Array.from(targets, ([id, { server }]) => [id, server]));
-    this.#decided = encode({
+    this.#encodedAssignment = encode({
       layout: this.layout,
       isComplete: free.length === tasks.length,
       servers,
-    } satisfies Roster);
+    } satisfies AssignmentData);
     return new Map(members.map(({ memberId, partitions }) => [memberId, partitions]));
   }
 
   assignmentUserData(): Uint8Array | null {
-    return this.#decided;
+    return this.#encodedAssignment;
   }
 
   onAssignment({ userData }: { readonly userData: Uint8Array | null }): void {
-    this.roster = decode<Roster>(userData);
+    this.assignmentData = decode<AssignmentData>(userData);
   }
 }
 

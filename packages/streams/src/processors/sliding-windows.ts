@@ -68,7 +68,7 @@ function laterUpdates(near: readonly Stored[], timestamp: number, leftStart: num
   if (newestOf(left) >= timestamp) return updates;
   const before = near.findLast(({ start }) => start < leftStart);
   const previous = before ?? left;
-  if (newestOf(previous) + 1 >= leftStart) updates.push(...windowBehind(previous, near));
+  if (newestOf(previous) + 1 >= leftStart) updates.push(...previousRightWindow(previous, near));
   if (left === undefined)
     updates.push({ start: leftStart, base: newestOf(before) >= leftStart ? before : undefined });
   return [...updates, ...rightWindow(holding[0], near, timestamp)];
@@ -80,13 +80,13 @@ function earlyUpdates(near: readonly Stored[], timestamp: number): Update[] {
   return [
     ...holding.map((base) => ({ start: base.start, base })),
     ...rightWindow(holding.at(-1) ?? first, near, timestamp),
-    ...(newestOf(first) < timestamp ? windowBehind(first, near) : []),
+    ...(newestOf(first) < timestamp ? previousRightWindow(first, near) : []),
     { start: 0, base: first },
   ];
 }
 
 /** Creates the right window of the newest record in `previous`, unless it exists. */
-function windowBehind(previous: Row | undefined, near: readonly Stored[]): Update[] {
+function previousRightWindow(previous: Row | undefined, near: readonly Stored[]): Update[] {
   const start = newestOf(previous) + 1;
   return previous === undefined || near.some((each) => each.start === start) ? [] : [{ start }];
 }

@@ -2,7 +2,7 @@ import { derive, type Change } from "../stream-record.ts";
 import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
 import type { Lookup, NodeFactory, UserFunction } from "./node-context.ts";
 import type { Side } from "./unmatched-records.ts";
-import { standsAlone, type JoinKind } from "./window-join.ts";
+import { emitsUnmatched, type JoinKind } from "./window-join.ts";
 
 export interface Join {
   readonly kind: JoinKind;
@@ -45,7 +45,10 @@ export function joinTableWithTable(
       const { key } = record;
       const { newValue, oldValue } = record.value as Change;
       const row = get(key);
-      if (row === undefined && (!standsAlone(join.kind, side) || (newValue ?? oldValue) === null))
+      if (
+        row === undefined &&
+        (!emitsUnmatched(join.kind, side) || (newValue ?? oldValue) === null)
+      )
         return;
       const { value: partner, timestamp } = row ?? NO_ROW;
       const joined = (own: unknown): unknown =>
@@ -82,7 +85,7 @@ const NO_ROW = { value: null, timestamp: -1 };
 function joinedValue({ kind, joiner }: Join, key: unknown, left: unknown, right: unknown): unknown {
   const hasResult =
     left === null
-      ? right !== null && standsAlone(kind, "right")
-      : right !== null || standsAlone(kind, "left");
+      ? right !== null && emitsUnmatched(kind, "right")
+      : right !== null || emitsUnmatched(kind, "left");
   return hasResult ? (joiner(left, right, key) ?? null) : null;
 }

@@ -33,16 +33,16 @@ export class UnmatchedRecords {
    */
   readonly #waitMs: Readonly<Record<Side, number>>;
   /** The timestamp at which the last scan ended. As in Java, the next scan runs when it is due. */
-  readonly #walkedTo: Mark;
+  readonly #scannedTo: Mark;
   /** A lower bound on stored timestamps, so that a scan skips the tombstones before it. */
   #oldest = 0;
   /** After a scan that reached its limit, the stream time at which the first open record closes. */
-  #restsUntil = -1;
+  #noScanUntil = -1;
 
   constructor(task: TaskContext, storeName: string, waitMs: Readonly<Record<Side, number>>) {
     this.#store = task.store(storeName);
     this.#waitMs = waitMs;
-    this.#walkedTo = task.mark(`${storeName} walk`, this.#store.nextOffset === 0 ? NONE : -1);
+    this.#scannedTo = task.mark(`${storeName} walk`, this.#store.nextOffset === 0 ? NONE : -1);
   }
 
   add(side: Side, record: StreamRecord, value: Bytes): void {
@@ -51,9 +51,9 @@ export class UnmatchedRecords {
     const values = [...valuesOf(this.#store.row(key)), value];
     const list = values.map((each) => sized(sideBytes[side] + each)).join("");
     this.#store.write(key, `\x01${int32(values.length)}${list}`, record);
-    this.#walkedTo.value = Math.min(this.#walkedTo.value, timestamp);
+    this.#scannedTo.value = Math.min(this.#scannedTo.value, timestamp);
     this.#oldest = Math.min(this.#oldest, timestamp);
-    this.#restsUntil = Math.min(this.#restsUntil, timestamp + this.#waitMs[side]);
+    this.#noScanUntil = Math.min(this.#noScanUntil, timestamp + this.#waitMs[side]);
   }
 
   /** Removes the records of `side` at `timestamp`, which `partner` has matched. */
@@ -67,18 +67,18 @@ export class UnmatchedRecords {
    * `side` whose timestamp is the stream time.
    */
   *takeClosed(side: Side, newest: StreamRecord): Generator<Unmatched, void> {
-    const { value } = this.#walkedTo;
+    const { value } = this.#scannedTo;
     const isDue = value === NONE || value + this.#waitMs[side] < newest.timestamp;
-    if (isDue && this.#restsUntil < newest.timestamp) yield* this.#walk(newest);
+    if (isDue && this.#noScanUntil < newest.timestamp) yield* this.#scan(newest);
   }
 
-  *#walk(newest: StreamRecord): Generator<Unmatched, void> {
+  *#scan(newest: StreamRecord): Generator<Unmatched, void> {
     const closes = { left: NONE, right: NONE };
     let openCount = 0;
     let oldest = newest.timestamp;
-    this.#walkedTo.value = NONE;
+    this.#scannedTo.value = NONE;
     for (const row of this.#store.scan({ from: int64(this.#oldest) })) {
-      const timestamp = (this.#walkedTo.value = int64At(row.key, 0));
+      const timestamp = (this.#scannedTo.value = int64At(row.key, 0));
       const side = row.key[8] === sideBytes.left ? "left" : "right";
       const values = valuesOf(row);
       if (Math.max(closes.left, closes.right) < NONE || openCount === OPEN_COUNT_MAX) break;
@@ -95,7 +95,7 @@ export class UnmatchedRecords {
       this.#store.write(row.key, null, newest);
     }
     this.#oldest = oldest;
-    if (openCount === OPEN_COUNT_MAX) this.#restsUntil = Math.min(closes.left, closes.right);
+    if (openCount === OPEN_COUNT_MAX) this.#noScanUntil = Math.min(closes.left, closes.right);
   }
 
   #rowKey(side: Side, key: unknown, timestamp: number): Bytes {

@@ -81,11 +81,11 @@ interface ProcessorRules {
 export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeFactory {
   return ({ name, task, forward, guard }) => {
     let current: StreamRecord | undefined;
-    const cause = (): StreamRecord => current ?? refuseLateCall(name);
+    const cause = (): StreamRecord => current ?? rejectLateCall(name);
     const during = <Result>(record: StreamRecord, work: () => Result): Result => {
       current = record;
       try {
-        return refusePromise(work());
+        return rejectPromise(work());
       } finally {
         current = undefined;
       }
@@ -98,12 +98,12 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
         const storeName = typeof store === "string" ? store : store.spec.name;
         if (rules.ownStores.includes(storeName))
           return stateStoreOf(task.store(storeName), cause) as S;
-        const refuseWrite = (): never =>
+        const rejectWrite = (): never =>
           invalid(
             `${name}: store ${storeName} belongs to a global table. Write to its topic instead.`,
           );
         if (rules.globalStores.has(storeName))
-          return stateStoreOf(task.store(storeName), refuseWrite) as S;
+          return stateStoreOf(task.store(storeName), rejectWrite) as S;
         throw new StreamsError(
           "UNKNOWN_STORE",
           `${name}: store ${storeName} is not connected to it. Add it to the processor's { stores: [...] }.`,
@@ -121,7 +121,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
       },
       currentStreamTimeMs: () => task.streamTime,
       currentSystemTimeMs: () => task.nowMs(),
-      commit: () => (current === undefined ? refuseLateCall(name) : task.requestCommit()),
+      commit: () => (current === undefined ? rejectLateCall(name) : task.requestCommit()),
     };
     const processor = during(BEFORE_START, () => supply(context));
     during(BEFORE_START, () => processor.init?.(context));
@@ -134,7 +134,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
 }
 
 /** A deferred call could run during a commit, or after the task has been reassigned. */
-function refuseLateCall(node: string): never {
+function rejectLateCall(node: string): never {
   invalid(
     `${node}: a processor called forward, commit or a store write outside of init, ` +
       "process and its punctuators, for example from a timer, a promise or close. Use " +
@@ -173,10 +173,10 @@ function forwarded(
 export function synchronous<Result>(given: UserFunction<Result>): UserFunction<Result> {
   if (typeof given !== "function")
     invalid(`An operator got a value of type ${typeof given}, expected a function.`);
-  return (...values) => refusePromise(given(...values));
+  return (...values) => rejectPromise(given(...values));
 }
 
-function refusePromise<Result>(result: Result): Result {
+function rejectPromise<Result>(result: Result): Result {
   if (!isPromise(result)) return result;
   result.then(undefined, () => {});
   throw new TypeError(

@@ -25,7 +25,7 @@ export interface WindowJoinOptions {
 }
 
 /** Returns whether an unmatched record of this side produces a result. */
-export function standsAlone(kind: JoinKind, side: Side): boolean {
+export function emitsUnmatched(kind: JoinKind, side: Side): boolean {
   return kind === "outerJoin" || (kind === "leftJoin" && side === "left");
 }
 
@@ -55,11 +55,11 @@ export class WindowJoin {
       const { task, forward, drop } = context;
       const time = observedStreamTime(task, this.#store(task, "left"));
       const unmatched = this.#unmatchedOf(task);
-      const findPartners = this.#findPartners(side, context);
+      const findMatches = this.#findMatches(side, context);
       return (record) => {
         time.value = Math.max(time.value, record.timestamp);
         if (record.key === null || record.value === null) {
-          if (record.value === null || !standsAlone(this.#options.kind, side))
+          if (record.value === null || !emitsUnmatched(this.#options.kind, side))
             return drop(record, NULL_KEY_OR_VALUE);
           return forward(derive(record, null, this.#joined(side, null, record.value, null)));
         }
@@ -76,7 +76,7 @@ export class WindowJoin {
             );
           }
         }
-        findPartners(record);
+        findMatches(record);
       };
     };
   }
@@ -114,7 +114,7 @@ export class WindowJoin {
     };
   }
 
-  #findPartners(side: Side, { task, forward }: NodeContext): Process {
+  #findMatches(side: Side, { task, forward }: NodeContext): Process {
     const { kind, reachMs } = this.#options;
     const otherSide = side === "left" ? "right" : "left";
     const own = this.#store(task, side);
@@ -131,7 +131,7 @@ export class WindowJoin {
         const joined = this.#joined(side, key, value, other.values.decode(row.value));
         forward(derive(record, key, joined, Math.max(timestamp, partnerTime)));
       }
-      if (partners.length > 0 || !standsAlone(kind, side)) return;
+      if (partners.length > 0 || !emitsUnmatched(kind, side)) return;
       if (toMs < time.value) forward(derive(record, key, this.#joined(side, key, value, null)));
       else unmatched?.add(side, record, own.values.encode(value));
     };

@@ -56,7 +56,7 @@ export class TopicLayout {
   async prepare(): Promise<void> {
     const { topics, counts } = await this.#inspect();
     const missing = this.internal.filter(({ name }) => !topics.has(name));
-    await this.#refuseShiftedNames(missing);
+    await this.#checkShiftedNames(missing);
     const { replicationFactor } = this.#host.settings;
     await Promise.all(
       missing.map(({ name, configs }) =>
@@ -150,7 +150,7 @@ export class TopicLayout {
   }
 
   /** Throws NAMES_SHIFTED if a generated topic is missing while an unused generated one exists. */
-  async #refuseShiftedNames(missing: readonly InternalTopic[]): Promise<void> {
+  async #checkShiftedNames(missing: readonly InternalTopic[]): Promise<void> {
     const { applicationId } = this.#host.settings;
     const wanted = missing.map(({ name }) => name).filter(isGenerated);
     if (wanted.length === 0) return;

@@ -37,11 +37,11 @@ export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
     for (const alike of groupBy(family, (path) => path.at(-1)!.serdes.key).values()) {
       const group = alike.map((path) => path.at(-1)!);
       const lonely = family.length > 1 ? "its key has a serde of its own" : whyAlone(wiring, top);
-      const refusal = alike.length === 1 ? lonely : merge(wiring, alike);
+      const rejection = alike.length === 1 ? lonely : merge(wiring, alike);
       for (const node of group)
         outcomes.set(
           node,
-          refusal === undefined ? mergedWith(node, group) : notMerged(node, refusal),
+          rejection === undefined ? mergedWith(node, group) : notMerged(node, rejection),
         );
     }
   }

@@ -1,5 +1,5 @@
 import type { Topic } from "@naru/client";
-import { refuseAsyncSerde, type Serdes } from "../bytes/codec.ts";
+import { rejectAsyncSerde, type Serdes } from "../bytes/codec.ts";
 import type { NodeFactory, UserFunction } from "../processors/node-context.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import { invalid } from "../streams-error.ts";
@@ -155,5 +155,5 @@ function storesOf(node: PlanNode): readonly StoreSpec[] {
 
 function checkSynchronous(subject: string, serdes: Serdes): void {
   for (const part of ["key", "value"] as const)
-    if (serdes[part].async) refuseAsyncSerde(subject, part);
+    if (serdes[part].async) rejectAsyncSerde(subject, part);
 }

@@ -59,7 +59,7 @@ test('"all" moves a repartition above its filter, and "naru" does not', async ()
   ]);
 });
 
-test("\"naru\" does not merge if the value has only the default serde, and explains why", () => {
+test('"naru" does not merge if the value has only the default serde, and explains why', () => {
   const builder = belowKeyChange((stream) => {
     const common = stream.mapValues((sale) => new Set(sale));
     for (const store of ["a", "b"])
@@ -91,7 +91,7 @@ test("no optimizer moves a repartition across processValues", () => {
     });
 });
 
-test("\"all\" moves a repartition above a global table join, and uses the upstream serde", async () => {
+test('"all" moves a repartition above a global table join, and uses the upstream serde', async () => {
   const joining: Below = (stream, builder) =>
     stream
       .leftJoin(
@@ -105,7 +105,7 @@ test("\"all\" moves a repartition above a global table join, and uses the upstre
   assert.deepEqual(await costs(joining), ["1: 90", "1: 1010", "1: 90"]);
 });
 
-test("\"all\" moves both inputs of a merge after the topic, even if the second has mapValues", async () => {
+test('"all" moves both inputs of a merge after the topic, even if the second has mapValues', async () => {
   const merging: Below = (stream) => {
     stream.groupByKey().count();
     stream.merge(stream.mapValues(String)).groupByKey().count();
@@ -130,7 +130,7 @@ test("toMermaid draws nodes, stores and topics", () => {
 });
 
 test("an invalid topology is rejected with a specific error", () => {
-  const refusals: [Below, RegExp][] = [
+  const rejections: [Below, RegExp][] = [
     [
       (stream) => stream.peek(() => {}, { name: "a" }).print({ name: "a" }),
       /Two nodes are named a/,
@@ -156,6 +156,6 @@ test("an invalid topology is rejected with a specific error", () => {
       /foreign-key join: not yet/,
     ],
   ];
-  for (const [below, message] of refusals)
+  for (const [below, message] of rejections)
     assert.throws(() => belowKeyChange(below).build(), message);
 });
