@@ -66,7 +66,7 @@ export class HandlerContext {
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
       transformToResult: resultOf,
-      externalErrorProxy: errorsThatStand(nest.externalErrorProxy, options),
+      externalErrorProxy: rethrowingErrorProxy(nest.externalErrorProxy, options),
     });
   }
 
@@ -99,7 +99,7 @@ async function resultOf(result: unknown): Promise<unknown> {
  * Nest's own proxy mistakes the promise of an async filter for such a value. It also logs uncaught
  * errors, which the listener already does.
  */
-function errorsThatStand(nest: ErrorProxy, options: FilterOptions): ErrorProxy {
+function rethrowingErrorProxy(nest: ErrorProxy, options: FilterOptions): ErrorProxy {
   return {
     createProxy(target, filters, type) {
       const next = async (error: unknown, host: unknown): Promise<unknown> => {
