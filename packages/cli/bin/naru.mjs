@@ -12,7 +12,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
 }
 
 async function run(words) {
-  // An import would load all that these modules offer, streams and watchers too.
+  // An ES import would load all lazy exports of these modules, including streams and watchers.
   const { existsSync } = process.getBuiltinModule("node:fs");
   const { createRequire, enableCompileCache } = process.getBuiltinModule("node:module");
   const { fileURLToPath } = process.getBuiltinModule("node:url");
@@ -24,8 +24,8 @@ async function run(words) {
     if (words[0] !== "start" || words.includes("--secure")) createRequire(bundle)("./naru.cjs");
     else (await import("./run-compiled.mjs")).runCompiled(new URL("start.js", bundle));
   } else if (existsSync(source) && process.execve !== undefined) {
-    // The sources of the packages are found by a condition that only the command line can set. This
-    // process becomes that command, so signals still reach it.
+    // Package sources resolve through an export condition that only a Node.js flag can set. execve
+    // replaces this process instead of starting a child, so signals still reach the command.
     const node = [process.execPath, "--conditions=@naru/source", fileURLToPath(source)];
     process.execve(process.execPath, [...node, ...words], process.env);
   } else {

@@ -1,8 +1,9 @@
-// Runs a script with the code that V8 compiled for it in an earlier process. It serves the rows
-// "process start" and "idle" of the bench (docs/decisions/0041-start-is-one-compiled-script.md).
+// Runs a script with a V8 code cache from an earlier process. This improves the "process start" and
+// "idle" benchmarks (docs/decisions/0041-start-is-one-compiled-script.md).
 //
-// Node's own compile cache is made before a module runs, so it lacks every function, and a start
-// compiles some thousand of them. This one is made a second after the start, in the same folder.
+// Node's compile cache is created before a module runs, so it contains no lazily compiled
+// functions, and startup compiles thousands of them. This cache is written one second after
+// startup, to the same directory.
 //
 //   0             4            8
 //   ┌─────────────┬────────────┬───────────────────┐
@@ -15,15 +16,18 @@ const { Script } = process.getBuiltinModule("node:vm");
 const { crc32 } = process.getBuiltinModule("node:zlib");
 
 const HEAD_BYTES = 8;
-/** By then a broker has started, and often had its first requests. */
+/** Long enough for a broker to start, and often to handle its first requests. */
 const SAVE_AFTER_MS = 1_000;
 
-/** Runs the script at `url`, whose text is a function of `require` and its own address. */
+/**
+ * Runs the script at `url`, which must evaluate to a function of `require` and the script's URL.
+ */
 export function runCompiled(url) {
   const filename = fileURLToPath(url);
   const text = fs.readFileSync(filename);
   const textCrc = crc32(text);
-  // There is none on Node 20, with NODE_DISABLE_COMPILE_CACHE, or without a temporary directory.
+  // No cache directory exists on Node 20, with NODE_DISABLE_COMPILE_CACHE, or without a temporary
+  // directory.
   const folder = getCompileCacheDir?.();
   const cacheFile = folder ? `${folder}/naru-${crc32(filename).toString(16)}` : undefined;
   const cachedData = cacheFile && readCode(cacheFile, textCrc);
@@ -35,7 +39,10 @@ export function runCompiled(url) {
   script.runInThisContext()(createRequire(url), url.href);
 }
 
-/** undefined when the file is missing, damaged, another user's, or made for another text. */
+/**
+ * Returns the cached code, or undefined if the file is missing, corrupt, owned by another user, or
+ * was built from different source text.
+ */
 function readCode(file, textCrc) {
   try {
     const descriptor = fs.openSync(file);
@@ -51,7 +58,8 @@ function readCode(file, textCrc) {
 
 function saveCode(file, textCrc, script) {
   const code = script.createCachedData();
-  // Several brokers may start at once: each writes a file of its own, and the last name wins.
+  // Several brokers may start at once. Each writes its own temporary file, and the last rename
+  // wins.
   const own = `${file}.${process.pid}`;
   try {
     fs.writeFileSync(own, Buffer.concat([headOf(textCrc, code), code]), {
@@ -60,7 +68,7 @@ function saveCode(file, textCrc, script) {
     });
     fs.renameSync(own, file);
   } catch {
-    // The next start compiles again.
+    // The cache is optional. The next start compiles the script again.
     fs.rm(own, () => {});
   }
 }

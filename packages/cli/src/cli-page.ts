@@ -22,7 +22,7 @@ import { globalFlags, subcommands } from "./kafka-tools/kafka-transactions/subco
 import { flags, type TopicFlag } from "./kafka-tools/kafka-topics/flags.ts";
 import { argumentText } from "./program.ts";
 
-/** The reference page of the command line, from the declarations that parse it. */
+/** Generates the CLI reference page from the command declarations. */
 export function cliPage(): string {
   const lines = [
     "# Command-line reference",

@@ -7,7 +7,7 @@ import { CommandRig } from "./command-rig.test.ts";
 
 const HOSTILE = "x\u001b[2J\nforged\u009b";
 
-test("every command prints the control characters of a client's names as text", async () => {
+test("commands escape control characters in client-supplied names", async () => {
   const rig = await CommandRig.start();
   const kafka = new Kafka({ runtime: rig.sim, logger: silentLogger, clientId: HOSTILE });
   await rig.sim.run(async () => {

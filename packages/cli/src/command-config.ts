@@ -2,14 +2,14 @@ import { kafkaOptionsOf, type KafkaOptions } from "@naru/client/tools";
 import { parseProperties, type ConfigEntry } from "@naru/config";
 import { silentLogger } from "@naru/runtime";
 
-/** What the settings of a Java client come to. */
+/** Client options converted from Java client properties. */
 export interface CommandConfig {
   readonly settings: KafkaOptions;
-  /** Lines about what was set and changes nothing here. */
+  /** Warnings about properties that have no effect. */
   readonly notes: readonly string[];
 }
 
-/** Reads the settings of a Java client; throws a ConfigError with all that is wrong. */
+/** Parses a Java client properties file. Throws a ConfigError that lists all problems. */
 export function commandConfig(file: string, text: string): CommandConfig {
   return settingsOfEntries(
     parseProperties(text).map(({ key, value, line }) => {
@@ -18,7 +18,7 @@ export function commandConfig(file: string, text: string): CommandConfig {
   );
 }
 
-/** The same of settings from anywhere; for a producer or a consumer alone when `side` names it. */
+/** Converts config entries to client options, for a producer or consumer only if `side` is set. */
 export function settingsOfEntries(
   common: readonly ConfigEntry[],
   side?: "producer" | "consumer",

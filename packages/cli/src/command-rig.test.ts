@@ -1,5 +1,5 @@
-// What the tests of the commands share: a whole broker in a simulated world, and a terminal made of
-// arrays. No port, no file, no waiting: a minute of the simulated clock takes none.
+// Test fixture for CLI commands: a complete broker on the simulated runtime, and an in-memory
+// terminal. It uses no real ports, files or clock.
 import assert from "node:assert/strict";
 import { startBroker, startController, type Broker, type BrokerOptions } from "@naru/broker";
 import { clusterOf, Kafka } from "@naru/client/tools";
@@ -21,12 +21,12 @@ export interface Said {
 export class CommandRig {
   readonly sim: SimulatedRuntime;
   readonly files = new Map<string, string>();
-  /** Of a cluster, by node id. */
+  /** The brokers created by `startCluster`, by node ID. */
   readonly brokers = new Map<number, Broker>();
   stop = new AbortController();
-  /** Nobody reads standard output any more. */
+  /** Abort this to simulate a closed standard output. */
   readonly outputEnd = new AbortController();
-  /** A person types what is read. */
+  /** Whether commands see an interactive terminal. */
   isPrompted = false;
 
   private constructor(sim: SimulatedRuntime) {
@@ -40,7 +40,8 @@ export class CommandRig {
   }
 
   /**
-   * A controller, and a broker for each letter of `racks`: 1 on port 9092, 2 on 9094, and so on.
+   * Starts a controller and one broker per letter of `racks`. Broker 1 listens on port 9092, broker
+   * 2 on 9094, and so on.
    */
   static async startCluster(racks: string): Promise<CommandRig> {
     const rig = new CommandRig(simulatedRuntime({ seed: 7 }));
@@ -67,7 +68,7 @@ export class CommandRig {
     return rig;
   }
 
-  /** Runs `naru` with these words, as main does. */
+  /** Runs `naru` with the given arguments, as main.ts does. */
   async naru(words: readonly string[], input = ""): Promise<Said> {
     const terminal = new Terminal(input, this);
     const parsed = parseWords(words, commands, {
@@ -79,7 +80,7 @@ export class CommandRig {
     return this.#finish(terminal, () => run(parsed.options, this.#services(), terminal));
   }
 
-  /** The same with words that none of which has a blank. */
+  /** Runs `naru` with a command line that is split at spaces. */
   line(line: string, input = ""): Promise<Said> {
     return this.naru(line.split(" "), input);
   }
@@ -88,7 +89,7 @@ export class CommandRig {
     return this.kafkaTool("kafka-topics", line);
   }
 
-  /** Several at the same time, each begun a while after the one before; all of them go well. */
+  /** Runs commands concurrently, started `apartMs` apart, and asserts that all of them succeed. */
   async together(
     lines: readonly string[],
     { apartMs }: { readonly apartMs: number },
@@ -109,7 +110,7 @@ export class CommandRig {
     return this.sim.run(Promise.all(work));
   }
 
-  /** Runs one of the look-alikes of Kafka's tools. */
+  /** Runs one of the Kafka-compatible tools. */
   async kafkaTool(name: keyof typeof kafkaTools, line: string, input = ""): Promise<Said> {
     const terminal = new Terminal(input, this);
     const words = line === "" ? [] : line.split(" ");
@@ -185,7 +186,7 @@ class Terminal implements Io {
   }
 }
 
-/** Input that comes in pieces, cut anywhere. */
+/** Yields the text in small chunks, so that lines span chunk boundaries. */
 async function* chunksOf(text: string): AsyncGenerator<Uint8Array> {
   const bytes = Buffer.from(text, "latin1");
   for (let at = 0; at < bytes.length; at += 7) {

@@ -1,46 +1,48 @@
 import type { Io } from "./io.ts";
 import type { Services } from "./services.ts";
 
-/** One option, declared once: parsing, help and the reference page come from it. */
+/** The definition of an option. Parsing, help and the reference page are derived from it. */
 export interface OptionDeclaration {
-  /** Without the dashes: `bootstrap-server`. */
+  /** The name without leading dashes, such as `bootstrap-server`. */
   readonly name: string;
   readonly kind: "text" | "integer" | "switch" | "list";
-  /** What stands for the value in the help: `HOST:PORT`. */
+  /** The value's placeholder in the help, such as `HOST:PORT`. */
   readonly value?: string;
   readonly default?: string | number;
   readonly choices?: readonly string[];
-  /** An environment variable that stands for the option. */
+  /** An environment variable that supplies the value if the option is omitted. */
   readonly variable?: string;
   readonly doc: string;
 }
 
-/** A word that stands without a flag. */
+/** The definition of a positional argument. */
 export interface ArgumentDeclaration {
   readonly name: string;
-  /** Takes all the words that are left; at least one. */
+  /** Whether the argument is variadic. It needs at least one value unless it is optional. */
   readonly isRest?: boolean;
-  /** May be left out. */
   readonly isOptional?: boolean;
   readonly doc: string;
 }
 
-/** A command line that does something, and what it does. */
+/** An example command line and its description. */
 export interface Example {
   readonly line: string;
   readonly doc: string;
 }
 
 export interface CommandDeclaration {
-  /** `topic create` */
+  /** The command name, such as `topic create`. */
   readonly words: string;
   readonly summary: string;
-  /** What the summary has no room for. */
+  /** Additional help text, shown after the summary. */
   readonly details?: string;
   readonly arguments: readonly ArgumentDeclaration[];
   readonly options: readonly OptionDeclaration[];
   readonly examples: readonly Example[];
-  /** It gets unknown flags and surplus words as `strayWords`, to tell all faults at once. */
+  /**
+   * Passes unknown flags and extra arguments to the command as `strayWords`, so that it can report
+   * all errors at once.
+   */
   readonly takesStrayWords?: true;
 }
 
@@ -60,7 +62,7 @@ type ValueOf<Option extends OptionDeclaration> = Option["kind"] extends "switch"
           | (Option extends { readonly choices: readonly (infer Choice)[] } ? Choice : string)
           | (Option extends { readonly default: string } ? never : undefined);
 
-/** What a command is called with: its options by name in camel case, and its arguments. */
+/** The parsed options of a command, with camel-case keys, and its positional arguments. */
 export type OptionsOf<Declaration extends CommandDeclaration> = {
   readonly [Option in Declaration["options"][number] as CamelCase<Option["name"]>]: ValueOf<Option>;
 } & {
@@ -73,16 +75,16 @@ export type OptionsOf<Declaration extends CommandDeclaration> = {
     ? { readonly strayWords: readonly string[] }
     : unknown);
 
-/** A command is a function of its options; it returns the exit code. */
+/** The implementation of a command. Resolves to the exit code. */
 export type Run<Options> = (options: Options, services: Services, io: Io) => Promise<number>;
 
-/** A command with the way to its function, which is loaded only when it runs. */
+/** A command declaration and the lazy loader of its implementation. */
 export interface Command {
   readonly declaration: CommandDeclaration;
   load(): Promise<Run<Readonly<Record<string, unknown>>>>;
 }
 
-/** Ties a declaration to its function, whose options it types. */
+/** Pairs a declaration with its implementation, and type-checks the options against it. */
 export function command<const Declaration extends CommandDeclaration>(
   declaration: Declaration,
   load: () => Promise<Run<OptionsOf<Declaration>>>,
@@ -90,7 +92,7 @@ export function command<const Declaration extends CommandDeclaration>(
   return { declaration, load: load as unknown as Command["load"] };
 }
 
-/** Which cluster, and how to reach it: what every command takes that asks one. */
+/** The connection options of every command that connects to a cluster. */
 export const clusterOptions = [
   {
     name: "bootstrap-server",

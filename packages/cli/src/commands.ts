@@ -25,7 +25,7 @@ import {
   listDeclaration,
 } from "./topic/topic-options.ts";
 
-/** Every command of `naru`. Its function is loaded when it runs, so that others start fast. */
+/** All `naru` commands. Implementations are imported lazily to keep startup fast. */
 export const commands: readonly Command[] = [
   command(startDeclaration, async () => (await import("./start/start.ts")).start),
   command(healthDeclaration, async () => (await import("./health/health.ts")).health),

@@ -4,7 +4,7 @@ import { CommandRig, type Said } from "./command-rig.test.ts";
 
 const AT = "--bootstrap-server dead:9092,localhost:9092";
 
-test("commands and Kafka's tools lose less than a second to a host without power", async () => {
+test("an unresponsive bootstrap host delays commands and Kafka tools by less than a second", async () => {
   const rig = await CommandRig.start({ "group.initial.rebalance.delay.ms": 0 });
   rig.sim.links.unplug("dead");
   const quickly = async (what: string, run: () => Promise<Said>): Promise<string> => {

@@ -1,4 +1,4 @@
-/** What a failure says to a user: its sentence; for a bug of ours the way to it as well. */
+/** Formats an error for the user. An unexpected error is reported as a bug, with its stack. */
 export function failureText(error: unknown): string {
   if (!(error instanceof Error)) return `naru: ${String(error)}`;
   const isForeseen = "code" in error || error.constructor === Error;
@@ -14,7 +14,7 @@ const nextSteps: Readonly<Record<string, string>> = {
   CONNECTION_FAILED:
     " Start a broker with 'naru start', set its address with --bootstrap-server, or pass " +
     "TLS and SASL settings with --command-config.",
-  // Of dead letters.
+  // The next two codes come from dead-letter operations.
   IN_USE: " Run 'naru group members' to list the active members.",
   NO_RETRY_TOPIC: " Specify the destination topic with --to.",
 };

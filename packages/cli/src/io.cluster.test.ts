@@ -1,5 +1,5 @@
-// Goal: a reader that goes away (`| head`) ends a command as it should end.
-// Method: the real command, from its sources, with a broker in this process.
+// Goal: a command exits cleanly when its standard output is closed, as by `| head`. Method: run the
+// CLI from source in a child process, against a broker in this process.
 import assert from "node:assert/strict";
 import { spawn, type ChildProcess } from "node:child_process";
 import { getEventListeners, once } from "node:events";
@@ -35,7 +35,7 @@ async function output(child: ChildProcess, input = ""): Promise<string> {
   return text;
 }
 
-test("members whose output nobody reads any more leave their group and end with 0", async () => {
+test("consumers leave their group and exit with code 0 when standard output is closed", async () => {
   broker = await startBroker();
   const { bootstrapServers } = broker;
   await output(naru(bootstrapServers, "topic create lines"));
@@ -56,7 +56,7 @@ test("members whose output nobody reads any more leave their group and end with 
   assert.deepEqual(states.toSorted(), ["g Empty", "k Empty"]);
 });
 
-test("a write that waits for a slow reader leaves no listener behind", async (t) => {
+test("a write that waits for drain does not leak an abort listener", async (t) => {
   const io = processIo();
   const { mock } = t.mock.method(process.stdout, "write", () => false);
   const written = io.write(Buffer.from("x"));

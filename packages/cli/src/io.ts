@@ -1,22 +1,22 @@
 import { once } from "node:events";
 import { escapeControls } from "@naru/runtime";
 
-/** Where a command reads and writes. Tests hand in their own. */
+/** The standard streams of a command. Tests inject their own implementation. */
 export interface Io {
   /** Writes one line to standard output. Control characters other than tabs are escaped. */
   out(line: string): void;
   /** Writes a message to standard error, escaped like `out`. It may have several lines. */
   err(line: string): void;
-  /** Bytes on standard output as they are; resolves when more may come. */
+  /** Writes raw bytes to standard output. Resolves when the stream can accept more. */
   write(bytes: Uint8Array): Promise<void>;
-  /** Replaces the line in which progress is told; does nothing where nobody looks. */
+  /** Overwrites the progress line. Does nothing unless standard error is a terminal. */
   progress(text: string): void;
-  /** Whether a person looks at standard error. */
+  /** Whether standard error is a terminal. */
   readonly isWatched: boolean;
-  /** Whether a person types what is read, and sees what is written. */
+  /** Whether standard input and standard output are both terminals. */
   readonly isPrompted: boolean;
   readonly input: AsyncIterable<Uint8Array>;
-  /** Aborts when whoever reads standard output has seen enough (`| head`): that is no failure. */
+  /** Aborted when the reader closes standard output, as `| head` does. This is not a failure. */
   readonly outputEnded: AbortSignal;
 }
 
@@ -30,23 +30,23 @@ export function plainLines(text: string): string {
   return text.split("\n").map(plainLine).join("\n");
 }
 
-/** Prints text whose line feeds are the command's own, and not part of a name. */
+/** Prints multi-line text without escaping its line feeds. Do not use it for untrusted names. */
 export function printText(io: Pick<Io, "out">, text: string): void {
   for (const line of text.split("\n")) io.out(line);
 }
 
-/** The process's own streams. */
+/** Creates an `Io` for the standard streams of this process. */
 export function processIo(): Io {
   const { stdout, stderr } = process;
   const end = new AbortController();
   const { signal: outputEnded } = end;
-  // A command is not ended here: it may be in the middle of a change, or have a group to leave.
+  // Do not exit on a closed pipe. The command may need to finish a change or leave a group.
   stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code === "EPIPE" || (error.code === "EIO" && stdout.isTTY)) end.abort();
     else if (!outputEnded.aborted) process.exit(1);
   });
   let progressLength = 0;
-  // Records go to the same terminal: progress would stand among them.
+  // Progress is suppressed once records go to the terminal, because the two would interleave.
   let isMixed = false;
   const clearProgress = (): void => {
     if (progressLength > 0) stderr.write(`\r${" ".repeat(progressLength)}\r`);
@@ -72,7 +72,8 @@ export function processIo(): Io {
       progressLength = text.length;
     },
     isWatched: stderr.isTTY,
-    // Node makes the stream when it is first asked for, which most commands can spare.
+    // These are getters because Node creates stdin on first access, and most commands never need
+    // it.
     get isPrompted() {
       return process.stdin.isTTY && stdout.isTTY;
     },

@@ -1,7 +1,7 @@
 import type { Io } from "./io.ts";
 import { lines } from "./produce/lines.ts";
 
-/** Asks a question on the terminal. It ends the input, so a command can ask only once. */
+/** Prompts for confirmation. This closes standard input, so a command can prompt only once. */
 export async function isConfirmed(question: string, io: Io): Promise<boolean> {
   io.err(`${question} Type yes to confirm.`);
   for await (const [first] of lines(io.input)) {

@@ -1,4 +1,4 @@
-// The naru command. Only what a command needs is loaded, when it is needed.
+// The entry point of the naru command. Each command's modules are imported on demand.
 import { runCommand, runProcess } from "./run-process.ts";
 import { kafkaTools } from "./kafka-tools/tool-table.ts";
 

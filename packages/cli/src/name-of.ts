@@ -1,11 +1,11 @@
 import type { TopicPartition } from "@naru/client";
 
-/** orders-3, as Kafka writes it. */
+/** Formats a topic partition as Kafka does, such as `orders-3`. */
 export function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
-/** host:9092, or [::1]:9092. */
+/** Formats an address as `host:9092`, or `[::1]:9092` for IPv6. */
 export function addressText({
   host,
   port,
@@ -16,7 +16,7 @@ export function addressText({
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
-/** The node id in a word of the command line; throws when it is none. */
+/** Parses a node ID argument. Throws if it is not a non-negative integer. */
 export function nodeIdOf(word: string): number {
   if (/^\d{1,10}$/.test(word)) return Number(word);
   throw new Error(`node id: found '${word}', expected a whole number, such as 3.`);

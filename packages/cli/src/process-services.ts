@@ -4,7 +4,7 @@ import { escapeControls, silentLogger } from "@naru/runtime";
 import type { Services } from "./services.ts";
 import { stopSignal } from "./stop-signal.ts";
 
-/** The process's own services. What is heavy is loaded when it is asked for. */
+/** Creates the `Services` for a real process. The client is imported on first use. */
 export async function processServices(): Promise<Services> {
   const { nodeRuntime } = await import("@naru/runtime/node");
   const runtime = nodeRuntime();

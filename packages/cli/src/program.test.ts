@@ -13,14 +13,14 @@ function parse(...words: string[]): { parsed: Parsed; out: string; err: string }
   return { parsed, ...said };
 }
 
-/** The words of an example, as a shell would cut them. */
+/** Splits an example command line into arguments, as a shell would. */
 function wordsOf(line: string): string[] {
   const words = line.slice(line.indexOf("naru ") + 5).match(/'[^']*'|\S+/g) ?? [];
   return words.map((word) => word.replaceAll("'", ""));
 }
 
 for (const { declaration } of commands) {
-  test(`naru ${declaration.words}: has help, and its examples are understood`, () => {
+  test(`naru ${declaration.words}: has help, and its examples parse`, () => {
     const help = parse(...declaration.words.split(" "), "--help");
     assert.equal(help.parsed, 0);
     assert.match(help.out, new RegExp(`Usage: naru ${declaration.words}`));
@@ -34,7 +34,7 @@ for (const { declaration } of commands) {
   });
 }
 
-test("options come by name with their defaults; lists gather", () => {
+test("options are parsed to camel-case keys with defaults, and repeated flags accumulate", () => {
   const { parsed } = parse("topic", "create", "a", "b", "--config", "x=1", "--config", "y=2");
   assert.ok(typeof parsed === "object");
   assert.deepEqual(parsed.options, {
@@ -48,7 +48,7 @@ test("options come by name with their defaults; lists gather", () => {
   });
 });
 
-test("--version, --help and mistakes are answered at once", () => {
+test("--version, --help and usage errors are handled without running a command", () => {
   assert.match(parse("--version").out, /^naru \d+\.\d+\.\d+\n$/);
   assert.match(parse("--help").out, /start.*Start a broker/);
   const mistyped = parse("strat");

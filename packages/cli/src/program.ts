@@ -7,13 +7,13 @@ import type {
 } from "./command.ts";
 import { version } from "./version.ts";
 
-/** What the words of the command line ask for. */
+/** A command and its parsed options. */
 export interface Invocation {
   readonly command: Command;
   readonly options: Readonly<Record<string, unknown>>;
 }
 
-/** The outcome of reading the words: a command to run, or an exit code when all is said. */
+/** The result of parsing: a command to run, or an exit code after help or a usage error. */
 export type Parsed = Invocation | number;
 
 export interface Outputs {
@@ -26,7 +26,7 @@ Run 'naru COMMAND --help' for the options and examples of a command.
 Apache Kafka's tools run as subcommands with the same flags. For example:
   naru kafka-topics --help`;
 
-/** Reads the words after `naru`. Help, version and what is wrong with them are printed here. */
+/** Parses the arguments of `naru`. Prints the help, the version and usage errors itself. */
 export function parseWords(
   words: readonly string[],
   commands: readonly Command[],
@@ -41,7 +41,7 @@ export function parseWords(
     .showSuggestionAfterError()
     .addHelpText("after", HELP_FOOTER);
   const groups = new Map<string, Program>();
-  // Setting up all commands takes a twentieth of a broker's start.
+  // Register only the matching commands. Registering all would add 5% to broker startup.
   const named = commands.filter(({ declaration }) => declaration.words.split(" ")[0] === words[0]);
   for (const command of named.length > 0 ? named : commands) {
     const sub = subProgram(command, program, groups);
@@ -90,7 +90,7 @@ function subProgram(
   return sub;
 }
 
-/** `<name>`, `<name...>` for all that is left, in brackets where it may be left out. */
+/** Formats an argument for the usage line: `<name>`, `<name...>`, or `[name]` if optional. */
 export function argumentText({ name, isRest, isOptional }: ArgumentDeclaration): string {
   const words = isRest === true ? `${name}...` : name;
   return isOptional === true ? `[${words}]` : `<${words}>`;
@@ -127,7 +127,7 @@ const groupSummaries: Readonly<Record<string, string>> = {
 function optionOf({ name, kind, value, choices, doc, ...rest }: OptionDeclaration): Option {
   const flags = kind === "switch" ? `--${name}` : `--${name} <${value ?? "VALUE"}>`;
   const option = new Option(flags, doc);
-  // `--no-history` is a switch of its own, and no value of `--history`.
+  // Treat `--no-history` as a separate switch, not as the negation of `--history`.
   option.negate = false;
   if (choices !== undefined) option.choices([...choices]);
   if (rest.default !== undefined) option.default(rest.default);
@@ -148,7 +148,7 @@ function integer(word: string): number {
   return number;
 }
 
-/** What was given, by name; a switch that was not is false, a list empty. */
+/** Returns option and argument values by name. Omitted switches are false, and lists empty. */
 function optionsFrom(
   declaration: CommandDeclaration,
   given: readonly unknown[],
@@ -170,7 +170,7 @@ function silence(program: Program, { out, err }: Outputs): void {
 }
 
 function exitCodeOf(error: unknown): number {
-  // Commander says by exception that it has printed help (0), or what is wrong (1).
+  // Commander throws after printing the help (exit code 0) or a usage error (exit code 1).
   if (error instanceof Error && "exitCode" in error && typeof error.exitCode === "number") {
     return error.exitCode;
   }

@@ -35,7 +35,7 @@ async function move(io: Io): Promise<Progress> {
   return progress;
 }
 
-test("a person is told how it gets on and what it came to, by partition", async () => {
+test("prints progress and per-partition totals on a terminal", async () => {
   const { io, told, lines } = watchedIo(true);
   await move(io);
   assert.equal(told[0], "Wrote 256 records, 128.0 KiB, 512 a second");
@@ -46,7 +46,7 @@ test("a person is told how it gets on and what it came to, by partition", async 
   ]);
 });
 
-test("where nobody looks nothing is told, and a program gets the totals", async () => {
+test("prints nothing without a terminal, and still returns the totals", async () => {
   const { io, told, lines } = watchedIo(false);
   const progress = await move(io);
   assert.deepEqual([told, lines], [[], []]);

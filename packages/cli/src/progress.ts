@@ -3,10 +3,10 @@ import { countText } from "@naru/monitor/words";
 import type { Io } from "./io.ts";
 
 const EVERY_MS = 250;
-/** Records between two looks at the clock. */
+/** Number of records between clock reads. */
 const EVERY_COUNT = 256;
 
-/** Counts what a command moves, and tells a person about it while it does. */
+/** Counts the records that a command reads or writes, and shows progress on a terminal. */
 export class Progress {
   readonly #io: Io;
   readonly #clock: Clock;
@@ -36,7 +36,7 @@ export class Progress {
     this.#io.progress(`${this.#verb} ${this.#summary()}`);
   }
 
-  /** Tells a person what it came to. */
+  /** Prints the final totals if standard error is a terminal. */
   finish(topic: string): void {
     if (!this.#io.isWatched) return;
     const where = [...this.byPartition].toSorted(([a], [b]) => a - b);
@@ -45,7 +45,7 @@ export class Progress {
     if (where.length > 1) this.#io.err(`${topic}, by partition: ${shares.join(", ")}`);
   }
 
-  /** The same for a program. */
+  /** Returns the totals for JSON output. */
   totals(topic: string): object {
     return {
       topic,
@@ -67,7 +67,7 @@ export class Progress {
   }
 }
 
-/** 1.5 MiB */
+/** Formats a byte count with a binary unit, such as `1.5 MiB`. */
 export function inUnits(bytes: number): string {
   const units = ["bytes", "KiB", "MiB", "GiB", "TiB"];
   let amount = bytes;

@@ -3,12 +3,12 @@ import type { Command } from "./command.ts";
 import { failureText } from "./failure.ts";
 import { processIo, type Io } from "./io.ts";
 
-/** Runs `main` with the words of the command line, and ends the process with its exit code. */
+/** Runs `main` with the command-line arguments, and exits the process with its exit code. */
 export async function runProcess(
   main: (words: readonly string[], io: Io) => Promise<number>,
 ): Promise<never> {
-  // A command may wait for a bare timer alone, and those of Clock do not keep a process alive.
-  // oxlint-disable-next-line no-restricted-globals -- there is no other way to stay
+  // Clock timers are unref'd, so keep the event loop alive for commands that only await a timer.
+  // oxlint-disable-next-line no-restricted-globals -- only a native timer keeps the process alive
   setInterval(() => {}, 2 ** 30);
   const io = processIo();
   try {
@@ -18,11 +18,11 @@ export async function runProcess(
     process.exitCode = 1;
   }
   await new Promise<void>((resolve) => process.stdout.write("", () => resolve()));
-  // Connections that linger must not keep a finished command alive.
+  // Exit explicitly, because open connections would keep the process alive.
   process.exit();
 }
 
-/** Runs the one of `commands` that the words name, and resolves to its exit code. */
+/** Parses the arguments, runs the selected command, and resolves to its exit code. */
 export async function runCommand(
   words: readonly string[],
   commands: readonly Command[],

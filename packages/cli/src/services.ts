@@ -2,19 +2,19 @@ import type { Runtime } from "@naru/runtime";
 import type { Cluster, clusterOf, Kafka, KafkaOptions } from "@naru/client/tools";
 import type { CommandConfig } from "./command-config.ts";
 
-/** How a cluster is reached, and whether it is its controllers that are asked. */
+/** Client options, plus whether to connect to brokers or to controllers. */
 export interface ConnectOptions extends KafkaOptions {
   readonly endpoints?: Parameters<typeof clusterOf>[1];
 }
 
-/** The world that a command acts on, beside its terminal. */
+/** A command's injected dependencies, other than its standard streams. */
 export interface Services {
   readonly runtime: Runtime;
   connect(
     bootstrapServers: NonNullable<KafkaOptions["bootstrapServers"]>,
     options?: ConnectOptions,
   ): Promise<Cluster>;
-  /** The same for what stands on the client's public interface. */
+  /** Like `connect`, but returns the public `Kafka` client. */
   kafka(
     bootstrapServers: NonNullable<KafkaOptions["bootstrapServers"]>,
     options: KafkaOptions,
@@ -22,9 +22,9 @@ export interface Services {
   readFile(path: string): AsyncIterable<Uint8Array>;
   /** Reads a text file in any of the encodings that `decodeText` accepts. */
   readonly readText: (path: string) => Promise<string>;
-  /** Aborts, with the signal as its reason, on SIGINT or SIGTERM; a second one ends the process. */
+  /** Aborts on SIGINT or SIGTERM, with the signal as its reason. A second signal exits at once. */
   readonly stop: AbortSignal;
-  /** Where `naru` is run from: what to type in examples. */
+  /** The command name to print in examples, such as `npx naru`. */
   readonly commandName: string;
 }
 
@@ -33,7 +33,7 @@ interface ClusterFlags {
   readonly commandConfig: string | undefined;
 }
 
-/** Runs `use` with a cluster that is closed afterwards, and with what --command-config sets. */
+/** Runs `use` with a cluster connection and the --command-config settings, then closes it. */
 export async function withCluster<T>(
   services: Services,
   options: ClusterFlags,
@@ -49,7 +49,7 @@ export async function withCluster<T>(
   }
 }
 
-/** Runs `use` with a client of the cluster, with all that --command-config sets. */
+/** Runs `use` with a `Kafka` client and the --command-config settings, then closes the client. */
 export async function withKafka<T>(
   services: Services,
   options: ClusterFlags,
@@ -72,13 +72,13 @@ function serverOf(
   return bootstrapServer ?? bootstrapServers ?? "localhost:9092";
 }
 
-/** What the file of --command-config sets, and lines about what it sets without effect. */
+/** Reads the --command-config file into client options and warnings about ignored properties. */
 export async function settingsIn(
   file: string | undefined,
   services: Services,
 ): Promise<CommandConfig> {
   if (file === undefined) return { settings: {}, notes: [] };
-  // Loaded when it is asked for, with the client.
+  // Imported lazily, because it loads the client.
   const { commandConfig } = await import("./command-config.ts");
   return commandConfig(file, await services.readText(file));
 }

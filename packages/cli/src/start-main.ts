@@ -1,4 +1,4 @@
-// `naru start` without the other commands: the entry of the script that bin/run-compiled.mjs runs.
+// The entry point of the script that bin/run-compiled.mjs runs. It has only `naru start`.
 import { runCommand, runProcess } from "./run-process.ts";
 import { command } from "./command.ts";
 import { startDeclaration } from "./start/start-options.ts";

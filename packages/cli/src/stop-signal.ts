@@ -1,4 +1,4 @@
-/** The first signal asks to stop, the second one insists. */
+/** The first signal requests a graceful stop, and the second exits immediately. */
 const stop = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"] as const) {
   process.on(signal, () => {
@@ -6,11 +6,11 @@ for (const signal of ["SIGINT", "SIGTERM"] as const) {
     stop.abort(signal);
   });
 }
-// The process that started this one, as one of several, has ended: nothing of it is left behind.
+// A child process stops when its parent exits, so that no node is orphaned.
 if (process.connected) process.on("disconnect", () => stop.abort("SIGTERM"));
 
 /**
- * Aborts, with the signal as its reason, on SIGINT or SIGTERM. It listens from the first moment of
- * the command on: process 1 of a container never sees a signal that nobody listens for.
+ * Aborts on SIGINT or SIGTERM, with the signal as its reason. The handlers are installed at import,
+ * because PID 1 in a container ignores signals that have no handler.
  */
 export const stopSignal: AbortSignal = stop.signal;

@@ -1,14 +1,14 @@
 import { escapeControls } from "@naru/runtime";
 
-/** A column of a table: the same rows are printed for people and as JSON. */
+/** The definition of a table column. */
 export interface Column<Row> {
   readonly title: string;
-  /** Numbers stand at the right. */
+  /** Whether the column is right-aligned. */
   readonly isNumber?: boolean;
   readonly cell: (row: Row) => string | number;
 }
 
-/** Lines with a header; every column as wide as its widest cell. */
+/** Formats a table with a header row. Each column is as wide as its widest cell. */
 export function table<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[] {
   const cells = rows.map((row) => columns.map(({ cell }) => escapeControls(String(cell(row)))));
   const titles = columns.map(({ title }) => title);

@@ -3,6 +3,6 @@ import { test } from "node:test";
 import manifest from "../package.json" with { type: "json" };
 import { version } from "./version.ts";
 
-test("the version is the package's", () => {
+test("the version matches package.json", () => {
   assert.equal(version, manifest.version);
 });

@@ -23,7 +23,7 @@ const byScram = {
   "broker.session.timeout.ms": 30_000,
 };
 
-test("nodes log in to each other by the SCRAM user that kafka-storage has made", async () => {
+test("nodes authenticate to each other with a SCRAM user created by kafka-storage", async () => {
   const folder = newFolder("scram-nodes");
   const config = {
     ...byScram,
@@ -67,8 +67,8 @@ test("nodes log in to each other by the SCRAM user that kafka-storage has made",
   assert.equal((await kafka.producer().send({ topic: "t", value: "twice" })).offset, 0);
 });
 
-// The broker reads other bytes into the request's buffer while it connects to the controller.
-test("a SCRAM user can log in when its creation is the first request that a broker forwards", async () => {
+// The broker reuses the request's buffer for other data while it connects to the controller.
+test("a SCRAM user can authenticate when its creation is the first request that a broker forwards", async () => {
   const config = { "controller.listener.names": "CONTROLLER", "broker.session.timeout.ms": 30_000 };
   await using controller = await startController({
     config: {

@@ -61,7 +61,7 @@ test("naru schema manages the schemas of naru start --schema-registry", async ()
   assert.match(await schema("list"), /^SUBJECT.*\nx\/a +1 +1 +PROTOBUF\n$/);
 });
 
-test("naru schema types links the files that it is given", async () => {
+test("naru schema types resolves references between the given files", async () => {
   fs.mkdirSync(path.join(cwd, "shared"));
   const files = {
     "shared/size.avsc": '{"type": "enum", "name": "shop.Size", "symbols": ["S"], "doc": "a */ b"}',

@@ -119,7 +119,7 @@ function roleRights(words: Words, verb: Verb): Right[] {
   if (isLoose) throw new Error("A resource was specified without an operation. Add --operation.");
   const rightsOf = (role: keyof typeof roles, resources: Resource[]): Right[] =>
     resources
-      // A denied group, or a denied DESCRIBE, would stop more than this one topic.
+      // Denying the group or DESCRIBE would block more than the requested access to this topic.
       .filter(({ resourceType }) => verb !== "deny" || resourceType === "topic")
       .flatMap((resource) => {
         const all = roles[role][resource.resourceType] ?? [];

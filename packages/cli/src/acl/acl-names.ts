@@ -5,7 +5,7 @@ export type ResourceType = AclBinding["resourceType"];
 
 export const CLUSTER_NAME = "kafka-cluster";
 
-/** The operations that mean something for each type of resource, beside `all`. */
+/** The operations that apply to each resource type, in addition to `all`. */
 export const operationsOn: Readonly<Record<ResourceType, readonly Operation[]>> = {
   topic: [
     "read",
@@ -35,19 +35,23 @@ export const operationsOn: Readonly<Record<ResourceType, readonly Operation[]>> 
 type Role = Partial<Record<ResourceType, readonly Operation[]>>;
 
 /**
- * What `kafka-acls --producer` and `--consumer` allow. The first operation is the essential one.
+ * The operations that `kafka-acls --producer` and `--consumer` allow. The first operation of each
+ * list is the primary one, which `acl deny` denies.
  */
 export const roles: Readonly<Record<"producer" | "consumer", Role>> = {
   producer: { topic: ["write", "create", "describe"], transactionalId: ["write", "describe"] },
   consumer: { topic: ["read", "describe"], group: ["read"] },
 };
 
-/** `describeConfigs` is DESCRIBE_CONFIGS in Kafka. */
+/** Converts a camel-case name to Kafka's spelling: `describeConfigs` becomes DESCRIBE_CONFIGS. */
 export function kafkaName(name: string): string {
   return name.replaceAll(/[A-Z]/g, "_$&").toUpperCase();
 }
 
-/** The operation of a word in any spelling; undefined when this type of resource has none such. */
+/**
+ * Parses an operation name, ignoring case, hyphens and underscores. Returns undefined if the
+ * resource type has no such operation.
+ */
 export function operationNamed(word: string, type: ResourceType): Operation | undefined {
   const letters = word.trim().replaceAll(/[_-]/g, "").toLowerCase();
   return [...operationsOn[type], "all" as const].find((name) => name.toLowerCase() === letters);

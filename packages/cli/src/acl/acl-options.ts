@@ -2,7 +2,7 @@ import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from ".
 
 const user = { name: "user", doc: "User name, or '*' for all users." } as const;
 
-/** The words that all `acl` commands share. */
+/** The options shared by all `acl` commands. */
 const words = [
   {
     name: "produce",

@@ -7,7 +7,7 @@ const withAcls = {
   "super.users": "User:ANONYMOUS",
 };
 
-test("allow grants what kafka-acls does, and remove undoes it", async () => {
+test("acl allow creates the same ACLs as kafka-acls, and acl remove deletes them", async () => {
   const rig = await CommandRig.start(withAcls);
   const words = "alice --produce a* --consume a* --group g* --transactional-id t*";
   await rig.line(`acl allow ${words}`);
@@ -28,7 +28,7 @@ test("allow grants what kafka-acls does, and remove undoes it", async () => {
   );
 });
 
-test("check names the rule that decides, and its line turns the answer round", async () => {
+test("acl check reports the deciding ACL and suggests a command that reverses the result", async () => {
   const rig = await CommandRig.start(withAcls);
   for (const answer of [
     /^No\.\n.*no ACL matches the resource/,
@@ -43,7 +43,7 @@ test("check names the rule that decides, and its line turns the answer round", a
   }
 });
 
-test("deny forbids one operation of the topic, and an address is written as Java does", async () => {
+test("acl deny denies one topic operation, and stores an IPv6 address in Java's format", async () => {
   const rig = await CommandRig.start(withAcls);
   const { out } = await rig.line("acl deny bob --consume orders --group g --host ::1");
   assert.match(out, /HOST\nUser:bob +TOPIC +orders +DENY +READ +0:0:0:0:0:0:0:1\n$/);
@@ -55,14 +55,14 @@ test("deny forbids one operation of the topic, and an address is written as Java
   assert.match((await rig.line("acl allow bob --topic orders")).err, /Add --operation/);
 });
 
-test("check says no to a producer that may write to a topic and is denied its metadata", async () => {
+test("acl check fails for a producer that is allowed WRITE but denied DESCRIBE", async () => {
   const rig = await CommandRig.start(withAcls);
   await rig.line("acl allow alice --produce orders");
   await rig.line("acl deny alice --operation DESCRIBE --topic orders");
   assert.match((await rig.line("acl check alice --produce orders")).out, /^No\..*DESCRIBE on/s);
 });
 
-test("a CIDR range needs metadata.version 32, and then decides checks and filters lists", async () => {
+test("a CIDR range requires metadata.version 32, and applies to acl check and acl list", async () => {
   const rig = await CommandRig.start(withAcls);
   const deny = "acl deny bob --consume orders --host 10.1.0.0/16";
   assert.match((await rig.line(deny)).err, /naru feature upgrade metadata\.version=32/);

@@ -7,7 +7,7 @@ import type { AclOptions, RemoveOptions } from "./acl-options.ts";
 import { bindingsOf } from "./acl-arguments.ts";
 import { printAcls } from "./list-acls.ts";
 
-/** `acl allow`: prints the ACLs that now exist. */
+/** Runs `acl allow` and prints the created ACLs. */
 export async function allow(options: AclOptions, services: Services, io: Io): Promise<number> {
   printAcls(await create(bindingsOf(options, "allow"), options, services), io);
   if (options.consume.length > 0 && options.group.length === 0)
@@ -15,13 +15,13 @@ export async function allow(options: AclOptions, services: Services, io: Io): Pr
   return 0;
 }
 
-/** `acl deny`: prints the ACLs that now exist. */
+/** Runs `acl deny` and prints the created ACLs. */
 export async function deny(options: AclOptions, services: Services, io: Io): Promise<number> {
   printAcls(await create(bindingsOf(options, "deny"), options, services), io);
   return 0;
 }
 
-/** `acl remove`: 1 when no ACL was removed, since the user then may do as much as before. */
+/** Runs `acl remove`. Fails if no ACL matched, because the user's access is then unchanged. */
 export async function remove(options: RemoveOptions, services: Services, io: Io): Promise<number> {
   const acls = bindingsOf(options, options.deny ? "deny" : "allow");
   const removed = (

@@ -14,14 +14,14 @@ import { bindingsOf, argumentsOf } from "./acl-arguments.ts";
 
 interface Verdict {
   readonly isAllowed: boolean;
-  /** Whether a DENY has decided. */
+  /** Whether the deciding ACL is a DENY. */
   readonly isDenied?: boolean;
   readonly because: string;
-  /** The words after `naru acl` that would turn it round. */
+  /** The `naru acl` arguments that would reverse the verdict. */
   readonly change: string;
 }
 
-/** `acl check`: 0 for yes, 1 for no. It decides by the broker's own rule. */
+/** Runs `acl check` with the broker's authorization logic. Returns 0 if allowed, 1 if denied. */
 export async function check(options: AclOptions, services: Services, io: Io): Promise<number> {
   const needed = bindingsOf(options, "check");
   if (needed.some(({ patternType }) => patternType === "prefixed"))
@@ -36,7 +36,7 @@ export async function check(options: AclOptions, services: Services, io: Io): Pr
     ),
   );
   const all = needed.map((need, index) => ({ need, ...verdictOn(need, found[index]!) }));
-  // READ and WRITE include DESCRIBE, so a role's DESCRIBE is news only when a rule denies it.
+  // READ and WRITE imply DESCRIBE, so report a role's DESCRIBE only if an ACL denies it.
   const verdicts = all.filter(
     ({ need, isDenied }) =>
       options.operation.length > 0 || need.operation !== "describe" || isDenied === true,

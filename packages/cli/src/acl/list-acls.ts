@@ -16,7 +16,7 @@ const columns: readonly Column<AclBinding>[] = [
   { title: "HOST", cell: ({ host }) => host },
 ];
 
-/** `acl list`: 0, also when there is none. */
+/** Runs `acl list`. Returns 0 even if no ACL matches. */
 export async function listAcls(options: ListOptions, services: Services, io: Io): Promise<number> {
   const filters = resourcesOf(options).map((resource) => ({
     ...resource,

@@ -16,7 +16,7 @@ import { withKafka, type Services } from "../services.ts";
 import type { DrainOptions } from "./broker-options.ts";
 import { noBroker } from "./remove-broker.ts";
 
-/** `broker drain`: 0 when the broker has no replica left. */
+/** Runs `broker drain`. Returns 0 once the broker has no replicas. */
 export function drainBroker(options: DrainOptions, services: Services, io: Io): Promise<number> {
   const id = nodeIdOf(options.id);
   const { throttle } = options;
@@ -38,7 +38,7 @@ async function drain(mover: Mover, id: number): Promise<number> {
   let moves = movesOff(layout, id);
   const isCordoned = await cordon(mover, layout, id);
   const topics = new Set<string>();
-  // Topics that are made meanwhile may get replicas there, so the end is another look.
+  // Topics created during the drain may get replicas on the broker, so repeat until none remain.
   while (moves.length > 0) {
     for (const { topic } of moves) topics.add(topic);
     await beginMoves(mover, moves);
@@ -59,7 +59,10 @@ async function drain(mover: Mover, id: number): Promise<number> {
   return 0;
 }
 
-/** The moves of the broker's partitions that have a leader. Throws when one has nowhere to go. */
+/**
+ * Plans reassignments off the broker for partitions that have a leader. Throws if no other broker
+ * can take a replica.
+ */
 function movesOff(layout: ClusterLayout, id: number): Move[] {
   const hosted = layout.partitions.filter(({ replicas }) => replicas.includes(id));
   const { moves, unplaced } = planReassignment(layout, hosted, { without: id });
@@ -73,7 +76,10 @@ function movesOff(layout: ClusterLayout, id: number): Move[] {
   );
 }
 
-/** Keeps new replicas away, if the broker runs and the cluster's metadata.version has cordons. */
+/**
+ * Cordons the broker so that it is assigned no new replicas. Returns false if the broker is
+ * unreachable or the metadata.version does not support cordoning.
+ */
 async function cordon(
   { admin, io }: Mover,
   { brokers }: ClusterLayout,
@@ -92,7 +98,7 @@ async function cordon(
   return true;
 }
 
-/** The first replica of each target leads from now on, so that the broker serves no clients. */
+/** Moves leadership to the first target replica early, so that clients leave the broker. */
 async function handOverLeaders(
   { admin, io }: Mover,
   moves: readonly Move[],

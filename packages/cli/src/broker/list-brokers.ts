@@ -28,7 +28,7 @@ const columns: readonly Column<Row>[] = [
   { title: "STATE", cell: ({ state }) => state },
 ];
 
-/** `broker list`: 0, also when some are down. */
+/** Runs `broker list`. Returns 0 even if some brokers are down. */
 export async function listBrokers(
   options: ListOptions,
   services: Services,

@@ -22,7 +22,7 @@ const columns: readonly Column<Move>[] = [
   { title: "TARGET", cell: ({ targetReplicas }) => targetReplicas.join() },
 ];
 
-/** Runs `broker rebalance`. Returns 0 if every selected partition could be considered. */
+/** Runs `broker rebalance`. Returns 1 if it fails or skips a selected partition. */
 export function rebalanceBrokers(
   options: RebalanceOptions,
   services: Services,

@@ -5,7 +5,7 @@ import { nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RemoveOptions } from "./broker-options.ts";
 
-/** `broker remove`: 0 when the broker was unregistered. */
+/** Runs `broker remove`. Returns 0 if the broker was unregistered. */
 export function removeBroker(options: RemoveOptions, services: Services, io: Io): Promise<number> {
   const id = nodeIdOf(options.id);
   return withKafka(services, options, async (kafka) => {

@@ -41,7 +41,7 @@ const failures = [
 ] as const;
 
 for (const [line, message] of failures) {
-  test(`${line}: fails and says what to do`, async () => {
+  test(`${line}: fails with an actionable message`, async () => {
     const rig = await filled();
     const { code, err } = await rig.line(line);
     assert.match(err, message);
@@ -49,7 +49,7 @@ for (const [line, message] of failures) {
   });
 }
 
-test("bytes come out as they went in", async () => {
+test("binary values survive a produce and consume round trip", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t");
   const bytes = String.fromCharCode(...Array.from({ length: 256 }, (_, byte) => byte)).replace(
@@ -64,7 +64,7 @@ test("bytes come out as they went in", async () => {
   assert.equal(Buffer.from(valueBase64, "base64").toString("latin1"), bytes);
 });
 
-test("without an end it goes on until nothing came for --timeout", async () => {
+test("consume exits after --timeout passes without a record", async () => {
   const rig = await filled();
   const before = rig.sim.clock.monotonicMs();
   const { code, out } = await rig.line("consume t --from-beginning --timeout 5000 --partition 0");
@@ -72,7 +72,7 @@ test("without an end it goes on until nothing came for --timeout", async () => {
   assert.ok(rig.sim.clock.monotonicMs() - before >= 5_000);
 });
 
-test("a signal ends it as if the end was reached", async () => {
+test("consume exits with code 0 on a stop signal", async () => {
   const rig = await filled();
   rig.sim.clock.schedule(3_000, () => rig.stop.abort());
   const { code, out } = await rig.line("consume t --from-beginning --partition 0");

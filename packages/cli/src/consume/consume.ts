@@ -8,10 +8,10 @@ import { jsonRecord } from "./json-record.ts";
 import { readRecords } from "./read-records.ts";
 import { recordFormat } from "./record-format.ts";
 
-/** A group waits for its first members to come together, three seconds by default. */
+/** Extra time to join a group. The initial rebalance delay is three seconds by default. */
 const JOIN_MS = 10_000;
 
-/** `consume`: 0 at its end, whichever it was; 1 when it could not read. */
+/** Runs `consume`. Returns 0 when any stop condition is reached, and 1 if reading fails. */
 export async function consume(
   options: ConsumeOptions,
   services: Services,

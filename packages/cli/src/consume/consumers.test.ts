@@ -13,7 +13,7 @@ async function filled(): Promise<CommandRig> {
 
 const READ = "consume orders --group billing --from-beginning";
 
-test("a member goes on where its group stopped", async () => {
+test("a group member resumes from the committed offsets", async () => {
   const rig = await filled();
   const first = await rig.line(`${READ} --max-messages 2`);
   const second = await rig.line(`${READ} --exit-at-end`);
@@ -32,14 +32,14 @@ test("a member goes on where its group stopped", async () => {
   );
 });
 
-test("who joins later goes on where the first one was: each record is read once", async () => {
+test("each record is consumed once when a second member joins the group", async () => {
   const rig = await filled();
   const lines = [`${READ} --timeout 20000`, `${READ} --timeout 20000`];
   const outputs = await rig.together(lines, { apartMs: 1_000 });
   assert.deepEqual(outputs.join("").trimEnd().split("\n").toSorted(), ["a", "b", "c", "d"]);
 });
 
-test("when nobody reads its output any more a member leaves", async () => {
+test("a member leaves the group when standard output is closed", async () => {
   const rig = await filled();
   rig.sim.clock.schedule(9_000, () => rig.outputEnd.abort());
   assert.equal((await rig.line(READ)).code, 0);
@@ -54,14 +54,14 @@ const failures = [
 ] as const;
 
 for (const [line, message] of failures) {
-  test(`naru ${line}: fails and says what to do`, async () => {
+  test(`naru ${line}: fails with an actionable message`, async () => {
     const { code, err } = await (await filled()).line(line);
     assert.match(err, message);
     assert.equal(code, 1);
   });
 }
 
-test("a member that reads nothing commits where it began: what comes meanwhile is not passed over", async () => {
+test("a member that reads nothing commits its start position, so later records are not skipped", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders");
   await rig.line("produce orders", "before\n");
@@ -84,13 +84,13 @@ test("a group that has read to the end of a transaction has no lag", async () =>
   assert.deepEqual([group.partitions[0].offset, group.partitions[0].lag], [2, 0]);
 });
 
-test("settings of the consumer come from the file, and options go over them", async () => {
+test("consumer settings are read from --command-config, and options override them", async () => {
   const rig = await filled();
   rig.files.set("f", "auto.offset.reset=earliest\ngroup.instance.id=till-a\ngroup.id=other\n");
   const { out } = await rig.line("consume orders --group billing --exit-at-end --command-config f");
   assert.deepEqual(out.trimEnd().split("\n").toSorted(), ["a", "b", "c", "d"]);
   const [group] = JSON.parse((await rig.line("group describe billing --json")).out);
-  // A static member keeps its place when it goes.
+  // A static member stays in the group after it closes.
   assert.deepEqual([group.name, group.memberCount], ["billing", 1]);
 });
 

@@ -4,19 +4,19 @@ import { noTopic } from "../topic/no-topic.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
 import { planOf } from "./starting-points.ts";
 
-/** Records that are written together, at most. */
+/** Default maximum number of records per poll, and therefore per write to standard output. */
 const BATCH_RECORDS_MAX = 5_000;
 
 type ConsumerSettings = NonNullable<KafkaOptions["consumer"]>;
 
 interface Call {
   readonly options: ConsumeOptions;
-  /** What the file of --command-config sets. */
+  /** The consumer settings from the --command-config file. */
   readonly inFile: ConsumerSettings | undefined;
   readonly io: Io;
 }
 
-/** The consumer that the options describe; a string says what is wrong with them. */
+/** Creates the consumer that the options describe, or returns an error message. */
 export function consumerFor(cluster: Cluster, call: Call): Promise<Consumer | string> {
   const { options, inFile } = call;
   const settings: ConsumerSettings = {
@@ -30,7 +30,7 @@ export function consumerFor(cluster: Cluster, call: Call): Promise<Consumer | st
     : memberOfGroup(cluster, settings, options);
 }
 
-/** Reads from where the options say. */
+/** Creates a consumer with manually assigned partitions, positioned at the requested offsets. */
 async function lone(
   cluster: Cluster,
   settings: ConsumerSettings,
@@ -45,7 +45,7 @@ async function lone(
   return consumer;
 }
 
-/** Reads its share, from where the group is. */
+/** Creates a consumer that joins the group and resumes from its committed offsets. */
 async function memberOfGroup(
   cluster: Cluster,
   settings: ConsumerSettings,

@@ -27,7 +27,7 @@ export async function recordDecoder(
   const decode = async (record: ConsumerRecord, part: "key" | "value"): Promise<Buffer | null> => {
     const { topic, partition, offset, headers, [part]: bytes } = record;
     const context = { topic, headers, isKey: part === "key" };
-    // A small Java long looks like schema 0.
+    // Require a valid schema ID, because a small Java long looks like a prefix with schema ID 0.
     if (bytes === null || !findSchemaId(headers.get(schemaHeaderName(context)) ?? bytes))
       return bytes;
     try {

@@ -1,12 +1,12 @@
 import { isUtf8 } from "node:buffer";
 import type { ConsumerRecord } from "@naru/client";
 
-/** A record as one line of JSON. */
+/** Formats a record as one line of JSON. */
 export function jsonRecord(record: ConsumerRecord): Uint8Array {
   return Buffer.from(`${JSON.stringify(jsonOfRecord(record))}\n`);
 }
 
-/** What JSON says of a record: text where it is UTF-8, else base64 under another name. */
+/** Converts a record to a JSON object. Non-UTF-8 data goes in `keyBase64` or `valueBase64`. */
 export function jsonOfRecord(record: ConsumerRecord): object {
   const { topic, partition, offset, timestamp, leaderEpoch } = record;
   const headers = record.headers.map(([key, value]) => ({ key, ...payload("value", value) }));

@@ -1,27 +1,27 @@
 import type { Consumer, ConsumerRecord } from "@naru/client";
 import type { Clock, Timer } from "@naru/runtime";
 
-/** What ends a reading. */
+/** The conditions that stop `readRecords`. */
 export interface ReadingEnds {
   readonly clock: Clock;
-  /** Ends after so many records. */
+  /** Maximum number of records to read. */
   readonly countMax: number;
-  /** Ends when no record has come for so long; Infinity waits for ever. */
+  /** Maximum time to wait for the next record. Infinity disables the timeout. */
   readonly idleMs: number;
-  /** The same for the first record, for which a group must come together. Default: `idleMs`. */
+  /** Maximum wait for the first record, which may include joining a group. Default: `idleMs`. */
   readonly firstIdleMs?: number;
-  /** "end": ends with the last record that is there when it begins. */
+  /** If "end", stops at the end offsets that the partitions had when reading began. */
   readonly until?: "end" | undefined;
-  /** End it from outside. */
+  /** Signals that stop reading when aborted. */
   readonly signals: readonly AbortSignal[];
 }
 
-/** Uses records, and returns how many of them are done. */
+/** Handles a batch of records, and returns the number that it processed. */
 type Use = (records: readonly ConsumerRecord[]) => Promise<number>;
 
 /**
- * Hands records to `use` until an end is reached; true when that was `idleMs`. Offsets of a group
- * are committed up to the last record that is done, and no further.
+ * Passes records to `use` until a stop condition is reached. Returns true after an idle timeout. A
+ * group's offsets are committed only up to the last processed record.
  */
 export async function readRecords(
   consumer: Consumer,
@@ -41,7 +41,7 @@ export async function readRecords(
       const done = await use(batch.records.slice(0, left));
       left -= done;
       const next = batch.records[done];
-      // What is not done comes again: here, or to the member that has the partition next.
+      // Rewind so that unprocessed records are redelivered, here or to the partition's next owner.
       if (next !== undefined && batch.origin.isOwned()) consumer.seek(next);
       if (left === 0) consumer.stop();
       timer = timerOf(idleMs);

@@ -1,11 +1,11 @@
 import type { ConsumerRecord } from "@naru/client";
 
-/** Bytes of one record as they are written. */
+/** Formats one record for output. */
 export type RecordFormat = (record: ConsumerRecord) => Uint8Array;
 
 export type Encoding = "raw" | "hex" | "base64";
 
-/** One piece of a template: fixed bytes, or something of the record. */
+/** A part of a template: literal bytes, or a function that extracts a record field. */
 type Piece = Uint8Array | ((record: ConsumerRecord) => Uint8Array);
 
 const escapes: Readonly<Record<string, string>> = {
@@ -17,7 +17,7 @@ const escapes: Readonly<Record<string, string>> = {
 };
 const NOTHING = new Uint8Array(0);
 
-/** A template as a function; a string says what is wrong with it. Keys and values stay bytes. */
+/** Compiles a --format template, or returns an error message. Keys and values are not decoded. */
 export function recordFormat(template: string, encoding: Encoding): RecordFormat | string {
   const pieces: Piece[] = [];
   for (const [text, percent, escaped] of template.matchAll(

@@ -7,14 +7,14 @@ interface StartingPoint extends TopicPartition {
   readonly offset: number;
 }
 
-/** Where reading begins. */
+/** The start offset of each partition. */
 export interface Plan {
   readonly start: readonly StartingPoint[];
-  /** What a user should know of where it begins. */
+  /** Warnings about start offsets that were adjusted. */
   readonly notes: readonly string[];
 }
 
-/** Asks the cluster for what the options leave open; a string says what is wrong with them. */
+/** Resolves the options to partitions and start offsets, or returns an error message. */
 export async function planOf(
   cluster: Cluster,
   options: ConsumeOptions,
@@ -31,7 +31,7 @@ export async function planOf(
   if (typeof offsets === "string") return offsets;
   const [earliest, latest] = await Promise.all([
     admin.listOffsets(options.topic, "earliest"),
-    // What lies behind an open transaction cannot be read yet, so it does not count as the end.
+    // With read_committed, the end is the last stable offset, since later records are not readable.
     admin.listOffsets(options.topic, "latest", { isolationLevel }),
   ]);
   const plan = { start: [] as StartingPoint[], notes: [] as string[] };
@@ -73,7 +73,7 @@ interface Bounds {
 
 type OffsetOf = (partition: number, bounds: Bounds) => number;
 
-/** What --offset says, for each partition. */
+/** Parses --offset into a function that returns a partition's start offset, or an error message. */
 async function startOffsets(
   admin: Admin,
   { offset = "latest", fromBeginning, topic }: ConsumeOptions,
@@ -92,7 +92,7 @@ async function startOffsets(
   const found = await admin.listOffsets(topic, { timestampMs });
   return (partition, { end }) => {
     const at = found.get(partition) ?? -1;
-    // No record is that new: what comes next is.
+    // No record has a timestamp that late, so start at the end offset.
     return at < 0 ? end : at;
   };
 }

@@ -19,7 +19,7 @@ export function filterOf({ key, error, at, limit }: FilterFlags): DeadLetterFilt
     key,
     error,
     where: ({ record: { partition, offset } }) => places.has(`${partition}:${offset}`),
-    // There is nothing more to look for then.
+    // Stop scanning once every requested offset has been found.
     limit: Math.min(limit ?? Infinity, places.size),
   };
 }

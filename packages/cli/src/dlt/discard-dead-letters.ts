@@ -6,7 +6,7 @@ import type { DiscardOptions } from "./dlt-options.ts";
 import { filterOf, noneWaits } from "./dead-letter-filter.ts";
 import { countOf } from "./count-text.ts";
 
-/** `dlt discard`: 0 when none that matches waits any longer. */
+/** Runs `dlt discard`. Returns 0 if no matching dead letters remain, or after a dry run. */
 export async function discardDeadLetters(
   options: DiscardOptions,
   services: Services,

@@ -4,7 +4,7 @@ import { CommandRig } from "../command-rig.test.ts";
 
 const DLT = "mail-dlt";
 
-/** Two dead letters of Kafka Connect's, which any producer can write as text. */
+/** Creates a rig with two dead letters that are plain records without failure headers. */
 async function rigWithDeadLetters(): Promise<CommandRig> {
   const rig = await CommandRig.start();
   await rig.line(`topic create mail mail-retry ${DLT} --partitions 1`);
@@ -13,7 +13,7 @@ async function rigWithDeadLetters(): Promise<CommandRig> {
   return rig;
 }
 
-test("dlt list, show, redrive and discard: the life of dead letters", async () => {
+test("dlt list, show, redrive and discard manage the records of a dead-letter topic", async () => {
   const rig = await rigWithDeadLetters();
   assert.match((await rig.line("dlt list")).out, /^TOPIC .*\nmail-dlt +2 .*unknown 2\n$/);
   assert.match(
@@ -43,7 +43,7 @@ test("dlt list, show, redrive and discard: the life of dead letters", async () =
   assert.equal((await rig.line(`dlt show ${DLT}`)).err, "mail-dlt has no pending dead letters.");
 });
 
-test("dlt discard asks first, and takes nothing but yes", async () => {
+test("dlt discard prompts for confirmation and accepts only yes", async () => {
   const rig = await rigWithDeadLetters();
   const unasked = await rig.line(`dlt discard ${DLT}`);
   assert.equal(unasked.code, 1);
@@ -71,7 +71,7 @@ const failures = [
 ] as const;
 
 for (const [line, message] of failures) {
-  test(`${line}: fails, and says why`, async () => {
+  test(`${line}: fails with an explanation`, async () => {
     const rig = await rigWithDeadLetters();
     const { code, out, err } = await rig.line(line);
     assert.match(err, message);

@@ -17,10 +17,10 @@ const columns: readonly Column<DeadLetterSummary>[] = [
   { title: "ERRORS", cell: errorsOf },
 ];
 
-/** Errors that a line has room for. */
+/** Maximum number of error types shown per table row. */
 const ERROR_COUNT_MAX = 3;
 
-/** `dlt list`: 0, also when there is none. */
+/** Runs `dlt list`. Returns 0 even if there are no dead-letter topics. */
 export async function listDeadLetters(
   options: ListOptions,
   services: Services,
@@ -29,7 +29,7 @@ export async function listDeadLetters(
   const summaries = await withKafka(services, options, async (kafka) => {
     const topics = options.topics.length > 0 ? options.topics : await deadLetterTopics(kafka);
     const found: DeadLetterSummary[] = [];
-    // One after the other: each reads some thousand records.
+    // Summarize topics sequentially, because each summary reads thousands of records.
     for (const topic of topics) found.push(await deadLetters(kafka, topic).summary());
     return found;
   });
@@ -42,7 +42,7 @@ export async function listDeadLetters(
   return 0;
 }
 
-/** Spring has written `.DLT` once, and `-dlt` since. */
+/** Lists topics whose names end in "dlt". Spring Kafka uses `-dlt`, and formerly used `.DLT`. */
 async function deadLetterTopics(kafka: Kafka): Promise<string[]> {
   const topics = await kafka.admin().listTopics();
   return topics.map(({ name }) => name).filter((name) => /dlt$/i.test(name));
@@ -51,7 +51,7 @@ async function deadLetterTopics(kafka: Kafka): Promise<string[]> {
 function errorsOf({ errors }: DeadLetterSummary): string {
   const told = errors
     .slice(0, ERROR_COUNT_MAX)
-    // Without the package: `--error` takes it so, too.
+    // Omit the Java package. `--error` also accepts the simple class name.
     .map(({ name, count }) => `${name.split(/[.$]/).at(-1)} ${count}`);
   const rest = errors.slice(ERROR_COUNT_MAX).reduce((sum, { count }) => sum + count, 0);
   return [...told, ...(rest > 0 ? [`others ${rest}`] : [])].join(", ");

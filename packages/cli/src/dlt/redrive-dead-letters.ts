@@ -5,7 +5,7 @@ import type { RedriveOptions } from "./dlt-options.ts";
 import { filterOf, noneWaits } from "./dead-letter-filter.ts";
 import { countOf } from "./count-text.ts";
 
-/** `dlt redrive`: 0 when all that match were sent, also when none does. */
+/** Runs `dlt redrive`. Returns 0 if all matching records were sent, or if none matched. */
 export async function redriveDeadLetters(
   options: RedriveOptions,
   services: Services,

@@ -7,7 +7,7 @@ import { withKafka, type Services } from "../services.ts";
 import type { ShowOptions } from "./dlt-options.ts";
 import { filterOf, noneWaits } from "./dead-letter-filter.ts";
 
-/** `dlt show`: 0, also when none waits. */
+/** Runs `dlt show`. Returns 0 even if no dead letters are pending. */
 export async function showDeadLetters(
   options: ShowOptions,
   services: Services,

@@ -6,16 +6,16 @@ import type { DowngradeOptions, UpgradeOptions } from "./feature-options.ts";
 
 type Wanted = Pick<FeatureUpdate, "name" | "level">;
 
-/** What one of the two commands says and does. */
+/** The differences between `feature upgrade` and `feature downgrade`. */
 interface Change {
   readonly command: string;
   readonly type: FeatureUpdate["type"];
   readonly done: string;
-  /** The command that goes the other way. */
+  /** The opposite command. */
   readonly other: string;
 }
 
-/** `feature upgrade`: 0 when all levels were raised. */
+/** Runs `feature upgrade`. Returns 0 if all features were upgraded. */
 export function upgradeFeatures(
   options: UpgradeOptions,
   services: Services,
@@ -30,7 +30,7 @@ export function upgradeFeatures(
   return changeLevels(change, options, { services, io });
 }
 
-/** `feature downgrade`: 0 when all levels were lowered. */
+/** Runs `feature downgrade`. Returns 0 if all features were downgraded. */
 export function downgradeFeatures(
   options: DowngradeOptions,
   services: Services,
@@ -77,7 +77,7 @@ async function changeLevels(
   return 0;
 }
 
-/** The levels that were asked for; otherwise what is wrong with one of them. */
+/** Parses the requested feature levels, or returns an error message. */
 function levelsOf(words: readonly string[]): readonly Wanted[] | string {
   const wanted: Wanted[] = [];
   for (const word of words) {
@@ -91,7 +91,7 @@ function levelsOf(words: readonly string[]): readonly Wanted[] | string {
   return wanted;
 }
 
-/** `metadata.version=30` or `metadata.version=4.3`; otherwise what is wrong with it. */
+/** Parses `metadata.version=30` or `metadata.version=4.3`, or returns an error message. */
 function levelOf(word: string): Wanted | string {
   const equals = word.indexOf("=");
   const name = word.slice(0, equals).trim();
@@ -102,7 +102,7 @@ function levelOf(word: string): Wanted | string {
   return `found '${word}', expected FEATURE=LEVEL, such as metadata.version=30 or metadata.version=4.3.`;
 }
 
-/** A release stands for the newest level that it brought. */
+/** Returns the highest metadata.version level of a Kafka release. */
 function levelOfRelease(release: string): number | undefined {
   const levels = Object.entries(metadataVersions)
     .filter(([, name]) => name === release || name.startsWith(`${release}-`))
@@ -110,7 +110,7 @@ function levelOfRelease(release: string): number | undefined {
   return levels.at(-1);
 }
 
-/** Some of the controller's words end without a full stop. */
+/** Adds a full stop, which some controller error messages lack. */
 function sentence(text: string): string {
   return text.endsWith(".") ? text : `${text}.`;
 }

@@ -12,7 +12,7 @@ const columns: readonly Column<FeatureDescription>[] = [
   { title: "HIGHEST", cell: ({ name, supportedMax }) => levelText(name, supportedMax) },
 ];
 
-/** `feature describe`: 0. */
+/** Runs `feature describe`. */
 export async function describeFeatures(
   options: DescribeOptions,
   services: Services,
@@ -26,7 +26,7 @@ export async function describeFeatures(
   return 0;
 }
 
-/** With the release that people know a metadata.version by. */
+/** Formats a feature level. A metadata.version also shows its release name. */
 function levelText(name: string, level: number): string {
   const release = name === METADATA_VERSION ? metadataVersionName(level) : String(level);
   return release === String(level) ? release : `${level} (${release})`;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../command-rig.test.ts";
 
-test("features are described, raised, and lowered again", async () => {
+test("feature commands describe, upgrade and downgrade feature levels", async () => {
   const rig = await CommandRig.start();
   const described = await rig.line("feature describe");
   assert.match(described.out, /^FEATURE +LEVEL +LOWEST +HIGHEST\n/);
@@ -58,7 +58,7 @@ const failures = [
 ] as const;
 
 for (const [line, message] of failures) {
-  test(`naru ${line}: fails and says what to do`, async () => {
+  test(`naru ${line}: fails with an actionable message`, async () => {
     const { code, out, err } = await (await CommandRig.start()).line(line);
     assert.deepEqual([code, out], [1, ""]);
     assert.match(err, message);

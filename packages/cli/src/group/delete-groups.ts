@@ -4,7 +4,7 @@ import { withCluster, type Services } from "../services.ts";
 import { noGroup } from "./find-group.ts";
 import type { DeleteOptions } from "./group-options.ts";
 
-/** `group delete`: 0 when each of the groups was deleted. */
+/** Runs `group delete`. Returns 0 if every group was deleted. */
 export async function deleteGroups(
   options: DeleteOptions,
   services: Services,

@@ -24,7 +24,7 @@ interface Description {
   readonly rows: readonly LagRow[];
 }
 
-/** `group describe`: 1 when one of the groups does not exist. */
+/** Runs `group describe`. Returns 1 if any of the groups does not exist. */
 export async function describeGroups(
   options: DescribeOptions,
   services: Services,

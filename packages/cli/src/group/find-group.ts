@@ -30,7 +30,7 @@ async function findShareGroup(admin: Admin, name: string): Promise<GroupDescript
   };
 }
 
-/** What is said of a group that does not exist. */
+/** Returns the error message for a group that does not exist. */
 export function noGroup(name: string): string {
   return `Group '${name}' does not exist. Run 'naru group list' to list groups.`;
 }

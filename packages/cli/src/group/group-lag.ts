@@ -8,26 +8,27 @@ import {
 import { nameOf } from "../name-of.ts";
 import { noTopicError } from "./known-errors.ts";
 
-/** How far a group is in a partition, and who reads it. */
+/** A group's committed offset, lag and assigned member for one partition. */
 export interface LagRow {
   readonly group: string;
   readonly topic: string;
   readonly partition: number;
-  /** null when nothing is committed. */
+  /** The committed offset, or null if there is none. */
   readonly offset: number | null;
-  /** -1 when none was committed. */
+  /** The committed leader epoch, or -1 if there is none. */
   readonly leaderEpoch: number;
-  /** null when the partition cannot be asked. */
+  /** The log end offset, or null if it is unavailable. */
   readonly endOffset: number | null;
-  /** Records between the two; null when one of them is. */
+  /** The end offset minus the committed offset, or null if either is unknown. */
   readonly lag: number | null;
-  /** null when nobody reads it. */
+  /** The assigned member, or null if the partition is unassigned. */
   readonly member: GroupMember | null;
 }
 
 /**
- * A row for each partition that has a committed offset or a reader, as Kafka lists them: those with
- * readers first, busy members before idle ones. The end counts what is not committed yet, too.
+ * Returns a row for each partition that is assigned or has a committed offset. As in Kafka,
+ * assigned partitions come first, starting with the member that has the most. End offsets include
+ * uncommitted transactional records.
  */
 export async function lagRows(admin: Admin, group: GroupDescription): Promise<LagRow[]> {
   const offsets = new Map<string, GroupOffset>();
@@ -86,7 +87,7 @@ export function partitionCount({ assignment }: Pick<GroupMember, "assignment">):
   return assignment.reduce((sum, { partitions }) => sum + partitions.length, 0);
 }
 
-/** The ends of topics; one that is gone has none. */
+/** Returns end offsets by topic and partition. Deleted topics are omitted. */
 async function endOffsets(
   admin: Admin,
   topics: readonly string[],

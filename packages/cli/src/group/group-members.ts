@@ -17,7 +17,7 @@ const columns: readonly Column<GroupMember>[] = [
   },
 ];
 
-/** `group members`: 1 when the group does not exist. */
+/** Runs `group members`. Returns 1 if the group does not exist. */
 export async function groupMembers(
   options: MembersOptions,
   services: Services,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../command-rig.test.ts";
 
-/** Topic orders with ten records in partition 0; group billing at 4 there. */
+/** Creates topic orders with ten records in partition 0, and commits offset 4 for group billing. */
 async function filled(): Promise<CommandRig> {
   const rig = await CommandRig.start();
   await rig.line("topic create orders --partitions 2");
@@ -12,7 +12,7 @@ async function filled(): Promise<CommandRig> {
   return rig;
 }
 
-test("a group's life: reset makes it, list, describe, members, delete", async () => {
+test("a group created by reset-offsets can be listed, described and deleted", async () => {
   const rig = await filled();
   assert.equal(
     (await rig.line("group list")).out,
@@ -49,7 +49,7 @@ const targets = [
 ] as const;
 
 for (const [where, offset] of targets) {
-  test(`group reset-offsets --to ${where}: moves the group, or shows where it would be`, async () => {
+  test(`group reset-offsets --to ${where}: commits the offset, or only prints it with --dry-run`, async () => {
     const rig = await filled();
     const line = `group reset-offsets billing --to ${where}`;
     const table = `TOPIC   PARTITION  NEW-OFFSET\norders          0  ${String(offset).padStart(10)}\n`;
@@ -62,7 +62,7 @@ for (const [where, offset] of targets) {
   });
 }
 
-test("an offset past the end becomes the end, and that is said", async () => {
+test("an offset past the end is clamped to the end offset, with a warning", async () => {
   const rig = await filled();
   const { code, out, err } = await rig.line("group reset-offsets billing --to 99 --json");
   assert.deepEqual(JSON.parse(out), [{ topic: "orders", partition: 0, offset: 10 }]);
@@ -93,7 +93,7 @@ const failures = [
 ] as const;
 
 for (const [line, message] of failures) {
-  test(`naru ${line}: fails and says what to do`, async () => {
+  test(`naru ${line}: fails with an actionable message`, async () => {
     const rig = await filled();
     const { code, err } = await rig.line(line);
     assert.match(err, message);

@@ -10,7 +10,7 @@ const columns: readonly Column<ListedGroup>[] = [
   { title: "TYPE", cell: ({ groupType }) => groupType.toLowerCase() },
 ];
 
-/** `group list`: 0, also when there is none. */
+/** Runs `group list`. Returns 0 even if there are no groups. */
 export async function listGroups(
   options: ListOptions,
   services: Services,

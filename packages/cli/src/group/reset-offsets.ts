@@ -25,7 +25,7 @@ const columns: readonly Column<NewOffset>[] = [
   { title: "NEW-OFFSET", isNumber: true, cell: ({ offset }) => offset },
 ];
 
-/** `group reset-offsets`: 0 when every offset is where it was to go. */
+/** Runs `group reset-offsets`. Returns 0 if all offsets were reset, or after a dry run. */
 export async function resetOffsets(
   options: ResetOptions,
   services: Services,
@@ -55,7 +55,7 @@ interface Call {
   readonly target: ResetTarget;
 }
 
-/** The new offsets; a string says why there are none. */
+/** Resets the offsets, unless this is a dry run. Returns the new offsets or an error message. */
 async function reset(
   cluster: Cluster,
   { options, target }: Call,

@@ -32,7 +32,7 @@ test("the console share consumer releases, rejects and accepts only what it prin
   assert.equal((await consume()).out, "");
 });
 
-test("a record that cannot be formatted stays in the queue unless it is to be rejected", async () => {
+test("a record that cannot be formatted is redelivered unless --reject-message-on-error is set", async () => {
   const { consume } = await queue();
   const asLong =
     "--max-messages 1 --value-deserializer org.apache.kafka.common.serialization.LongDeserializer";
@@ -66,7 +66,7 @@ test("naru group and naru lag show, reset and delete a share group", async () =>
   assert.match((await rig.line("group describe workers")).err, /does not exist/);
 });
 
-test("kafka-share-groups leaves dry runs and consumer groups unchanged", async () => {
+test("kafka-share-groups changes nothing in a dry run, and does not delete a consumer group", async () => {
   const { rig, manage } = await queue();
   await manage("--reset-offsets --all-topics --to-latest --dry-run");
   assert.match((await manage("--describe")).out, /jobs +0 +0 +3\n/);

@@ -53,13 +53,13 @@ export function durationMs(text: string): number | undefined {
   return ms !== undefined && text.startsWith("-") ? -ms : ms;
 }
 
-/** `2026-11-22T08:00:00.000Z` */
+/** Formats a timestamp as `2026-11-22T08:00:00.000Z`. */
 export function isoTime(ms: number): string {
-  // oxlint-disable-next-line no-restricted-globals -- writes a time that was told, and reads no clock
+  // oxlint-disable-next-line no-restricted-globals -- formats a time without reading the clock
   return new Date(ms).toISOString();
 }
 
-/** `2026-11-22 08:00:00,000`, as Kafka's tools begin a line of their log. */
+/** Formats a timestamp as in the log lines of Kafka's tools: `2026-11-22 08:00:00,000`. */
 export function logTime(ms: number): string {
   const [day = "", time = ""] = isoTime(ms).split("T");
   return `${day} ${time.replace(".", ",").replace("Z", "")}`;

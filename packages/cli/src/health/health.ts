@@ -13,7 +13,7 @@ export interface HealthTarget {
   readonly settings: KafkaOptions;
 }
 
-/** `health`: exits with 0 if all nodes are healthy, and otherwise with 1. */
+/** Runs `health`. Returns 0 if all nodes are healthy, and 1 otherwise. */
 export async function health(options: HealthOptions, services: Services, io: Io): Promise<number> {
   const { timeoutMs } = options;
   if (timeoutMs < 1) throw new Error("--timeout-ms must be at least 1.");
@@ -51,7 +51,10 @@ async function targetsOf(options: HealthOptions, services: Services): Promise<He
     .map((each) => ({ address: each.trim(), nodeId: options.nodeId, settings }));
 }
 
-/** A broker responds only once it has started. ApiVersions needs no SASL credentials. */
+/**
+ * Returns why a node is unhealthy, or undefined. A broker responds only after it has started, and
+ * ApiVersions needs no SASL credentials.
+ */
 async function problemOf(
   cluster: Cluster,
   nodeId: number | undefined,

@@ -1,5 +1,6 @@
-// Goal: the failures come out on Apache Kafka as in the simulation, as far as kill -9 shows it, and
-// Kafka's own verifiable producer sees the same. It takes five minutes, so it runs by hand:
+// Goal: failure scenarios have the same outcome on Apache Kafka as in the simulation, as far as
+// kill -9 can reproduce them, and Kafka's verifiable producer confirms the measurements. The test
+// takes five minutes, so run it manually:
 //
 //   LAB_KAFKA_HOME=./kafka node --conditions=@naru/source --test THIS_FILE
 import assert from "node:assert/strict";
@@ -16,7 +17,7 @@ const kafkaHome = process.env["LAB_KAFKA_HOME"];
 const { signal } = new AbortController();
 const WITNESS_RATE = 20;
 
-/** Trials run beside each other. A broker is acted on when the last of them asks for it. */
+/** Runs trials concurrently. A broker is killed, stopped or started once all trials request it. */
 function together(cluster: LocalCluster, name: lab.FailureName, words: readonly string[]) {
   const meet = (act: (id: number) => Promise<void>) => {
     const waiting = new Map<number, (() => void)[]>();
@@ -46,7 +47,9 @@ function together(cluster: LocalCluster, name: lab.FailureName, words: readonly 
   );
 }
 
-/** kafka-verifiable-producer on one partition that broker 1 leads, with unclean elections. */
+/**
+ * Runs kafka-verifiable-producer on a partition led by broker 1, with unclean elections enabled.
+ */
 async function witness(cluster: LocalCluster) {
   const kafka = lab.connect(cluster);
   const configs = { "unclean.leader.election.enable": "true" };
@@ -66,7 +69,7 @@ async function witness(cluster: LocalCluster) {
     });
   });
   return {
-    /** What it saw since the call before. */
+    /** Returns the longest write gap and the data loss since the previous call. */
     async take() {
       const taken = acknowledged.splice(0);
       const lost = new Set(taken.map(({ value }) => value));
@@ -84,7 +87,7 @@ async function witness(cluster: LocalCluster) {
   };
 }
 
-test("Apache Kafka fails as the simulation does", { skip: kafkaHome === undefined }, async (t) => {
+test("failure scenarios have the same outcomes on Apache Kafka as in the simulation", { skip: kafkaHome === undefined }, async (t) => {
   const program = await brokerProgram({ kafkaHome });
   await using cluster = await LocalCluster.prepare({
     program,

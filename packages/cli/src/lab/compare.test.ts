@@ -4,7 +4,7 @@ import { CommandRig } from "../command-rig.test.ts";
 
 const THERE = "--bootstrap-server localhost:9092";
 
-test("on a user's cluster the lab names leftovers, shows plan and traffic, and asks", async () => {
+test("on a user's cluster, the lab reports leftover topics, traffic and its plan, and requires --yes", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create naru-lab-killed-1");
   const { code, err } = await rig.line(`lab compare latency ${THERE}`);
@@ -12,7 +12,7 @@ test("on a user's cluster the lab names leftovers, shows plan and traffic, and a
   assert.match(err, /topic delete naru-lab-killed-1.*0 records\/s.*about 10 minutes.*--yes/s);
 });
 
-test("mistakes in the words are refused before anything runs", async () => {
+test("invalid arguments are rejected before any benchmark runs", async () => {
   const rig = await CommandRig.start();
   const mistakes = {
     "compare speed": /'speed' is not a goal/,
@@ -34,7 +34,7 @@ test("mistakes in the words are refused before anything runs", async () => {
   }
 });
 
-test("a cluster that does not answer is named as the reason", async () => {
+test("lab commands report an unreachable cluster", async () => {
   const rig = await CommandRig.start();
   for (const line of ["compare latency", "size --topic t --group g", "profile latency --topic t"]) {
     const { err } = await rig.line(`lab ${line} --bootstrap-server localhost:1`);

@@ -21,7 +21,7 @@ import { interruptible } from "./interruptible.ts";
 import type { CompareOptions, ComparisonOptions, SweepOptions } from "./lab-options.ts";
 import { askConsent, openSite } from "./site.ts";
 
-/** `lab compare`: 1 when the run ended early; the report is written all the same. */
+/** Runs `lab compare`. Returns 1 if the run ended early, but still writes the report. */
 export const compare = interruptible<CompareOptions>(async (options, services, io) => {
   atMostOne({ quick: options.quick, why: options.why });
   const orders = [...new Set(options.goals)].map(lab.parseGoals);
@@ -33,7 +33,7 @@ export const compare = interruptible<CompareOptions>(async (options, services, i
   );
 });
 
-/** `lab sweep`: as `lab compare`, with one contestant for each value. */
+/** Runs `lab sweep`, which is `lab compare` with one candidate for each value of a setting. */
 export const sweep = interruptible<SweepOptions>(async (options, services, io) => {
   const [, key, list] = /^([^=]+)=(.+)$/.exec(options.setting) ?? [];
   if (list === undefined)

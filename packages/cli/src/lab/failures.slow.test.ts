@@ -1,5 +1,5 @@
-// Goal: the four failures come out as Kafka's rules say.
-// Method: the lab's own trials, on three brokers in virtual time.
+// Goal: the four failure scenarios have the outcomes that Kafka's semantics predict. Method: run
+// the lab's trials on three brokers in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
@@ -47,7 +47,7 @@ test("leader killed: acks=1 loses records in some of 100 kills", async () => {
   assert.fail("no kill lost a record");
 });
 
-test("leader killed: acks=all loses none, and writes wait for the broker's session", async () => {
+test("leader killed: acks=all loses no records, and writes resume after the broker session expires", async () => {
   for (const seed of lab.indexes(KILL_COUNT)) {
     const { gapSeconds, lostCount, doubledCount, reorderedCount } = await fail(
       "leader killed",
@@ -83,7 +83,7 @@ for (const [name, words, lost, gap] of outcomes) {
   });
 }
 
-test("a consumer that commits by itself processes fewer records twice", async () => {
+test("manual commits cause fewer duplicates than auto-commit when a consumer is killed", async () => {
   const automatic = await fail("consumer killed", "session.timeout.ms=6000");
   const manual = await fail("consumer killed", "session.timeout.ms=6000 enable.auto.commit=false");
   between(automatic.doubledCount, 2, 26);
@@ -95,7 +95,7 @@ test("with Naru's defaults a power cut loses nothing, and a killed leader is rep
   between((await fail("leader killed", "", { naruDefaults: true })).gapSeconds, 0, 3);
 });
 
-test("a cluster that does not come back has a gap, and no figure for its loss", async () => {
+test("a cluster that never recovers reports an outage but no loss count", async () => {
   const { gapSeconds, lostCount } = await fail("power cut", "", {
     change: { start: async () => {} },
   });
@@ -103,7 +103,7 @@ test("a cluster that does not come back has a gap, and no figure for its loss", 
   assert.equal(lostCount, undefined);
 });
 
-test("brokers that are down are started again when the trial breaks off", async () => {
+test("stopped brokers are restarted when a trial fails", async () => {
   const started: number[] = [];
   const change = {
     losePower: () => assert.fail("the user's command failed"),

@@ -1,4 +1,4 @@
-// Each function throws an error that names the flag and shows a good value.
+// Flag value parsers. Each error names the flag and shows a valid value.
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { parseDuration } from "@naru/config";
@@ -42,7 +42,7 @@ export function atMostOne(flags: Readonly<Record<string, unknown>>): void {
   if (given.length > 1) throw new Error(`--${given.join(" and --")} cannot be used together.`);
 }
 
-/** Throws before a long run if its result could not be written afterwards. */
+/** Throws if the output file is not writable, so that a long run fails before it starts. */
 export function checkWritable(flag: string, file: string): void {
   const found = fs.statSync(file, { throwIfNoEntry: false });
   if (found?.isDirectory() === true) refuse(flag, file, "a file, not a directory");
@@ -53,7 +53,7 @@ export function checkWritable(flag: string, file: string): void {
   }
 }
 
-/** The first lines of --sample that are not empty; without it, JSON orders. */
+/** Returns the first non-empty lines of the --sample file, or generated JSON orders by default. */
 export async function payloadsOf(
   file: string | undefined,
   services: Services,

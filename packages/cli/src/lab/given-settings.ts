@@ -3,14 +3,14 @@ import { isIdentityKey, readSettings, SettingKeys, type Setting } from "@naru/la
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 
-/** Every key of Kafka's clients and brokers. */
+/** All known client, topic, group and broker configuration keys. */
 export const settingKeys = new SettingKeys({
   topic: topicConfigs,
   group: groupConfigs,
   broker: brokerConfigs,
 });
 
-/** The settings in a user's file. The keys that the lab cannot apply are named. */
+/** Reads the settings in a user's file, and warns about keys that the lab cannot apply. */
 export async function settingsInFile(
   name: string,
   services: Services,
@@ -26,7 +26,7 @@ export function tellUnused(file: string, keys: readonly string[], io: Io): void 
   if (keys.length > 0) io.err(`${file}: the lab does not use ${keys.join(", ")}.`);
 }
 
-/** The settings that a word `KEY=VALUE` stands for. */
+/** Parses a `KEY=VALUE` argument into the settings that it selects. */
 export function settingsInWord(word: string): Setting[] {
   const [, key, value = ""] = /^([^=]+)=(.*)$/.exec(word) ?? [];
   if (key === undefined)

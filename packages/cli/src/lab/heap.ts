@@ -10,10 +10,10 @@ import type { HeapOptions } from "./lab-options.ts";
 import { LocalCluster } from "../local-cluster/local-cluster.ts";
 
 const BROKER_ROUND_COUNT = 3;
-/** A new broker has a turn to warm up, one for throughput and one for latency. */
+/** Each broker run has three phases: warm-up, throughput and latency. */
 const TURNS_PER_RUN = 3;
 
-/** `lab heap`: 1 when the process ran with none of the heaps. */
+/** Runs `lab heap`. Returns 1 if the process failed with every heap configuration. */
 export const heap = interruptible<HeapOptions>(async (options, services, io) => {
   const usual = options.kafkaHome === undefined ? lab.nodeHeaps : lab.javaHeaps;
   const heaps =
@@ -31,7 +31,7 @@ export const heap = interruptible<HeapOptions>(async (options, services, io) => 
 
 interface Job {
   readonly heaps: readonly lab.Heap[];
-  /** For each heap. */
+  /** The run time per heap configuration. */
   readonly timeMs: number;
   readonly options: HeapOptions;
   readonly services: Services;
@@ -97,7 +97,7 @@ async function ofBroker(job: Job): Promise<lab.HeapResult[]> {
   return results;
 }
 
-/** A heap with which the process fails is a finding, and is not tried again. */
+/** Runs each heap configuration once per round. One that fails is recorded and not retried. */
 async function inTurns(
   { heaps, timeMs, services, io }: Job,
   roundCount: number,

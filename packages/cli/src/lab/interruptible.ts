@@ -2,7 +2,7 @@ import { messageOf } from "@naru/runtime";
 import type { Run } from "../command.ts";
 import { exitCodeOfStop } from "../kafka-tools/framework/tool.ts";
 
-/** A long command. After Ctrl-C it cleans up, and ends with the signal's exit code. */
+/** Wraps a long-running command so that after Ctrl-C it cleans up and returns the signal's code. */
 export function interruptible<Options>(run: Run<Options>): Run<Options> {
   return async (options, services, io) => {
     const { stop } = services;
@@ -13,7 +13,7 @@ export function interruptible<Options>(run: Run<Options>): Run<Options> {
       return await run(options, services, io);
     } catch (error) {
       if (!stop.aborted) throw error;
-      // A failure of the clean-up names what is left.
+      // Print cleanup errors, because they name the resources that were left behind.
       if (!messageOf(error).endsWith(messageOf(stop.reason))) io.err(messageOf(error));
       return exitCodeOfStop(services);
     } finally {

@@ -9,7 +9,7 @@ import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
 import { CommandRig } from "../command-rig.test.ts";
 
-test("the defaults in the table of goals are those of the clients' and the broker's tables", () => {
+test("the defaults listed for goals match the client and broker config definitions", () => {
   const tables: Record<string, ConfigTable> = {
     producer: producerConfigs,
     consumer: consumerConfigs,
@@ -25,7 +25,7 @@ test("the defaults in the table of goals are those of the clients' and the broke
   }
 });
 
-test("the client takes every order of two goals, from code and from both kinds of file", async () => {
+test("the client accepts the profile of every goal pair as code, a properties file and Spring YAML", async () => {
   const rig = await CommandRig.start();
   const options = { runtime: rig.sim, logger: silentLogger };
   const texts = (values: object = {}) =>
@@ -54,13 +54,13 @@ test("the client takes every order of two goals, from code and from both kinds o
   }
 });
 
-test("the first of two goals wins, and the contradiction is named", async () => {
+test("the first of two conflicting goals takes precedence, and the conflict is reported", async () => {
   const { out } = await (await CommandRig.start()).line("lab profile durability,latency");
   assert.match(out, /^producer +acks=all .*^producer +linger\.ms=0 /ms);
   assert.match(out, /latency wants acks=1, but durability comes first with acks=all/);
 });
 
-test("a Spring file is reviewed, whatever its serializers and secrets are", async () => {
+test("a Spring file is reviewed despite custom serializers and unresolved placeholders", async () => {
   const rig = await CommandRig.start();
   rig.files.set(
     "application.yml",
@@ -85,13 +85,13 @@ test("a Spring file is reviewed, whatever its serializers and secrets are", asyn
   assert.match(out, /linger.ms=0 and batch.size=65536: /);
 });
 
-test("Spring's own default for commits is not taken for the user's tuning", async () => {
+test("Spring's default commit setting is not mistaken for user tuning", async () => {
   const rig = await CommandRig.start();
   rig.files.set("application.yml", "spring.kafka.producer.compression-type: lz4");
   assert.match((await rig.line("lab profile application.yml")).out, /is tuned for throughput\./);
 });
 
-test("a broker's defaults for topics count as settings of the topic", async () => {
+test("broker-level topic defaults are reviewed as topic settings", async () => {
   const rig = await CommandRig.start();
   rig.files.set("server.properties", "default.replication.factor=2\r\nmin.insync.replicas=2\r\n");
   assert.match(
@@ -100,7 +100,7 @@ test("a broker's defaults for topics count as settings of the topic", async () =
   );
 });
 
-test("keys that the lab cannot apply are named, and are no error", async () => {
+test("keys that the lab cannot apply cause a warning, not an error", async () => {
   const rig = await CommandRig.start();
   rig.files.set(
     "a.properties",
@@ -113,7 +113,7 @@ test("keys that the lab cannot apply are named, and are no error", async () => {
   );
 });
 
-test("all wrong lines of a file are named at once", async () => {
+test("all invalid lines of a file are reported together", async () => {
   const rig = await CommandRig.start();
   rig.files.set("a.properties", "linger.msec=5\nacks=2\n");
   const { code, err } = await rig.line("lab profile a.properties");
@@ -121,7 +121,7 @@ test("all wrong lines of a file are named at once", async () => {
   assert.match(err, /line 1.*Did you mean linger\.ms.*line 2/s);
 });
 
-test("the commands for a topic add replicas, set only what differs, and are not run", async () => {
+test("the generated topic script adds replicas and sets only changed configs, and is not executed", async () => {
   const cluster = await startCluster({ time: "virtual" });
   await cluster.createTopic("orders", {
     replicasAssignments: [[2]],

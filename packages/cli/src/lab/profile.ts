@@ -15,7 +15,7 @@ import { settingsInFile } from "./given-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
 import { reachTopic } from "./reach-topic.ts";
 
-/** `lab profile`: the settings of goals, or the review of a file. */
+/** Runs `lab profile`: prints the settings for the given goals, or reviews a configuration file. */
 export async function profile(
   options: ProfileOptions,
   services: Services,

@@ -2,7 +2,7 @@ import type { Admin } from "@naru/client";
 import { reachBrokers } from "@naru/lab/tools";
 import { noTopic } from "../topic/no-topic.ts";
 
-/** Throws, with the way out, unless the cluster answers and has this topic. */
+/** Throws an actionable error unless the cluster is reachable and the topic exists. */
 export async function reachTopic(admin: Admin, topic: string, signal: AbortSignal): Promise<void> {
   await reachBrokers(admin, signal);
   await admin.describeTopic(topic, { signal }).catch((error: unknown) => {

@@ -6,7 +6,7 @@ import { clientMachine } from "@naru/testing";
 const COMMAND_LIMIT_MS = 120_000;
 const STDERR = 2;
 
-/** Shell commands in which `{id}` stands for a broker's node id. */
+/** Shell commands that inject failures. `{id}` is replaced with the broker's node ID. */
 export interface FailureFlags {
   readonly kill?: string | undefined;
   readonly stop?: string | undefined;
@@ -14,7 +14,7 @@ export interface FailureFlags {
   readonly failures?: number | undefined;
 }
 
-/** Failures that really happen, one after another on the same cluster. */
+/** Creates a stage that injects real failures, sequentially on the same cluster. */
 export function realStage(
   cluster: FailingCluster,
   impossible: FailureStage["impossible"] = {},
@@ -32,7 +32,7 @@ export function realStage(
   };
 }
 
-/** Failures of the user's cluster, by the user's commands. */
+/** Creates a stage that injects failures into the user's cluster with the user's commands. */
 export function commandedStage(cluster: LabCluster, flags: FailureFlags): FailureStage {
   const { kill = "", start = "", stop = kill } = flags;
   const failing: FailingCluster = {

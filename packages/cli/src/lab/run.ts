@@ -13,7 +13,7 @@ import { askConsent, openSite } from "./site.ts";
 
 const MINUTE_MS = 60_000;
 
-/** `lab run`: 1 when records failed or the run ended early; the JSON is written all the same. */
+/** Runs `lab run`. Returns 1 if records failed or the run ended early, but still writes results. */
 export const run = interruptible<RunOptions>(async (options, services, io) => {
   const {
     runtime: { clock },
@@ -102,7 +102,10 @@ async function driverOf(options: RunOptions, services: Services, io: Io): Promis
   return driver;
 }
 
-/** `payloadFile` is looked for from here, and then from each folder above the workload. */
+/**
+ * Loads the payloads. A relative `payloadFile` is resolved against the working directory, and then
+ * against each ancestor directory of the workload file.
+ */
 function payloadsOf(
   workload: lab.Workload,
   workloadFile: string,

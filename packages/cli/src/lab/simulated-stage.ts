@@ -1,19 +1,22 @@
 import { WRITE_BACK_MS, type BrokerSettings, type FailureStage } from "@naru/lab/tools";
 import { startCluster, type ClusterNode } from "@naru/testing";
 
-/** Time for each broker to learn of the others. */
+/** Time for the brokers to discover each other. */
 const SETTLE_MS = 1_000;
-/** Time for a reset to cross the simulated network. */
+/** Time for a connection reset to cross the simulated network. */
 const RESET_MS = 10;
 
-/** Each failure on three new brokers in virtual time, with Kafka's time-outs and Linux's disks. */
+/**
+ * Creates a stage that runs each failure on three new brokers in virtual time, with Kafka's
+ * timeouts and a model of Linux write-back.
+ */
 export function simulatedStage(rules: BrokerSettings): FailureStage {
   return {
     isSimulated: true,
     impossible: {},
     async run({ seed, brokerSettings }, program) {
       const config = { ...rules, ...brokerSettings };
-      // It holds nothing but memory, so it is not closed.
+      // The cluster holds only memory, so it does not need to be closed.
       const cluster = await startCluster({
         time: "virtual",
         seed,
@@ -30,8 +33,8 @@ export function simulatedStage(rules: BrokerSettings): FailureStage {
           kill: (id) => broker(id).kill(),
           stop: (id) => broker(id).stop(),
           async losePower(id) {
-            // Its connections are reset first. Clients that heard nothing would wait for
-            // request.timeout.ms, and that would hide what the topic's settings change.
+            // Reset the connections first. Otherwise clients would wait for request.timeout.ms,
+            // which would mask the effect of the topic's settings.
             await broker(id).kill();
             await runtime.clock.after(RESET_MS);
             await broker(id).losePower();

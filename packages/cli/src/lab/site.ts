@@ -13,19 +13,19 @@ import { simulatedStage } from "./simulated-stage.ts";
 export interface SiteFlags extends ProgramFlags, FailureFlags {
   readonly bootstrapServer: string | undefined;
   readonly commandConfig: string | undefined;
-  /** Client properties from elsewhere; those of --command-config win. */
+  /** Client properties from another source. Those in --command-config take precedence. */
   readonly properties?: string | undefined;
 }
 
-/** Where the lab measures: its own brokers, Apache Kafka's on this machine, or the user's. */
+/** The cluster under test: local Naru brokers, local Apache Kafka brokers, or the user's own. */
 export interface Site extends AsyncDisposable {
   readonly cluster: LabCluster;
   readonly stage: FailureStage;
-  /** For the plan and the report. */
+  /** A description of the environment, printed in the plan and the report. */
   readonly facts: readonly [subject: string, text: string][];
-  /** What figures from here do not say. */
+  /** Caveats that apply to measurements in this environment. */
   readonly limits: readonly string[];
-  /** Why a broker setting cannot take effect here; undefined where it can. */
+  /** Returns why a broker setting cannot take effect here, or undefined if it can. */
   readonly brokerObstacle: (key: string) => string | undefined;
 }
 
@@ -35,7 +35,7 @@ const KILL_FOR_POWER =
 const KILL_FOR_STOP =
   'Without --stop, the "one broker left" test kills two brokers instead of stopping them gracefully.';
 
-/** Starts nothing and writes nothing yet. Names what an earlier, killed run has left. */
+/** Prepares the cluster under test without starting it, and reports leftovers of killed runs. */
 export function openSite(flags: SiteFlags, services: Services, io: Io): Promise<Site> {
   const isOwn = flags.bootstrapServer === undefined && flags.commandConfig === undefined;
   return isOwn ? ownSite(flags, services, io) : usersSite(flags, services, io);
@@ -127,7 +127,7 @@ async function usersSite(flags: SiteFlags, services: Services, io: Io): Promise<
   };
 }
 
-/** Says what is about to happen, and throws unless the user agrees or has given --yes. */
+/** Prints the warning, and throws unless the user confirms or passed --yes. */
 export async function askConsent(
   warning: string,
   { yes }: { readonly yes: boolean },

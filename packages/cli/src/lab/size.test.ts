@@ -31,7 +31,7 @@ async function withTopic() {
   };
 }
 
-test("100 a second at 30 a server need 400 threads on 4 servers", async () => {
+test("100 records/s at 30/s per server requires 400 threads on 4 servers", async () => {
   const { out } = await (
     await CommandRig.start()
   ).line("lab size --rate 100/s --per-server 30/s --threads 100");
@@ -45,7 +45,7 @@ test("100 a second at 30 a server need 400 threads on 4 servers", async () => {
   ]);
 });
 
-test("20 MB/s need 7 partitions, whether producers or consumers stop at 3 MB/s", async () => {
+test("20 MB/s requires 7 partitions if either producers or consumers are limited to 3 MB/s", async () => {
   const rig = await CommandRig.start();
   for (const flags of [
     "--per-partition 5MB/s --per-server 3MB/s",
@@ -58,7 +58,7 @@ test("20 MB/s need 7 partitions, whether producers or consumers stop at 3 MB/s",
   }
 });
 
-test("the busiest hour of the last day is what arrives", async () => {
+test("the arrival rate is taken from the busiest hour of the last day", async () => {
   const { rig, send } = await withTopic();
   for (const [count, hours] of [
     [900, 30],
@@ -73,7 +73,7 @@ test("the busiest hour of the last day is what arrives", async () => {
   );
 });
 
-test("members that lag show their limit", async () => {
+test("the per-server rate is measured from group members that lag", async () => {
   const { rig, send, work } = await withTopic();
   await rig.sim.run(send(600));
   for (const _ of indexes(2)) void work(250);
@@ -85,7 +85,7 @@ test("members that lag show their limit", async () => {
   assert.deepEqual([Math.round(perServer), threadsPerServer], [8, 2]);
 });
 
-test("a group that keeps up shows no limit, although it lags between its commits", async () => {
+test("a group that keeps up cannot be measured, even though it lags between commits", async () => {
   const { rig, send, work } = await withTopic();
   for (const second of indexes(30)) rig.sim.clock.schedule(second * 1_000, () => void send(10));
   void work(10);
@@ -95,7 +95,7 @@ test("a group that keeps up shows no limit, although it lags between its commits
   assert.match(err, /keeps up.*Stop it for some minutes/);
 });
 
-test("a handler is not even loaded without consent", async () => {
+test("a handler is not loaded without confirmation", async () => {
   const { rig } = await withTopic();
   const line = "lab size --topic emails --rate 1/s --handler ./missing.ts";
   assert.match((await rig.line(line)).err, /side effects are real.*--yes/s);
@@ -103,13 +103,13 @@ test("a handler is not even loaded without consent", async () => {
   assert.match((await rig.line(line, "no\n")).err, /Continue\?.*Nothing was done/s);
 });
 
-test("--set is refused where no partition is measured", async () => {
+test("--set is rejected unless partition throughput is measured", async () => {
   const rig = await CommandRig.start();
   const { err } = await rig.line("lab size --rate 1/s --per-server 1/s --set acks=1");
   assert.match(err, /--set: found 'acks=1', expected/);
 });
 
-test("a topic that does not exist is named, with the way to find the right one", async () => {
+test("lab size and lab profile report a topic that does not exist", async () => {
   const rig = await CommandRig.start();
   for (const line of ["size --group g", "profile latency"]) {
     assert.match((await rig.line(`lab ${line} --topic typo`)).err, /Topic 'typo' does not exist/);

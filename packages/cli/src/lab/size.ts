@@ -12,10 +12,10 @@ import { reachTopic } from "./reach-topic.ts";
 import { askConsent, openSite, type Site } from "./site.ts";
 
 const HANDLER_THREADS_MAX = 4_096;
-/** Shares of --time. */
+/** The fractions of --time for each handler concurrency step and for the partition benchmark. */
 const [HANDLER_STEP_SHARE, PARTITION_SHARE] = [1 / 20, 1 / 6];
 
-/** `lab size`: measures the terms that were not typed in, and prints the sum. */
+/** Runs `lab size`: measures the inputs that were not given as flags, and prints the sizing. */
 export const size = interruptible<SizeOptions>(async (options, services, io) => {
   const { group, handler, perServer, headroom } = options;
   atMostOne({ group, "per-server": perServer });
@@ -39,7 +39,7 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
 
 interface Parts {
   readonly options: SizeOptions;
-  /** It connects only when a term is measured. */
+  /** The client, which connects only if an input must be measured. */
   readonly kafka: Kafka;
   readonly services: Services;
   readonly io: Io;
@@ -105,7 +105,7 @@ class Terms {
     return { perSecond: hour.recordsPerSecond, unit: "records" };
   }
 
-  /** With a topic, its cluster is meant, even where that is the one at the default address. */
+  /** Opens the cluster under test. --topic implies an existing cluster, by default on localhost. */
   async #site(): Promise<Site> {
     const { options, services, io } = this.#parts;
     const isAtDefault = options.topic !== undefined && options.commandConfig === undefined;
@@ -139,7 +139,7 @@ class Terms {
       return watched ?? { rate: rateOf("per-server", perServer)!, threads };
     const called = await this.#call(handler);
     if (watched === undefined) return called;
-    // The group tells what a thread does, and the handler how many of them a server can use.
+    // The group gives the rate per thread, and the handler gives the useful threads per server.
     const perSecond = Math.min(
       called.rate.perSecond,
       (watched.rate.perSecond / watched.threads) * called.threads,
@@ -168,12 +168,12 @@ class Terms {
     const { stop: signal } = services;
     const records = await this.#records("a handler");
     const { default: exported } = await importUserModule<{ default?: { default?: unknown } }>(file);
-    // TypeScript's CommonJS has the default export one level further down.
+    // A CommonJS module compiled from TypeScript nests its default export.
     const handler: unknown = exported?.default ?? exported;
     if (typeof handler !== "function")
       refuse("handler", file, "a module whose default export is a function");
     let count = 0;
-    // The arguments are those of a listener's handler.
+    // Call the handler with the same arguments as a listener would.
     const call = (): unknown => {
       const record = Object.assign(records[count++ % records.length]!, { attempt: 1, signal });
       return handler(record.value?.toString() ?? "", record);
@@ -193,7 +193,10 @@ class Terms {
     return { rate: { perSecond: callsPerSecond, unit: "records" }, threads };
   }
 
-  /** Bytes a second into one partition, with the replicas and the records of the topic if given. */
+  /**
+   * Measures one partition's write rate in bytes per second. Uses the replication factor and sample
+   * records of --topic, if given.
+   */
   async #intake({ cluster }: Site): Promise<number> {
     const { options, kafka, services } = this.#parts;
     const topic =

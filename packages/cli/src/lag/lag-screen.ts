@@ -22,7 +22,7 @@ const steps: Readonly<Record<string, number>> = {
   [`${ESCAPE}[6~`]: 20,
 };
 
-/** Rows come by name, and keep that order where they are equal. */
+/** The sort orders. Rows are pre-sorted by name, which therefore breaks ties. */
 const orders: readonly (readonly [string, (a: LagFigures, b: LagFigures) => number])[] = [
   ["least healthy first", worstFirst],
   ["by lag", (a, b) => (b.lag ?? -1) - (a.lag ?? -1)],
@@ -44,26 +44,26 @@ export interface ScreenFacts {
 
 interface Page {
   readonly head: readonly string[];
-  /** With its titles. */
+  /** The formatted table, including its header row. */
   readonly table: readonly string[];
   readonly rows: readonly LagFigures[];
 }
 
-/** The live view of `naru lag`: keys in, lines out. */
+/** The state of the interactive `naru lag` view. It handles key presses and renders lines. */
 export class LagScreen {
   #openGroupId: string | undefined;
   #order = 0;
   #filter = "";
   #isTyping = false;
   #chosen = 0;
-  /** As they were last drawn. */
+  /** The groups in the order in which they were last rendered. */
   #groups: readonly GroupSummary[] = [];
 
   constructor(groupId: string | undefined) {
     this.#openGroupId = groupId;
   }
 
-  /** Returns false when the key ends the view. */
+  /** Handles a key press. Returns false if the key quits the view. */
   press(key: string): boolean {
     if (key === "\u0003" || (key === "q" && !this.#isTyping)) return false;
     if (this.#isTyping) this.#type(key);
@@ -75,7 +75,7 @@ export class LagScreen {
     return true;
   }
 
-  /** At most `rows` lines, with the chosen row among them. */
+  /** Renders at most `rows` lines, scrolled so that the selected row is visible. */
   lines(facts: ScreenFacts): ScreenLine[] {
     const page =
       this.#openGroupId === undefined
@@ -88,7 +88,7 @@ export class LagScreen {
       ...page.head.map((text) => ({ text })),
       { text: titles, style: "title" as const },
     ];
-    // A narrow terminal cuts off the last column.
+    // Repeat the selected group's reason below the table, as a narrow terminal truncates it.
     const reason = escapeControls(this.#groups[this.#chosen]?.reason ?? "");
     const keys = this.#isTyping
       ? `Filter: ${this.#filter}_`
@@ -131,7 +131,7 @@ export class LagScreen {
     const chosenId = this.#chosen > 0 ? this.#groups[this.#chosen]?.groupId : undefined;
     const all = view.summaries().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
     this.#groups = this.#arranged(all, ({ groupId }) => groupId);
-    // The choice follows its group when the order changes.
+    // Keep the same group selected when the order changes.
     if (chosenId !== undefined)
       this.#chosen = this.#groups.findIndex(({ groupId }) => groupId === chosenId);
     return {

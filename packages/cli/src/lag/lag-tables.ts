@@ -63,7 +63,7 @@ export function partitionsTable(partitions: readonly PartitionLag[]): string[] {
   return table(partitionColumns, partitions);
 }
 
-/** What stands above a group's partitions. */
+/** Returns the summary lines that are printed above a group's partition table. */
 export function groupHead(group: GroupLag): string[] {
   const { health, lag, memberCount, reason, cause } = group;
   const firstStep =

@@ -4,7 +4,7 @@ import type { GroupLag } from "@naru/monitor";
 import { CommandRig } from "../command-rig.test.ts";
 import { ESCAPE, LagScreen } from "./lag-screen.ts";
 
-/** `billing` is three records behind, for 45 s; `audit` has read all. */
+/** Creates group `billing` with a lag of three records for 45 s, and `audit` with no lag. */
 async function lagging(): Promise<CommandRig> {
   const rig = await CommandRig.start();
   await rig.line("topic create orders");
@@ -15,7 +15,7 @@ async function lagging(): Promise<CommandRig> {
   return rig;
 }
 
-test("lag looks once without a terminal, and --fail-above decides the exit code", async () => {
+test("lag prints one snapshot without a terminal, and --fail-above sets the exit code", async () => {
   const rig = await lagging();
   const [titles, worst, other] = (await rig.line("lag")).out.split("\n");
   assert.match(titles!, /^GROUP +LAG +WAITING +IN\/S +OUT\/S +TREND +HEALTH +REASON$/);
@@ -40,7 +40,7 @@ test("lag looks once without a terminal, and --fail-above decides the exit code"
   assert.deepEqual([code, err], [1, "The lag is unknown for: audit."]);
 });
 
-test("--fail-above ignores excluded groups, but does not pass while groups are skipped", async () => {
+test("--fail-above ignores excluded groups, but fails if --max-groups skips any", async () => {
   const rig = await lagging();
   for (const filter of ["--exclude-groups bill*", "--include-groups audit"])
     assert.equal((await rig.line(`lag --fail-above 0 ${filter}`)).code, 0);
@@ -50,7 +50,7 @@ test("--fail-above ignores excluded groups, but does not pass while groups are s
   assert.match((await rig.line("lag --max-groups 0")).err, /--max-groups is 0/);
 });
 
-test("lag names the address after ten seconds without a broker", async () => {
+test("lag fails after ten seconds without a broker, and reports the address", async () => {
   const rig = await CommandRig.start();
   const beganMs = rig.sim.clock.nowMs();
   const { code, err } = await rig.line("lag --bootstrap-server localhost:1");
@@ -58,7 +58,7 @@ test("lag names the address after ten seconds without a broker", async () => {
   assert.match(err, /cannot reach a broker at localhost:1: .*\nStart a broker with 'naru start'/);
 });
 
-test("monitor tells all faults of its flags at once, and quotes no secret", async () => {
+test("monitor reports all invalid flags together, without printing secrets", async () => {
   const rig = await CommandRig.start();
   const { code, err } = await rig.line(
     "monitor --interval soon --detail topik --alert slacc:https://h/SECRET --listen 0.0.0.0:1 --history h --no-history",
@@ -76,7 +76,7 @@ test("monitor tells all faults of its flags at once, and quotes no secret", asyn
   assert.ok(!err.includes("SECRET"));
 });
 
-test("keys sort, filter and open a group, and no name can steer the terminal", async () => {
+test("keys sort, filter and open groups, and control characters in names are escaped", async () => {
   const found = JSON.parse((await (await lagging()).line("lag --json")).out) as GroupLag[];
   const groups = [...found, { ...found[1]!, groupId: `x${ESCAPE}[2J` }];
   const view = {
@@ -105,7 +105,7 @@ test("keys sort, filter and open a group, and no name can steer the terminal", a
   assert.equal(screen.press("q"), false);
 });
 
-test("unknown flags are told together with wrong values, each with the nearest name", async () => {
+test("unknown flags are reported together with invalid values, with spelling suggestions", async () => {
   const rig = await CommandRig.start();
   for (const command of ["lag", "monitor", "console"]) {
     const { code, err } = await rig.line(`${command} --intervall 5s --late-after x --wrong=SECRET`);

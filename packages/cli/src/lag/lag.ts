@@ -19,7 +19,10 @@ interface Limit {
   readonly most: number;
 }
 
-/** `lag [group]`: 0; 1 without a broker or the group; with --fail-above as `judge` says. */
+/**
+ * Runs `lag [group]`. Returns 1 if no broker responds or the group does not exist. With
+ * --fail-above, `checkLimit` determines the exit code.
+ */
 export function lag(options: LagOptions, services: Services, io: Io): Promise<number> {
   const flags = new MonitorFlags(lagDeclaration, options.strayWords);
   const limit = options.failAbove === undefined ? undefined : limitOf(options.failAbove, flags);
@@ -30,7 +33,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
   });
   return withKafka(services, options, async (kafka) => {
     const deadlineMs = kafka.runtime.clock.monotonicMs() + CONNECT_MS_MAX;
-    // Notices and failures are shown with the table, and not in the middle of it.
+    // Silence the logger, whose lines would corrupt the table. Warnings are printed separately.
     await using monitor = await startMonitor(kafka, { ...settings, logger: silentLogger });
     await untilUp(monitor, deadlineMs, services.stop);
     if (!monitor.status.isUp) {
@@ -74,7 +77,7 @@ function whyIncomplete({ status }: Monitor): string | undefined {
   return notice && english.notices[notice.kind](notice.subject);
 }
 
-/** A broker that has just been started gets time to listen. */
+/** Retries until a broker responds or the deadline passes, since it may still be starting. */
 async function untilUp(monitor: Monitor, deadlineMs: number, stop: AbortSignal): Promise<void> {
   const { clock } = monitor;
   while (!monitor.status.isUp && !stop.aborted && clock.monotonicMs() < deadlineMs) {
@@ -125,7 +128,7 @@ async function printJsonArray(
   await io.write(Buffer.from("\n]\n"));
 }
 
-/** 2 when a group is above the limit; else 1 when one might be. */
+/** Returns 2 if a group exceeds the limit, 1 if any group's lag is unknown, and otherwise 0. */
 function judge(
   monitor: Monitor,
   { text, figure, most, groupId }: Limit & { groupId: string | undefined },

@@ -3,7 +3,7 @@ import type { Monitor } from "@naru/monitor";
 import { ESCAPE, LagScreen, type ScreenLine } from "./lag-screen.ts";
 
 const CSI = `${ESCAPE}[`;
-/** The alternate screen, no cursor, and lines that are cut at the edge; and back. */
+/** Switches to the alternate screen, hides the cursor and disables wrapping. LEAVE reverts this. */
 const ENTER = `${CSI}?1049h${CSI}?25l${CSI}?7l`;
 const LEAVE = `${CSI}?7h${CSI}?25h${CSI}?1049l`;
 const KEY = new RegExp(`${ESCAPE}\\[[\\d;]*[A-Z~]|.`, "gsu");
@@ -21,7 +21,7 @@ const styles: Readonly<
   title: "bold",
 };
 
-/** Shows a monitor in the process's terminal until q is pressed or `stop` aborts. */
+/** Runs the interactive lag view on the terminal until q is pressed or `stop` aborts. */
 export async function liveLag(
   monitor: Monitor,
   groupId: string | undefined,
@@ -60,7 +60,7 @@ export async function liveLag(
 }
 
 function styled({ text, style }: ScreenLine): string {
-  // Also with NO_COLOR, which `styleText` obeys.
+  // Use raw escape codes so that the selection stays visible with NO_COLOR, unlike `styleText`.
   if (style === "chosen") return `${CSI}7m${text}${CSI}27m`;
   const format = style && styles[style];
   return format === undefined ? text : styleText(format, text);

@@ -11,11 +11,11 @@ import type { CommandDeclaration } from "../command.ts";
 import type { Services } from "../services.ts";
 import type { LagOptions } from "./lag-options.ts";
 
-/** Reads flags into a monitor's options, and gathers their faults so that all are told at once. */
+/** Converts flags to monitor options, and collects errors so that all are reported together. */
 export class MonitorFlags {
   readonly problems: ConfigProblem[] = [];
 
-  /** Of the stray words only names of flags are quoted: a value may be a secret. */
+  /** Reports unknown arguments. Only flag names are quoted, because a value may be a secret. */
   constructor({ words, options }: CommandDeclaration, strayWords: readonly string[]) {
     const known = options.map(({ name }) => `--${name}`);
     const help = `Run 'naru ${words} --help' for usage.`;
@@ -41,14 +41,14 @@ export class MonitorFlags {
     this.problems.push({ key: flag, problem: `${flag} ${problem}` });
   }
 
-  /** The text of a file that a flag names. */
+  /** Reads the file that a flag names. Records an error and returns undefined if it cannot. */
   textIn(flag: string, file: string, services: Services): Promise<string | undefined> {
     return services
       .readText(file)
       .catch((error: unknown) => this.fault(flag, `cannot be read: ${messageOf(error)}.`));
   }
 
-  /** Milliseconds of `30s`. */
+  /** Parses a duration such as `30s` into milliseconds, or records an error. */
   duration(
     flag: string,
     value: string,
@@ -76,7 +76,7 @@ export class MonitorFlags {
     };
   }
 
-  /** Throws a ConfigError if these options, or the flags that were read, have a fault. */
+  /** Returns the options. Throws a ConfigError if they, or any flag read so far, are invalid. */
   checked(options: MonitorOptions): MonitorOptions {
     const flagOf = (key: string): string =>
       `--${key.replace(/Ms$/, "").replace(/[A-Z]/g, "-$&").toLowerCase()}`;

@@ -29,7 +29,7 @@ export interface BrokerProgram {
   readonly name: string;
   /** Whether a broker configuration key has any effect. */
   readonly hasEffect: (key: string) => boolean;
-  /** Starts a process that does not outlive this one. */
+  /** Starts a node in a child process that exits when this process does. */
   start(node: NodePlan): Promise<NodeProcess>;
 }
 
@@ -51,7 +51,7 @@ export async function brokerProgram(flags: ProgramFlags): Promise<BrokerProgram>
   };
 }
 
-/** The lab's advice is for Apache Kafka, so Naru's two extensions are off by default. */
+/** Disables Naru's two extensions by default, since the lab's advice is for Apache Kafka. */
 export function naruRules({ naruDefaults }: ProgramFlags): BrokerSettings {
   return naruDefaults === true
     ? {}

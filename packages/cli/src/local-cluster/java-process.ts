@@ -1,15 +1,16 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import type { Writable } from "node:stream";
 
-/** The length of the end of the output that is kept for an error message. */
+/** Maximum number of trailing output characters kept for error messages. */
 const OUTPUT_CHARS_MAX = 16_384;
 /**
- * Runs the command beside a shell that waits for a line on descriptor 3. When our process ends
- * without writing one, even by kill -9, the shell kills the command.
+ * A shell wrapper that ties the command's lifetime to this process. A background subshell waits for
+ * a line on descriptor 3. If this process exits without writing one, even after kill -9, the
+ * subshell kills the command.
  */
 const WATCHED = '(read _ <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
 
-/** A Java process that never outlives this one, and that Ctrl-C reaches only through `stop`. */
+/** A Java child process that exits with this process. It does not receive Ctrl-C directly. */
 export class JavaProcess {
   /** Resolves to the exit code, or to the signal or error that ended it. */
   readonly ended: Promise<number | string>;
@@ -18,7 +19,7 @@ export class JavaProcess {
   #output = "";
 
   constructor(java: string, words: readonly string[], env = process.env) {
-    // On Windows the children of a process end with it.
+    // On Windows, child processes already exit with their parent.
     const child =
       process.platform === "win32"
         ? spawn(java, words, { env, stdio: ["ignore", "pipe", "pipe"] })
@@ -47,7 +48,7 @@ export class JavaProcess {
     return this.#child.pid;
   }
 
-  /** The last lines of its output, without the frames of stack traces. */
+  /** The last lines of output, without stack frames. */
   get lastWords(): string {
     const lines = this.#output.split("\n").filter((line) => /^\S/.test(line));
     return [...new Set(lines)].slice(-5).join("\n");

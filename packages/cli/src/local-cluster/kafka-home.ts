@@ -10,7 +10,7 @@ const GET_KAFKA =
 /** The JVM heap of a controller, unless KAFKA_HEAP_OPTS is set. */
 export const CONTROLLER_HEAP = "-Xms64M -Xmx1G";
 
-/** An unpacked archive of Apache Kafka, and the Java that runs its classes. */
+/** An extracted Apache Kafka distribution, and the Java executable that runs it. */
 export class KafkaHome {
   /** Such as "4.3.1". */
   readonly version: string;
@@ -38,7 +38,7 @@ export class KafkaHome {
 
   /** Runs `kafka-storage.sh format` with extra arguments for the node of a properties file. */
   async format(propertiesFile: string, clusterId: string, words: readonly string[]): Promise<void> {
-    // In one word with its flag, because an id may begin with a minus.
+    // Use `--flag=value`, because a cluster ID may start with a hyphen.
     const format = ["format", `--cluster-id=${clusterId}`, "--config", propertiesFile, ...words];
     const tool = this.#run(propertiesFile, [
       "-XX:TieredStopAtLevel=1",
@@ -83,7 +83,7 @@ export function writeIfChanged(file: string, text: string): void {
   fs.writeFileSync(file, text, { mode: 0o600 });
 }
 
-/** A Java properties file. Java reads it as ISO 8859-1, so other characters are escaped. */
+/** Formats a Java properties file. Non-ASCII characters are escaped, as Java reads ISO 8859-1. */
 export function propertiesText(
   values: Readonly<Record<string, string | number | boolean>>,
 ): string {
@@ -116,7 +116,7 @@ async function javaProblem(java: string): Promise<string | undefined> {
   );
 }
 
-/** Logs to size-limited files. Errors also go to standard output, for `lastWords`. */
+/** Returns a Log4j configuration with rolling files. Errors also go to stdout, for `outputTail`. */
 function loggingTo(file: string): Record<string, string> {
   return {
     "appender.file.type": "RollingFile",

@@ -21,7 +21,7 @@ import type { BrokerProgram, NodeProcess } from "./broker-programs.ts";
 const CONTROLLER_ID = 100;
 const START_LIMIT_MS = 180_000;
 
-/** The lab's topics are short-lived, and their bytes must leave the disk soon. */
+/** Broker settings for short-lived topics, whose disk space must be freed quickly. */
 const labSettings: BrokerSettings = {
   "log.segment.delete.delay.ms": "500",
   "log.retention.check.interval.ms": "1000",
@@ -45,7 +45,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   readonly runtime: Runtime;
   readonly own: OwnBrokers = this;
   readonly #options: LocalClusterOptions;
-  /** The controller's port at index 0, and each broker's at its node id. */
+  /** The controller's port at index 0, and each broker's port at the index of its node ID. */
   readonly #ports: FreePorts;
   readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), `naru-lab-${process.pid}-`));
   readonly #processes = new Map<number, NodeProcess>();
@@ -141,7 +141,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
 
   async #alter(settings: BrokerSettings): Promise<boolean> {
     const before = this.#settings;
-    // A key from the start stays in force when its dynamic value is deleted.
+    // Removing a setting given at startup needs a restart, as its static value would still apply.
     if (before === undefined || Object.keys(this.#startedWith).some((key) => !(key in settings)))
       return false;
     const set = Object.fromEntries(
@@ -166,7 +166,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     this.#clusterId = randomUuid(this.runtime.random);
     for (const id of [CONTROLLER_ID, ...indexes(brokerCount).map((index) => index + 1)])
       await this.start(id);
-    // Each broker is asked, since each learns of the others in its own time.
+    // Poll every broker, because each one receives cluster metadata independently.
     for (const bootstrapServers of this.access.bootstrapServers.split(",")) {
       const isUp = async (): Promise<boolean> => {
         this.checkAlive();

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess } from "node:child_process";
 
-/** The length of the end of standard error that is kept for an error message. */
+/** Maximum number of trailing standard error characters kept for error messages. */
 const OUTPUT_CHARS_MAX = 2_048;
 
 /**
@@ -12,7 +12,7 @@ export class NaruProcess {
   /** Resolves to true when the process prints its banner, or to false if it exits first. */
   readonly hasStarted: Promise<boolean>;
   isRunning = true;
-  /** The end of the process's standard error. */
+  /** The most recent standard error output. */
   lastWords = "";
   readonly #exited: Promise<unknown>;
 

@@ -1,4 +1,4 @@
-/** Returns the targets in a file of `--alert`. A comment starts a line or follows whitespace. */
+/** Parses the targets in an `--alert` file. `#` starts a comment at line start or after a space. */
 export function alertTargets(text: string): string[] {
   return text
     .split(/[\r\n]/)

@@ -6,7 +6,7 @@ import { settingsIn, type Services } from "../services.ts";
 import { consoleDeclaration, type ConsoleFlagValues } from "./monitor-options.ts";
 import { watch } from "./monitor.ts";
 
-/** `console`: runs until it is told to stop. */
+/** Runs `console` until a stop signal arrives. */
 export async function runConsole(
   values: ConsoleFlagValues,
   services: Services,
@@ -23,7 +23,7 @@ export async function runConsole(
     values,
     { services, io, flags },
     async (kafka, { watching, serving }, untilStopped) => {
-      // Without --public-url, links in alerts work on this machine at least.
+      // Without --public-url, use the listen address so that alert links work on this machine.
       const publicUrl = watching.publicUrl ?? `http://${values.listen}`;
       const { settings } = await settingsIn(values.commandConfig, services);
       await using running = await startConsole(kafka, {

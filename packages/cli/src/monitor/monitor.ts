@@ -14,7 +14,7 @@ interface Read {
   readonly serving: ServerOptions;
 }
 
-/** `monitor`: runs until it is told to stop. */
+/** Runs `monitor` until a stop signal arrives. */
 export function monitor(values: MonitorFlagValues, services: Services, io: Io): Promise<number> {
   const flags = new MonitorFlags(monitorDeclaration, values.strayWords);
   return watch(
@@ -31,7 +31,7 @@ export function monitor(values: MonitorFlagValues, services: Services, io: Io): 
   );
 }
 
-/** What `monitor` and `console` share: their flags, --test-alert, the client and the end. */
+/** Shared by `monitor` and `console`: parses flags, handles --test-alert and runs `serve`. */
 export async function watch(
   values: MonitorFlagValues,
   { services, io, flags }: { services: Services; io: Io; flags: MonitorFlags },
@@ -49,7 +49,7 @@ export async function watch(
   const untilStopped = async (): Promise<void> => {
     if (!services.stop.aborted) await once(services.stop, "abort");
   };
-  // On a machine with much memory V8 lets a heap grow to four times what lives in it.
+  // Limit heap growth. On a machine with much memory, V8 allows four times the live size.
   setFlagsFromString("--heap-growing-percent=15");
   await withKafka(services, values, (kafka) => serve(kafka, read, untilStopped));
   return 0;

@@ -1,12 +1,12 @@
 import type { BatchReport, TopicReport } from "@naru/client";
 
-/** Batches that are shown one by one. */
+/** Maximum number of batches that are listed individually. */
 const SHOWN_COUNT_MAX = 20;
 const BAR_CHARACTERS = 40;
 
 /**
- * Where the records of a topic went, for a person: batch by batch while they are few, else a bar
- * for each partition.
+ * Formats the --report output: one line per batch if there are few batches, and otherwise a bar
+ * chart of records per partition.
  */
 export function batchReport(report: TopicReport): string[] {
   const lines = [summary(report)];

@@ -10,7 +10,7 @@ import { loadJsonText, RestClient } from "@naru/schema-registry/tools";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
 import type { ProduceOptions } from "./produce-options.ts";
 
-/** Returns the function that serializes the JSON of an input line. A blank line is no record. */
+/** Returns a function that serializes a line's JSON with its schema, and skips blank lines. */
 export async function recordEncoder(
   { topic, schemaRegistry, keySchema, valueSchema, keySeparator }: ProduceOptions,
   settings: KafkaOptions,

@@ -2,7 +2,7 @@ import { toUtf8 } from "@naru/config";
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
-/** 64 MiB: a longer line is taken for input that has none. */
+/** 64 MiB. A longer line is rejected, because the input is probably not line-delimited. */
 const LINE_BYTES_MAX = 67_108_864;
 
 /**

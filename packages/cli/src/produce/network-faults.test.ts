@@ -1,6 +1,6 @@
-// Goal: through cuts and partitions of the network every record of a producer arrives, and those of
-// one partition in their order; a batch whose answer was lost may stand there twice.
-// Method: broker and client on two machines of a simulated world; each seed cuts at other moments.
+// Goal: despite connection resets and network partitions, every record is delivered, in order
+// within its partition. A batch whose response was lost may be duplicated. Method: run the broker
+// and client on two simulated machines, with fault timing set by the seed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
@@ -11,7 +11,7 @@ import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated
 const RECORD_COUNT = 400;
 const PARTITION_COUNT = 3;
 
-/** Now and then cuts what is connected, or keeps the two apart for a while. */
+/** Schedules connection resets and temporary network partitions at random times. */
 function disturb(sim: SimulatedRuntime): void {
   const random = sim.random.fork("faults");
   for (let atMs = 5; atMs < 4_000; atMs += 20 + random.integer(400)) {
@@ -69,14 +69,14 @@ async function readAll(kafka: Kafka): Promise<Map<number, number[]>> {
 }
 
 for (let seed = 1; seed <= 12; seed += 1) {
-  test(`every record arrives in its order through a broken network, seed ${seed}`, async () => {
+  test(`all records arrive in order despite network faults, seed ${seed}`, async () => {
     const sim = simulatedRuntime({ seed, networkLatencyMsMax: 5 });
     const seen = await sim.run(produceUnderFaults(sim));
     for (const [partition, values] of seen) {
       const expected = Array.from({ length: RECORD_COUNT }, (_, count) => count).filter(
         (count) => count % PARTITION_COUNT === partition,
       );
-      // Where a batch stands twice, its first place counts.
+      // If a batch was duplicated, only its first occurrence is checked.
       assert.deepEqual([...new Set(values)], expected);
     }
   });

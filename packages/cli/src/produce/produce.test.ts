@@ -10,7 +10,7 @@ async function records(rig: CommandRig): Promise<Record<string, unknown>[]> {
     .map((line) => JSON.parse(line));
 }
 
-test("each line of the input is a record, the last one without a line feed too", async () => {
+test("each input line becomes a record, including a last line without a line feed", async () => {
   const rig = await CommandRig.start();
   const { code, out, err } = await rig.line("produce t --json", "one\n\nthree");
   assert.deepEqual({ code, err }, { code: 0, err: "" });
@@ -27,7 +27,7 @@ test("each line of the input is a record, the last one without a line feed too",
   );
 });
 
-test("keys, headers, nulls and a partition come from the options", async () => {
+test("options set the key separator, headers, null marker and partition", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t --partitions 3");
   rig.files.set("lines", "k:v:w\ngone:NULL\n");
@@ -51,7 +51,7 @@ test("keys, headers, nulls and a partition come from the options", async () => {
   assert.deepEqual([second?.["key"], second?.["value"]], ["gone", null]);
 });
 
-test("a line without a key is named, and what came before it is written", async () => {
+test("a line without a key separator is reported, and earlier lines are written", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t");
   const { code, err } = await rig.line("produce t --key-separator :", "a:1\nwrong\nb:2\n");
@@ -63,7 +63,7 @@ test("a line without a key is named, and what came before it is written", async 
   );
 });
 
-test("a partition that does not exist fails with what there is", async () => {
+test("an unknown partition fails with the valid partition range", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t");
   const { code, err } = await rig.line("produce t --partition 7", "x\n");
@@ -71,7 +71,7 @@ test("a partition that does not exist fails with what there is", async () => {
   assert.match(err, /no partition 7, expected 0 to 0\. 0 records were written/);
 });
 
-test("--report shows which records a partitioner put where", async () => {
+test("--report shows the batch and partition of each record", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t --partitions 3");
   const lines = Array.from({ length: 9 }, (_, index) => index + 1).join("\n");
@@ -94,7 +94,7 @@ batch 3  partition 2  [3 6 9]
   assert.match(wrong.err, /partitionerClass is sticki.*Did you mean sticky\?/);
 });
 
-test("a file saved on Windows gives the records of a clean one, unless --raw is given", async () => {
+test("byte order marks and CRLF line endings are removed unless --raw is given", async () => {
   const text = "\uFEFF100:caf\u00E9\r\n101:NULL\r\n";
   const produced = async (bytes: Buffer, flags = ""): Promise<unknown[]> => {
     const rig = await CommandRig.start();

@@ -14,13 +14,13 @@ import type { ProduceOptions } from "./produce-options.ts";
 import { recordOfLine } from "./record-of-line.ts";
 import { untilStopped } from "./until-stopped.ts";
 
-/** Records on their way at most: more would only wait in memory. */
+/** Maximum number of records in flight. More would only be buffered in memory. */
 const OUTSTANDING_COUNT_MAX = 50_000;
-/** Lines come in quick succession: larger batches than a program's are worth a short wait. */
+/** Input lines arrive in bulk, so larger batches and a short linger improve throughput. */
 const BATCH_BYTES = 65_536;
 const LINGER_MS = 5;
 
-/** `produce`: 0 when every line was written. */
+/** Runs `produce`. Returns 0 if every line was written. */
 export async function produce(
   options: ProduceOptions,
   services: Services,
@@ -48,7 +48,7 @@ export async function produce(
         if (delivery.failure !== undefined) break;
       }
     } finally {
-      // What was read before a faulty line is written.
+      // Closing flushes the records that preceded an invalid line.
       await producer.close();
     }
     const report = options.report ? producer.report(options.topic) : undefined;
@@ -69,7 +69,7 @@ async function encoderFor(options: ProduceOptions, settings: KafkaOptions) {
   return (await import("./encode-record.ts")).recordEncoder(options, settings);
 }
 
-/** What the flags say goes over what the file of --command-config says. */
+/** Returns the producer options. Flags override the --command-config file. */
 function producerOptions(options: ProduceOptions, inFile: ProducerOptions = {}): ProducerOptions {
   return {
     ...inFile,
@@ -81,7 +81,7 @@ function producerOptions(options: ProduceOptions, inFile: ProducerOptions = {}):
   };
 }
 
-/** Records on their way, and the first failure among them. */
+/** Tracks the records in flight and the first send failure. */
 class Delivery {
   readonly #producer: Producer;
   readonly #progress: Progress;
@@ -109,7 +109,7 @@ class Delivery {
     );
   }
 
-  /** Resolves when half of what was on its way has arrived. */
+  /** Resolves when the number of records in flight has dropped to half of the maximum. */
   room(): Promise<void> {
     this.#room ??= deferred();
     return this.#room.promise;

@@ -1,7 +1,7 @@
 import type { ProducerRecord } from "@naru/client";
 import type { ProduceOptions } from "./produce-options.ts";
 
-/** Returns the function that converts a line. With a key separator, a blank line is no record. */
+/** Returns a function that converts a line to a record. With a key separator, it skips blanks. */
 export function recordOfLine(
   options: ProduceOptions,
 ): (line: Uint8Array) => ProducerRecord | undefined {

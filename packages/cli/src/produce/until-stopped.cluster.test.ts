@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { liveBytes } from "@naru/harness/live-memory";
 import { untilStopped } from "./until-stopped.ts";
 
-test("consumed input is not retained, and a stop ends the wait for more", async () => {
+test("consumed input is not retained, and a stop signal interrupts a pending read", async () => {
   const stop = new AbortController();
   const before = liveBytes();
   let heldBytes = NaN;

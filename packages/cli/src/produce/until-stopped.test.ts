@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { untilStopped } from "./until-stopped.ts";
 
-/** One item, and then nothing for ever. */
+/** Yields one item and then never resolves. */
 async function* oneThenSilence(): AsyncGenerator<string> {
   yield "typed";
   await new Promise(() => {});
 }
 
-test("a stop ends an input that has nothing more to say, after what it has said", async () => {
+test("a stop signal ends an idle input after the items already read", async () => {
   const stop = new AbortController();
   const seen: string[] = [];
   for await (const item of untilStopped(oneThenSilence(), stop.signal)) {
@@ -18,7 +18,7 @@ test("a stop ends an input that has nothing more to say, after what it has said"
   assert.deepEqual(seen, ["typed"]);
 });
 
-test("without a stop everything comes, and a failure of the input as well", async () => {
+test("without a stop signal, items and input errors are passed through", async () => {
   const { signal } = new AbortController();
   const failing = async function* (): AsyncGenerator<number> {
     yield 1;

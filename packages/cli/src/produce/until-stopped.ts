@@ -1,6 +1,6 @@
 import { abortable } from "@naru/client/parts";
 
-/** Yields the same items until the signal aborts, also while it waits for the next one. */
+/** Yields the items until the signal aborts. An abort also interrupts a pending read. */
 export async function* untilStopped<T>(
   items: AsyncIterable<T>,
   stop: AbortSignal,

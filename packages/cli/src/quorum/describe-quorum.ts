@@ -18,7 +18,7 @@ const columns: readonly Column<QuorumMember>[] = [
   },
 ];
 
-/** `quorum describe`: 0 when the quorum has a leader. */
+/** Runs `quorum describe`. Returns 0 if the quorum has a leader. */
 export async function describeQuorum(
   { controllers, json, ...login }: DescribeOptions,
   services: Services,

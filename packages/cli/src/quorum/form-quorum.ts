@@ -4,8 +4,8 @@ import type { LocalController } from "./quorum-directory.ts";
 import { propertiesOf } from "./quorum-settings.ts";
 
 /**
- * Makes running controllers voters, one at a time, and gives a new cluster its settings. Returns
- * false when a controller of another machine has joined under the same node id first.
+ * Adds the running controllers as voters, one at a time, and configures a new cluster. Returns
+ * false if a controller on another machine has already joined with the same node ID.
  */
 export async function formQuorum(site: QuorumSite, running: KafkaControllers): Promise<boolean> {
   const { folder, io } = site;
@@ -44,7 +44,7 @@ function becomesVoter(
     const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);
     if (known !== undefined) return known.replicaDirectoryId === voter.voterDirectoryId;
     if (controller.state === "voter") return false;
-    // A voter counts for the majority at once, so it must be fetching already.
+    // A new voter counts towards the majority immediately, so it must already be fetching.
     if (!quorum.observers.some((each) => each.replicaDirectoryId === voter.voterDirectoryId)) {
       throw new Error("The controller has not connected to the leader yet.");
     }

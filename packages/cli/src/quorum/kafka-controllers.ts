@@ -12,22 +12,22 @@ import { withLeader, type QuorumLeader } from "./with-leader.ts";
 
 const LISTENER = "CONTROLLER";
 const TRY_AGAIN_MS = 200;
-/** How often a step that does not succeed says what it waits for. */
+/** Interval between progress messages while a step is being retried. */
 const TELL_EVERY_MS = 20_000;
 
-/** What every step of `quorum start` works with. */
+/** The context shared by all steps of `quorum start`. */
 export interface QuorumSite extends SettingsSite {
   readonly kafka: KafkaHome;
   /** How this command connects to the controllers. */
   readonly settings: KafkaOptions;
-  /** --join */
+  /** The value of --join. */
   readonly join: string | undefined;
 }
 
-/** Processes of Apache Kafka for some controllers of a quorum's folder. */
+/** Runs Apache Kafka processes for a set of controllers in a quorum directory. */
 export class KafkaControllers {
   readonly running = new Map<number, JavaProcess>();
-  /** As `controller.quorum.bootstrap.servers` has them. */
+  /** The controller addresses, in the format of `controller.quorum.bootstrap.servers`. */
   readonly addresses: string;
   readonly #site: QuorumSite;
   readonly #controllers: readonly LocalController[];
@@ -40,7 +40,7 @@ export class KafkaControllers {
     this.addresses = [...(site.join === undefined ? [] : [site.join]), ...own].join();
   }
 
-  /** Writes the settings of a controller, and returns their file. */
+  /** Writes a controller's properties file and returns its path. */
   writeProperties({ nodeId, port }: LocalController): string {
     const { folder } = this.#site;
     const { host } = folder.plan;
@@ -69,8 +69,8 @@ export class KafkaControllers {
   }
 
   /**
-   * Tries a step at the quorum's leader until it succeeds: the other machines may start much later.
-   * Rejects on Ctrl-C, and when one of these controllers ends.
+   * Runs a step against the quorum leader and retries it indefinitely, since other machines may
+   * start much later. Rejects on Ctrl-C, or if a local controller exits.
    */
   async atLeader<T>(what: string, step: (leader: QuorumLeader) => T | Promise<T>): Promise<T> {
     const { services, io, settings } = this.#site;
@@ -95,7 +95,7 @@ export class KafkaControllers {
     }
   }
 
-  /** Resolves to a sentence about the end of a controller's process. */
+  /** Resolves to a message about a controller's exit, once its process has exited. */
   whenEnded(nodeId: number): Promise<string> {
     const log = `${this.#site.folder.dataDirOf({ nodeId })}.log`;
     return this.running.get(nodeId)!.describeExit(`Controller ${nodeId}`, log);
@@ -106,7 +106,7 @@ export class KafkaControllers {
   }
 }
 
-/** A controller with a formatted folder, as the quorum knows it. */
+/** Returns the voter ID, directory ID and endpoint of a formatted controller. */
 export function voterOf({ services, folder }: QuorumSite, controller: LocalController): Voter {
   const identity = readIdentity(services.runtime, folder.dataDirOf(controller));
   return {
@@ -116,7 +116,7 @@ export function voterOf({ services, folder }: QuorumSite, controller: LocalContr
   };
 }
 
-/** A machine's own name often resolves to loopback there, so a name means all addresses. */
+/** Returns the host to bind. A host name binds all interfaces, as it may resolve to loopback. */
 export function boundHost(host: string): string {
   return isLoopbackHost(host) || isIP(host) !== 0 ? host : "";
 }

@@ -10,19 +10,22 @@ import type { StartOptions } from "./quorum-options.ts";
 const FIRST_NODE_ID = 100;
 const FIRST_PORT = 9093;
 const PORTS_APART = 100;
-/** The controllers of a command that was killed need a moment to follow it. */
+/** After an earlier run was killed, its controllers take a moment to exit and free their ports. */
 const PORT_ATTEMPTS = 10;
 const PORT_PAUSE_MS = 200;
 
-/** What a cluster has before its new controllers come. */
+/** The existing cluster to which new controllers are added. */
 export interface Neighbours {
   readonly clusterId: string;
   readonly takenIds: readonly number[];
-  /** A controller whose place the first new one takes. */
+  /** The existing controller whose node ID and port the first new controller takes over. */
   readonly kept?: { readonly nodeId: number; readonly port: number } | undefined;
 }
 
-/** Chooses ids and ports, notes them in the plan, and formats the folders of those that join. */
+/**
+ * Assigns node IDs and ports, saves them in the plan, and formats the directories of joining
+ * controllers. Returns the first controller.
+ */
 export async function placeControllers(
   site: QuorumSite,
   options: Pick<StartOptions, "host" | "join" | "port">,
@@ -53,7 +56,7 @@ function freeIds(count: number, takenIds: readonly number[], first: number | und
   return [...ids];
 }
 
-/** Throws unless every controller can listen: else this command would talk to a stranger. */
+/** Throws unless every controller's port is free, to avoid connecting to an unrelated process. */
 export async function checkPorts(
   { folder, services }: QuorumSite,
   controllers: readonly LocalController[],
@@ -75,9 +78,9 @@ export async function checkPorts(
   }
 }
 
-/** Listens for a moment, and returns the port: any free one for 0. */
+/** Checks that a port can be bound, and returns it. Port 0 selects any free port. */
 export async function freePort(host: string, wanted: number): Promise<number> {
-  // Java takes the IPv4 address of localhost.
+  // Java resolves localhost to the IPv4 address.
   const server = createServer().listen(
     wanted,
     host === "localhost" ? "127.0.0.1" : boundHost(host),

@@ -6,7 +6,7 @@ import type { StartOptions } from "./quorum-options.ts";
 import { isAuthorizing } from "./quorum-settings.ts";
 import { completeTakeOver, oldNodeIn, takeOver } from "./take-over.ts";
 
-/** Makes the folders of this machine's controllers, unless an earlier start has. */
+/** Creates the data directories of this machine's controllers, unless they already exist. */
 export async function prepareQuorum(site: QuorumSite, options: StartOptions): Promise<void> {
   const { folder } = site;
   await completeTakeOver(site);
@@ -61,7 +61,7 @@ async function prepareJoining(site: QuorumSite, options: StartOptions): Promise<
   await site.folder.save({ stage: "configured" });
 }
 
-/** Refuses flags that ask for another quorum than the one in the folder. */
+/** Throws if the flags describe a different quorum from the one stored in the directory. */
 function checkSameLine({ folder, services }: QuorumSite, options: StartOptions): void {
   const { runtime } = services;
   const { clusterId, host, controllers } = folder.plan;
@@ -74,7 +74,7 @@ function checkSameLine({ folder, services }: QuorumSite, options: StartOptions):
   const { port } = controllers[0]!;
   const wanted = `${options.host ?? host}:${options.port ?? port}`;
   if (wanted !== `${host}:${port}`) refuse(`a controller at ${host}:${port}`, wanted);
-  // The old folder may be gone by now, with the broker that had it.
+  // The --from directory may no longer exist if its broker has been removed.
   const old = options.from === undefined ? undefined : oldNodeIn(runtime, options.from);
   if (old !== undefined && old.clusterId !== clusterId) {
     refuse(`the quorum of cluster ${clusterId}`, `${old.clusterId} as in ${options.from}`);

@@ -16,14 +16,17 @@ import type { Disk, DiskLock } from "@naru/runtime";
 export interface LocalController {
   readonly nodeId: number;
   readonly port: number;
-  /** A voter that was removed from the quorum is not started again. */
+  /** A controller in state "removed" has left the quorum and is not started again. */
   readonly state: "joining" | "voter" | "removed";
 }
 
 export interface QuorumPlan {
   /**
-   * preparing: no other node has seen the directories, so they can be recreated. prepared: the
-   * directories hold the cluster's metadata. configured: ELR and min.insync.replicas are also set.
+   * How far the setup has progressed:
+   *
+   * - preparing: no other node has seen the directories, so they can be recreated.
+   * - prepared: the directories hold the cluster's metadata.
+   * - configured: ELR and min.insync.replicas are also set.
    */
   readonly stage: "preparing" | "prepared" | "configured";
   readonly clusterId: string;

@@ -1,21 +1,19 @@
 import type { QuorumInfo } from "@naru/client";
 import { addressText } from "../name-of.ts";
 
-/** A voter or an observer, as the leader sees it. */
+/** The state of a voter or observer, as reported by the leader. */
 export interface QuorumMember {
   readonly nodeId: number;
   readonly directoryId: string;
   readonly role: "leader" | "voter" | "observer";
   readonly address: string | null;
-  /**
-   * The records of the leader's log that it lacks; null when it has not fetched from this leader.
-   */
+  /** Offsets behind the leader's log end, or null if it has not fetched from this leader. */
   readonly lag: number | null;
   /** The time since its last fetch, by the leader's clock. */
   readonly silentMs: number | null;
 }
 
-/** The voters, then the observers, each by node id. */
+/** Returns the voters followed by the observers, each sorted by node ID. */
 export function quorumMembers({
   leaderId,
   voters,

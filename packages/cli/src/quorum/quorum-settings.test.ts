@@ -40,7 +40,7 @@ async function migrate(
   });
 }
 
-test("a quorum keeps the old controller's settings, below its own", async () => {
+test("a quorum inherits the old controller's settings, and explicit settings override them", async () => {
   const { settings, printed } = await migrate({ "super.users": "User:ANONYMOUS" });
   assert.deepEqual(settings, {
     "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
@@ -57,7 +57,7 @@ test("a migration fails if the authorizer would reject the controllers themselve
   await assert.rejects(migrate({}), /Add --secure, or add User:ANONYMOUS/);
 });
 
-test("a migration that would drop the authorizer needs the override, and then warns", async () => {
+test("a migration that would drop the authorizer requires --allow-no-authorizer, and then warns", async () => {
   await assert.rejects(migrate({}, { isRecorded: false }), /--allow-no-authorizer/);
   await assert.rejects(migrate({ "authorizer.class.name": "" }), /--allow-no-authorizer/);
   const { printed } = await migrate({}, { isRecorded: false, allowNoAuthorizer: true });

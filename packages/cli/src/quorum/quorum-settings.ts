@@ -24,7 +24,7 @@ export interface SettingsSite {
   readonly services: Services;
   readonly io: Io;
   readonly folder: QuorumDirectory;
-  /** Kafka's keys from --secure and --set. */
+  /** Kafka properties from --secure and --set. */
   readonly properties: ControllerSettings;
 }
 
@@ -58,7 +58,7 @@ export async function inheritSettings(
   io.err(`Start the controllers on other machines with: ${flags.join(" ")}`);
 }
 
-/** Controllers that reject each other's requests would never form a quorum. */
+/** Throws if the authorizer would reject requests between controllers, preventing a quorum. */
 function checkNodesAuthorized(settings: ControllerSettings, principals: readonly string[]): void {
   if (!hasAuthorizer(settings) || "listener.security.protocol.map" in settings) return;
   if (settings["allow.everyone.if.no.acl.found"]?.toLowerCase() === "true") return;
@@ -81,7 +81,7 @@ export async function isAuthorizing(admin: PublicAdmin): Promise<boolean> {
   }
 }
 
-/** Warns if a stopped controller's metadata has ACLs, and it is to start without an authorizer. */
+/** Warns if a controller has ACLs in its metadata but is about to start without an authorizer. */
 export async function warnOfUnenforcedAcls(site: SettingsSite, dataDir: string): Promise<void> {
   if (hasAuthorizer(propertiesOf(site))) return;
   try {

@@ -10,10 +10,10 @@ import { quorumMembers } from "./quorum-members.ts";
 import type { RemoveOptions } from "./quorum-options.ts";
 import { withLeader } from "./with-leader.ts";
 
-/** Kafka's controller.quorum.fetch.timeout.ms. A voter that runs fetches four times as often. */
+/** Kafka's default controller.quorum.fetch.timeout.ms. A live voter fetches every 500 ms. */
 const SILENT_MS_MAX = 2_000;
 
-/** `quorum remove`: 0 when the controller was removed from the voters, or unregistered. */
+/** Runs `quorum remove`. Returns 0 if the controller was removed as a voter or unregistered. */
 export async function removeVoter(
   { id, controllers, ...login }: RemoveOptions,
   services: Services,
@@ -33,7 +33,7 @@ export async function removeVoter(
       io.err(`Node ${voterId} is not a voter. The voters are ${names}.`);
       return 1;
     }
-    // Kafka would do it, and the quorum could then neither elect a leader nor undo the change.
+    // Kafka allows this removal, but the quorum could then neither elect a leader nor undo it.
     const running = others.filter(isRunning);
     if (running.length * 2 <= others.length) {
       io.err(

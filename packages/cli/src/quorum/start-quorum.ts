@@ -16,7 +16,7 @@ import { QuorumDirectory, type LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 import { warnOfUnenforcedAcls } from "./quorum-settings.ts";
 
-/** The plan in the quorum's folder decides these. */
+/** Keys that this command derives from the quorum plan. --set cannot override them. */
 const ownKeys = new Set([
   "process.roles",
   "node.id",
@@ -29,9 +29,7 @@ const ownKeys = new Set([
   "controller.quorum.voters",
 ]);
 
-/**
- * `quorum start`: runs until it is told to stop (0), or until all its controllers have ended (1).
- */
+/** Runs `quorum start`. Returns 0 after a stop signal, or 1 once all controllers have exited. */
 export async function startQuorum(
   options: StartOptions,
   services: Services,
@@ -60,7 +58,7 @@ export async function startQuorum(
   }
 }
 
-/** The keys of --set. Throws for flags that cannot be served. */
+/** Validates the flags, and returns the properties from --set. */
 function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
   const { from, join, host = "localhost", port = 1 } = options;
   if (from !== undefined && join !== undefined) {
@@ -89,7 +87,7 @@ function checkHost(host: string, { secure, insecureListen }: StartOptions): void
   );
 }
 
-/** The exit code; undefined when the node id was taken. */
+/** Runs the controllers. Returns the exit code, or undefined if the node ID was already taken. */
 async function run(site: QuorumSite, options: StartOptions): Promise<number | undefined> {
   const { services, io, folder } = site;
   const present = folder.plan.controllers.filter((each) => mayStart(site, each));
@@ -127,7 +125,7 @@ function mayStart(
     );
     return false;
   }
-  // A voter that has lost its folder has forgotten its votes, and must not come back as itself.
+  // A voter that lost its data has lost its votes, so it must not rejoin with the same identity.
   const dataDir = folder.dataDirOf({ nodeId });
   if (readIdentity(services.runtime, dataDir) !== undefined) return true;
   io.err(

@@ -1,13 +1,14 @@
 /**
- * `quorum start --from`: the metadata of a stopped node becomes that of a new quorum.
+ * `quorum start --from`: migrates the metadata of a stopped node to a new quorum.
  *
- *   1. The old folder is locked, and its metadata is copied and synced.
- *   2. Apache Kafka leads a throwaway copy, on a port that no broker knows.
- *   3. The old __cluster_metadata-0 is renamed. This one step decides which of the two goes on.
- *   4. The plan notes that, and the renamed folder is deleted.
+ *   1. Lock the old directory, then copy and sync its metadata.
+ *   2. Test that Apache Kafka can lead a temporary copy, on a port that no broker knows.
+ *   3. Rename the old __cluster_metadata-0. This is the commit point of the migration.
+ *   4. Record the migration in the plan, and delete the renamed directory.
  *
- * Before 3 the old node starts as ever, and the next attempt begins anew, since it may have written
- * more. After 3 it is refused without --controllers. No broker can reach the quorum before 4.
+ * Before step 3 the old node can still start and write more metadata, so the next attempt starts
+ * over. After step 3 it starts only with --controllers. No broker can reach the quorum before step
+ * 4.
  */
 import * as fs from "node:fs";
 import * as path from "node:path";
@@ -36,7 +37,7 @@ export interface OldNode {
   readonly nodeId: number;
 }
 
-/** The node in a folder, or the controller in that of `naru start --brokers`. */
+/** Returns the node stored in a data directory, or the controller of a `--brokers` directory. */
 export function oldNodeIn(runtime: Runtime, from: string): OldNode | undefined {
   for (const folder of [path.resolve(from), path.resolve(from, "controller")]) {
     const identity = readIdentity(runtime, folder);
@@ -45,7 +46,7 @@ export function oldNodeIn(runtime: Runtime, from: string): OldNode | undefined {
   return undefined;
 }
 
-/** Steps 1 to 3. */
+/** Performs steps 1 to 3 of the migration. */
 export async function takeOver(
   site: QuorumSite,
   options: StartOptions,
@@ -76,11 +77,11 @@ export async function takeOver(
     await tryOut(site, trial);
     await disk.removeFolder(folder.dataDirOf(trial));
     await makeFirstFolder(site, first, directoryId);
-    // Kafka's own name for a log that is being deleted.
+    // Follow Kafka's naming convention for a log that is being deleted.
     const unique = Buffer.from(random.bytes(new Uint8Array(16))).toString("hex");
     const retired = `${old.path}/${METADATA_FOLDER}.${unique}-delete`;
     await folder.save({ retired });
-    // With this file and without metadata, a folder would look newly formatted.
+    // With a bootstrap checkpoint but no metadata log, the directory would look newly formatted.
     fs.rmSync(`${old.path}/${BOOTSTRAP_CHECKPOINT}`, { force: true });
     await disk.syncFolder(old.path);
     disk.rename(`${old.path}/${METADATA_FOLDER}`, retired);
@@ -89,7 +90,7 @@ export async function takeOver(
   }
 }
 
-/** Step 4, when step 3 has happened, now or before a crash. */
+/** Performs step 4 if step 3 is done, either in this run or before a crash. */
 export async function completeTakeOver({ folder, services, io }: QuorumSite): Promise<void> {
   const { disk } = services.runtime;
   const { retired, stage } = folder.plan;
@@ -100,7 +101,7 @@ export async function completeTakeOver({ folder, services, io }: QuorumSite): Pr
   io.err(`The metadata of ${path.dirname(retired)} has moved to ${folder.path}.`);
 }
 
-/** The id and port of a controller in a process of its own. Its brokers must find the new one. */
+/** Returns a dedicated controller's ID and port, which are kept so that its brokers reconnect. */
 function placeOf({ voterId, endpoints }: Voter, options: StartOptions): Neighbours["kept"] {
   const [endpoint] = endpoints;
   if (endpoint === undefined) return undefined;
@@ -138,7 +139,7 @@ async function copyOldMetadata(
   );
 }
 
-/** A data folder with the old metadata, in which this controller is the only voter. */
+/** Creates a data directory from the old metadata, with this controller as the only voter. */
 async function makeFirstFolder(
   site: QuorumSite,
   controller: LocalController,
@@ -157,7 +158,7 @@ async function tryOut(site: QuorumSite, controller: LocalController): Promise<vo
   const trial = new KafkaControllers(site, [controller]);
   trial.start();
   try {
-    // Only a controller that has replayed all records and is active answers this.
+    // Only an active controller that has replayed all records responds to this request.
     await trial.atLeader("Apache Kafka to read the metadata", ({ admin }) =>
       admin.listPartitionReassignments(),
     );

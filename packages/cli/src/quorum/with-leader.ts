@@ -3,7 +3,7 @@ import { apis, ZERO_UUID } from "@naru/protocol";
 import { isErrorNamed, silentLogger } from "@naru/runtime";
 import type { Services } from "../services.ts";
 
-/** One call to the leader. A longer one would wait for a controller that leads no more. */
+/** Timeout of one call to the leader. It is short, because leadership may have moved. */
 const CALL_TIMEOUT_MS = 10_000;
 
 /** The leader of a metadata quorum. */
@@ -11,11 +11,11 @@ export interface QuorumLeader {
   readonly admin: PublicAdmin;
   readonly clusterId: string;
   readonly quorum: QuorumInfo;
-  /** False for Naru's own controller, and for static voters, which have no directory ids. */
+  /** Whether voters can be added. False for Naru's controller and for a static quorum. */
   readonly takesVoters: boolean;
 }
 
-/** Finds the leader through any of these controllers, and runs `use`. Rejects when none leads. */
+/** Finds the leader through any of the controllers, and runs `use`. Rejects if there is none. */
 export async function withLeader<T>(
   services: Services,
   { controllers, settings }: { readonly controllers: string; readonly settings: KafkaOptions },

@@ -41,7 +41,7 @@ function partitionsOf({ sim }: CommandRig): Promise<PlacedPartition[]> {
   });
 }
 
-test("more replicas go to other racks and even out the brokers, for internal topics too", async () => {
+test("raising the replication factor spreads replicas over racks and brokers, including internal topics", async () => {
   const rig = await clusterWith("aabb", "1,1,1,1");
   await succeeds(rig, "group reset-offsets readers --topic orders --to earliest");
   await succeeds(rig, "topic alter --all --replication-factor 2");
@@ -61,7 +61,7 @@ test("more replicas go to other racks and even out the brokers, for internal top
   );
 });
 
-test("fewer replicas drop the one that is down", async () => {
+test("lowering the replication factor removes the offline replica", async () => {
   const rig = await clusterWith("abc", "2:1:3");
   await rig.sim.run(rig.brokers.get(2)!.close());
   await succeeds(rig, "topic alter orders --replication-factor 2");
@@ -69,7 +69,7 @@ test("fewer replicas drop the one that is down", async () => {
   assert.match(await fails(rig, "topic alter orders --replication-factor 3"), /expected at most 2/);
 });
 
-test("a drain hands over leaders first, goes on after Ctrl-C, and takes its throttle off", async () => {
+test("a drain moves leadership first, resumes after Ctrl-C, and removes its throttle", async () => {
   const rig = await clusterWith("abc", "3:1");
   await interrupted(rig, "broker drain 3 --throttle 1000");
   const [moving] = await partitionsOf(rig);
@@ -84,7 +84,7 @@ test("a drain hands over leaders first, goes on after Ctrl-C, and takes its thro
   assert.doesNotMatch(await succeeds(rig, "broker list"), /9096/);
 });
 
-test("a drain without cordons also moves a topic that was made meanwhile", async () => {
+test("a drain without cordoning also moves a topic that is created while it runs", async () => {
   const rig = await clusterWith("abc", "3");
   await rig.together(["broker drain 3 --throttle 1000", "topic create late --partitions 3"], {
     apartMs: 1_000,
@@ -96,7 +96,7 @@ test("a drain without cordons also moves a topic that was made meanwhile", async
   );
 });
 
-test("a drained broker is cordoned with metadata.version 30, until the printed line is run", async () => {
+test("with metadata.version 30, a drained broker stays cordoned until the printed command is run", async () => {
   const rig = await clusterWith("abc", "3");
   await succeeds(rig, "feature upgrade metadata.version=4.3");
   const { err } = await rig.line("broker drain 3");
@@ -107,7 +107,7 @@ test("a drained broker is cordoned with metadata.version 30, until the printed l
   await succeeds(rig, "topic create wide --replication-factor 3");
 });
 
-test("a dead broker is drained, throttled or not, but for partitions that only it has", async () => {
+test("a dead broker is drained despite a throttle, except for partitions with no other replica", async () => {
   const rig = await clusterWith("abc", "3:1");
   await rig.kafkaTopics(`${AT} --create --topic lone --replica-assignment 3`);
   await rig.sim.run(rig.brokers.get(3)!.close());
@@ -121,7 +121,7 @@ test("a dead broker is drained, throttled or not, but for partitions that only i
   );
 });
 
-test("a move to a broker that dies is redirected by draining that broker", async () => {
+test("draining a dead broker redirects a reassignment that targets it", async () => {
   const rig = await clusterWith("abc", "1");
   await interrupted(rig, "topic alter orders --replication-factor 2 --throttle 1000");
   await rig.sim.run(rig.brokers.get(2)!.close());
@@ -129,7 +129,7 @@ test("a move to a broker that dies is redirected by draining that broker", async
   assert.deepEqual((await partitionsOf(rig))[0]?.isr, [1, 3]);
 });
 
-test("lines that cannot be served say what to do", async () => {
+test("invalid broker, topic and quorum commands fail with actionable messages", async () => {
   const rig = await clusterWith("ab", "1:2");
   for (const [line, said] of [
     ["broker drain 2", /Start another broker, or reduce the replication factor/],

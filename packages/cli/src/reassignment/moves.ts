@@ -15,9 +15,9 @@ import { inUnits } from "../progress.ts";
 import type { Services } from "../services.ts";
 
 const POLL_INTERVAL_MS = 500;
-/** Progress is logged to a file every ten seconds, and to a terminal at each poll. */
+/** Without a terminal, progress is logged once per this many polls, or every ten seconds. */
 const POLLS_PER_LINE = 20;
-/** A broker may learn that a reassignment completed some time after the controller. */
+/** Extra polls to allow for broker metadata that lags behind the controller. */
 const LATE_POLLS_MAX = 20;
 
 /** The context of a command that reassigns partitions. */

@@ -62,7 +62,10 @@ async function readFiles(
   });
 }
 
-/** A `$ref` is relative to its file. An import is relative to any parent directory. */
+/**
+ * Returns the names by which `from` may reference a file. A `$ref` is relative to the referring
+ * file, and a Protobuf import may be relative to any parent directory.
+ */
 function referenceNames(
   { path, type }: { path: string; type: SchemaType },
   from: string,

@@ -1,5 +1,5 @@
-// Loaded only when certificates are made: the library takes a third of a second.
-// It does not load without this one before it.
+// Import this module lazily, because the X.509 library takes a third of a second to load. The
+// library requires this polyfill to be imported first.
 import "reflect-metadata";
 
 import { createPrivateKey, KeyObject, webcrypto } from "node:crypto";
@@ -15,11 +15,11 @@ export interface CertifiedKey {
 }
 
 export interface CertificateRequest {
-  /** Such as `CN=naru`. */
+  /** The distinguished name, such as `CN=naru`. */
   readonly subject: string;
-  /** Without one it signs itself. */
+  /** The signing CA. If omitted, the certificate is self-signed. */
   readonly issuer?: CertifiedKey;
-  /** Host names and IP addresses. Without this list it is an authority's certificate. */
+  /** Subject alternative names (hosts and IP addresses). If omitted, this is a CA certificate. */
   readonly names?: readonly string[];
   readonly nowMs: number;
 }
@@ -28,7 +28,7 @@ const algorithm = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as con
 const DAY_MS = 86_400_000;
 const TEN_YEARS_MS = 3_653 * DAY_MS;
 
-/** Makes a key and its certificate, for servers and clients alike, valid for ten years. */
+/** Generates a key and a ten-year certificate for both server and client authentication. */
 export async function makeCertificate({
   subject,
   issuer,
@@ -43,7 +43,7 @@ export async function makeCertificate({
   const certificate = await x509.X509CertificateGenerator.create({
     subject,
     issuer: authority?.subjectName ?? subject,
-    // A client's clock may be behind.
+    // Backdate the certificate to tolerate clock skew.
     notBefore: dateAt(nowMs - DAY_MS),
     notAfter: dateAt(nowMs + TEN_YEARS_MS),
     publicKey,
@@ -51,7 +51,7 @@ export async function makeCertificate({
     signingAlgorithm: algorithm,
     extensions: [
       ...usesOf(names),
-      // Python 3.13 refuses certificates without these two.
+      // Python 3.13 rejects certificates without these two extensions.
       await x509.SubjectKeyIdentifierExtension.create(publicKey),
       await x509.AuthorityKeyIdentifierExtension.create(authority?.publicKey ?? publicKey),
     ],

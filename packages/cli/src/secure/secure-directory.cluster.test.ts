@@ -14,14 +14,14 @@ after(() => fs.rmSync(root, { recursive: true }));
 const folder = new SecureFolder(runtime, path.join(root, "a", "naru-secure"));
 await folder.prepare({ hosts: [], dataDir: path.join(root, "a", "naru-data") });
 
-test("the folder is its owner's alone, ignored by git, and its configuration has no password", () => {
+test("the directory is owner-only and git-ignored, and its server config contains no password", () => {
   for (const name of [".", ...fs.readdirSync(folder.path)])
     assert.equal(fs.statSync(folder.fileOf(name)).mode & 0o077, 0, name);
   assert.equal(fs.readFileSync(folder.fileOf(".gitignore"), "utf8"), "*\n");
   assert.ok(!JSON.stringify(folder.entries()).includes(folder.adminPassword("")));
 });
 
-test("a copy uses its own files, and gets a certificate for its machine from the same authority", async () => {
+test("a copied directory uses its own paths, and gets a host certificate from the same CA", async () => {
   fs.cpSync(path.join(root, "a"), path.join(root, "b"), { recursive: true });
   const copy = new SecureFolder(runtime, path.join(root, "b", "naru-secure"));
   await copy.prepare({ hosts: ["b.example", "10.0.0.2"] });
@@ -34,7 +34,7 @@ test("a copy uses its own files, and gets a certificate for its machine from the
   );
 });
 
-test("it is not made in the data folder, nor among other files", async () => {
+test("the directory is not created inside the data directory or in a non-empty directory", async () => {
   await assert.rejects(
     new SecureFolder(runtime, path.join(root, "c")).prepare({ hosts: [], dataDir: root }),
     /is inside the data directory/,
@@ -42,7 +42,7 @@ test("it is not made in the data folder, nor among other files", async () => {
   await assert.rejects(new SecureFolder(runtime, root).prepare({ hosts: [] }), /is not empty/);
 });
 
-test("--port and --host move listeners, and change no protocol", () => {
+test("--port and --host change listener addresses but not security protocols", () => {
   const moved = (role: ListenerFlags["role"]): string =>
     movedListeners(folder.entries(), { role, port: 7, hosts: ["x", "y"] })
       .map(({ value }) => value)
@@ -66,7 +66,7 @@ test("a combined node takes its controller's port from the voters, and keeps the
   assert.match(moved("x"), /INTERNAL:\/\/x:0,/);
 });
 
-test("admin.properties gains the other machines, but a list that is there stays", () => {
+test("admin.properties gets all bootstrap servers, but an existing list is not replaced", () => {
   const password = folder.adminPassword("");
   folder.addBootstrapServers(["a:1", "b:1"]);
   folder.addBootstrapServers(["c:1", "d:1"]);

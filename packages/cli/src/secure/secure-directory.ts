@@ -178,10 +178,10 @@ export class SecureFolder {
     }
     if (this.isNew) this.#write(".gitignore", "*\n");
     try {
-      // A copy has the modes that the copying gave it.
+      // Restore the permissions, which copying the directory may have widened.
       fs.chmodSync(this.path, 0o700);
     } catch (error) {
-      // The modes of a mounted secret belong to whoever mounts it.
+      // An existing directory may be a mounted secret whose permissions cannot be changed.
       if (this.isNew) throw error;
     }
   }
@@ -210,7 +210,7 @@ export class SecureFolder {
     this.#write("server.pem", key + certificate + issuer.certificate);
   }
 
-  /** A certificate from another authority is never replaced. */
+  /** Returns the CA to sign with. Throws rather than replace a certificate from another CA. */
   #issuerOf(present: X509Certificate | undefined, hosts: readonly string[]): CertifiedKey {
     const certificate = this.#read("ca.crt");
     const isOurs = present?.checkIssued(new X509Certificate(certificate)) ?? true;

@@ -17,7 +17,7 @@ interface Listener {
   readonly port: number;
 }
 
-/** The listeners of a secure configuration by their use, with their names in capitals. */
+/** Returns the upper-case names of the client, inter-broker and controller listeners. */
 export function listenerNames(entries: readonly ConfigEntry[]): {
   clients: string;
   internal: string;
@@ -38,9 +38,7 @@ export function listenerNames(entries: readonly ConfigEntry[]): {
   return { clients, internal, controller };
 }
 
-/**
- * `listeners` and `advertised.listeners` after the flags. No flag changes a listener's protocol.
- */
+/** Returns `listeners` and `advertised.listeners` with the flags applied. Protocols are kept. */
 export function movedListeners(
   entries: readonly ConfigEntry[],
   { role, port, hosts, voters }: ListenerFlags,
@@ -52,7 +50,8 @@ export function movedListeners(
     if (voters !== undefined && listener.name === controller) return voters.own.port;
     if (port === undefined) return listener.port;
     if (listener.name === (role === "controller" ? controller : clients)) return port;
-    // Brokers that share a machine share the file. Others learn the port from the controller.
+    // Brokers on one machine share this file, so use an ephemeral port. The controller publishes
+    // it.
     return sharesMachine && listener.name === internal ? 0 : listener.port;
   };
   const moved = (key: string, host: string | undefined): ConfigEntry => {
@@ -73,7 +72,7 @@ export function movedListeners(
   ];
 }
 
-/** The address that one listener advertises; with `port`, at that one. */
+/** Returns a listener's advertised address. `port` overrides the configured port. */
 export function advertisedAddress(
   entries: readonly ConfigEntry[],
   name: string,
@@ -83,7 +82,7 @@ export function advertisedAddress(
   return addressText({ host: listener?.host ?? "localhost", port: port ?? listener?.port ?? 0 });
 }
 
-/** The settings of a client that logs in by the node's certificate. */
+/** Returns the settings of a client that authenticates with the node's certificate. */
 export function certificateEntries(
   entries: readonly ConfigEntry[],
   listener: string,
@@ -98,7 +97,7 @@ export function certificateEntries(
   return [{ key: "security.protocol", value: "SSL", source: "--secure" }, ...stores];
 }
 
-/** The items of the value that counts for a key. */
+/** Splits the effective (last) value of a key at commas. */
 export function listOf(entries: readonly ConfigEntry[], key: string): string[] {
   const text = entries.findLast((entry) => entry.key === key)?.value ?? "";
   return text
@@ -107,7 +106,7 @@ export function listOf(entries: readonly ConfigEntry[], key: string): string[] {
     .filter((item) => item !== "");
 }
 
-/** The listeners that a key names. */
+/** Parses the listeners in the value of a key. */
 export function listenersOf(entries: readonly ConfigEntry[], key: string): Listener[] {
   return listOf(entries, key).map((text) => {
     const [, name, host = "", port] = /^(.+):\/\/\[?(.*?)\]?:(\d+)$/.exec(text) ?? [];

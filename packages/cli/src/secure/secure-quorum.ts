@@ -6,10 +6,10 @@ import { settingsIn, type Services } from "../services.ts";
 import { certificateEntries } from "./secure-entries.ts";
 import { SecureFolder } from "./secure-directory.ts";
 
-/** The keys of `server.properties` that protect a controller. */
+/** Matches the security-related keys of `server.properties` that apply to a controller. */
 const SECURITY_KEY = /^(ssl\.|listener\.|authorizer\.|super\.users$|allow\.everyone\.)/;
 
-/** The keys of Apache Kafka's controllers under `--secure`, and how the command reaches them. */
+/** Returns the controller properties for `--secure`, and the client settings to connect with. */
 export async function secureQuorum(
   options: StartOptions,
   { runtime }: Services,
@@ -26,7 +26,7 @@ export async function secureQuorum(
   };
 }
 
-/** How a command reaches controllers: with `--secure` by the node's certificate. */
+/** Returns client settings for controllers. With `--secure`, they use the node's certificate. */
 export async function controllerSettings(
   options: Pick<DescribeOptions, "secure" | "secureDir" | "commandConfig">,
   services: Services,

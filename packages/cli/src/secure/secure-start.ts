@@ -24,17 +24,17 @@ import {
 } from "./secure-entries.ts";
 import { ADMIN, SecureFolder } from "./secure-directory.ts";
 
-/** One `naru start --secure`: its configuration, its first user, and its greeting. */
+/** The state of `naru start --secure`: its configuration, initial user and startup banner. */
 export class SecureStart {
   readonly folder: SecureFolder;
-  /** The file's settings, with all that the flags change. */
+  /** The settings of `server.properties`, with the flags applied. */
   readonly entries: readonly ConfigEntry[];
   readonly listeners: ReturnType<typeof listenerNames>;
   readonly firstUser: BrokerOptions["firstUser"];
   readonly #voters: Voters | undefined;
   #hasMadeAdmin = false;
 
-  /** Makes the folder at the first start. */
+  /** Loads the secure directory, and creates it on the first start. */
   static async prepare(
     options: StartOptions,
     { runtime, readText }: Services,
@@ -73,7 +73,7 @@ export class SecureStart {
     this.folder = folder;
     this.listeners = listenerNames(given);
     this.entries = [
-      // A controller in this process is found without it, wherever the flags have moved it.
+      // An in-process controller needs no bootstrap address, and flags may have made it stale.
       ...given.filter(
         ({ key, value }) =>
           role === "broker" || key !== "controller.quorum.bootstrap.servers" || value.includes(","),
@@ -101,7 +101,7 @@ export class SecureStart {
     );
   }
 
-  /** Clients must be able to start while any one machine is down. */
+  /** Lists every host in admin.properties, so that clients can bootstrap while one is down. */
   #listAllHosts(): void {
     const hosts = this.#otherHosts();
     if (hosts.length === 0) return;
@@ -135,7 +135,10 @@ export class SecureStart {
     } else this.invite(port, services, io);
   }
 
-  /** The console's monitor shows the node's certificate; people log in, and never have that key. */
+  /**
+   * Returns the console's client settings. The monitor authenticates with the node's certificate.
+   * Users authenticate with their own credentials, and their settings never include the node's key.
+   */
   async consoleClients(advertised: Broker["advertisedListeners"]): Promise<ConsoleClients> {
     const { settingsOfEntries } = await import("../command-config.ts");
     const at = (listener: string, entries: readonly ConfigEntry[]): ConsoleClients["client"] => ({
@@ -152,12 +155,12 @@ export class SecureStart {
     };
   }
 
-  /** What clients are told of the broker with this port. */
+  /** Returns the advertised client address of the broker on this port. */
   #clientAddress(port: number): string {
     return advertisedAddress(this.entries, this.listeners.clients, port);
   }
 
-  /** Says how to log in at this port, and what to try. */
+  /** Prints where the admin credentials are, and example commands for this port. */
   invite(port: number, { commandName: naru }: Services, io: Pick<Io, "out">): void {
     const address = this.#clientAddress(port);
     const file = shown(this.folder.fileOf("admin.properties"));
@@ -185,7 +188,7 @@ function roleOf(entries: readonly ConfigEntry[]): ListenerFlags["role"] {
   return roles === "broker" || roles === "controller" ? roles : "both";
 }
 
-/** A path below the working folder is shown from there. */
+/** Formats a path for display, relative to the working directory if it is inside it. */
 function shown(file: string): string {
   const relative = path.relative(process.cwd(), file);
   return relative.startsWith("..") ? file : `./${relative}`;

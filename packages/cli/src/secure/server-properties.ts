@@ -1,11 +1,11 @@
 import { addressText } from "../name-of.ts";
 import { propertyValue } from "../user/client-snippets.ts";
 
-/** The places that the first start has chosen. */
+/** The paths, host and ports chosen at the first start. */
 export interface NodePlaces {
   readonly folder: string;
   readonly dataDir: string;
-  /** The name that clients are told; undefined for loopback only. */
+  /** The advertised host name, or undefined to listen on loopback only. */
   readonly host: string | undefined;
   readonly ports: {
     readonly clients: number;
@@ -14,10 +14,10 @@ export interface NodePlaces {
   };
 }
 
-/** The comment by which a copy of the folder knows where its paths were written. */
+/** Prefix of the comment that records the original path, so that a copy can relocate its paths. */
 export const ORIGIN = "# Made in ";
 
-/** The `server.properties` of a new folder. Apache Kafka starts with it, too. */
+/** Generates the `server.properties` of a new secure directory. Apache Kafka also accepts it. */
 export function serverProperties({ folder, dataDir, host, ports }: NodePlaces): string {
   const at = (name: string): string =>
     Object.entries({

@@ -8,8 +8,8 @@ interface BrokerCommandOptions {
 }
 
 /**
- * Returns the start of a command for a broker of this controller. Unless the cluster is on
- * loopback, the broker must advertise its own `host`, and not a name in copied settings.
+ * Returns the command prefix that starts a broker for this controller. Unless the cluster is on
+ * loopback, it includes --host, so that the broker does not advertise a name from copied settings.
  */
 export function brokerCommand(
   { commandName, secure, controller }: BrokerCommandOptions,

@@ -42,7 +42,7 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
   );
 }
 
-test("a file's settings know their line, and those of --set come after them", async () => {
+test("file entries record their line number, and --set entries come after them", async () => {
   assert.deepEqual(await entries({ set: ["num.partitions=3"] }), [
     "log.dirs=/data (file line 1)",
     "listeners=PLAINTEXT://:9092 (file line 2)",
@@ -51,13 +51,13 @@ test("a file's settings know their line, and those of --set come after them", as
   ]);
 });
 
-test("flags replace what they stand for", async () => {
+test("--data-dir, --memory and --port replace the corresponding file entries", async () => {
   const left = ["num.partitions=2 (file line 3)"];
   assert.deepEqual(await entries({ dataDir: "here", port: 1 }), left);
   assert.deepEqual(await entries({ memory: true, port: 0 }), left);
 });
 
-test("--port keeps the advertised listeners of --set, and not those of the file", async () => {
+test("--port keeps advertised.listeners from --set, but drops it from the file", async () => {
   const withAddresses = `${file}advertised.listeners=PLAINTEXT://elsewhere:9092\n`;
   const set = ["advertised.listeners=PLAINTEXT://naru:9092"];
   assert.deepEqual(await entries({ port: 1, set }, withAddresses), [
@@ -67,7 +67,7 @@ test("--port keeps the advertised listeners of --set, and not those of the file"
   ]);
 });
 
-test("all words of --set that are no setting are named at once", async () => {
+test("all malformed --set arguments are reported together", async () => {
   await assert.rejects(entries({ set: ["a", "=b", "c=d"] }), {
     code: "INVALID_CONFIG",
     message: /found 'a', expected KEY=VALUE[\s\S]*found '=b'/,

@@ -15,12 +15,12 @@ export async function configEntries(
   { environment = process.env, warn = () => {} }: Partial<Omit<ImageContext, "readText">> = {},
 ): Promise<ConfigEntry[]> {
   const external = await externalEntries(options, readText, environment);
-  // A flag wins over what it stands for.
+  // A flag overrides the configuration keys that it corresponds to.
   const replaced = [
     ...(options.dataDir !== undefined || options.memory ? folderKeys : []),
     ...(options.port === undefined ? [] : ["listeners"]),
   ];
-  // The advertised addresses of a file belong to its listeners, those of --set to --port.
+  // --port invalidates the file's advertised listeners, but not those given with --set.
   const replacedOfFile = options.port === undefined ? [] : ["advertised.listeners"];
   const given = [
     ...external.filter(({ key }) => !replacedOfFile.includes(key)),
@@ -56,12 +56,12 @@ export function settingOf(entries: readonly ConfigEntry[], key: string): string 
     ?.value.trim();
 }
 
-/** Whether the configuration says where the data is. */
+/** Returns whether the entries set `log.dirs` or `log.dir`. */
 export function namesFolder(entries: readonly ConfigEntry[]): boolean {
   return entries.some(({ key }) => folderKeys.includes(key));
 }
 
-/** Whether the configuration says where to listen. */
+/** Returns whether the entries set `listeners`. */
 export function namesListeners(entries: readonly ConfigEntry[]): boolean {
   return entries.some(({ key }) => key === "listeners");
 }
@@ -78,7 +78,7 @@ async function fileEntries(
   }));
 }
 
-/** The settings of --set. */
+/** Parses the --set arguments. Throws a ConfigError that lists all malformed ones. */
 export function setEntries(words: readonly string[]): ConfigEntry[] {
   const wrong = words.filter((word) => word.indexOf("=") < 1);
   if (wrong.length > 0) {

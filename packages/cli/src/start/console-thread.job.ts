@@ -1,5 +1,5 @@
-// What the console's thread runs. Each line that it has for the user is a message to its parent,
-// and any message from there ends it.
+// The entry point of the console's worker thread. It posts output lines to the parent thread, and
+// shuts down on any message from the parent.
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { startConsole, type ConsoleOptions } from "@naru/console";

@@ -7,7 +7,7 @@ import {
   writeIfChanged,
 } from "../local-cluster/kafka-home.ts";
 
-/** The stem of the controller's configuration and log files. Kafka ignores files in `log.dirs`. */
+/** Base name of the controller's config and log files. Kafka ignores plain files in `log.dirs`. */
 const STEM = "naru-controller";
 const HEADER =
   "# Overwritten by every 'naru start'. Change the node's own configuration instead.\n";
@@ -18,7 +18,7 @@ export class KafkaControllerLauncher implements ControllerLauncher {
   readonly #kafka: KafkaHome;
   #description = "";
 
-  /** Rejects with what must be installed, if Java or Apache Kafka is missing. */
+  /** Locates Java and Apache Kafka. Rejects with installation instructions if one is missing. */
   static async find(
     home: string | undefined,
     signal: AbortSignal,
@@ -36,7 +36,7 @@ export class KafkaControllerLauncher implements ControllerLauncher {
     this.signal = signal;
   }
 
-  /** One sentence about the running controller. */
+  /** A line for the startup banner with the controller's version, process ID and log file. */
   get description(): string {
     return this.#description;
   }

@@ -11,15 +11,15 @@ import { untilStopped } from "./until-stopped.ts";
 import type { StartOutput } from "./start-output.ts";
 
 const DEFAULT_DATA_DIR = "naru-controller";
-/** Out of the way of brokers, whose ids begin with 1. */
+/** High enough not to collide with broker IDs, which start at 1. */
 const DEFAULT_NODE_ID = "100";
 
-/** Said at the start of every controller that brokers can join. */
+/** A note printed at startup by every controller that brokers can join. */
 export const WITHOUT_CONTROLLER =
   "While the controller is down, clients can still produce and consume, but leader " +
   "elections, topic creation, broker registration and ISR changes are unavailable.";
 
-/** Whether --role or `process.roles` asks for a controller alone. */
+/** Returns whether --role or `process.roles` selects a dedicated controller. */
 export function isController(options: StartOptions, entries: readonly ConfigEntry[]): boolean {
   return (options.role ?? settingOf(entries, "process.roles")) === "controller";
 }
@@ -53,7 +53,7 @@ export function clusterEntries(options: StartOptions): ConfigEntry[] {
   return entries;
 }
 
-/** `start --role controller`: decides for brokers elsewhere, until it is told to stop. */
+/** Runs `start --role controller`: a dedicated controller, until a stop signal arrives. */
 export async function controller(
   options: StartOptions,
   entries: readonly ConfigEntry[],

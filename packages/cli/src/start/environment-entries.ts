@@ -11,7 +11,7 @@ const BITNAMI_PREFIX = "KAFKA_CFG_";
 const SECRETS_DIRECTORY = "/etc/kafka/secrets";
 const CLUSTER_ID = /^(KAFKA_(KRAFT_)?)?CLUSTER_ID$/;
 const JVM_VARIABLE = /^KAFKA_(VERSION|HOME|(\w+_)?OPTS|JMX_\w+|(TOOLS_)?LOG4J_\w+)$/;
-/** The image's entry point runs these commands, and sets the variable that they stand for. */
+/** Variables with commands that the image's entry point runs, and the variable that each sets. */
 const commandResults: Readonly<Record<string, string>> = {
   KAFKA_NODE_ID_COMMAND: "KAFKA_CFG_NODE_ID",
   KAFKA_BROKER_ID_COMMAND: "KAFKA_CFG_BROKER_ID",

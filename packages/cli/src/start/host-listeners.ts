@@ -12,7 +12,7 @@ export function bindHostOf(host: string): string {
   return host.toLowerCase() === "localhost" ? "127.0.0.1" : host;
 }
 
-/** Adds the plaintext listeners that --host or the node's entry in the voter list stands for. */
+/** Adds plaintext listeners derived from --host or from the node's entry in the voter list. */
 export function withHostListeners(
   options: StartOptions,
   entries: readonly ConfigEntry[],

@@ -23,11 +23,11 @@ interface Member {
   readonly port: number;
   readonly metricsPort: number | undefined;
   readonly node: NaruProcess;
-  /** What a broker advertises, which it tells right after its greeting. */
+  /** The broker's advertised listeners, which it sends over IPC after its startup banner. */
   readonly listeners: Promise<Broker["advertisedListeners"]>;
 }
 
-/** `start --brokers N`: a controller and brokers, a process each; all end with this one. */
+/** Runs `start --brokers N`: a controller and N brokers, each in a child process. */
 export async function startCluster(
   options: StartOptions,
   services: Services,
@@ -111,8 +111,8 @@ function metricsPortOf(
 }
 
 /**
- * The words of every process. The user's own keys, of the file too, win over those that fit the
- * size.
+ * Returns the arguments shared by all nodes. The user's settings, including those in a file,
+ * override the replication defaults for the cluster size.
  */
 function sharedWords(
   options: StartOptions,
@@ -147,7 +147,7 @@ async function consoleClients(
   return secure.consoleClients(listeners.flat());
 }
 
-/** Resolves to the brokers that serve. If there are any, it explains how to repair the others. */
+/** Resolves to the brokers that started. If any did, prints how to recover the others. */
 async function startedOf(
   brokers: readonly Member[],
   services: Services,
@@ -167,7 +167,7 @@ async function startedOf(
   return brokers.filter((_, index) => isUp[index]);
 }
 
-/** Until a signal comes, says of each process that ends how it is started again. */
+/** Waits for a stop signal. When a node exits, prints the command that restarts it. */
 async function serve(
   members: readonly Member[],
   services: Services,
@@ -186,7 +186,7 @@ async function serve(
   keeper.cancel();
 }
 
-/** Three replicas of which two must be in sync; below three brokers one on each. */
+/** Returns replication defaults: 3 replicas with min ISR 2, or fewer for a smaller cluster. */
 function replicaSettings(brokers: number): string[] {
   const replicas = Math.min(3, brokers);
   const inSync = replicas < 3 ? 1 : 2;
@@ -205,10 +205,10 @@ function replicaSettings(brokers: number): string[] {
 /** Starts a node, and prints its log with its name as a prefix. */
 function startProcess(name: string, words: readonly string[], io: StartOutput): NaruProcess {
   const node = new NaruProcess(words, { env: { ...process.env, [MEMBER_VARIABLE]: name } });
-  // After a second signal.
+  // Kill the node if this process exits early, as it does on a second signal.
   process.setMaxListeners(process.getMaxListeners() + 1).once("exit", () => void node.kill());
   node.child.once("error", ({ message }) => io.err(`${name}: ${message}`));
-  // An import would load the module at every startup.
+  // A static import would load the module on every startup.
   const { createInterface } = process.getBuiltinModule("node:readline");
   const { stderr } = node.child;
   if (stderr) createInterface(stderr).on("line", (line) => io.relay(name, line));

@@ -8,11 +8,11 @@ import type { StartOutput } from "./start-output.ts";
 
 const DEFAULT_PORT = 8092;
 
-/** How the console reaches its brokers. Both go to another thread, so they hold no functions. */
+/** The console's client options. They are sent to a worker thread, so they must be cloneable. */
 export interface ConsoleClients {
-  /** The monitor's; without `users`, everybody's. */
+  /** Options for the monitor. Without `users`, all requests use them too. */
   readonly client: KafkaOptions;
-  /** Has people log in by SCRAM-SHA-512, with these options and their own name and password. */
+  /** Enables login. Each user connects with these options and their SCRAM-SHA-512 credentials. */
   readonly users?: KafkaOptions | undefined;
   /** Client options for the registry of --schema-registry. */
   readonly schemaRegistry?: { readonly url: string } | undefined;
@@ -32,15 +32,15 @@ export function wantsConsole(options: StartOptions): boolean {
   return options.console || options.consolePort !== undefined;
 }
 
-/** The greeting's line for those who do not know the flag. */
+/** Prints a hint about --console in the startup banner, unless the console is enabled. */
 export function mentionConsole(options: StartOptions, io: StartOutput): void {
   if (!wantsConsole(options))
     io.out("Add --console to browse topics, records and lag in a web console.");
 }
 
 /**
- * With --console, runs the console on a thread of its own until the command is told to stop.
- * The console is a plain client: whatever becomes of it, the brokers run on.
+ * With --console, runs the console in a worker thread until a stop signal arrives. The console is
+ * an ordinary client, so the brokers keep running if it fails.
  */
 export async function startConsole(
   options: StartOptions,

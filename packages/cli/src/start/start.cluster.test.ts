@@ -1,5 +1,5 @@
-// Goal: `naru start` says what it does, stops cleanly, and refuses what would go wrong.
-// Method: the real command, from its sources, on free ports and folders of its own.
+// Goal: `naru start` prints an accurate banner, stops cleanly, and rejects invalid configurations.
+// Method: run the CLI from source in child processes, with free ports and temporary directories.
 import assert from "node:assert/strict";
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
@@ -50,7 +50,7 @@ async function started(...words: string[]): Promise<Running> {
   const { child, output } = naru("start", ...words);
   while (!/consume greetings .*\n/.test(output())) {
     const [event] = await Promise.race([once(child.stdout!, "data"), once(child, "exit")]);
-    if (typeof event !== "string") throw new Error(`it ended: ${output()}`);
+    if (typeof event !== "string") throw new Error(`the process exited: ${output()}`);
   }
   const port = Number(/listens on [^\n]*:(\d+)/.exec(output())?.[1]);
   return { child, port, output: output() };
@@ -62,7 +62,7 @@ async function stopped({ child }: Running, signal: NodeJS.Signals): Promise<numb
   return code;
 }
 
-test("it says where it listens and keeps its data, what it says to try works, and a signal stops it", async () => {
+test("start prints its address, data directory and working examples, and stops cleanly on a signal", async () => {
   const broker = await started("--port", "0", "--data-dir", "data");
   assert.match(
     broker.output,
@@ -91,7 +91,7 @@ test("it says where it listens and keeps its data, what it says to try works, an
   assert.equal(await stopped(again, "SIGINT"), 0);
 });
 
-test("a signal that comes during the start stops the broker once it is complete", async () => {
+test("a signal during startup stops the broker once startup completes", async () => {
   const options: StartOptions = {
     dataDir: undefined,
     port: 0,
@@ -140,26 +140,26 @@ test("a signal that comes during the start stops the broker once it is complete"
   assert.equal(await ended, 0);
   assert.match(lines.join("\n"), /^Stopping as soon as startup completes.*\nNaru .* listens/);
 
-  // One that came earlier leaves nothing to stop.
+  // If the signal has already arrived, no broker is started.
   lines.length = 0;
   assert.equal(await start(options, services, io), 0);
   assert.deepEqual(lines, []);
 
   async function readText(): Promise<string> {
-    // Runs before the start has begun; the signal comes right after.
+    // Called before the broker starts, so the signal arrives during startup.
     setImmediate(() => stop.abort("SIGTERM"));
     return "";
   }
 });
 
-test("in memory nothing is left", async () => {
+test("--memory creates no data directory", async () => {
   const broker = await started("--memory", "--port", "0");
   assert.match(broker.output, /Data is stored in memory and is lost when the broker stops\./);
   assert.equal(await stopped(broker, "SIGINT"), 0);
   assert.ok(!fs.existsSync(path.join(folder, "naru-data")));
 });
 
-test("a listener that others reach needs --insecure-listen", async () => {
+test("a non-loopback plaintext listener requires --insecure-listen", async () => {
   const words = ["start", "--memory", "--set", "listeners=PLAINTEXT://:0"];
   const { code, output } = await finished(words);
   assert.equal(code, 1);
@@ -168,7 +168,7 @@ test("a listener that others reach needs --insecure-listen", async () => {
   assert.equal(await stopped(broker, "SIGTERM"), 0);
 });
 
-test("wrong settings are all named, with the place they came from", async () => {
+test("all invalid settings are reported with their source", async () => {
   fs.writeFileSync(path.join(folder, "wrong.properties"), "\nnum.partitions=none\n");
   const { code, output } = await finished([
     "start",
@@ -184,7 +184,7 @@ test("wrong settings are all named, with the place they came from", async () => 
   assert.match(output, /--set: .*log\.segment\.bytes/);
 });
 
-test("a missing file, a port in use and two places for the data are refused", async () => {
+test("a missing config file, a port in use, and --memory with --data-dir are rejected", async () => {
   const missing = await finished(["start", "--config", "nobody.properties"]);
   assert.deepEqual([missing.code, /nobody\.properties/.test(missing.output)], [1, true]);
   const broker = await started("--memory", "--port", "0");
@@ -195,12 +195,12 @@ test("a missing file, a port in use and two places for the data are refused", as
   assert.match(both.output, /--memory and --data-dir cannot be used together/);
 });
 
-test("a signal ends a command that waits for input, and what it was given is written", async () => {
+test("a signal stops a producer that is waiting for input, and earlier lines are written", async () => {
   const broker = await started("--memory", "--port", "0");
   const at = ["--bootstrap-server", `localhost:${broker.port}`];
   const { child, output } = naru("produce", "typed", "--json", ...at);
   child.stdin?.write("one\n");
-  // It is there once another reads it.
+  // Wait until a consumer can read the record.
   const read = ["consume", "typed", "--from-beginning", "--max-messages", "1", ...at];
   while ((await finished(read)).output !== "one\n");
   child.kill("SIGINT");
@@ -210,14 +210,14 @@ test("a signal ends a command that waits for input, and what it was given is wri
   await stopped(broker, "SIGTERM");
 });
 
-test("a consumer waits while its broker is started anew, and goes on", async () => {
+test("a consumer retries while its broker restarts, and then resumes", async () => {
   const first = await started("--data-dir", "again", "--port", "0");
   const at = ["--bootstrap-server", `localhost:${first.port}`];
   await finished(["produce", "t", ...at], "one\n");
   const reader = naru("consume", "t", "--from-beginning", "--max-messages", "2", ...at);
   const ended = once(reader.child, "close");
   await once(reader.child.stdout!, "data");
-  // It says so when it has noticed, which may be before the broker's process has ended.
+  // Listen before stopping, because the consumer may log the disconnect before the broker exits.
   const noticed = once(reader.child.stderr!, "data");
   await stopped(first, "SIGTERM");
   await noticed;

@@ -49,7 +49,7 @@ const clashes = [
   ["--role", "--schema-registry"],
 ] as const;
 
-/** `start`: runs until it is told to stop, or until its disk fails. */
+/** Runs `start` until a stop signal arrives or the disk fails. */
 export async function start(options: StartOptions, services: Services, io: Io): Promise<number> {
   const output = startOutput(options, io);
   handleHangup(services.stop, output.logger);
@@ -80,7 +80,7 @@ async function startNodes(
     : undefined;
   if (options.brokers !== undefined) return startCluster(options, services, io, secure);
   const entries = secure?.entries ?? (await plainEntries(options, services, io));
-  // The listeners of --secure and --host include the port. As an option it would replace them.
+  // Listeners from --secure and --host already include the port. The option would replace them.
   const placed = namesListeners(entries) ? { ...options, port: undefined } : options;
   const run = isController(options, entries) ? controller : runBroker;
   return run(placed, entries, { services, io, secure });
@@ -147,7 +147,7 @@ async function runBroker(
     secure.greet(broker, services, io);
     mentionMetrics(broker, io);
   }
-  // `--brokers` waits for this.
+  // The parent process of `--brokers` waits for this message.
   if (process.connected) process.send?.(broker.advertisedListeners);
   const clients = async (): Promise<ConsoleClients> =>
     secure === undefined
@@ -158,7 +158,7 @@ async function runBroker(
   return untilStopped(broker, services, io);
 }
 
-/** The refusal of flags that do not go together. */
+/** Returns an error message if the flags conflict. */
 function clashOf(options: StartOptions): string | undefined {
   const isGiven = {
     "--console": wantsConsole(options),

@@ -1,13 +1,13 @@
 import type { Services } from "../services.ts";
 import type { StartOutput } from "./start-output.ts";
 
-/** A broker or a controller that runs. */
+/** A running broker or controller. */
 interface Running {
   readonly closed: Promise<void>;
   close(): Promise<void>;
 }
 
-/** Runs until a signal comes, or until its disk fails, and stops it cleanly. */
+/** Waits for a stop signal or a disk failure, and then closes the node. */
 export async function untilStopped(
   running: Running,
   { stop }: Pick<Services, "stop">,

@@ -13,7 +13,7 @@ function settings(flags: Partial<StartOptions>, ...keys: string[]) {
   return keys.map((key) => settingOf(withHostListeners(options, entries), key));
 }
 
-test("--voters numbers its hosts, and accepts IDs, ports and IPv6 addresses", () => {
+test("--voters assigns IDs by position, and accepts explicit IDs, ports and IPv6 addresses", () => {
   const voters = "a, 7@b:19093,[fd00::3]";
   assert.deepEqual(settings({ voters }, "controller.quorum.voters", "node.id"), [
     "1@a:9093,7@b:19093,3@[fd00::3]:9093",
@@ -37,7 +37,7 @@ test("a malformed or single voter is rejected", () => {
     assert.throws(() => settings({ voters }), /--voters: found '.*', expected/, voters);
 });
 
-test("the listeners follow from the node's own voter, or from --host", () => {
+test("listeners are derived from the node's voter entry or from --host", () => {
   const listeners = (flags: Partial<StartOptions>) =>
     settings(flags, "listeners", "advertised.listeners").join(" ");
   assert.equal(

@@ -14,7 +14,7 @@ interface Cost {
   readonly bytes: number;
 }
 
-/** `streams describe` */
+/** Runs `streams describe`. */
 export async function describeTopology(
   options: DescribeOptions,
   services: Services,
@@ -86,7 +86,7 @@ async function newestRecords(kafka: Kafka, topic: string): Promise<ConsumerRecor
   const starts = await consumer.beginningOffsets(partitions);
   for (const end of await consumer.endOffsets(partitions)) {
     const start = starts.find(({ partition }) => partition === end.partition)!.offset;
-    // Twice as far back, since markers of transactions have offsets, too.
+    // Seek back twice the sample size, because transaction markers also use offsets.
     consumer.seek({ ...end, offset: Math.max(start, end.offset - 2 * SAMPLE_COUNT) });
   }
   let newest: ConsumerRecord[] = [];

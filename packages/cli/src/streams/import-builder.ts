@@ -9,13 +9,13 @@ type Exports = Record<string, Partial<StreamsBuilder> | null | undefined>;
 
 const SOURCE = "@naru/source";
 
-/** The builder that a user's module exports. */
+/** Imports a user's module and returns the StreamsBuilder that it exports. */
 export async function importBuilder({
   file,
   export: wanted,
 }: DescribeOptions): Promise<StreamsBuilder> {
   const exported = await importModule(file);
-  // By its methods, for the file has its own copy of the package.
+  // Detect builders by their methods, because the module may use another copy of the package.
   const names = Object.keys(exported).filter(
     (name) => name === (wanted ?? name) && typeof exported[name]?.globalTable === "function",
   );
@@ -46,7 +46,10 @@ async function importModule(file: string): Promise<Exports> {
   }
 }
 
-/** A checkout's packages may have only sources, and Node runs no TypeScript of installed ones. */
+/**
+ * Returns whether the file resolves Naru to a checkout, which may have only TypeScript sources.
+ * Installed packages must use their compiled files, as Node does not strip types in node_modules.
+ */
 function usesCheckout(file: string): boolean {
   const folders = createRequire(pathToFileURL(file)).resolve.paths("@naru/streams") ?? [];
   const found = folders.map((folder) => `${folder}/@naru/streams`).find((each) => existsSync(each));

@@ -4,7 +4,7 @@ import { withKafka, type Services } from "../services.ts";
 import { stoppedApplication } from "./stopped-application.ts";
 import type { ResetOptions } from "./streams-options.ts";
 
-/** `streams reset`: 1 while the application runs, or when the cluster knows nothing of it. */
+/** Runs `streams reset`. Fails if the application is still running or does not exist. */
 export function resetApplication(
   options: ResetOptions,
   services: Services,

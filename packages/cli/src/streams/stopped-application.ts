@@ -1,17 +1,17 @@
 import type { Admin, TopicPartition } from "@naru/client";
 import { internalTopicsAmong } from "@naru/streams/tools";
 
-/** An application that may be reset. */
+/** The state of a streams application that has no active members. */
 export interface StoppedApplication {
   readonly hasGroup: boolean;
-  /** All of the cluster. */
+  /** All topics in the cluster. */
   readonly topics: readonly string[];
-  /** The partitions for which it has offsets. */
+  /** The partitions for which the application has committed offsets. */
   readonly read: readonly TopicPartition[];
   readonly internalTopics: readonly string[];
 }
 
-/** Throws while the application's group has members, unless `force` removes them. */
+/** Describes an application for a reset. Throws if it has members, unless `force` removes them. */
 export async function stoppedApplication(
   admin: Admin,
   applicationId: string,
@@ -39,7 +39,7 @@ export async function stoppedApplication(
   const read = (await admin.listConsumerGroupOffsets(applicationId)).filter(({ topic }) =>
     topics.includes(topic),
   );
-  // An application commits no offsets for its own changelogs.
+  // A "-changelog" topic with committed offsets is an input, as real changelogs have none.
   const isInput = (name: string): boolean =>
     inputs.includes(name) ||
     (name.endsWith("-changelog") && read.some(({ topic }) => topic === name));

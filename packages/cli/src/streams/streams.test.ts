@@ -15,7 +15,7 @@ async function rigWithSales(lines: string): Promise<CommandRig> {
   return rig;
 }
 
-/** Starts an application, and lets it read all sales. */
+/** Starts an application and runs it until it has consumed the sales topic. */
 async function started({ sim }: CommandRig, applicationId: string): Promise<KafkaStreams> {
   const kafka = new Kafka({
     bootstrapServers: "localhost:9092",
@@ -27,7 +27,7 @@ async function started({ sim }: CommandRig, applicationId: string): Promise<Kafk
   return streams;
 }
 
-test("streams describe --optimize counts the bytes of the newest records, and causes no effects", async () => {
+test("streams describe --optimize measures bytes with the newest records, without side effects", async () => {
   const rig = await rigWithSales(`${"old\n".repeat(50)}${`${"x".repeat(100)}\n`.repeat(1_000)}`);
   effects.length = 0;
   const lines = (await rig.naru(["streams", "describe", file, "--optimize"])).out
@@ -48,7 +48,7 @@ test("streams describe --optimize counts the bytes of the newest records, and ca
   assert.deepEqual(effects, []);
 });
 
-test("streams describe needs no source topic, and says so when it cannot count bytes", async () => {
+test("streams describe works without the source topic, and warns that bytes are not counted", async () => {
   const rig = await CommandRig.start();
   assert.match(
     (await rig.naru(["streams", "describe", file])).out,
@@ -64,7 +64,7 @@ test("streams describe needs no source topic, and says so when it cannot count b
   );
 });
 
-test("streams reset refuses while the application runs, and spares one with a longer id", async () => {
+test("streams reset rejects a running application, and keeps the topics of one with a longer ID", async () => {
   const rig = await rigWithSales("a\na\n");
   const sales = await started(rig, "shop");
   const other = await started(rig, "shop-eu");

@@ -8,7 +8,7 @@ import { balanceLeaders } from "../reassignment/leaders.ts";
 import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
 import { noTopic } from "./no-topic.ts";
 
-/** Gives each partition of a topic, or of all topics, so many replicas. Returns the exit code. */
+/** Changes the replication factor of one topic, or of all topics. Returns the exit code. */
 export async function alterReplicationFactor(
   mover: Mover,
   { name, count }: { readonly name: string | undefined; readonly count: number },

@@ -7,7 +7,7 @@ import { keyValues } from "./key-values.ts";
 import { noTopic } from "./no-topic.ts";
 import type { AlterOptions } from "./topic-options.ts";
 
-/** `topic alter`: 0 when everything asked for was done. */
+/** Runs `topic alter`. Returns 0 if all requested changes were applied. */
 export async function alterTopic(
   options: AlterOptions,
   services: Services,
@@ -43,7 +43,7 @@ function wrongFlags(options: AlterOptions): string | undefined {
   return "topic alter: nothing to alter. Specify --partitions, --replication-factor, --config or --delete-config.";
 }
 
-/** The changes that move no data. */
+/** Applies the changes that need no reassignment: configuration and partition count. */
 async function alterInPlace(options: AlterOptions, services: Services, io: Io): Promise<number> {
   const { name, partitions, deleteConfig } = options;
   const configs = keyValues(options.config);
@@ -76,7 +76,7 @@ async function alterInPlace(options: AlterOptions, services: Services, io: Io): 
   }
 }
 
-/** In the broker's words where it gave some. */
+/** Throws if the outcome is an error, with the broker's message if there is one. */
 function throwIfFailed({ name, error, message }: Outcome): void {
   if (error === "NONE") return;
   throw new ProtocolError(error, message ?? `topic ${name}: the broker returned ${error}.`);

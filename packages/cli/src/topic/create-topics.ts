@@ -4,7 +4,7 @@ import { withCluster, type Services } from "../services.ts";
 import { keyValues } from "./key-values.ts";
 import type { CreateOptions } from "./topic-options.ts";
 
-/** `topic create`: 0 when every topic is there afterwards as asked for. */
+/** Runs `topic create`. Returns 0 if every topic was created, or exists with --if-not-exists. */
 export async function createTopics(
   options: CreateOptions,
   services: Services,

@@ -4,7 +4,7 @@ import { withCluster, type Services } from "../services.ts";
 import type { DeleteOptions } from "./topic-options.ts";
 import { noTopic } from "./no-topic.ts";
 
-/** `topic delete`: 0 when none of the topics is there afterwards. */
+/** Runs `topic delete`. Returns 0 if every topic was deleted, or is missing with --if-exists. */
 export async function deleteTopics(
   options: DeleteOptions,
   services: Services,

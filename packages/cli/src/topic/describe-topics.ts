@@ -17,7 +17,7 @@ interface PartitionRow {
 interface Description {
   readonly name: string;
   readonly topicId: string;
-  /** What is set on the topic itself. */
+  /** The topic-level configuration overrides. */
   readonly configs: Readonly<Record<string, string>>;
   readonly partitions: readonly PartitionRow[];
 }
@@ -32,7 +32,7 @@ const columns: readonly Column<PartitionRow>[] = [
   { title: "OFFSETS", isNumber: true, cell: (row) => row.endOffset - row.startOffset },
 ];
 
-/** `topic describe`: 1 when one of the topics does not exist. */
+/** Runs `topic describe`. Returns 1 if any of the topics does not exist. */
 export async function describeTopics(
   options: DescribeOptions,
   services: Services,
@@ -77,7 +77,7 @@ async function describe(admin: Admin, topic: TopicView): Promise<Description | s
   };
 }
 
-/** DescribeConfigs' number for a value that is set on the topic itself. */
+/** The DescribeConfigs source of a topic-level override (DYNAMIC_TOPIC_CONFIG). */
 const ON_TOPIC = 1;
 
 function print(description: Description, isFurther: boolean, io: Io): void {

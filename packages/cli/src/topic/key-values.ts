@@ -1,4 +1,4 @@
-/** `key=value` words as pairs; the first that is none otherwise. */
+/** Parses `key=value` arguments into pairs, or returns the first malformed argument. */
 export function keyValues(
   words: readonly string[],
 ): { pairs: Record<string, string> } | { wrong: string } {

@@ -14,7 +14,7 @@ const columns: readonly Column<TopicView>[] = [
   },
 ];
 
-/** `topic list`: 0, also when there is none. */
+/** Runs `topic list`. Returns 0 even if there are no topics. */
 export async function listTopics(
   options: ListOptions,
   services: Services,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../command-rig.test.ts";
 
-test("a topic's life: create, list, describe, alter, delete", async () => {
+test("a topic can be created, listed, described, altered and deleted", async () => {
   const rig = await CommandRig.start();
   assert.deepEqual(
     await rig.line("topic create orders --partitions 2 --config retention.ms=60000"),
@@ -55,7 +55,7 @@ const failures = [
 ] as const;
 
 for (const [line, message] of failures) {
-  test(`naru ${line}: fails and says what to do`, async () => {
+  test(`naru ${line}: fails with an actionable message`, async () => {
     const rig = await CommandRig.start();
     await rig.line("topic create orders --partitions 2");
     const { code, err } = await rig.line(line);
@@ -64,7 +64,7 @@ for (const [line, message] of failures) {
   });
 }
 
-test("what is there already, or is not there, can be no failure", async () => {
+test("--if-not-exists and --if-exists make create and delete idempotent", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders");
   assert.equal((await rig.line("topic create orders --if-not-exists")).code, 0);

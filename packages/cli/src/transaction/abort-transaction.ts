@@ -6,7 +6,7 @@ import { noTopic } from "../topic/no-topic.ts";
 import { findTransaction, noTransactionalId } from "./find-transaction.ts";
 import type { AbortOptions } from "./transaction-options.ts";
 
-/** `transaction abort`: 0 when it is aborted. */
+/** Runs `transaction abort`. Returns 0 if the transaction was aborted. */
 export async function abortTransaction(
   options: AbortOptions,
   services: Services,
@@ -32,14 +32,17 @@ export async function abortTransaction(
   return 1;
 }
 
-/** Ends what the id has open; an id that nobody has used would be made by it. */
+/**
+ * Aborts an ID's open transaction by fencing its producer, or returns an error message. An unknown
+ * ID is rejected first, because fencing would create it.
+ */
 async function abortOf(admin: Admin, id: string): Promise<string | undefined> {
   if ((await findTransaction(admin, id)) === undefined) return noTransactionalId(id);
   await admin.fenceProducer(id);
   return undefined;
 }
 
-/** Ends what begins at that offset; a string says what is wrong. */
+/** Aborts the transaction that starts at `startOffset`, or returns an error message. */
 async function abortHanging(
   admin: Admin,
   word: string,

@@ -6,7 +6,7 @@ import { findTransaction, noTransactionalId } from "./find-transaction.ts";
 import { transactionJson } from "./transaction-json.ts";
 import type { DescribeOptions } from "./transaction-options.ts";
 
-/** `transaction describe`: 1 when one of the ids does not exist. */
+/** Runs `transaction describe`. Returns 1 if any of the transactional IDs does not exist. */
 export async function describeTransactions(
   options: DescribeOptions,
   services: Services,

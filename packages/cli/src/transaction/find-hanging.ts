@@ -8,7 +8,7 @@ import type { FindHangingOptions } from "./transaction-options.ts";
 
 const MINUTE_MS = 60_000;
 
-/** `transaction find-hanging`: 0, also when there is none. */
+/** Runs `transaction find-hanging`. Returns 0 even if no transaction is hanging. */
 export async function findHanging(
   options: FindHangingOptions,
   services: Services,

@@ -1,6 +1,6 @@
 import type { Admin, TransactionDescription } from "@naru/client/tools";
 
-/** The transactional id's description, or undefined when no coordinator knows the id. */
+/** Describes a transactional ID. Returns undefined if the ID does not exist. */
 export async function findTransaction(
   admin: Admin,
   id: string,
@@ -15,7 +15,7 @@ export async function findTransaction(
   }
 }
 
-/** What is said of a transactional id that does not exist. */
+/** Returns the error message for a transactional ID that does not exist. */
 export function noTransactionalId(id: string): string {
   return `Transactional ID '${id}' does not exist. Run 'naru transaction list' to list transactional IDs.`;
 }

@@ -16,7 +16,7 @@ const columns: readonly Column<ListedTransaction>[] = [
   { title: "COORDINATOR", isNumber: true, cell: ({ coordinatorId }) => coordinatorId },
 ];
 
-/** `transaction list`: 0, also when there is none. */
+/** Runs `transaction list`. Returns 0 even if there are no transactional IDs. */
 export async function listTransactions(
   options: ListOptions,
   services: Services,

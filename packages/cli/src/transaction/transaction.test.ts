@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../command-rig.test.ts";
 
-test("an id whose producer was shut out is listed and described, with nothing open", async () => {
+test("a fenced transactional ID is listed and described with no open transaction", async () => {
   const rig = await CommandRig.start();
   await makeId(rig, "pay-0");
   await makeId(rig, "ship-0");
@@ -25,20 +25,20 @@ test("an id whose producer was shut out is listed and described, with nothing op
   assert.deepEqual([json.state, json.startMs, json.partitions], ["Empty", null, []]);
 });
 
-test("abort --id shuts the producer of an id out", async () => {
+test("abort --id fences the producer by bumping its epoch", async () => {
   const rig = await CommandRig.start();
   await makeId(rig, "pay-0");
   assert.deepEqual(await rig.line("transaction abort --id pay-0"), { code: 0, out: "", err: "" });
   assert.match((await rig.line("transaction describe pay-0")).out, /, epoch 1,/);
 });
 
-test("abort --id of an id that nobody has used makes none", async () => {
+test("abort --id fails for an unknown ID and does not create it", async () => {
   const rig = await CommandRig.start();
   assert.equal((await rig.line("transaction abort --id tyop")).code, 1);
   assert.equal((await rig.line("transaction list --json")).out, "[]\n");
 });
 
-test("where nothing hangs, that is said", async () => {
+test("find-hanging and list report empty results", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders");
   const said = await rig.line("transaction find-hanging --topic orders --older-than 0");
@@ -47,7 +47,7 @@ test("where nothing hangs, that is said", async () => {
   assert.equal((await rig.line("transaction list")).err, "No transactional IDs found.");
 });
 
-/** Kafka's tool, as it shuts a producer out, makes an id that is not there. */
+/** Creates a transactional ID as a side effect of force-terminating it with Kafka's tool. */
 async function makeId(rig: CommandRig, id: string): Promise<void> {
   const words = `--bootstrap-server localhost:9092 forceTerminateTransaction --transactionalId ${id}`;
   assert.equal((await rig.kafkaTool("kafka-transactions", words)).code, 0);
@@ -91,7 +91,7 @@ const failures = [
 ] as const;
 
 for (const [line, message] of failures) {
-  test(`naru ${line}: fails and says what to do`, async () => {
+  test(`naru ${line}: fails with an actionable message`, async () => {
     const rig = await CommandRig.start();
     await rig.line("topic create t");
     const { code, out, err } = await rig.line(line);

@@ -5,7 +5,7 @@ import { findUser, mechanismsOf } from "./find-user.ts";
 import { newPassword, readPassword } from "./passwords.ts";
 import type { AlterOptions, CreateOptions, DeleteOptions } from "./user-options.ts";
 
-/** `user create`: 1 when the user exists. Standard output has the password alone. */
+/** Runs `user create`. Fails if the user exists. Only a generated password goes to stdout. */
 export async function createUser(
   options: CreateOptions,
   services: Services,
@@ -27,7 +27,7 @@ export async function createUser(
   });
 }
 
-/** `user alter`: quotas need no SCRAM user, for they also hold for certificates and tokens. */
+/** Runs `user alter`. Quotas need no SCRAM user, as they also apply to mTLS and OAuth users. */
 export async function alterUser(
   options: AlterOptions,
   services: Services,
@@ -52,7 +52,7 @@ export async function alterUser(
   });
 }
 
-/** `user delete`: 1 when there is no such user. */
+/** Runs `user delete`. Fails if the user does not exist. */
 export function deleteUser(options: DeleteOptions, services: Services, io: Io): Promise<number> {
   return withKafka(services, options, async (kafka) => {
     await setPassword(kafka.admin(), options.name, null);
@@ -63,7 +63,7 @@ export function deleteUser(options: DeleteOptions, services: Services, io: Io): 
   });
 }
 
-/** For every mechanism that the user has. One request can change only one of them. */
+/** Sets or deletes the password for each of the user's mechanisms, one per request. */
 async function setPassword(admin: Admin, user: string, password: string | null): Promise<void> {
   for (const mechanism of await findUser(admin, user)) {
     await admin.alterUserScramCredentials([{ user, mechanism, password }]);
@@ -89,7 +89,7 @@ function quotasOf(options: AlterOptions): Record<string, number | null> {
   );
 }
 
-/** `10MB` is 10,000,000 and `10MiB` is 10,485,760; `none` is null. */
+/** Parses a quota. `10MB` is 10,000,000, `10MiB` is 10,485,760, and `none` is null. */
 function amountOf(text: string): number | null {
   if (text === "none") return null;
   const [, number, unit, binary] =

@@ -2,7 +2,7 @@ import type { Admin } from "@naru/client";
 
 export type ScramMechanism = "SCRAM-SHA-256" | "SCRAM-SHA-512";
 
-/** The mechanisms for which a user has a credential; none when there is no such user. */
+/** Returns a user's SCRAM mechanisms, or an empty array if the user does not exist. */
 export async function mechanismsOf(admin: Admin, name: string): Promise<ScramMechanism[]> {
   const found = (await admin.describeUserScramCredentials()).find(({ user }) => user === name);
   return (found?.credentials ?? []).flatMap(({ mechanism }) =>
@@ -10,7 +10,7 @@ export async function mechanismsOf(admin: Admin, name: string): Promise<ScramMec
   );
 }
 
-/** The same of a user that must exist. */
+/** Returns a user's SCRAM mechanisms. Throws if the user does not exist. */
 export async function findUser(admin: Admin, name: string): Promise<ScramMechanism[]> {
   const mechanisms = await mechanismsOf(admin, name);
   if (mechanisms.length > 0) return mechanisms;

@@ -21,7 +21,7 @@ const columns: readonly Column<UserRow>[] = [
   },
 ];
 
-/** `user list`: 0, also when there is none. */
+/** Runs `user list`. Returns 0 even if there are no users. */
 export async function listUsers(options: ListOptions, services: Services, io: Io): Promise<number> {
   const [users, limited] = await withKafka(services, options, (kafka) => {
     const admin = kafka.admin();

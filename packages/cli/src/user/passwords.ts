@@ -3,9 +3,9 @@ import type { Random } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 
-/** Letters and digits only: no shell, properties file or client has to escape them. */
+/** Only letters and digits, so that a password needs no escaping in a shell or config file. */
 const SIGNS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
-/** 140 bits. */
+/** Gives about 140 bits of entropy. */
 const LENGTH = 24;
 const FILE_BYTES_MAX = 4_096;
 
@@ -13,7 +13,7 @@ export function newPassword(random: Random): string {
   return Array.from({ length: LENGTH }, () => SIGNS[random.integer(SIGNS.length)]).join("");
 }
 
-/** The password of --password-file, without the end of its line; undefined without that flag. */
+/** Reads --password-file and strips the line ending. Returns undefined if the flag is omitted. */
 export async function readPassword(
   file: string | undefined,
   services: Services,

@@ -6,7 +6,7 @@ import { findUser } from "./find-user.ts";
 import { readPassword } from "./passwords.ts";
 import type { SettingsOptions } from "./user-options.ts";
 
-/** `user settings`: 1 when there is no such user. */
+/** Runs `user settings`. Fails if the user does not exist. */
 export async function userSettings(
   options: SettingsOptions,
   services: Services,

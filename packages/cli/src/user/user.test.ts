@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { fromProperties } from "@naru/client/config";
 import { CommandRig } from "../command-rig.test.ts";
 
-test("a user is created once, gets quotas, and is deleted", async () => {
+test("a user can be created only once, given quotas, and deleted", async () => {
   const rig = await CommandRig.start();
   assert.match((await rig.line("user create alice")).out, /^\w{24}\n$/);
   assert.match((await rig.line("user create alice")).err, /exists/);
@@ -21,7 +21,7 @@ test("a user is created once, gets quotas, and is deleted", async () => {
   );
 });
 
-test("a given password is not printed, and comes back whole from the settings for Java", async () => {
+test("a supplied password is not echoed, and round-trips through the generated Java properties", async () => {
   const rig = await CommandRig.start();
   const password = 'a"b\\c =d';
   assert.equal((await rig.line("user create bob --password-file -", `${password}\n`)).out, "");

@@ -36,7 +36,7 @@ export async function fileProperties(
   }
 }
 
-/** Reads the client properties in the given file, or else in that of NARU_COMMAND_CONFIG. */
+/** Reads client properties from the given file, or else from the file in NARU_COMMAND_CONFIG. */
 export function clientFileProperties(
   file: string | undefined,
   services: Services,

@@ -1,6 +1,6 @@
 import type { Flag } from "./flag.ts";
 
-/** A usage error, with whether the help is printed after its message. */
+/** A usage error. `showsUsage` controls whether the help is printed after the message. */
 export class UsageError extends Error {
   readonly showsUsage: boolean;
 

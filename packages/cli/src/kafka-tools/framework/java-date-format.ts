@@ -18,7 +18,7 @@ function named(type: Intl.DateTimeFormatPartTypes): Field {
   return (ms, width) => part(type, { [type]: width > 3 ? "long" : "short" }, ms);
 }
 
-/** `+09:00` */
+/** Returns the local UTC offset, such as `+09:00`. */
 function offset(ms: number): string {
   return part("timeZoneName", { timeZoneName: "longOffset" }, ms).replace("GMT", "") || "+00:00";
 }

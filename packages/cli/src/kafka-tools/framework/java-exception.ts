@@ -1,6 +1,6 @@
 import type { ErrorName } from "@naru/protocol";
 
-// What Kafka's tools print of an error: the class and the default sentence of its Java client.
+// The Java exception class and default message of each error, as Kafka's tools print them.
 const exceptions: Readonly<Partial<Record<ErrorName, readonly [name: string, message: string]>>> = {
   GROUP_ID_NOT_FOUND: ["GroupIdNotFoundException", "The group id does not exist."],
   NON_EMPTY_GROUP: ["GroupNotEmptyException", "The group is not empty."],

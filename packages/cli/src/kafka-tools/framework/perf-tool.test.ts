@@ -1,12 +1,12 @@
-// The figures of the three measuring tools, in virtual time. The conformance suite perf-tool-parity
-// holds their lines against those of Kafka's own.
+// Checks the results of the three performance tools in virtual time. The perf-tool-parity
+// conformance suite compares their output with that of Kafka's tools.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../../command-rig.test.ts";
 
 const THERE = "--bootstrap-server localhost:9092 --topic load";
 
-test("the producer keeps a fractional rate in transactions, and the consumer counts its bytes", async () => {
+test("the producer sustains a fractional rate with transactions, and the consumer counts the bytes", async () => {
   const rig = await CommandRig.start();
   const flags =
     "--num-records 21 --throughput 2.5 --record-size 4096 --transaction-duration-ms 2000 --warmup-records 5";
@@ -22,7 +22,7 @@ test("the producer keeps a fractional rate in transactions, and the consumer cou
   assert.match(read.out, /^WARNING.*\n[^,]+, [^,]+, 0\.0820, [\d.]+, 21, /m);
 });
 
-test("records that fail are told once, and not counted", async () => {
+test("a send error is reported once, and failed records are not counted", async () => {
   const rig = await CommandRig.start();
   const flags =
     "--num-records 9 --throughput -1 --record-size 900 --command-property acks=1 max.request.size=500";
@@ -31,7 +31,7 @@ test("records that fail are told once, and not counted", async () => {
   assert.match(err, /^.*max\.request\.size.*$/);
 });
 
-test("kafka-e2e-latency begins at the end of a topic that has records", async () => {
+test("kafka-e2e-latency starts at the end of a non-empty topic", async () => {
   const rig = await CommandRig.start();
   await rig.line("produce load", "old\n");
   const { out } = await rig.kafkaTool(

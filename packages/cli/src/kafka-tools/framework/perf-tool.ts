@@ -31,12 +31,12 @@ export function requireFlags<Name extends string>(
   if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
 }
 
-/** Random capital letters, which compress as badly as those that Kafka's tools send. */
+/** Returns random capital letters, which compress as poorly as the payloads of Kafka's tools. */
 export function randomLetters(random: Random, length: number): Uint8Array {
   return random.bytes(new Uint8Array(length)).map((byte) => LETTER_A + (byte % LETTER_COUNT));
 }
 
-/** The table of `--print-metrics`. */
+/** Formats the table that `--print-metrics` prints. */
 export function metricLines(
   metrics: object,
   { group, clientId }: Record<"group" | "clientId", string>,

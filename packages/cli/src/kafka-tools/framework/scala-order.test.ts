@@ -1,9 +1,9 @@
-// The orders are those that Kafka's tools printed these names in.
+// The expected orders were taken from the output of Kafka's tools.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { scalaOrder } from "./scala-order.ts";
 
-test("sets of up to four names keep their order, larger ones have Scala's", () => {
+test("sets of up to four names keep insertion order, and larger sets use Scala's hash order", () => {
   assert.deepEqual(scalaOrder(["d", "c", "b", "c", "a"]), ["d", "c", "b", "a"]);
   assert.equal(scalaOrder(["a", "b", "c", "d", "e", "f"]).join(""), "efabcd");
   const groups =

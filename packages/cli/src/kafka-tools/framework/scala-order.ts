@@ -30,7 +30,7 @@ function trieOrder(keys: readonly string[], shift: number): string[] {
   ];
 }
 
-/** How Scala mixes a hash before it walks down the trie. */
+/** Mixes the bits of a hash, as Scala does before a trie lookup. */
 function scalaSpread(hash: number): number {
   let mixed = (hash + ~(hash << 9)) | 0;
   mixed ^= mixed >>> 14;

@@ -50,12 +50,12 @@ export function withUsage(message: string): UsageError {
   return new UsageError(message, { showsUsage: true });
 }
 
-/** Returns the client properties file of a flag, or else that of NARU_COMMAND_CONFIG. */
+/** Returns the path given by the flag, or else the value of NARU_COMMAND_CONFIG. */
 export function clientConfigFile(given: string | undefined): string | undefined {
   return given ?? (process.env["NARU_COMMAND_CONFIG"] || undefined);
 }
 
-/** Returns the settings in the file of --command-config or NARU_COMMAND_CONFIG. */
+/** Reads client settings from the file named by --command-config or NARU_COMMAND_CONFIG. */
 export async function settingsOf(
   given: string | undefined,
   { services, io }: { readonly services: Services; readonly io: Pick<Io, "err"> },

@@ -13,7 +13,7 @@ const clashes: readonly (readonly [Name, readonly Name[]])[] = [
   ["consumer", notWithRoles],
 ];
 
-/** Kafka's messages for missing flags, in the order in which it checks them. */
+/** Kafka's messages for missing and conflicting flags, in the order in which it checks them. */
 const mistakes: readonly (readonly [
   isMade: (has: (name: Name) => boolean) => boolean,
   text: string,

@@ -45,7 +45,7 @@ async function alterUserOrClient(
   const isKnown = (key: string): boolean => isClientQuota(key) || (!hasClient && isScram(key));
   const what = hasClient ? "quota" : "quota and SCRAM credential";
   const type: EntityType = hasClient ? "clients" : "users";
-  // Mechanisms stand behind what is quite unknown.
+  // List unknown keys before SCRAM mechanisms, as Kafka's tool does.
   const isKnownLast = (a: string, b: string): number => Number(isScram(a)) - Number(isScram(b));
   const notAdded = keys.filter((key) => !isKnown(key)).toSorted(isKnownLast);
   if (notAdded.length > 0) {

@@ -40,7 +40,7 @@ const equals = /\s*=\s*(?=[^\]]*(?:\[|$))/;
 function pairsOf(text: string | undefined): [string, string][] {
   if (text === undefined) return [];
   const words = text.split(commas);
-  // As Java splits: what is empty at the end is not there.
+  // Java's String.split drops trailing empty strings.
   if (words.length > 1) while (words.at(-1) === "") words.pop();
   return words.map((word) => {
     const [key = "", value, ...more] = word.split(equals);

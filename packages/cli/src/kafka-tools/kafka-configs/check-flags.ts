@@ -4,7 +4,7 @@ import { withUsage } from "../framework/tool.ts";
 import { entityTypes, hasShortFlag, namesIn, typesIn, type EntityType } from "./entities.ts";
 import type { FlagName, Given } from "./flags.ts";
 
-/** The request that valid flags describe. */
+/** The action and entities that the validated flags select. */
 export interface Asked {
   readonly action: "alter" | "describe";
   /** One type, or users and clients together. */

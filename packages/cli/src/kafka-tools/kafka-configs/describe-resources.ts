@@ -18,7 +18,7 @@ interface Surroundings {
   readonly io: Io;
 }
 
-/** --describe: a line for each resource, then one for each configuration. */
+/** Runs --describe. Prints a heading for each resource, followed by its configuration entries. */
 export async function describeResources(
   { type, name, isAll }: Question,
   { admin, cluster, io }: Surroundings,
@@ -57,7 +57,7 @@ async function exists(
   from: { readonly admin: Admin; readonly cluster: Cluster },
 ): Promise<boolean> {
   if (type === "topics") await checkTopicName(name);
-  // Loggers are those of a broker; a default is there even if nothing is set.
+  // The default entity ("") always exists. A broker logger exists if its broker does.
   return name === "" || (await namesOf(type, from)).includes(name);
 }
 

@@ -1,5 +1,5 @@
-// Goal: Apache Kafka 4.3.1's own answers, word for word, stream by stream, with its exit codes.
-// Method: what its kafka-configs printed for the same flags, captured from a real one.
+// Goal: match the stdout, stderr and exit codes of Apache Kafka 4.3.1's kafka-configs exactly.
+// Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig, type Said } from "../../command-rig.test.ts";
@@ -21,7 +21,7 @@ async function filled(): Promise<CommandRig> {
 const RETENTION =
   "retention.ms=7777 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=7777}";
 
-/** Flags in order on one broker, with exit code and standard output. */
+/** Flags, exit code and standard output. The cases run in order against one broker. */
 const told: readonly (readonly [string, number, string])[] = [
   [
     "--alter --topic orders --add-config retention.ms=1000000,cleanup.policy=[compact,delete]",
@@ -90,7 +90,7 @@ const told: readonly (readonly [string, number, string])[] = [
   ["--version", 0, "4.3.1\n"],
 ];
 
-test("one after another, each is answered as Kafka's tool answers", async () => {
+test("a sequence of alter and describe commands prints the same output as Kafka's tool", async () => {
   const rig = await filled();
   for (const [flags, code, out] of told) {
     assert.deepEqual(await run(rig, flags), { code, out, err: "" }, flags);
@@ -100,7 +100,7 @@ test("one after another, each is answered as Kafka's tool answers", async () => 
   assert.match(all.out, /\n {2}segment\.ms=604800000 sensitive=false synonyms=\{\}\n/);
 });
 
-/** Words that are wrong, found before or by the broker: the sentence alone, on standard error. */
+/** Invalid arguments, and the one-line message that each prints on standard error. */
 const wrong: readonly (readonly [string, string])[] = [
   ["--describe", "At least one entity type must be specified"],
   [
@@ -188,12 +188,12 @@ const wrong: readonly (readonly [string, string])[] = [
 ];
 
 for (const [flags, message] of wrong) {
-  test(`kafka-configs ${flags}: is refused with a sentence`, async () => {
+  test(`kafka-configs ${flags}: is rejected with a one-line message`, async () => {
     assert.deepEqual(await run(await filled(), flags), { code: 1, out: "", err: message });
   });
 }
 
-/** What the broker refuses: the exception's first line, and no stack trace. */
+/** Requests that the broker rejects, and the exception line, which has no stack trace. */
 const refused: readonly (readonly [string, string])[] = [
   [
     "--alter --topic orders --add-config nonsense=1",
@@ -210,7 +210,7 @@ const refused: readonly (readonly [string, string])[] = [
 ];
 
 for (const [flags, exception] of refused) {
-  test(`kafka-configs ${flags}: is refused by the broker`, async () => {
+  test(`kafka-configs ${flags}: is rejected by the broker`, async () => {
     const err =
       `Error while executing config command with args '${AT} ${flags}'\n` +
       `java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.${exception}`;
@@ -218,7 +218,7 @@ for (const [flags, exception] of refused) {
   });
 }
 
-test("quotas, credentials and log levels are set, and told as they were set", async () => {
+test("quotas, SCRAM credentials and log levels can be altered and described", async () => {
   const rig = await filled();
   const changes = [
     "--user u --add-config producer_byte_rate=1000",
@@ -236,7 +236,7 @@ test("quotas, credentials and log levels are set, and told as they were set", as
   assert.match(out, /^ {2}root=WARN sensitive=false/m);
 });
 
-test("flags that do not go together are refused with the usage", async () => {
+test("conflicting flags are rejected with the usage text", async () => {
   const rig = await CommandRig.start();
   for (const [flags, message] of [
     ["", "Command must include exactly one action: --describe, --alter"],
@@ -253,7 +253,7 @@ test("flags that do not go together are refused with the usage", async () => {
   assert.equal(err, "Either --bootstrap-server or --bootstrap-controller must be specified.");
 });
 
-test("a broker is no controller, and says so", async () => {
+test("--bootstrap-controller with a broker address fails with MismatchedEndpointTypeException", async () => {
   const words = "--bootstrap-controller localhost:9092 --describe --broker-defaults";
   const { code, err } = await (await filled()).kafkaTool("kafka-configs", words);
   assert.equal(code, 1);

@@ -41,7 +41,7 @@ async function run(
     return 0;
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    // Errors of the words have no code, whoever found them.
+    // Argument errors have no error code, and are printed without the exception header.
     if (!(error instanceof Error && "code" in error)) {
       io.err(bareFailure(error));
       return 1;
@@ -60,7 +60,7 @@ interface Call {
 
 async function act(asked: Asked, { given, services, io }: Call): Promise<void> {
   const file = given.text("command-config");
-  // A file that is not there is no mistake in the words, here.
+  // Read the file first, so that a missing file is a NoSuchFileException and not a usage error.
   if (file !== undefined) await services.readText(file);
   const settings = await settingsOf(file, { services, io });
   const { action, types, names } = asked;
@@ -102,7 +102,7 @@ function reason(error: Error, given: Given): string {
     return `java.nio.file.NoSuchFileException: ${String(error.path)}`;
   }
   if (!(error instanceof ProtocolError)) return bareFailure(error);
-  // A controller that does not serve an API is no place for it.
+  // Kafka reports an API that a controller does not support as an unsupported endpoint type.
   const isElsewhere = error.code === "UNSUPPORTED_VERSION" && given.has("bootstrap-controller");
   return isElsewhere
     ? javaExecutionException("UNSUPPORTED_ENDPOINT_TYPE", NOT_FOR_CONTROLLERS)

@@ -83,7 +83,7 @@ async function quotasOf(
     "DescribeClientQuotas",
     admin.describeClientQuotas({ components, strict: true }),
   );
-  // Kafka's client makes its maps as large as it is told of entries.
+  // Kafka's client sizes the HashMap by the number of entries, which affects iteration order.
   return hashMapOrder(found, ({ entity }) => entityHash(entity), found.length);
 }
 

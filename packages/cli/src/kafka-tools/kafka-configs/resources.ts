@@ -34,7 +34,7 @@ export async function configsOf(
   type: ResourceType,
   { name, isAll }: { readonly name: string; readonly isAll: boolean },
 ): Promise<Configs> {
-  // Kafka's tool looks at names of topics itself, in the broker's words.
+  // Kafka's tool validates topic names locally, with the same messages as the broker.
   if (type === "topics") await checkTopicName(name);
   const [found] = await admin.describeConfigs([{ type: resourceTypes[type], name }]);
   if (found === undefined) throw new Error(`the broker's answer leaves out ${name}.`);
@@ -65,6 +65,6 @@ const ownSources: Readonly<Record<ResourceType, string | undefined>> = {
   brokers: "DYNAMIC_BROKER_CONFIG",
   "client-metrics": "DYNAMIC_CLIENT_METRICS_CONFIG",
   groups: "DYNAMIC_GROUP_CONFIG",
-  // A logger always has a level of its own.
+  // Every logger has a level, so loggers are not filtered by source.
   "broker-loggers": undefined,
 };

@@ -56,7 +56,7 @@ export async function alterScram(
   await naming("AlterUserScramCredentials", altered);
 }
 
-/** `[iterations=8192,password=secret]`, or the password alone. */
+/** Parses `[iterations=8192,password=secret]`. The iteration count is optional. */
 function credentialOf(
   mechanism: ScramMechanism,
   text: string,

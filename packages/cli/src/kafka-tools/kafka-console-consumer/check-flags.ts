@@ -62,7 +62,7 @@ export async function givenProperties(
   return new Map([...inFile, ...inWords]);
 }
 
-/** Throws unless the three places that can name a group agree. */
+/** Throws if --group, the config file and the property flags specify different group IDs. */
 function checkGroup(given: Given, places: readonly Properties[]): void {
   const named = [given.text("group"), ...places.map((each) => each.get("group.id"))];
   const groups = [...new Set(named.filter((name) => name !== undefined))];
@@ -78,7 +78,7 @@ function checkGroup(given: Given, places: readonly Properties[]): void {
   }
 }
 
-/** The consumer's settings: defaults, then properties, then flags. */
+/** Builds the consumer settings. Flags override properties, which override defaults. */
 export function settingsOfConsumer(
   given: Given,
   properties: Properties,
@@ -100,7 +100,7 @@ export function settingsOfConsumer(
   if (group !== undefined) all.set("group.id", group);
   if (!all.has("group.id") && !given.has("partition")) {
     all.set("group.id", `console-consumer-${services.runtime.random.integer(100_000)}`);
-    // Nobody comes back to a group with a name made up here: its offsets are not kept.
+    // A generated group ID is never reused, so do not commit offsets by default.
     if (!all.has("enable.auto.commit")) all.set("enable.auto.commit", "false");
   }
   return clientSettings(all, "consumer", io);

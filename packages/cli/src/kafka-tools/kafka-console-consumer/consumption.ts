@@ -41,7 +41,7 @@ export class Consumption {
     if (this.#fault !== undefined) throw this.#fault;
   }
 
-  /** Reads to the end. Returns the error that Kafka's tool would log, such as a timeout. */
+  /** Consumes until a stop condition. Returns the error that Kafka's tool would log, if any. */
   async #read(): Promise<string | undefined> {
     const { consumer, maxMessages, timeoutMs, services, io } = this.#options;
     const ends: ReadingEnds = {

@@ -86,7 +86,7 @@ function offsetData(value: ValueOf<"OffsetCommit">, version: number): object {
     metadata,
     commitTimestamp,
     ...(version === 1 ? { expireTimestamp } : {}),
-    // Tagged fields stand there when they are set.
+    // A tagged field is printed only if it is set.
     ...(version >= 4 && topicId !== ZERO_UUID ? { topicId } : {}),
   };
 }

@@ -3,7 +3,7 @@ import type { Properties } from "../framework/client-properties.ts";
 import { deserializerOf, type Deserializer } from "./deserializers.ts";
 import type { MessageFormatter } from "./message-formatter.ts";
 
-/** One column of a line; the key and the value are the last ones. */
+/** Formats one column of an output line. The key and value columns come last. */
 type Column = (record: ConsumerRecord) => Uint8Array[];
 
 /**
@@ -28,7 +28,7 @@ function columnsOf(properties: Properties): Column[] {
   const nullLiteral = bytesOf(properties, "null.literal", "null");
   const shown = (name: string): ((bytes: Uint8Array | null) => Uint8Array) => {
     const deserializer = propertyDeserializer(properties, `${name}.deserializer`);
-    // As in Kafka a deserializer is handed the literal, too.
+    // As in Kafka, the null literal is also passed to the deserializer.
     return (bytes) => {
       const given = bytes ?? nullLiteral;
       return deserializer === undefined ? given : Buffer.from(deserializer(given));

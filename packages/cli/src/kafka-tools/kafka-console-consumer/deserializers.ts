@@ -1,4 +1,4 @@
-// Kafka's deserializers, reduced to the text that its console consumer prints.
+// Equivalents of Kafka's deserializers that return the text that its console consumer prints.
 import { javaDouble, javaFloat } from "./java-numbers.ts";
 
 /** Converts bytes to text. Throws if the bytes are invalid. */
@@ -26,7 +26,7 @@ const deserializers: Readonly<Record<string, Deserializer>> = {
   BytesDeserializer: (bytes) => Array.from(bytes, printable).join(""),
   ByteBufferDeserializer: ({ length }) =>
     `java.nio.HeapByteBuffer[pos=0 lim=${length} cap=${length}]`,
-  // It is handed the null literal for a null, so there is nothing that it takes.
+  // Always throws, because the formatter replaces null with the null literal before deserializing.
   VoidDeserializer: () => {
     throw new Error("Data should be null for a VoidDeserializer.");
   },
@@ -49,7 +49,7 @@ function sized(name: string, size: number, read: (view: DataView) => string): De
     if (bytes.length === size) {
       return read(new DataView(bytes.buffer, bytes.byteOffset, bytes.length));
     }
-    // Kafka's sentence for a float is another one.
+    // Kafka's FloatDeserializer omits the type name from this message.
     const who = name === "" ? "Deserializer" : `${name}Deserializer`;
     throw new Error(`Size of data received by ${who} is not ${size}`);
   };

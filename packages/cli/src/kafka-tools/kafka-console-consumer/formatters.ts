@@ -14,7 +14,7 @@ const NOTHING = new Uint8Array(0);
 
 const formatters: Readonly<Record<string, (properties: Properties) => MessageFormatter>> = {
   DefaultMessageFormatter: defaultFormatter,
-  // It tells the record to Java's log as well, at a level that Kafka's tools do not show.
+  // Kafka's version also logs each record, but at a level that its tools do not print.
   LoggingMessageFormatter: defaultFormatter,
   NoOpMessageFormatter: () => () => NOTHING,
   OffsetsMessageFormatter: () => coordinatorFormatter("offsets"),

@@ -1,4 +1,4 @@
-// Method: what java.lang.Double.toString and Float.toString say of the same numbers.
+// The expected strings come from Java's Double.toString and Float.toString.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { javaDouble, javaFloat } from "./java-numbers.ts";
@@ -22,7 +22,7 @@ test("doubles are printed as Java prints them", () => {
   for (const [value, text] of told) assert.equal(javaDouble(value), text);
 });
 
-test("floats have as few digits as tell them from their neighbours", () => {
+test("floats are printed with the fewest digits that identify them", () => {
   assert.equal(javaFloat(Math.fround(0.1)), "0.1");
   assert.equal(javaFloat(Math.fround(3.4e38)), "3.4E38");
   assert.equal(javaFloat(16_777_216), "1.6777216E7");

@@ -1,14 +1,14 @@
-// Numbers as Java prints them: 1.0, 1.0E10, NaN, Infinity.
+// Formats numbers as Java does: 1.0, 1.0E10, NaN, Infinity.
 
 const LEAST_PLAIN = 1e-3;
 const MOST_PLAIN = 1e7;
 
-/** Double.toString. */
+/** Formats a number like Java's Double.toString. */
 export function javaDouble(value: number): string {
   return decimal(value, (exact) => exact.toExponential());
 }
 
-/** Float.toString: the fewest digits that identify this float. */
+/** Formats a number like Java's Float.toString, with the fewest digits that identify it. */
 export function javaFloat(value: number): string {
   return decimal(value, (exact) => {
     for (let digits = 0; digits < 8; digits += 1) {

@@ -1,4 +1,4 @@
-// Method: what Apache Kafka 4.3.1's kafka-console-consumer printed for the same flags.
+// The expected output was captured from Apache Kafka 4.3.1's kafka-console-consumer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig, type Said } from "../../command-rig.test.ts";
@@ -9,7 +9,7 @@ const TYPES = "org.apache.kafka.common.serialization";
 const TIMED_OUT =
   "Error processing message, terminating consumer process: org.apache.kafka.common.errors.TimeoutException\n";
 
-/** Said of a group that speaks the classic protocol. */
+/** Printed for a group that uses the classic protocol. */
 const NOTE =
   "The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. " +
   "See https://kafka.apache.org/documentation/#consumer_rebalance_protocol\n";
@@ -26,7 +26,7 @@ function consumer(rig: CommandRig, flags: string): Promise<Said> {
   return rig.kafkaTool("kafka-console-consumer", `${AT} ${flags}`);
 }
 
-/** Runs a line while another one drives the clock. */
+/** Schedules a command to run after a delay, while another command advances the clock. */
 function later(rig: CommandRig, delayMs: number, line: string, input = ""): void {
   rig.sim.clock.schedule(delayMs, () => void rig.line(line, input));
 }
@@ -71,7 +71,7 @@ for (const [flags, out] of readings) {
   });
 }
 
-test("as many records as were asked for, and no waiting after them", async () => {
+test("--max-messages exits immediately after that number of records", async () => {
   const said = await consumer(
     await filled(),
     "--topic t --partition 0 --from-beginning --max-messages 2",
@@ -79,7 +79,7 @@ test("as many records as were asked for, and no waiting after them", async () =>
   assert.deepEqual(said, { code: 0, out: "a\nb\n", err: processed(2) });
 });
 
-test("a group goes on where it was, at what was written and no further", async () => {
+test("a group commits only the printed records, and resumes after them", async () => {
   const rig = await filled();
   const read = "--topic t --group g --from-beginning";
   assert.equal((await consumer(rig, `${read} --max-messages 3`)).out, "a\nb\nword\n");
@@ -88,7 +88,7 @@ test("a group goes on where it was, at what was written and no further", async (
   assert.deepEqual([group.state, group.partitions[0].offset], ["Empty", 4]);
 });
 
-test("with group.protocol=consumer it is a member of a consumer group", async () => {
+test("group.protocol=consumer joins the group with the consumer protocol", async () => {
   const rig = await filled();
   const read = "--topic t --group g --from-beginning --command-property group.protocol=consumer";
   const first = await consumer(rig, `${read} --max-messages 3`);
@@ -98,7 +98,7 @@ test("with group.protocol=consumer it is a member of a consumer group", async ()
   assert.match(groups.out, /^g +Consumer +consumer/m);
 });
 
-test("a group of a name made up for it commits nothing", async () => {
+test("a generated group ID commits no offsets", async () => {
   const rig = await filled();
   await consumer(rig, "--topic t --from-beginning --max-messages 1");
   const [group] = JSON.parse((await rig.line("group list --json")).out);
@@ -110,7 +110,7 @@ test("a group of a name made up for it commits nothing", async () => {
   assert.equal(offsets.out, "");
 });
 
-test("the offsets and the members of a group are told as JSON", async () => {
+test("the offsets and group metadata formatters print JSON", async () => {
   const rig = await filled();
   await consumer(rig, "--topic t --from-beginning --group g --max-messages 1");
   const read = "--topic __consumer_offsets --from-beginning --timeout-ms 8000 --formatter";
@@ -126,7 +126,7 @@ test("the offsets and the members of a group are told as JSON", async () => {
   assert.match(groups.out, /"protocol":"range",.*"clientId":"console-consumer",/);
 });
 
-test("--include reads the topics whose whole name it matches, and none of Kafka's own", async () => {
+test("--include matches whole topic names and excludes internal topics", async () => {
   const rig = await filled();
   await rig.line("topic create tt");
   await rig.line("produce tt", "of tt\n");
@@ -134,7 +134,7 @@ test("--include reads the topics whose whole name it matches, and none of Kafka'
   assert.equal(said.out, "a\nb\nword\nnull\n");
 });
 
-test("a topic that comes while it waits is read from its beginning", async () => {
+test("a topic created while the consumer waits is read from the beginning", async () => {
   const rig = await filled();
   const flags =
     "--topic late --from-beginning --max-messages 1 --timeout-ms 60000 --command-property allow.auto.create.topics=false";
@@ -143,7 +143,7 @@ test("a topic that comes while it waits is read from its beginning", async () =>
   assert.equal((await consumer(rig, flags)).out, "there\n");
 });
 
-test("a record that cannot be read ends it with 1, unless faults are passed over", async () => {
+test("a deserialization error exits with code 1 unless --skip-message-on-error is set", async () => {
   const rig = await filled();
   const flags = `--topic t --partition 0 --from-beginning --value-deserializer ${TYPES}.IntegerDeserializer`;
   const reason = "Size of data received by IntegerDeserializer is not 4";
@@ -156,7 +156,7 @@ test("a record that cannot be read ends it with 1, unless faults are passed over
   assert.deepEqual([passing.code, passing.out], [0, "2003792484\n"]);
 });
 
-test("a static member keeps its place when it goes", async () => {
+test("a static member stays in the group after it exits", async () => {
   const rig = await filled();
   const flags = "--topic t --from-beginning --group g --max-messages 1";
   await consumer(rig, `${flags} --command-property group.instance.id=till-a`);
@@ -166,7 +166,7 @@ test("a static member keeps its place when it goes", async () => {
   assert.equal(again.out, "b\n");
 });
 
-test("without a policy for it, a group that has no offset ends it", async () => {
+test("with auto.offset.reset=none, a missing committed offset stops the consumer", async () => {
   const { code, out, err } = await consumer(
     await filled(),
     "--topic t --group g --command-property auto.offset.reset=none",
@@ -175,7 +175,7 @@ test("without a policy for it, a group that has no offset ends it", async () => 
   assert.match(err, /t-0: has no committed offset, and autoOffsetReset is none/);
 });
 
-test("a topic that is deleted and made again is read on", async () => {
+test("consumption continues after the topic is deleted and recreated", async () => {
   const rig = await filled();
   later(rig, 20_000, "topic delete t");
   later(rig, 25_000, "topic create t --partitions 2");
@@ -187,7 +187,7 @@ test("a topic that is deleted and made again is read on", async () => {
   assert.equal(out, "a\nb\nword\nnull\nnew\n");
 });
 
-test("settings of the formatter come from a file, and flags go over them", async () => {
+test("--formatter-property overrides the settings in --formatter-config", async () => {
   const rig = await filled();
   rig.files.set("f", "print.key=true\nkey.separator=:\nnull.literal=NO\n");
   const flags = "--topic t --partition 0 --offset 2 --max-messages 2 --formatter-config f";
@@ -195,7 +195,7 @@ test("settings of the formatter come from a file, and flags go over them", async
   assert.equal(out, "k:word\nn:-\n");
 });
 
-test("old names of flags are taken, and told on standard output", async () => {
+test("deprecated flags are accepted, with a warning on standard output", async () => {
   const flags = "--topic t --partition 0 --from-beginning --max-messages 1";
   const { out } = await consumer(
     await filled(),
@@ -210,7 +210,7 @@ test("old names of flags are taken, and told on standard output", async () => {
   assert.equal(notes[2], "null\ta");
 });
 
-test("a stop ends it as a signal ends a process, with what was read so far", async () => {
+test("SIGTERM exits with code 143 after printing the consumed records", async () => {
   const rig = await filled();
   rig.sim.clock.schedule(9_000, () => rig.stop.abort("SIGTERM"));
   const said = await consumer(rig, "--topic t --from-beginning --enable-systest-events");
@@ -221,7 +221,7 @@ test("a stop ends it as a signal ends a process, with what was read so far", asy
   });
 });
 
-test("when nobody reads its output any more it leaves the group, and ends well", async () => {
+test("a closed standard output makes the consumer leave the group and exit with code 0", async () => {
   const rig = await filled();
   rig.sim.clock.schedule(9_000, () => rig.outputEnd.abort());
   const said = await consumer(rig, "--topic t --group g --from-beginning");
@@ -258,13 +258,13 @@ const mistakes: readonly (readonly [flags: string, err: string])[] = [
 ];
 
 for (const [flags, err] of mistakes) {
-  test(`kafka-console-consumer ${flags}: is told, and gives 1`, async () => {
+  test(`kafka-console-consumer ${flags}: prints an error and exits with code 1`, async () => {
     const said = await consumer(await CommandRig.start(), flags);
     assert.deepEqual([said.code, said.out, said.err.split("\n")[0]], [1, "", err]);
   });
 }
 
-test("properties that are not served are refused by name, all of them at once", async () => {
+test("all unsupported and invalid properties are reported in one error", async () => {
   const rig = await filled();
   rig.files.set("p", "interceptor.classes=a.B\nmax.poll.records=many\n");
   const { code, err } = await consumer(
@@ -276,7 +276,7 @@ test("properties that are not served are refused by name, all of them at once", 
     assert.match(err, new RegExp(key));
 });
 
-test("properties that no client of Kafka has are told, and change nothing", async () => {
+test("unknown properties are ignored with a warning", async () => {
   const flags =
     "--topic t --partition 0 --from-beginning --max-messages 1 --command-property no.key=1";
   const { code, out, err } = await consumer(await filled(), flags);

@@ -40,7 +40,7 @@ export class Delivery {
   /** Sends a record and waits for its acknowledgement. Throws if it fails. */
   async sendAndWait(record: ProducerRecord): Promise<void> {
     const sent = this.#producer.send(record);
-    // Nothing comes after it until it is there: it need not wait for company.
+    // Flush to skip linger.ms, since no other record is sent until this one is acknowledged.
     await Promise.all([sent, this.#producer.flush()]);
   }
 

@@ -1,4 +1,4 @@
-// Method: what Apache Kafka 4.3.1's kafka-console-producer wrote and printed for the same input.
+// The expected records and output were captured from Apache Kafka 4.3.1's kafka-console-producer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig, type Said } from "../../command-rig.test.ts";
@@ -15,7 +15,7 @@ function producer(rig: CommandRig, flags: string, input: string): Promise<Said> 
   return rig.kafkaTool("kafka-console-producer", `${AT} ${flags}`, input);
 }
 
-/** What stands in the topic: headers, key and value of each record. */
+/** Returns the headers, key and value of each record in the topic. */
 async function written(rig: CommandRig): Promise<string> {
   const columns = "--formatter-property print.headers=true --formatter-property print.key=true";
   const read = `--topic t --partition 0 --from-beginning --timeout-ms 2000 ${columns}`;
@@ -61,14 +61,14 @@ const wrongLines: readonly (readonly [flags: string, input: string, err: string]
 ];
 
 for (const [flags, input, err] of wrongLines) {
-  test(`a wrong line ends it with 1, after what came before: ${err}`, async () => {
+  test(`an invalid line exits with code 1 after earlier lines are sent: ${err}`, async () => {
     const rig = await withTopic();
     assert.deepEqual(await producer(rig, `--topic t ${flags}`, input), { code: 1, out: "", err });
     assert.equal(await written(rig), input.startsWith("k") ? "NO_HEADERS\tk\tv\n" : "");
   });
 }
 
-test("a record that fails is told; with --sync it ends it", async () => {
+test("a failed record is reported, and stops the producer only with --sync", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t --config cleanup.policy=compact");
   const told = await producer(rig, "--topic t", "abc\nde\n");
@@ -83,7 +83,7 @@ test("a record that fails is told; with --sync it ends it", async () => {
   assert.equal(ended.err.split("\n").length, 1);
 });
 
-test("old names of flags are taken, and told on standard output", async () => {
+test("deprecated flags are accepted, with a warning on standard output", async () => {
   const rig = await withTopic();
   const flags =
     "--topic t --property parse.key=true --producer-property linger.ms=3 --max-partition-memory-bytes 9";
@@ -131,7 +131,7 @@ const mistakes: readonly (readonly [flags: string, err: RegExp])[] = [
 ];
 
 for (const [flags, err] of mistakes) {
-  test(`kafka-console-producer ${flags}: is told, and gives 1`, async () => {
+  test(`kafka-console-producer ${flags}: prints an error and exits with code 1`, async () => {
     const rig = await withTopic();
     const said = await producer(rig, flags, "x\n");
     assert.deepEqual([said.code, said.out], [1, ""]);
@@ -140,7 +140,7 @@ for (const [flags, err] of mistakes) {
   });
 }
 
-test("a partitioner of Java's decides where records go", async () => {
+test("partitioner.class accepts Java's RoundRobinPartitioner", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t --partitions 3");
   const java = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
@@ -150,7 +150,7 @@ test("a partitioner of Java's decides where records go", async () => {
   assert.deepEqual(read.out.split(";").toSorted(), ["", "0", "1", "2"]);
 });
 
-test("what the flags leave open is read from files", async () => {
+test("reader and producer properties are read from files, and flags override them", async () => {
   const rig = await withTopic();
   rig.files.set("reader", "parse.key=true\nkey.separator=|\n");
   rig.files.set("producer", "acks=1\nlinger.ms=1\n");

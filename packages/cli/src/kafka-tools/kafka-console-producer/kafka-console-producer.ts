@@ -80,7 +80,7 @@ async function deliver(
         await (given.has("sync") ? delivery.sendAndWait(record) : delivery.send(record));
       }
     } finally {
-      // What came before a wrong line is written.
+      // Closing flushes the records that preceded an invalid line.
       await producer.close();
     }
   } finally {
@@ -88,7 +88,7 @@ async function deliver(
   }
 }
 
-/** Sends one record per line, and prints a prompt if the input is a terminal. */
+/** Yields one record per input line, and prints a prompt if the input is a terminal. */
 async function* recordsOf(
   toRecord: ReturnType<typeof lineReader>,
   services: Services,

@@ -81,7 +81,7 @@ function checkSeparators(format: Format): void {
 function headersOf(text: string, lineNumber: number, format: Format): [string, string | null][] {
   const { headersPattern, headersKeySeparator, ignoresErrors, nullMarker } = format;
   const pairs = text.split(headersPattern);
-  // Java's split leaves out what is empty at the end.
+  // Java's String.split drops trailing empty strings.
   while (pairs.length > 1 && pairs.at(-1) === "") pairs.pop();
   return pairs.map((pair) => {
     const at = pair.indexOf(headersKeySeparator);

@@ -19,7 +19,7 @@ const merged: readonly (readonly [FlagName, string, string | null])[] = [
 /** Returns the properties, overridden by the flags. */
 export function mergedProperties(given: Given, properties: Properties): Properties {
   const all = new Map(properties);
-  // Kafka's tool has no other way to say this than its flag.
+  // As in Kafka's tool, --compression-codec or its default always overrides the property.
   all.set("compression.type", codec(given));
   if (!all.has("client.id")) all.set("client.id", "console-producer");
   for (const [flag, key, fallback] of merged) {

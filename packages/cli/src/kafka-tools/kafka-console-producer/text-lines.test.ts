@@ -11,17 +11,17 @@ async function linesOf(...pieces: readonly (string | Uint8Array)[]): Promise<str
   return lines;
 }
 
-test("a line end of two signs that comes in two pieces is one line end", async () => {
+test("a CRLF split across two chunks is one line break", async () => {
   assert.deepEqual(await linesOf("a\r", "\nb\r", "c\n", "\r\n"), ["a", "b", "c", ""]);
 });
 
-test("letters that come in two pieces are one letter, and what is none is told so", async () => {
+test("a UTF-8 character split across chunks is decoded, and an invalid byte becomes U+FFFD", async () => {
   const bytes = Buffer.from("나루");
   assert.deepEqual(await linesOf(bytes.subarray(0, 4), bytes.subarray(4)), ["나루"]);
   assert.deepEqual(await linesOf(Uint8Array.of(0x61, 0xff)), ["a\ufffd"]);
 });
 
-test("nothing is no line", async () => {
+test("empty input has no lines", async () => {
   assert.deepEqual(await linesOf(), []);
   assert.deepEqual(await linesOf("\n"), [""]);
 });

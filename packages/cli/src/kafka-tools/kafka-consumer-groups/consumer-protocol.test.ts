@@ -1,5 +1,6 @@
-// Goal: groups of the consumer protocol (KIP-848) are shown as Apache Kafka 4.3.1's own tool does.
-// Method: members made of single heartbeats; columns and widths as captured from a real one.
+// Goal: groups that use the consumer protocol (KIP-848) are described as by Kafka 4.3.1's tool.
+// Method: join members with a single heartbeat, and compare with output captured from the real
+// tool.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clusterOf } from "@naru/client/tools";
@@ -16,11 +17,11 @@ const heartbeat = {
   decode: decodeConsumerGroupHeartbeatResponse,
 };
 
-/** Topic orders with three partitions, and member m1 of group g, a static one, that reads it. */
+/** Creates topic orders with three partitions, and a subscribed static member m1 in group g. */
 async function withMember(): Promise<CommandRig> {
   const rig = await CommandRig.start();
   await rig.line("topic create orders --partitions 3");
-  // Whoever resets offsets asks for the coordinator first, which makes its topic.
+  // Resetting offsets sends FindCoordinator, which creates the offsets topic.
   const at = "--bootstrap-server localhost:9092";
   await rig.kafkaTool(
     "kafka-consumer-groups",
@@ -48,11 +49,11 @@ async function shown(rig: CommandRig, flags: string): Promise<string> {
     `--bootstrap-server localhost:9092 --describe --group g ${flags}`,
   );
   assert.deepEqual([said.code, said.err], [0, ""]);
-  // Where the member is connected from is the simulation's matter.
+  // Mask the client host, which depends on the simulated network.
   return said.out.replaceAll(/\/\S+ +/g, "HOST ").replaceAll(/ +/g, " ");
 }
 
-test("members have an epoch and a target", async () => {
+test("--members --verbose shows each member's epoch and target assignment", async () => {
   const rig = await withMember();
   assert.equal(
     await shown(rig, "--members --verbose"),
@@ -62,7 +63,7 @@ test("members have an epoch and a target", async () => {
   );
 });
 
-test("the state has the group's epoch, and that of its target", async () => {
+test("--state --verbose shows the group epoch and the target assignment epoch", async () => {
   const rig = await withMember();
   assert.match(
     await shown(rig, "--state --verbose"),
@@ -70,12 +71,12 @@ test("the state has the group's epoch, and that of its target", async () => {
   );
 });
 
-test("offsets are shown with who reads the partition", async () => {
+test("--describe shows the member assigned to each partition", async () => {
   const rig = await withMember();
   assert.match(await shown(rig, ""), /\ng orders 0 0 0 0 m1 HOST naru\ng orders 1 - 0 - m1 /);
 });
 
-test("naru group describe and members know it, too", async () => {
+test("naru group describe and naru group members support consumer protocol groups", async () => {
   const rig = await withMember();
   assert.match((await rig.line("group describe g")).out, /^g {2}\(Stable, members: 1, /);
   assert.match((await rig.line("group members g")).out, /^m1 .* orders:0,1,2$/m);

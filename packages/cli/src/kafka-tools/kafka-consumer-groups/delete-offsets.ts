@@ -27,7 +27,7 @@ export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise
     }
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;
-    // What holds for the group holds for each of its partitions.
+    // A group-level error applies to every partition.
     outcomes = partitions.map((partition) => ({ ...partition, error: error.code }));
     io.out("");
     io.out(`Error: ${javaMessage(error.code)}`);
@@ -46,7 +46,7 @@ export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise
 
 interface Places {
   readonly partitions: readonly TopicPartition[];
-  /** Returns missing topics as partition -1. They are not sent to the coordinator. */
+  /** Topics that do not exist, reported with partition -1 and not sent to the coordinator. */
   readonly unknown: readonly PartitionOutcome[];
 }
 

@@ -5,7 +5,7 @@ import { columns } from "../framework/columns.ts";
 import type { Given } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
-/** --describe: offsets, --members or --state of each group, in the order of their names. */
+/** Runs --describe. Prints the offsets, members or state of each group, sorted by group ID. */
 export async function describe(admin: Admin, given: Given, io: Io): Promise<void> {
   const groupIds = given.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
@@ -58,7 +58,7 @@ function offsetLines(rows: readonly LagRow[], isVerbose: boolean): string[] {
 
 function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
   const { groupId, members } = group;
-  // Of a consumer group with members of the classic protocol it is said who is which.
+  // A consumer group that still has classic members gets an UPGRADED column.
   const isMixed = group.groupEpoch !== null && members.some(({ isClassic }) => isClassic);
   const hasStatic = members.some(({ groupInstanceId }) => groupInstanceId !== null);
   const instance = (cell: string): string[] => (hasStatic ? [cell] : []);
@@ -90,7 +90,7 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
   return columns([titles, ...cells], [...widths, ...(isVerbose ? verboseWidths : [0])]);
 }
 
-/** `orders:0,1;payments:2` */
+/** Formats an assignment as `orders:0,1;payments:2`. */
 export function assignmentText(assignment: GroupMember["assignment"]): string {
   if (assignment.length === 0) return "-";
   return assignment

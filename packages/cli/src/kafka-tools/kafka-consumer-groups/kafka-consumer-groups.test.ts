@@ -1,5 +1,5 @@
-// Goal: Apache Kafka 4.3.1's own answers, word for word, stream by stream, with its exit codes.
-// Method: what its kafka-consumer-groups printed for the same flags, captured from a real one.
+// Goal: match the stdout, stderr and exit codes of Kafka 4.3.1's kafka-consumer-groups exactly.
+// Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig, type Said } from "../../command-rig.test.ts";
@@ -10,7 +10,10 @@ function run(rig: CommandRig, flags: string): Promise<Said> {
   return rig.kafkaTool("kafka-consumer-groups", `${AT} ${flags}`);
 }
 
-/** Topic orders with 10, 0 and 0 records; group g at 4 in partition 0 and 0 in partition 1. */
+/**
+ * Creates topic orders with 10 records in partition 0. Group g is at offset 4 in partition 0, and
+ * at offset 0 in partition 1.
+ */
 async function filled(): Promise<CommandRig> {
   const rig = await CommandRig.start();
   await rig.line("topic create orders --partitions 3");
@@ -27,7 +30,7 @@ const RESET = "\nGROUP           TOPIC           PARTITION  NEW-OFFSET\n";
 const FAILED = "\nError: Executing consumer group command failed due to ";
 const NOT_FOUND = "org.apache.kafka.common.errors.GroupIdNotFoundException: ";
 
-/** Flags, standard output, standard error; the exit code is 0. */
+/** Flags with the expected standard output and standard error. Each case exits with code 0. */
 const told: readonly (readonly [string, string, string?])[] = [
   ["--list", "g\n"],
   [
@@ -173,7 +176,7 @@ for (const [flags, out, err = ""] of told) {
   });
 }
 
-test("a reset past the end goes to the end, and a warning says so", async () => {
+test("a reset past the end is clamped to the end offset, with a warning", async () => {
   const rig = await filled();
   const said = await run(
     rig,
@@ -191,7 +194,7 @@ test("a reset past the end goes to the end, and a warning says so", async () => 
 
 const MISSING_EXECUTE = "WARN: No action will be performed as the --execute option is missing.";
 
-/** Flags that are wrong, and the first line of standard error. */
+/** Invalid flags, and the expected first line of standard error. */
 const wrong: readonly (readonly [string, string])[] = [
   ["", "Command must include exactly one action: --list, --describe, --delete, --reset-offsets"],
   ["--describe", "Option [describe] takes one of these options: [group], [all-groups]"],
@@ -260,7 +263,7 @@ const wrong: readonly (readonly [string, string])[] = [
 ];
 
 for (const [flags, message] of wrong) {
-  test(`kafka-consumer-groups ${flags}: is refused on standard error`, async () => {
+  test(`kafka-consumer-groups ${flags}: is rejected on standard error`, async () => {
     const rig = await CommandRig.start();
     await rig.line("topic create orders");
     const { code, out, err } = await run(rig, flags);
@@ -273,7 +276,7 @@ for (const [regex, verdict] of [
   ["ord.*", "valid"],
   ["ord(?=x)", "invalid: invalid or unsupported Perl syntax"],
 ]) {
-  test(`kafka-consumer-groups --validate-regex ${regex}: it is ${verdict}`, async () => {
+  test(`kafka-consumer-groups --validate-regex ${regex}: reports ${verdict}`, async () => {
     const rig = await CommandRig.start();
     const said = await rig.kafkaTool("kafka-consumer-groups", `--validate-regex ${regex}`);
     const out = `The regular expression \`${regex}\` is ${verdict}.\n`;

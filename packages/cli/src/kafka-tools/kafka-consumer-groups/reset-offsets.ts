@@ -50,7 +50,7 @@ export async function resetOffsets(admin: Admin, call: Call, io: Io): Promise<vo
   }
   if (given.has("export")) {
     const csv = formatOffsets(plans, { hasGroups: given.all("group").length !== 1 });
-    // A file must have the exact names, and a terminal must not interpret them.
+    // Write exact names to a file or pipe, but escape control characters on a terminal.
     if (io.isPrompted) printText(io, csv);
     else await io.write(Buffer.from(`${csv}\n`));
     return;
@@ -118,7 +118,7 @@ async function partitionsOf(
   throw withUsage("One of the reset scopes should be defined: --all-topics, --topic.");
 }
 
-/** undefined when the file has nothing for the group. */
+/** Returns the reset target, or undefined if --from-file has no rows for the group. */
 async function resolvedTarget(
   given: Given,
   services: Services,

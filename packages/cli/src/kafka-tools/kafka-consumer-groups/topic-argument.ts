@@ -2,7 +2,7 @@ import { comparePartitions, type Admin, type TopicPartition } from "@naru/client
 import { javaException, javaMessage } from "../framework/java-exception.ts";
 import { withUsage } from "../framework/tool.ts";
 
-/** The partitions that --topic names: all of `orders`, or those of `orders:0,1`. */
+/** Resolves --topic arguments to partitions: all for `orders`, or two for `orders:0,1`. */
 export async function namedPartitions(
   admin: Admin,
   words: readonly string[],
@@ -14,7 +14,7 @@ export async function namedPartitions(
   for (const { topic, partitions } of named) {
     const found = topics.find(({ name, error }) => name === topic && error === "NONE");
     if (found === undefined) {
-      // Java's client wraps the error where only a topic's leaders were asked for.
+      // Kafka's tool prints the wrapped exception only if the argument lists partitions.
       const error = "UNKNOWN_TOPIC_OR_PARTITION";
       const wrapped = `java.util.concurrent.ExecutionException: ${javaException(error)}`;
       throw new Error(partitions === null ? javaMessage(error) : wrapped);
@@ -30,7 +30,7 @@ export async function namedPartitions(
   return [...places.values()].toSorted(comparePartitions);
 }
 
-/** `orders`, or `orders:0,1` */
+/** Parses `orders` or `orders:0,1`. */
 export function topicArgument(word: string): { topic: string; partitions: number[] | null } {
   const [topic = "", list, ...more] = word.split(":");
   if (list === undefined) return { topic, partitions: null };

@@ -17,7 +17,7 @@ const COLUMNS =
   "data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec";
 const POLL_MS = 100;
 
-/** Totals at one moment. */
+/** A snapshot of the cumulative totals. */
 interface Progress {
   atMs: number;
   records: number;
@@ -25,7 +25,7 @@ interface Progress {
   rebalanceMs: number;
 }
 
-/** `kafka-consumer-perf-test.sh`. As in Kafka's tool, a timeout is a warning and no failure. */
+/** Runs kafka-consumer-perf-test. As in Kafka's tool, a timeout is only a warning. */
 export function kafkaConsumerPerfTest(
   words: readonly string[],
   services: Services,
@@ -137,7 +137,7 @@ async function measure(
   return consumer;
 }
 
-/** A consumer that adds the time of its rebalances to `progress`. */
+/** Creates a consumer that adds the duration of each rebalance to `progress`. */
 function subscribe(kafka: Kafka, given: Given, progress: Progress): Consumer {
   const { clock } = kafka.runtime;
   let joiningSinceMs: number | undefined = progress.atMs;
@@ -153,7 +153,7 @@ function subscribe(kafka: Kafka, given: Given, progress: Progress): Consumer {
   });
 }
 
-/** Totals are those since the start; rates and times are those of the interval. */
+/** Formats a result row. Totals are cumulative, while rates and times cover the interval. */
 function columns(from: Progress, to: Progress): string {
   const elapsedMs = to.atMs - from.atMs;
   const rebalanceMs = Math.min(elapsedMs, to.rebalanceMs - from.rebalanceMs);

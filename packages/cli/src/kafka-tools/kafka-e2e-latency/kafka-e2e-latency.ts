@@ -8,7 +8,7 @@ import type { Services } from "../../services.ts";
 import { flags, type Given } from "./flags.ts";
 
 const about = "Measures the time from sending a record to receiving it, one record at a time.";
-/** The flags in the order of the tool's older, positional arguments. */
+/** The required flags, in the order of the deprecated positional arguments. */
 const required = [
   "bootstrap-server",
   "topic",
@@ -19,7 +19,7 @@ const required = [
 const POLL_TIMEOUT_MS = 60_000;
 const PRINT_EVERY = 1_000;
 
-/** `kafka-e2e-latency.sh` */
+/** Apache Kafka's kafka-e2e-latency: measures the time from producing to consuming a record. */
 export async function kafkaE2eLatency(
   given: readonly string[],
   services: Services,

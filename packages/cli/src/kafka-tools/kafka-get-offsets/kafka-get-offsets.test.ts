@@ -1,4 +1,4 @@
-// Method: what Apache Kafka 4.3.1's kafka-get-offsets printed for the same flags.
+// The expected output was captured from Apache Kafka 4.3.1's kafka-get-offsets.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../../command-rig.test.ts";
@@ -8,7 +8,7 @@ const NONE = "Error occurred: Could not match any topic-partitions with the spec
 const told: readonly (readonly [string, number, string, string?])[] = [
   ["--topic orders", 0, "orders:0:2\norders:1:0\norders:2:0\n"],
   ["--topic orders --time earliest", 0, "orders:0:0\norders:1:0\norders:2:0\n"],
-  // Both records have one time: the first of them is meant.
+  // Both records have the same timestamp, so max-timestamp returns the first.
   ["--topic orders --time -3", 0, "orders:0:0\n"],
   ["--topic orders --time 99999999999999", 0, ""],
   ["--topic orders --partitions 0,2", 0, "orders:0:2\norders:2:0\n"],

@@ -8,7 +8,7 @@ import { partitionFilter, type PartitionFilter } from "./partition-filter.ts";
 const about = "An interactive shell for getting topic-partition offsets.";
 const tool = { flags, about, aboutWithoutWords: about };
 
-/** Apache Kafka's kafka-get-offsets: a line topic:partition:offset for each partition. */
+/** Apache Kafka's kafka-get-offsets: prints `topic:partition:offset` for each partition. */
 export function kafkaGetOffsets(
   words: readonly string[],
   services: Services,
@@ -62,7 +62,7 @@ async function lines(
   const found: string[] = [];
   for (const { name, indexes } of places) {
     const offsets = await admin.listOffsets(name, spec);
-    // As text: 10 stands before 2, as in Kafka's tool.
+    // Sort as strings, so that 10 comes before 2, as in Kafka's tool.
     for (const index of indexes.toSorted((a, b) => (String(a) < String(b) ? -1 : 1))) {
       const offset = offsets.get(index) ?? -1;
       if (offset >= 0) found.push(`${name}:${index}:${offset}`);

@@ -22,11 +22,11 @@ export function partitionFilter(given: Given): PartitionFilter {
 
 const RULE = /^([^:,]*)(?::(?:(\d*)|(\d*)-(\d*)))?$/;
 
-/** `orders`, `orders:1`, `orders:0-2` (0 and 1), `orders:1-`, `:-3` */
+/** Parses a rule such as `orders`, `orders:1`, `orders:0-2` (0 and 1), `orders:1-` or `:-3`. */
 function ruleFilter(rule: string): PartitionFilter {
   const match = RULE.exec(rule);
   if (match === null) {
-    // Kafka's tool catches its own exception, and prints its name with it.
+    // Kafka's tool wraps this exception, so the message includes the class name.
     throw new Error(`org.apache.kafka.tools.TerseException: Invalid rule specification: ${rule}`);
   }
   const [, name = "", one = "", from = "", to = ""] = match;

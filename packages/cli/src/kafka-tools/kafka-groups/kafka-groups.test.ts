@@ -1,4 +1,4 @@
-// Method: what Apache Kafka 4.3.1's kafka-groups printed for the same flags.
+// The expected output was captured from Apache Kafka 4.3.1's kafka-groups.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../../command-rig.test.ts";

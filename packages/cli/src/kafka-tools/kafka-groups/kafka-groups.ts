@@ -8,7 +8,7 @@ import { flags, kinds, type Given } from "./flags.ts";
 
 const tool = { flags, about: "This tool helps to list groups of all types." };
 
-/** Apache Kafka's kafka-groups: the groups of every type. */
+/** Apache Kafka's kafka-groups: lists groups of all types. */
 export function kafkaGroups(words: readonly string[], services: Services, io: Io): Promise<number> {
   return runTool(tool, { words, io }, (given) => run(given, services, io));
 }

@@ -1,4 +1,4 @@
-// Method: what Apache Kafka 4.3.1's kafka-leader-election printed for the same flags.
+// The expected output was captured from Apache Kafka 4.3.1's kafka-leader-election.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../../command-rig.test.ts";

@@ -1,4 +1,4 @@
-// The flags of Kafka 4.3's kafka-producer-perf-test, declared once.
+// The flags of Kafka 4.3's kafka-producer-perf-test.
 import type { Flag } from "../framework/flag.ts";
 import { GivenFlags } from "../framework/given-flags.ts";
 
@@ -108,7 +108,7 @@ export const renamedFlags = [
   ["producer.config", "command-config"],
 ] as const;
 
-/** Unlike Kafka's other tools this one takes many properties after one flag. */
+/** Repeats the flag before each property, since this tool accepts several after one flag. */
 function withRepeatedFlags(words: readonly string[]): string[] {
   return words.flatMap((word, index) => {
     const flagAt = words.findLastIndex((each, at) => at <= index && each.startsWith("--"));

@@ -15,10 +15,10 @@ import type { Services } from "../../services.ts";
 import { flags, readFlags, renamedFlags, type Given } from "./flags.ts";
 import { PerfRun, type PerfPlan } from "./perf-run.ts";
 
-/** Values are views of this many letters: more than a batch holds, so no codec finds a repeat. */
+/** Values are slices of a pool this large. It exceeds a batch, so compression finds no repeats. */
 const POOL_BYTES = 4 * 2 ** 20;
 
-/** `kafka-producer-perf-test.sh`. As in Kafka's tool, failed records are told and not counted. */
+/** Runs kafka-producer-perf-test. As in Kafka's tool, failed records are logged, not counted. */
 export async function kafkaProducerPerfTest(
   words: readonly string[],
   services: Services,
@@ -75,7 +75,7 @@ async function measure(given: Given, services: Services, io: Io): Promise<void> 
 async function propertiesOf(given: Given, services: Services): Promise<Properties> {
   const properties = new Map([
     ["client.id", "perf-producer-client"],
-    // Java's producer lingers unless told otherwise, and ours does not.
+    // Match the Java producer's default. Naru's producer does not linger by default.
     ["linger.ms", "5"],
     ...(await clientFileProperties(
       given.text("command-config") ?? given.text("producer.config"),

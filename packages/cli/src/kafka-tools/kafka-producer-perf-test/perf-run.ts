@@ -16,12 +16,12 @@ export interface PerfPlan {
   readonly recordsPerSecond: number;
   readonly warmUpCount: number;
   readonly reportEveryMs: number;
-  /** undefined without transactions. */
+  /** Duration of each transaction, or undefined if transactions are disabled. */
   readonly transactionMs: number | undefined;
   readonly valueOf: (index: number) => Uint8Array;
 }
 
-/** One run of the tool. As in Kafka's, latency counts from `send`, in whole milliseconds. */
+/** One run of the tool. As in Kafka, latency is measured from `send` in whole milliseconds. */
 export class PerfRun {
   readonly #plan: PerfPlan;
   readonly #clock: Clock;

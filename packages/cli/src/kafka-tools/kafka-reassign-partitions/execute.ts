@@ -31,7 +31,7 @@ const TIMEOUT_MS = 10_000;
 const TRY_AGAIN_MS = 100;
 const LONG_MAX = 2 ** 63;
 
-/** --execute */
+/** Runs --execute: validates the plan, sets throttles and starts the reassignments. */
 export async function execute(tool: Reassigner): Promise<void> {
   const { admin, given, io } = tool;
   const plan = await readPlan(tool);
@@ -78,7 +78,7 @@ export async function execute(tool: Reassigner): Promise<void> {
   await moveLogDirs(tool, plan.logDirs);
 }
 
-/** --cancel */
+/** Runs --cancel: cancels the plan's active reassignments and log directory moves. */
 export async function cancel(tool: Reassigner): Promise<void> {
   const { admin, io } = tool;
   const plan = await readPlan(tool);
@@ -104,7 +104,7 @@ export async function cancel(tool: Reassigner): Promise<void> {
       ? []
       : [{ ...replica, logDir }];
   });
-  // Kafka's tool does not end this line.
+  // Kafka's tool prints this message without a line feed.
   if (back.length === 0)
     await io.write(Buffer.from("None of the specified partition moves are active."));
   await moveLogDirs(tool, back);
@@ -171,7 +171,7 @@ async function reassign(
   return Array.from(failures.values(), ({ message }) => message);
 }
 
-/** Retries, because a broker can move a replica between log directories only once it has it. */
+/** Starts log directory moves. Retries REPLICA_NOT_AVAILABLE until the replica is created. */
 async function moveLogDirs(
   { admin, given, services, io }: Reassigner,
   replicas: readonly ReplicaLogDir[],

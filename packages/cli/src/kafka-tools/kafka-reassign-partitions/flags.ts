@@ -1,4 +1,4 @@
-// The flags of Kafka 4.3's kafka-reassign-partitions, declared once.
+// The flags of Kafka 4.3's kafka-reassign-partitions.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
 import type { GivenFlags } from "../framework/given-flags.ts";
 import { withUsage } from "../framework/tool.ts";
@@ -73,7 +73,7 @@ const required = {
 } as const;
 type Action = keyof typeof required;
 
-/** The one mode that the flags ask for. Throws what Kafka's tool says of wrong flags. */
+/** Returns the action that the flags select. Throws Kafka's message for invalid flags. */
 export function actionOf(given: Given): Action {
   const actions = Object.keys(required) as Action[];
   const [action, ...more] = actions.filter((name) => given.has(name));

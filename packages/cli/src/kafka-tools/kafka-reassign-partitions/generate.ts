@@ -4,7 +4,7 @@ import { printText } from "../../io.ts";
 import { currentPlanText, partitionsOf } from "./current-plan.ts";
 import { duplicatesIn, entriesIn, planText, type Reassigner } from "./plan.ts";
 
-/** --generate: places the topics as the controller would place new ones. */
+/** Runs --generate: proposes an assignment with the controller's replica placement algorithm. */
 export async function generate(tool: Reassigner): Promise<void> {
   const { admin, services, io } = tool;
   const brokers = await listedBrokers(tool);
@@ -26,7 +26,7 @@ export async function generate(tool: Reassigner): Promise<void> {
   io.out(planText({ partitions: proposed, logDirs: [] }));
 }
 
-/** The running brokers of --broker-list. */
+/** Returns the running brokers among those in --broker-list. */
 async function listedBrokers({
   admin,
   given,

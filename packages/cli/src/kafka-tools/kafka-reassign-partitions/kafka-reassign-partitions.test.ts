@@ -1,4 +1,4 @@
-// The suite side-by-side holds every sentence against Kafka's own tool, under Kafka's controller.
+// The side-by-side conformance suite compares all messages with Kafka's tool on a Kafka controller.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../../command-rig.test.ts";

@@ -11,7 +11,7 @@ import { list, verify } from "./verify.ts";
 const about = "This tool helps to move topic partitions between replicas.";
 const actions = { generate, execute, verify, cancel, list };
 
-/** Apache Kafka's kafka-reassign-partitions: moves replicas by a plan in a file. */
+/** Apache Kafka's kafka-reassign-partitions: moves replicas according to a plan file. */
 export function kafkaReassignPartitions(
   words: readonly string[],
   services: Services,

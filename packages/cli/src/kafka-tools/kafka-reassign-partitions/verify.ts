@@ -19,7 +19,7 @@ import {
   type Reassigner,
 } from "./plan.ts";
 
-/** --list */
+/** Runs --list: prints the reassignments in progress. */
 export async function list({ admin, io }: Reassigner): Promise<void> {
   const moves = (await admin.listPartitionReassignments()).toSorted(comparePartitions);
   io.out(

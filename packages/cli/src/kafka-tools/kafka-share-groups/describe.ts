@@ -26,7 +26,7 @@ export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
   for (const line of lines) io.out(line);
 }
 
-/** Returns the ids that --group or --all-groups selects, in order. */
+/** Returns the sorted group IDs that --group or --all-groups selects. */
 export async function selectedGroups(admin: Admin, given: Given): Promise<string[]> {
   const groupIds = given.has("all-groups")
     ? (await admin.listGroups({ types: ["share"] })).map(({ groupId }) => groupId)

@@ -19,7 +19,7 @@ const mechanisms = [
 ] as const;
 const scramKeys: readonly string[] = ["name", "password", "iterations", "salt", "saltedpassword"];
 
-/** The feature levels of --release-version and --feature; metadata.version is the first. */
+/** Returns the feature levels for --release-version and --feature, with metadata.version first. */
 export function featuresOf(given: Given): { name: string; level: number }[] {
   const release = given.text("release-version") ?? "4.3";
   const short = release.split(".").slice(0, 2).join(".");
@@ -37,7 +37,7 @@ export function featuresOf(given: Given): { name: string; level: number }[] {
     if (metadataVersion >= since) levels.set(name, level);
   for (const word of given.all("feature")) {
     const [, name = word, level] = /^(.+)=(\d+)$/.exec(word) ?? [];
-    // The voters decide this one, and it has no record.
+    // kraft.version follows from the initial voters and has no FeatureLevelRecord.
     if (/^kraft\.version=[01]$/.test(word)) continue;
     const feature = featureDefaults.findLast((each) => each.name === name);
     if (feature === undefined || level === undefined) {

@@ -1,4 +1,4 @@
-// The flags of Kafka 4.3's kafka-storage, declared once.
+// The flags of Kafka 4.3's kafka-storage.
 import { helpAndVersion, type Flag } from "../framework/flag.ts";
 import type { GivenFlags } from "../framework/given-flags.ts";
 

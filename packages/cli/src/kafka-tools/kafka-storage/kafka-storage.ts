@@ -19,7 +19,7 @@ const DEFAULT_FOLDER = "/tmp/kafka-logs";
 
 /** The storage settings of a node's server.properties. */
 interface StorageConfig {
-  /** Sorted. Naru supports one log directory, and Apache Kafka supports several. */
+  /** The log directories, sorted. Naru supports only one, but Apache Kafka supports several. */
   readonly folders: readonly string[];
   readonly metadataFolder: string;
   readonly nodeId: number;
@@ -133,7 +133,10 @@ async function format(
   }
 }
 
-/** Throws for a formatted directory, unless it belongs to this cluster and is to be ignored. */
+/**
+ * Returns whether a directory is unformatted. Throws if it is formatted, unless it belongs to this
+ * cluster and --ignore-formatted is set.
+ */
 function isNew(folder: string, given: Given, runtime: Runtime): boolean {
   const present = readIdentity(runtime, folder);
   if (present === undefined) return true;
@@ -154,7 +157,7 @@ function bootstrapLine(
   users: readonly ScramUpsertion[],
 ): string {
   const { level } = features[0]!;
-  // Kafka prints salt and keys, too, from which a password can be guessed.
+  // Unlike Kafka, omit the salt and keys, which would allow offline password guessing.
   const records = [
     ...features.map(
       (feature) => `FeatureLevelRecord(name='${feature.name}', featureLevel=${feature.level})`,

@@ -14,7 +14,7 @@ export async function alter(admin: Admin, given: GivenTopicFlags): Promise<void>
   const more = topics.map(({ name, partitions }) => ({
     name,
     totalCount,
-    // The first ones stand for partitions that exist.
+    // The leading entries of the assignment are for partitions that already exist.
     ...(assignment === undefined
       ? {}
       : { newAssignments: replicaAssignment(assignment).slice(partitions.length) }),

@@ -4,12 +4,12 @@ import { outcomeError } from "./outcome-error.ts";
 import type { GivenTopicFlags } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";
 
-/** --create: one topic. */
+/** Runs --create for one topic. */
 export async function create(admin: Admin, given: GivenTopicFlags, io: Io): Promise<void> {
   const topic = newTopic(given);
   const problem = problemOf(topic);
   const [outcome] = problem === undefined ? await admin.createTopics([topic]) : [];
-  // Both signs become underscores in metrics' names. Kafka's tool checks configurations first.
+  // Periods and underscores collide in metric names. Kafka's tool validates configs before warning.
   if (/[._]/.test(topic.name) && outcome?.error !== "INVALID_CONFIG") io.out(COLLISION_WARNING);
   if (problem !== undefined) throw new Error(problem);
   if (outcome?.error === "TOPIC_ALREADY_EXISTS" && given.has("if-not-exists")) return;

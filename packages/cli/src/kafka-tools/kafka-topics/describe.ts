@@ -40,7 +40,7 @@ interface Circumstances {
   readonly reassignment: PartitionReassignment | undefined;
 }
 
-/** --describe: a line for each topic, then one for each of its partitions. */
+/** Runs --describe. Prints a line for each topic, followed by a line for each partition. */
 export async function describe(
   { admin, cluster }: { admin: Admin; cluster: Cluster },
   given: GivenTopicFlags,
@@ -141,7 +141,7 @@ function isShown(partition: Described["partitions"][number], now: Circumstances)
   );
 }
 
-/** Replicas that are being added do not count yet. */
+/** Returns the replication factor, excluding replicas that a reassignment is adding. */
 function replicaCount(
   { replicas }: Pick<PartitionDescription, "replicas">,
   reassignment: PartitionReassignment | undefined,

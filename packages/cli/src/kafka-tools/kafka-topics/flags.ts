@@ -9,7 +9,7 @@ export interface TopicFlag extends Flag {
   readonly actions?: readonly Action[];
 }
 
-/** In the order in which Kafka checks for conflicts. */
+/** The flags, in the order in which Kafka checks them for conflicts. */
 export const flags = {
   "bootstrap-server": {
     value: "String: server to connect to",

@@ -1,5 +1,5 @@
-// Goal: Apache Kafka 4.3.1's own answers, word for word, stream by stream, with its exit codes.
-// Method: what its kafka-topics printed for the same flags, captured from a real one.
+// Goal: match the stdout, stderr and exit codes of Apache Kafka 4.3.1's kafka-topics exactly.
+// Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig, type Said } from "../../command-rig.test.ts";
@@ -18,7 +18,7 @@ async function filled(): Promise<CommandRig> {
   return rig;
 }
 
-/** A broker in memory sets this for every topic, and the tool shows what the broker sets. */
+/** An in-memory broker overrides this default, so the tool lists it for every topic. */
 const OF_MEMORY = "message.timestamp.after.max.ms=9223372036854775807";
 
 const FAILED = "Error while executing topic command : ";
@@ -26,7 +26,7 @@ const WARNING =
   "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') could collide. " +
   "To avoid issues it is best to use either, but not both.\n";
 
-/** Flags, exit code, standard output. */
+/** Flags with the expected exit code and standard output. */
 const told: readonly (readonly [string, number, string])[] = [
   ["--create --topic c", 0, "Created topic c.\n"],
   ["--create --topic=c --partitions=2", 0, "Created topic c.\n"],
@@ -121,7 +121,7 @@ for (const [flags, code, out] of told) {
   });
 }
 
-/** Flags that are wrong, and the first line of standard error. */
+/** Invalid flags, and the expected first line of standard error. */
 const wrong: readonly (readonly [string, string])[] = [
   [
     "--topic a",
@@ -156,7 +156,7 @@ const wrong: readonly (readonly [string, string])[] = [
 ];
 
 for (const [flags, message] of wrong) {
-  test(`kafka-topics ${flags}: is refused on standard error`, async () => {
+  test(`kafka-topics ${flags}: is rejected on standard error`, async () => {
     const { code, out, err } = await run(await CommandRig.start(), flags);
     assert.deepEqual([code, out, err.split("\n")[0]], [1, "", message]);
     const hasUsage = !/recognized|requires an argument/.test(message);
@@ -164,7 +164,7 @@ for (const [flags, message] of wrong) {
   });
 }
 
-test("no flags at all, or no server", async () => {
+test("no arguments print the help, and a missing --bootstrap-server is an error", async () => {
   const rig = await CommandRig.start();
   assert.match(
     (await rig.kafkaTopics("")).err,
@@ -173,7 +173,7 @@ test("no flags at all, or no server", async () => {
   assert.equal((await rig.kafkaTopics("--list")).err, "--bootstrap-server must be specified");
 });
 
-test("a topic is described by its id, without what Kafka's tool does not ask for then", async () => {
+test("--describe --topic-id prints N/A for eligible leader replicas, as Kafka's tool does", async () => {
   const rig = await filled();
   const [, id] =
     /TopicId: (\S+)/.exec((await rig.kafkaTopics(`${AT} --describe --topic b`)).out) ?? [];
@@ -185,7 +185,7 @@ test("a topic is described by its id, without what Kafka's tool does not ask for
   );
 });
 
-test("settings of --command-config have effect or are refused by name, all at once", async () => {
+test("valid --command-config settings are accepted, and all invalid ones are reported together", async () => {
   const rig = await filled();
   rig.files.set("good", "client.id = me\nrequest.timeout.ms=5000\nsecurity.protocol=PLAINTEXT\n");
   assert.equal((await run(rig, "--list --command-config good")).out, "a\nb\n");
@@ -197,7 +197,7 @@ test("settings of --command-config have effect or are refused by name, all at on
   assert.match(err, /bad line 3: client\.ids is not .* Did you mean client\.id\?/);
 });
 
-test("when nobody answers it fails soon, in a sentence", async () => {
+test("an unreachable bootstrap server fails with a one-line error", async () => {
   const rig = await CommandRig.start();
   const { code, out } = await rig.kafkaTopics("--list --bootstrap-server localhost:1");
   assert.equal(code, 1);

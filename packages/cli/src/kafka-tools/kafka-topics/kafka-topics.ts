@@ -62,6 +62,6 @@ async function act(
 
 async function list(admin: Admin, given: GivenTopicFlags, io: Io): Promise<void> {
   const topics = await matchingTopics(admin, given);
-  // An empty line when there is none, as in Kafka's tool.
+  // As in Kafka's tool, this prints an empty line if no topic matches.
   printText(io, topics.map(({ name }) => name).join("\n"));
 }

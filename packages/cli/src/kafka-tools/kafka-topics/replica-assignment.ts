@@ -1,4 +1,4 @@
-/** Reads `1:2,2:3`: the brokers of each partition, the leader first. */
+/** Parses an assignment such as `1:2,2:3` into each partition's brokers, preferred leader first. */
 export function replicaAssignment(text: string): number[][] {
   const partitions = text.split(",").map((partition) => partition.split(":").map(brokerId));
   const [first = []] = partitions;

@@ -11,7 +11,7 @@ export async function matchingTopics(admin: Admin, given: GivenTopicFlags): Prom
   });
 }
 
-/** A filter in Kafka's form: a regular expression for the whole name, or several by comma. */
+/** Compiles a topic filter: comma-separated regular expressions that must match the whole name. */
 export function topicFilter(pattern: string): (name: string) => boolean {
   const expression = pattern
     .trim()

@@ -57,7 +57,7 @@ async function specOfPartition(
     );
   }
   const { producerId, exactProducerId, producerEpoch, coordinatorEpoch } = producer;
-  // Without a marker before it there is no epoch yet: 0 is one that no coordinator is below.
+  // The coordinator epoch is -1 until the first marker is written. Use 0, the lowest valid epoch.
   return {
     ...where,
     producerId,

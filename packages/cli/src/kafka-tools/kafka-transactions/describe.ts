@@ -5,7 +5,7 @@ import { nameOf } from "../../name-of.ts";
 import type { Given } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
-/** `describe`: one transactional id. */
+/** Runs `describe`: prints the state of one transactional ID. */
 export async function describe(
   admin: Admin,
   given: Given,
@@ -50,7 +50,7 @@ const transactionTitles = [
   "TopicPartitions",
 ];
 
-/** TopicPartition.hashCode of Kafka's clients. */
+/** Computes the Java client's TopicPartition.hashCode. */
 function javaHash({ topic, partition }: TopicPartition): number {
   return (Math.imul(31, 31 + partition) + javaStringHash(topic)) | 0;
 }

@@ -6,7 +6,7 @@ import { Failure, orFail, printRows } from "./report.ts";
 const DEFAULT_MINUTES = 15;
 const MINUTE_MS = 60_000;
 
-/** `find-hanging`: open transactions that no coordinator will end. */
+/** Runs `find-hanging`: lists open transactions that no coordinator will complete. */
 export async function findHanging(
   admin: Admin,
   given: Given,

@@ -1,4 +1,4 @@
-// Method: what Apache Kafka 4.3.1's kafka-transactions printed for the same words.
+// The expected output was captured from Apache Kafka 4.3.1's kafka-transactions.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CommandRig } from "../../command-rig.test.ts";
@@ -92,7 +92,7 @@ for (const [words, message] of wrongWords) {
   });
 }
 
-test("an id that was terminated by force is there, with nothing open", async () => {
+test("a force-terminated transactional ID is listed and described in state Empty", async () => {
   const rig = await CommandRig.start();
   const run = (words: string): ReturnType<CommandRig["kafkaTool"]> =>
     rig.kafkaTool("kafka-transactions", `${AT} ${words}`);
@@ -111,7 +111,7 @@ test("an id that was terminated by force is there, with nothing open", async () 
   );
 });
 
-test("help stands on standard output, and gives 1 as in Kafka", async () => {
+test("help is printed on standard output with exit code 1, as in Kafka", async () => {
   const rig = await CommandRig.start();
   const all = await rig.kafkaTool("kafka-transactions", "--help");
   assert.equal(all.code, 1);

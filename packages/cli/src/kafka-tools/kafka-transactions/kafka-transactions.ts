@@ -26,7 +26,7 @@ export async function kafkaTransactions(
       io.out(`${KAFKA_VERSION} (Commit:${KAFKA_COMMIT})`);
       return 0;
     case "help":
-      // Kafka's parser ends with 1 after its help, too.
+      // Kafka's tool also exits with code 1 after printing its help.
       for (const line of invocation.lines) io.out(line);
       return 1;
     case "wrong":

@@ -3,7 +3,7 @@ import type { Io } from "../../io.ts";
 import type { Given } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
-/** `list`: the transactional ids of every coordinator. */
+/** Runs `list`: prints the transactional IDs of all coordinators. */
 export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
   const durationMs = given.number("duration-filter");
   const transactionalIdPattern = given.text("transactional-id-pattern");

@@ -14,7 +14,7 @@ export type Invocation =
   | { readonly kind: "version" }
   | { readonly kind: "wrong"; readonly usage: string; readonly message: string };
 
-/** Values of flags, global ones among them. */
+/** The parsed flag values, including global flags. */
 export class Given {
   readonly #values: Values;
 
@@ -36,7 +36,7 @@ export class Given {
 const PROGRAM = "kafka-transactions.sh";
 const ROOT_USAGE = `${PROGRAM} [-h] [-v] [--command-config FILE] --bootstrap-server host:port COMMAND ...`;
 
-/** Reads `[global flags] COMMAND [its flags]`, as Kafka's parser does. */
+/** Parses `[global flags] COMMAND [command flags]`, as Kafka's tool does. */
 export function parse(words: readonly string[]): Invocation {
   const queue = [...words];
   const values = new Map<string, string | number>();

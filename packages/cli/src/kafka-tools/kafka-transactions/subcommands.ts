@@ -1,4 +1,4 @@
-// The subcommands of Kafka 4.3's kafka-transactions with their flags, declared once.
+// The subcommands and flags of Kafka 4.3's kafka-transactions.
 
 /** The definition of a flag: its values, and whether it is required. */
 export interface TransactionsFlag {

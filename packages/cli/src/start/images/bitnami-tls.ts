@@ -54,7 +54,7 @@ function orElse(candidate: Candidate, fallback: string | undefined): Candidate {
   return candidate[1] === undefined ? [candidate[0], fallback] : candidate;
 }
 
-/** With PEM, the private key can be in a separate file. */
+/** Returns the key store settings. With PEM, the private key can be in a separate file. */
 async function keyCandidates(
   keyStore: string | undefined,
   isPem: boolean,

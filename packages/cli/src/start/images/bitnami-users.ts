@@ -65,7 +65,10 @@ function acceptedBy(role: Role, users: UsersByRole): (Users | undefined)[] {
   return role === "inter-broker" ? [users.client, users[role]] : [users[role]];
 }
 
-/** SCRAM users are valid on every listener, so a node's user is created only if it uses SCRAM. */
+/**
+ * Selects the SCRAM users to create. They are valid on every listener, so a node's user is created
+ * only if that node authenticates with SCRAM.
+ */
 function scramUsers(settings: Settings, users: UsersByRole): (Users | undefined)[] {
   const isScram = (mechanism: string): boolean => mechanism.startsWith("SCRAM-");
   const listeners = settings.listeners.filter((listener) =>

@@ -19,7 +19,7 @@ export function bitnamiConfigPaths(file: string, environment: Environment): stri
   return [`/bitnami/kafka/config/${file}`, `/opt/bitnami/kafka/config/${file}`];
 }
 
-/** The variables of Bitnami's scripts, without its defaults, and which of them were applied. */
+/** The values of Bitnami's variables, without its defaults. Tracks which ones were applied. */
 export class BitnamiVariables {
   readonly #values: ReadonlyMap<string, string>;
   readonly #applied = new Set<string>();

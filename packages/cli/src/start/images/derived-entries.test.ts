@@ -155,7 +155,7 @@ suite("Bitnami's users", () => {
     assert.deepEqual(await accepted("a,new"), ["bo SCRAM-SHA-256", "bo SCRAM-SHA-512"]);
   });
 
-  test("get no default name or password, and the warning shows no value", async () => {
+  test("are not created without both a name and a password, and the warning shows no value", async () => {
     const halves = { KAFKA_CLIENT_PASSWORDS: "secret", KAFKA_INTER_BROKER_USER: "secret" };
     const { entries, warnings } = await read({ ...listeners, ...halves });
     assert.deepEqual(entries, (await read(listeners)).entries);
@@ -186,7 +186,7 @@ suite("Bitnami's stores", () => {
     });
   });
 
-  test("can be PEM files, with other client authentication", async () => {
+  test("can be PEM files, and variables override client authentication", async () => {
     const files = { [`${certs}.keystore.pem`]: "chain", [`${certs}.keystore.key`]: "key" };
     const variables = {
       KAFKA_TLS_TYPE: "PEM",
@@ -216,7 +216,7 @@ suite("AclAuthorizer", () => {
     KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: "1",
   };
 
-  test("is StandardAuthorizer for one broker or a KRaft node, with a warning", async () => {
+  test("is replaced by StandardAuthorizer for a single broker or a KRaft node, with a warning", async () => {
     const kraft = { ...single, KAFKA_BROKER_ID: "2", KAFKA_PROCESS_ROLES: "broker" };
     for (const environment of [single, kraft]) {
       const { values, warnings } = await read(environment);
@@ -225,7 +225,7 @@ suite("AclAuthorizer", () => {
     }
   });
 
-  test("is rejected at each sign of several ZooKeeper brokers", async () => {
+  test("is rejected if the settings indicate several ZooKeeper brokers", async () => {
     const { KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: _, ...withDefault } = single;
     for (const [environment, sign] of [
       [withDefault, /default of 3/],

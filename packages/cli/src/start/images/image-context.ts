@@ -12,7 +12,7 @@ export interface ImageContext {
 
 /** A listener on which this node accepts connections, or to which it connects. */
 export interface Listener {
-  /** In lower case, as in the prefix of its keys. */
+  /** The lower-case listener name, as used in `listener.name.<name>.` keys. */
   readonly name: string;
   readonly protocol: string;
   readonly role: "client" | "inter-broker" | "controller";

@@ -28,7 +28,7 @@ test("sections, modules, comments, quotes and escapes are read as Java reads the
   });
 });
 
-test("a syntax error names the line and the mistake, and no text of the file", () => {
+test("a syntax error reports the line and the problem without quoting the file", () => {
   for (const [text, message] of [
     ['A {\nb required\nc="secret"\n};', /^line 4: expected another option, or ';'/],
     ['A {\nb required c="secret;\n};', /^line 2: expected the value.*straight quotes/],
