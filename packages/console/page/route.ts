@@ -1,10 +1,10 @@
-// The view is the URL's fragment: `#/topics/orders?tab=readers`. The server never sees it, and the
-// page works below any path of a proxy.
+// Hash-based routing, as in `#/topics/orders?tab=readers`. The fragment is never sent to the
+// server, so the page works under any reverse proxy path.
 import { useEffect, useState } from "preact/hooks";
 
 type Settings = Readonly<Record<string, string | number>>;
 
-/** `["topics", "orders"]`; empty texts where the fragment has none. */
+/** Returns the route's segments, such as `["topics", "orders"]`. Missing segments are empty. */
 export function place(): [section: string, name: string] {
   const [, section = "", name = ""] = location.hash.split("?")[0]!.split("/");
   try {
@@ -18,12 +18,12 @@ function settings(): URLSearchParams {
   return new URLSearchParams(location.hash.replace(/^[^?]*/, ""));
 }
 
-/** One setting of the view; empty when it is not set. */
+/** Returns a query parameter of the route, or an empty string if it is not set. */
 export function setting(name: string): string {
   return settings().get(name) ?? "";
 }
 
-/** A setting that is one of these; the first when it is none of them. */
+/** Returns a query parameter if it is one of `choices`, and otherwise the first choice. */
 export function chosen<Choice extends string>(name: string, choices: readonly Choice[]): Choice {
   return choices.find((choice) => choice === setting(name)) ?? choices[0]!;
 }
@@ -36,18 +36,18 @@ export function link(section: string, name: string | number = "", given: Setting
   return `#/${section}${name === "" ? "" : `/${encodeURIComponent(name)}`}${query}`;
 }
 
-/** This view with some settings changed. */
+/** Returns a link to the current view with some query parameters changed. */
 export function linkWith(changed: Settings): string {
   return link(...place(), { ...Object.fromEntries(settings()), ...changed });
 }
 
-/** Changes settings without a further step in the browser's history. */
+/** Updates query parameters without adding a browser history entry. */
 export function adjust(changed: Settings): void {
   history.replaceState(null, "", linkWith(changed));
   dispatchEvent(new Event("hashchange"));
 }
 
-/** Draws the component again when the URL changes. */
+/** Re-renders the component when the URL changes. */
 export function useRoute(): void {
   const [, setHash] = useState(location.hash);
   useEffect(() => {

@@ -4,7 +4,7 @@ import { t } from "./language/language.ts";
 
 const SESSION_KEY = "naru-session";
 const ASK_AGAIN_MS = 3_000;
-/** On `document`: all that is shown is asked for again. */
+/** An event on `document` that refetches all active queries. */
 const CHANGED = "naru-changed";
 
 async function request(
@@ -75,13 +75,16 @@ export async function* searchEvents(
   }
 }
 
-/** The last answer stays while the next is on its way, and when that fails. */
+/** The state of a query. The last data is kept during a refetch, and if the refetch fails. */
 export interface Answer<Data> {
   readonly data?: Data;
   readonly error?: string;
 }
 
-/** Asks now and after each change; and every few seconds while the page is seen, unless `once`. */
+/**
+ * Runs a query now and after each mutation. Unless `once` is set, it also polls while the page is
+ * visible.
+ */
 export function useAnswer<Name extends keyof Asked>(
   name: Name,
   input: Asked[Name][0],

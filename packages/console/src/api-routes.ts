@@ -23,10 +23,10 @@ import type { Sessions } from "./sessions.ts";
 
 const LOGIN_BYTES_MAX = 4_096;
 const SEARCHES_MAX = 16;
-/** While a page is open, a small cluster is looked at more often: in 2 % of the time at most. */
+/** While a page is open, the monitor polls more often, but for at most 2% of the time. */
 const EAGER = { afterMs: 2_500, lookFactor: 50 };
 
-/** For each name its handler, and the right that Kafka asks for; `$topic` stands for that field. */
+/** Maps each route name to its handler and required ACL. `$topic` refers to that input field. */
 type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
   readonly [Name in keyof Api]: readonly [
     (call: HandlerContext) => Api[Name][1] | Promise<Api[Name][1]>,
@@ -68,12 +68,12 @@ export interface ApiParts extends Pick<HandlerContext, "filterWorkers" | "regist
   readonly readOnly: boolean;
 }
 
-/** All below `/api`. Every answer is JSON; one that is no success has `error`, a sentence. */
+/** Creates the routes under `/api`. Responses are JSON, with an `error` message on failure. */
 export function apiRoutes(parts: ApiParts): Hono {
   const app = new Hono();
   app.onError((error, c) => failed(c, errorResponse(error)));
   addSessions(app, parts);
-  // Before the body is read.
+  // Authenticate before reading the request body.
   app.use(
     (c, next) => (parts.logins.callerOf(c) === undefined ? Promise.reject(noLogin()) : next()),
     limitTo(RECORD_BYTES_MAX),
@@ -87,7 +87,7 @@ export function apiRoutes(parts: ApiParts): Hono {
         throw refusal(403, "This console was started with --read-only and cannot make changes.");
       return answer(c, await callOf(c, parts), right, async (call) => {
         const result = await handle(call);
-        // The page that asks next shall see its own change.
+        // Refresh the caches, so that the page's next query reflects this change.
         call.caller.forgetSight();
         await parts.monitor.refresh();
         return result;
@@ -105,7 +105,7 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
     if (caller === undefined) return c.json<Session>({ login: logins.kind, inside: null });
     const { user } = caller;
     const nowMs = monitor.clock.nowMs();
-    // Notices name topics and files that a Kafka user need not be allowed to know.
+    // Hide notices from Kafka users, who may not be authorized to see the topics and files named.
     const status = user === null ? monitor.status : { ...monitor.status, notices: [] };
     if (
       nowMs - (status.updatedMs ?? 0) >
@@ -154,7 +154,7 @@ function addSearch(app: Hono, parts: ApiParts): void {
     const call = await callOf(c, parts);
     const lines = linesOf(call);
     call.signal.addEventListener("abort", () => void lines.return(undefined));
-    // nginx would hold back the lines until there are many.
+    // Disable nginx's response buffering, which would delay the streamed lines.
     return c.body(ReadableStream.from(lines), 200, {
       "content-type": "application/x-ndjson",
       "x-accel-buffering": "no",

@@ -1,5 +1,5 @@
-// What the page and its server say to each other below `/api`. It may change with any version.
-// The page imports these types, so nothing of Node stands here.
+// The types of the internal API under `/api`, which may change in any release. The browser code
+// imports this file, so it must not depend on Node.js.
 import type {
   GroupLag,
   GroupSummary,
@@ -8,7 +8,7 @@ import type {
   TopicLag,
 } from "@naru/monitor/words";
 
-/** `GET /api/NAME?...`: the input, and the answer. */
+/** The `GET /api/NAME?...` routes, each as a pair of request and response types. */
 export interface Questions {
   overview: [object, Overview];
   topics: [
@@ -32,11 +32,11 @@ export interface Questions {
   subject: [{ subject: string; version: string; base: string }, SubjectDetail];
 }
 
-/** `POST /api/NAME` with JSON: the input, and the answer. */
+/** The `POST /api/NAME` routes, each as a pair of JSON request and response types. */
 export interface Changes {
   createTopic: [{ topic: string; partitions: string; replicas: string; configs: Pair[] }, null];
   addPartitions: [{ topic: string; partitions: string }, null];
-  /** null as the value goes back to the default. */
+  /** A null value resets the key to its default. */
   configureTopic: [{ topic: string; key: string; value: string | null }, null];
   deleteTopic: [{ topic: string; typed: string }, null];
   produce: [
@@ -59,10 +59,10 @@ export interface Pair {
   readonly value: string;
 }
 
-/** `GET /api/session`, which needs no login. */
+/** The response of `GET /api/session`, which requires no authentication. */
 export interface Session {
   readonly login: "none" | "token" | "user";
-  /** null until the caller has logged in. */
+  /** The session details, or null if the caller is not authenticated. */
   readonly inside: {
     readonly user: string | null;
     readonly clusterName: string;
@@ -78,13 +78,13 @@ export type GroupRow = Omit<GroupSummary, "topics">;
 export interface Overview {
   readonly bootstrapServers: string;
   readonly brokers: number;
-  /** Without Kafka's own, like `partitions` and `inPerSecond`. */
+  /** The topic count. Like `partitions` and `inPerSecond`, it excludes internal topics. */
   readonly topics: number;
   readonly partitions: number;
   readonly inPerSecond: number;
   readonly groups: number;
   readonly unread: number;
-  /** The first few of each. */
+  /** This list and the next two are truncated to their top entries. */
   readonly worstGroups: readonly GroupRow[];
   readonly ailingTopics: readonly TopicRow[];
   readonly busiestTopics: readonly TopicRow[];
@@ -98,11 +98,11 @@ export interface TopicRow {
   readonly underReplicated: number;
   /** End offsets minus start offsets. */
   readonly records: number;
-  /** Of one replica of each partition; null where the brokers do not tell. */
+  /** The size of the leader replicas, or null if the brokers do not report it. */
   readonly bytes: number | null;
   readonly inPerSecond: number;
   readonly readers: number;
-  /** The highest of its readers. */
+  /** The highest lag of any group that consumes the topic. */
   readonly lag: number | null;
 }
 
@@ -147,13 +147,13 @@ export interface BrokerRow {
   readonly replicas: number;
   readonly bytes: number | null;
   readonly usableBytes: number | null;
-  /** Why its disk is not known. */
+  /** Why the broker's disk usage is unavailable, or null. */
   readonly failure: string | null;
 }
 
 export interface ConfigRow {
   readonly name: string;
-  /** null for a secret, too. */
+  /** The value, or null if it is unset or sensitive. */
   readonly value: string | null;
   readonly source: string;
   readonly isSensitive: boolean;
@@ -172,8 +172,8 @@ export interface PlannedOffset extends RecordPlace {
 }
 
 /**
- * How bytes may be read; `auto` finds out. Numbers are big-endian, as Java's serializers write
- * them.
+ * The formats for decoding keys and values. `auto` detects the format. Numbers are big-endian, as
+ * Java's serializers write them.
  */
 export const formats = ["auto", "text", "json", "integer", "float", "hex", "registry"] as const;
 export type Format = (typeof formats)[number];
@@ -185,46 +185,46 @@ export interface Formats {
 
 export const beginnings = ["newest", "oldest", "offset", "time", "live"] as const;
 
-/** Offsets of a partition that are still to be read: from `low` to before `high`. */
+/** A range of offsets in a partition, from `low` (inclusive) to `high` (exclusive). */
 export interface OffsetRange {
   readonly partition: number;
   readonly low: number;
   readonly high: number;
 }
 
-/** `POST /api/records`, which answers with a line of JSON for each `SearchEvent`. */
+/** The request of `POST /api/records`. The response streams one JSON `SearchEvent` per line. */
 export interface Search extends Formats {
   readonly topic: string;
-  /** Empty for all. */
+  /** The partition number, or an empty string for all partitions. */
   readonly partition: string;
   readonly from: (typeof beginnings)[number];
-  /** The offset, or the time in ms since 1970. */
+  /** The start offset, or the start time in epoch milliseconds, depending on `from`. */
   readonly at: number;
   readonly mode: "text" | "cel";
-  /** Empty for every record. */
+  /** The search text or CEL expression. An empty string matches every record. */
   readonly filter: string;
-  /** Of the page before; empty for the first. */
+  /** The unread ranges returned with the previous page. Empty for the first page. */
   readonly rest: readonly OffsetRange[];
 }
 
 export interface SearchEvent {
   readonly records?: readonly ShownRecord[];
-  /** In offsets. */
+  /** The scan progress, counted in offsets. */
   readonly progress?: { readonly done: number; readonly total: number };
-  /** Something that was left out, and why. */
+  /** Describes data that was skipped, and why. */
   readonly warning?: string;
-  /** The page is complete; these are for the next. */
+  /** Set when the page is complete, to the unread ranges from which the next page continues. */
   readonly rest?: readonly OffsetRange[];
   readonly error?: string;
 }
 
-/** A key, a value or a header's value, as far as it could be read. */
+/** A decoded key, value or header value, which may be truncated. */
 export interface Shown {
   readonly format: Exclude<Format, "auto" | "registry"> | "avro" | "protobuf" | "kafka";
   readonly text: string;
   readonly bytes: number;
   readonly isCut: boolean;
-  /** Why it is not shown as it should be. */
+  /** Why the data could not be decoded in the requested format. */
   readonly fault?: string;
 }
 
@@ -235,12 +235,12 @@ export interface ShownRecord {
   readonly key: Shown | null;
   readonly value: Shown | null;
   readonly headerCount: number;
-  /** Set when readers with `read_committed` do not get it, or not yet. */
+  /** The state of the record's transaction, if it hides the record from `read_committed`. */
   readonly transaction: "aborted" | "open" | null;
 }
 
 export interface RecordDetail extends ShownRecord {
-  /** The first thousand. */
+  /** The first 1,000 headers. */
   readonly headers: readonly { readonly name: string; readonly value: Shown | null }[];
   readonly deadLetter: {
     readonly topic: string;
@@ -248,7 +248,7 @@ export interface RecordDetail extends ShownRecord {
     readonly offset: number | undefined;
     readonly groupId: string | undefined;
     readonly error: string | undefined;
-    /** The command that sends it back. */
+    /** The CLI command that redrives the record. */
     readonly redrive: string;
   } | null;
 }
@@ -273,7 +273,7 @@ export interface SubjectDetail {
   readonly base: SubjectVersion | null;
 }
 
-/** What a command line needs to reach these brokers; nothing for the default. */
+/** Returns the --bootstrap-server flag for a command, or an empty string for the default. */
 export function serverFlag(bootstrapServers: string): string {
   const isDefault = ["localhost:9092", "127.0.0.1:9092"].includes(bootstrapServers);
   return isDefault ? "" : ` --bootstrap-server ${bootstrapServers.replaceAll(" ", "")}`;

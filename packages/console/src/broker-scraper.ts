@@ -24,11 +24,11 @@ const LOOPBACK = /^(localhost|::1|127(\.\d+){3})$/i;
 
 interface Scrape {
   readonly atMs: number;
-  /** By the series as it is printed: `name{label="value"}`. */
+  /** Sample values by series, such as `name{label="value"}`. */
   readonly values: ReadonlyMap<string, number>;
 }
 
-/** Returns the metrics URL on the broker's advertised host. Throws if it cannot be reachable. */
+/** Returns a broker's metrics URL. Throws if a remote broker binds it only to loopback. */
 export function metricsUrlOf(
   advertisedHost: string,
   bound: { readonly host: string; readonly port: number },

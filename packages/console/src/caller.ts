@@ -5,11 +5,11 @@ import { errorByCode } from "@naru/protocol";
 import { BrokerScraper } from "./broker-scraper.ts";
 import { DiskUsage } from "./disk-usage.ts";
 
-/** A right that is withdrawn stops to work on the page within this time. */
+/** How long a user's permissions are cached. A revoked ACL takes effect within this time. */
 const SIGHT_MS = 3_000;
-/** For every call to Kafka: a person waits. */
+/** The timeout for every Kafka call. It is short, because a user is waiting for the response. */
 export const IN_TIME = { timeoutMs: 10_000 } as const;
-/** A broker gives these only after it has checked the right. */
+/** OffsetFetch results that a broker returns only after authorization has succeeded. */
 const grantedAnswers = new Set([
   "NONE",
   "NOT_COORDINATOR",
@@ -17,13 +17,13 @@ const grantedAnswers = new Set([
   "GROUP_ID_NOT_FOUND",
 ]);
 
-/** Whoever sends a request. All that the request does in Kafka, it does through this client. */
+/** The identity of a request. All of the request's Kafka operations use this caller's client. */
 export class Caller {
   readonly kafka: Kafka;
   readonly admin: Admin;
   readonly disks: DiskUsage;
   readonly scraper: BrokerScraper;
-  /** null for those who act as the console's own user. */
+  /** The Kafka user name, or null if the caller uses the console's own credentials. */
   readonly user: string | null;
   #sight: { readonly untilMs: number; readonly found: Promise<Sight> } | undefined;
 
@@ -35,7 +35,7 @@ export class Caller {
     this.scraper = new BrokerScraper(kafka.runtime.clock);
   }
 
-  /** Which of the monitor's findings the caller may see, as Kafka says; undefined for all. */
+  /** Returns the topics and groups that the caller may describe, or undefined if unrestricted. */
   async sight(): Promise<Sight | undefined> {
     if (this.user === null) return undefined;
     const nowMs = this.kafka.runtime.clock.monotonicMs();
@@ -44,14 +44,14 @@ export class Caller {
     return this.#sight.found;
   }
 
-  /** After a change of the caller's own, such as a new topic. */
+  /** Clears the cached permissions after the caller makes a change, such as creating a topic. */
   forgetSight(): void {
     this.#sight = undefined;
   }
 
   async #askSight(): Promise<Sight> {
     const topics = await this.admin.listTopics({ listInternal: true, ...IN_TIME });
-    // Who may describe the cluster is told the names of all groups, but not their offsets.
+    // DESCRIBE on the cluster lists every group, so check each group's own ACL with OffsetFetch.
     const listed = (await this.admin.listGroups(IN_TIME)).map(({ groupId }) => ({
       groupId,
       topics: [],

@@ -3,14 +3,14 @@ import { waitAtMost } from "@naru/runtime";
 import { errorResponse } from "./error-response.ts";
 
 const FRESH_MS = 10_000;
-/** A page does not wait longer for sizes: it has them when it asks again. */
+/** Maximum time that a request waits for sizes. Later results appear in the page's next poll. */
 const WAIT_MS = 300;
 
 interface BrokerDisk {
   readonly bytes: number | null;
   readonly usableBytes: number | null;
   readonly failure: string | null;
-  /** By names such as `orders-3`. */
+  /** Replica sizes by partition name, such as `orders-3`. */
   readonly replicaBytes: ReadonlyMap<string, number>;
 }
 
@@ -21,10 +21,7 @@ const UNKNOWN: BrokerDisk = {
   replicaBytes: new Map(),
 };
 
-/**
- * What the brokers' disks hold, as one user may know it. It is asked for only while a page shows
- * it.
- */
+/** Caches the brokers' disk usage for one caller. It is fetched only while a page shows it. */
 export class DiskUsage {
   readonly #kafka: Kafka;
   readonly #disks = new Map<number, BrokerDisk>();
@@ -60,7 +57,7 @@ export class DiskUsage {
     const usable = logDirs.flatMap(({ usableBytes }) => usableBytes ?? []);
     return {
       bytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
-      // The fullest folder is the one that stops the broker.
+      // Report the fullest log directory, because it is the first to stop the broker.
       usableBytes: usable.length === 0 ? null : Math.min(...usable),
       failure: logDirs.find(({ error }) => error !== undefined)?.error?.message ?? null,
       replicaBytes: new Map(

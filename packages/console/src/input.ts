@@ -1,13 +1,11 @@
 import { HTTPException } from "hono/http-exception";
 
-/** An answer with this status, whose sentence the page shows. */
+/** Creates an HTTP error whose message the page displays. */
 export function refusal(status: 400 | 401 | 403 | 404 | 409 | 429, message: string): HTTPException {
   return new HTTPException(status, { message });
 }
 
-/**
- * The query or the body of a request. Each method throws a refusal for a field that does not fit.
- */
+/** Validates the query parameters or JSON body of a request. An invalid field throws HTTP 400. */
 export class Input {
   readonly #fields: Readonly<Record<string, unknown>>;
 
@@ -17,7 +15,7 @@ export class Input {
     this.#fields = fields as Record<string, unknown>;
   }
 
-  /** Empty when it is left out. */
+  /** Returns a string field, or an empty string if it is missing. */
   text(name: string): string {
     return this.textOrNull(name) ?? "";
   }
@@ -31,7 +29,7 @@ export class Input {
     return this.optionalInteger(name) ?? this.#refuse(name, "a whole number");
   }
 
-  /** A form sends numbers as text, and an empty one for none. */
+  /** Returns an integer field. Accepts a numeric string, and treats an empty one as missing. */
   optionalInteger(name: string): number | undefined {
     const value = this.#fields[name] ?? "";
     if (value === "") return undefined;
@@ -39,7 +37,7 @@ export class Input {
     return Number.isSafeInteger(number) ? (number as number) : this.#refuse(name, "a whole number");
   }
 
-  /** The first of them when it is left out. */
+  /** Returns a field that must be one of `choices`. Defaults to the first choice. */
   choice<const Choice extends string>(name: string, choices: readonly Choice[]): Choice {
     const value = this.text(name) || choices[0];
     return (

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 import { Hono } from "hono";
 
-/** The whole page. No other file is served, so no path leads anywhere else. */
+/** The static files and their content types. A fixed list rules out path traversal. */
 const types = {
   "index.html": "text/html; charset=utf-8",
   "main.js": "text/javascript; charset=utf-8",
@@ -11,7 +11,7 @@ const types = {
   "icon.svg": "image/svg+xml",
 };
 
-/** The page's files, read when they are first asked for. They hold no data, and need no login. */
+/** Serves the static files, loaded on first use. They contain no data and need no login. */
 export function pageRoutes(): Hono {
   const app = new Hono();
   for (const [name, type] of Object.entries(types)) {
@@ -48,7 +48,7 @@ async function load(
 async function textOf(name: string): Promise<string> {
   if (!import.meta.url.endsWith(".ts"))
     return readFile(new URL(`page/${name}`, import.meta.url), "utf8");
-  // A checkout that runs from its sources has no build.
+  // When running from source in a checkout, build the page on demand.
   const builder = new URL("../../../tools/console-page.mjs", import.meta.url).href;
   const { buildPage } = (await import(builder)) as {
     buildPage: () => Promise<Map<string, string>>;

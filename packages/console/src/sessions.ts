@@ -53,7 +53,7 @@ export class Sessions {
       return caller && { caller, sight: await caller.sight() };
     } catch (error) {
       if (!isRefusedLogin(error)) throw error;
-      // The user was deleted, or has another password.
+      // The user was deleted, or the password was changed.
       await this.logOut(c);
       return undefined;
     }

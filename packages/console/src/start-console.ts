@@ -64,7 +64,7 @@ export async function startConsole(
     ...registryProblemsOf(typeof schemaRegistry === "string" ? schemaRegistry : undefined),
   ];
   if (problems.length > 0) throw new ConfigError(problems);
-  // A person is waiting, and the page retries by itself.
+  // Do not retry, because a user is waiting and the page retries failed queries itself.
   const registry =
     connection && new SchemaLookups(new RestClient({ maxRetries: 0, ...connection }));
   const kafka = "admin" in client ? client : new Kafka({ clientId: "naru-console", ...client });

@@ -37,7 +37,7 @@ function start(options: ConsoleOptions): Promise<RunningConsole> {
   return startConsole(kafka, { listen: "localhost:0", ...options });
 }
 
-test("a foreign Host or Origin, a plain form and ../ in a path get nothing", async () => {
+test("a foreign Host or Origin, a cross-site form post and path traversal are rejected", async () => {
   await using running = await start({ publicUrl: "https://lag.example" });
   const own = { origin: running.url, "x-naru-console": "1" };
   const cases = [
@@ -67,7 +67,7 @@ test("a foreign Host or Origin, a plain form and ../ in a path get nothing", asy
   }
 });
 
-test("other machines need a token, a session ends with its logout, and read-only changes nothing", async () => {
+test("remote access requires a token, logout ends the session, and read-only mode rejects changes", async () => {
   await assert.rejects(start({ listen: "0.0.0.0:0" }), /Add --token-file/);
   const token = "sixteen-or-more-letters";
   await using running = await start({ token, readOnly: true });
@@ -89,7 +89,7 @@ test("other machines need a token, a session ends with its logout, and read-only
   assert.deepEqual(await statuses(), [401, 401, 401, 401]);
 });
 
-test("a monitor names the rights that it lacks, and shows the rest", async () => {
+test("a monitor reports the ACLs that it lacks, and shows the groups that it can access", async () => {
   await using monitor = await startMonitor({
     ...broker.clientOptions("alice"),
     logger: silentLogger,
@@ -106,8 +106,8 @@ test("a monitor names the rights that it lacks, and shows the rest", async () =>
   ]);
 });
 
-test("a Kafka user sees and does only what Kafka allows, lag and history included", async () => {
-  // With this right Kafka lists every group to her.
+test("a Kafka user's ACLs restrict all reads and changes, including lag and history", async () => {
+  // With DESCRIBE on the cluster, ListGroups returns every group to alice.
   await admin.createAcls([
     {
       principal: "User:alice",

@@ -70,7 +70,7 @@ async function allPages(search: Parameters<ConsoleClient["search"]>[0]): Promise
 
 const numbers = Array.from({ length: 400 }, (_, number) => number);
 
-test("pages follow each other by time over all partitions, from either end, an offset or a time", async () => {
+test("pages are merged by timestamp across partitions, starting from either end, an offset or a time", async () => {
   const startMs = Date.now() - 1_000;
   await fill(
     "paged",
@@ -93,7 +93,7 @@ test("pages follow each other by time over all partitions, from either end, an o
   );
 });
 
-test("pages neither skip nor repeat where timestamps are in no order", async () => {
+test("pages neither skip nor repeat records when timestamps are out of order", async () => {
   await fill(
     "jumbled",
     numbers.map((number) => ({
@@ -110,7 +110,7 @@ test("pages neither skip nor repeat where timestamps are in no order", async () 
     );
 });
 
-test("texts are found in key, value and headers, and expressions have kafbat's names", async () => {
+test("text search covers key, value and headers, and CEL filters use Kafbat UI's field names", async () => {
   await fill("cities", [
     { key: '{"id":7}', value: '{"city":"Seoul","n":5}', headers: { trace: "a.c" } },
     { key: "SEOUL", value: null },
@@ -133,7 +133,7 @@ test("texts are found in key, value and headers, and expressions have kafbat's n
     assert.equal(await offsetsOf(expression, "cel"), offsets, expression);
 });
 
-test("a text is found where JSON has escaped it, and null where JSON has it", async () => {
+test("text search matches JSON-escaped characters, and CEL filters match JSON null", async () => {
   await fill("escaped", [
     { value: String.raw`{"city":"\uC11C\uc6b8 \"a\/b\"","name":null}` },
     { value: '{"name":"Sam"}' },
@@ -151,7 +151,7 @@ test("a text is found where JSON has escaped it, and null where JSON has it", as
   }
 });
 
-test("schemas come from the registry, and what cannot be decoded is shown with the reason", async () => {
+test("records are decoded with registry schemas, and undecodable data is shown with the error", async () => {
   const hexes = [
     "000000000102",
     "0000000002000a0553656f756c",
@@ -191,7 +191,7 @@ test("schemas come from the registry, and what cannot be decoded is shown with t
   assert.equal((await page.search({ topic: "typed", valueFormat: "hex" })).values[0], hexes[0]);
 });
 
-test("records of aborted and open transactions are marked, and Kafka's own topics decoded", async () => {
+test("records of aborted and open transactions are marked, and internal topics are decoded", async () => {
   await fill("deals", []);
   const producer = kafka.producer({ transactionalId: "dealer" });
   for (const end of ["abort", "commit", undefined] as const) {
@@ -235,7 +235,7 @@ test("the records of __share_group_state are decoded", async () => {
   assert.match(values[0]!, /"startOffset":3/);
 });
 
-test("100 MB, a million headers and a decompression bomb are shown as far as they go", async () => {
+test("a 100 MB value and a million headers are truncated, and a decompression bomb is skipped", async () => {
   const value = Buffer.alloc(100_000_000, "a");
   await fill("large", [
     { value },
@@ -270,7 +270,7 @@ test("a search reads the first 16 MiB of a value", async () => {
   );
 });
 
-test("searches that are left free their place and their thread, also when a pattern never ends", async () => {
+test("an aborted search frees its slot and worker thread, even during catastrophic backtracking", async () => {
   await fill("slow", [{ value: `${"a".repeat(64)}!` }]);
   const endless = { mode: "cel", filter: 'record.valueAsText.matches("(a+)+$")' };
   for (const search of [

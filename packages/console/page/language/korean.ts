@@ -1,4 +1,4 @@
-/** Every text of the page, by its English. */
+/** The Korean translation of every UI string, keyed by the English text. */
 export const korean = {
   Sections: "메뉴",
   Overview: "개요",

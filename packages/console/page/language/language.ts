@@ -14,10 +14,10 @@ export const language = isKorean ? "ko" : "en";
 export const lagWords = isKorean ? koreanLagWords : english;
 export const duration: (ms: number) => string = isKorean ? koreanDuration : durationText;
 
-/** A text of the page, in English. One without a translation does not compile. */
+/** A UI string in English. A string without a translation is a compile error. */
 export type Text = keyof typeof korean;
 
-/** The text in the browser's language; `{0}` stands for the first value. */
+/** Translates a string to the browser's language. `{0}` is replaced with the first value. */
 export function t(text: Text, ...values: (string | number)[]): string {
   return (isKorean ? korean[text] : text).replace(/\{(\d)\}/g, (_, index: string) =>
     String(values[Number(index)]),
@@ -40,7 +40,7 @@ export function size(bytes: number | null): string {
   return `${countText(bytes / 1_000 ** power)} ${["B", "kB", "MB", "GB", "TB", "PB"][power]}`;
 }
 
-/** `2026-12-24 18:30:05.120` in the browser's zone. A record's timestamp may be any number. */
+/** Formats a timestamp as `2026-12-24 18:30:05.120` in local time, or as a dash if invalid. */
 export function exactTime(ms: number): string {
   const local = new window.Date(ms - new window.Date(ms).getTimezoneOffset() * 60_000);
   return ms < 0 || Number.isNaN(local.getTime())
@@ -52,7 +52,7 @@ export function time(ms: number): string {
   return exactTime(ms).replace(/\.\d+$/, "");
 }
 
-/** Of the value of a field for date and time. */
+/** Parses the value of a `datetime-local` input into epoch milliseconds. */
 export function timeMsOf(text: string): number {
   return window.Date.parse(text);
 }

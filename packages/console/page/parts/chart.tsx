@@ -5,7 +5,7 @@ import { t, time, type Text } from "../language/language.ts";
 import { dataOf, plotIn, type Plotted } from "./plot.ts";
 import { Table, type Column } from "./table.tsx";
 
-/** Lines over time, with a summary in words and the same points as a table. */
+/** A time series chart, with a text summary and a table of the same points. */
 export function Chart({
   title,
   history,

@@ -2,7 +2,7 @@ import { diffLines } from "diff";
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 
-/** Comparing takes quadratic time, so a text with more changes is shown as replaced. */
+/** Diffing takes quadratic time, so a text with more changes is shown as fully replaced. */
 const CHANGED_LINES_MAX = 2_000;
 
 /** Shows a text with its added and removed lines. */

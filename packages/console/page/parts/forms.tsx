@@ -6,10 +6,10 @@ import { adjust, setting } from "../route.ts";
 import { Icon } from "./icon.tsx";
 import { Failure, type Children } from "./layout.tsx";
 
-/** False with --read-only: nothing that changes something is offered. */
+/** Whether write actions are shown. False with --read-only. */
 export const MayChange = createContext(false);
 
-/** The text of a form's field by its name. */
+/** Returns the value of a form field by name. */
 export type FieldOf = (name: string) => string;
 
 export function fieldsOf(form: HTMLFormElement): FieldOf {
@@ -17,7 +17,7 @@ export function fieldsOf(form: HTMLFormElement): FieldOf {
   return (name) => (data.get(name) as string | null) ?? "";
 }
 
-/** Of lines such as `name=value`. */
+/** Parses lines of the form `name=value`. */
 export function pairsOf(lines: string): Pair[] {
   return Array.from(lines.matchAll(/^ *([^=\n]+)=?(.*)$/gm), ([, name = "", value = ""]) => ({
     name: name.trim(),
@@ -64,12 +64,12 @@ export function titled(choices: Readonly<Record<string, Text>>): [string, string
   return Object.entries(choices).map(([value, title]) => [value, t(title)]);
 }
 
-/** Each by its own name, after one choice for all of them. */
+/** Returns select options: "All", followed by one option per name. */
 export function allOr(names: readonly (string | number)[]): [string, string][] {
   return [["", t("All")], ...names.map((name): [string, string] => [String(name), String(name)])];
 }
 
-/** The setting `search`, as it is typed. */
+/** A search input bound to the `search` query parameter. */
 export function SearchBox({ label }: { label: Text }): VNode {
   return (
     <input
@@ -94,7 +94,7 @@ interface FormProps extends Children {
   readonly isReady?: boolean;
 }
 
-/** A form that is sent once at a time, and shows why it was refused. */
+/** A form that prevents concurrent submits, and shows the error of a failed submit. */
 export function Form({
   action,
   onSubmit,
@@ -127,7 +127,7 @@ export function Form({
   );
 }
 
-/** The browser's own modal dialog: it keeps the focus inside, and Escape closes it. */
+/** A native modal dialog, which traps the focus and closes on Escape. */
 export function Dialog({
   title,
   onClose,
@@ -139,7 +139,7 @@ export function Dialog({
     const element = dialog.current!;
     element.showModal();
     element.querySelector<HTMLElement>("input, select, textarea")?.focus();
-    // Closing gives the focus back to where it was.
+    // Closing the dialog restores the previous focus.
     return () => element.close();
   }, []);
   return (
@@ -160,7 +160,7 @@ export function Dialog({
   );
 }
 
-/** A button that opens a dialog in which something is changed. */
+/** A button that opens a dialog for a write action. It is hidden in read-only mode. */
 export function Action(props: {
   title: Text;
   subject?: string;

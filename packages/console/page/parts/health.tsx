@@ -42,7 +42,7 @@ export function Sparkline(group: GroupRow): VNode | null {
   );
 }
 
-/** The columns that groups, readers and partitions have alike. */
+/** Returns the lag columns shared by the group, topic consumer and partition tables. */
 export function lagColumns<Row extends LagFigures>(): Column<Row>[] {
   return [
     { title: "Health", cell: ({ health }) => <HealthBadge health={health} /> },

@@ -9,7 +9,7 @@ export interface Children {
   readonly children?: ComponentChildren;
 }
 
-/** A view's title and actions. It takes the focus, so that the keyboard goes on from here. */
+/** A view's title and actions. The title takes the focus, so keyboard navigation starts there. */
 export function Heading({
   title,
   above,
@@ -71,7 +71,7 @@ export function Figures({
   );
 }
 
-/** Links that choose one value of a setting. */
+/** A row of links that each select one value of a query parameter. */
 export function Tabs(props: {
   name: string;
   label: Text;
@@ -98,7 +98,7 @@ export function Failure({ error }: { error: string | undefined }): VNode | null 
   );
 }
 
-/** Shows an answer once it is there, and why the last question failed. */
+/** Renders a query's data once it has loaded, and the error of the last failed request. */
 export function Loaded<Data>({
   answer,
   children,
@@ -121,7 +121,7 @@ export function Loaded<Data>({
   );
 }
 
-/** Browsers give the clipboard only to pages on localhost or with TLS. */
+/** A copy button. It is hidden outside secure contexts, where the clipboard API is unavailable. */
 export function Copy({ text }: { text: string }): VNode | null {
   const [isCopied, setCopied] = useState(false);
   if (!isSecureContext) return null;

@@ -14,7 +14,7 @@ const compact = new Intl.NumberFormat(language, {
   notation: "compact",
   maximumSignificantDigits: 3,
 });
-/** Steps of an axis that are round as durations. */
+/** Axis tick intervals that are round durations. */
 const durationSteps = [
   ...[SECOND_MS, MINUTE_MS].flatMap((unitMs) => [1, 2, 5, 10, 30].map((count) => count * unitMs)),
   ...[1, 2, 6, 12].map((count) => count * HOUR_MS),
@@ -22,7 +22,7 @@ const durationSteps = [
 ];
 
 export interface Plotted {
-  /** `colour` is a variable of the style sheet. */
+  /** The series to plot. `colour` is the name of a CSS custom property. */
   readonly lines: readonly {
     readonly label: Text;
     readonly field: keyof HistoryPoint;
@@ -31,7 +31,10 @@ export interface Plotted {
   readonly format: (value: number | null) => string;
 }
 
-/** Times, each line, and rebalances last. Where the monitor saw nothing, the lines have a gap. */
+/**
+ * Converts a history to uPlot data: timestamps, one array per series, and then rebalances. Periods
+ * without samples become gaps in the lines.
+ */
 export function dataOf({ points, stepMs }: LagHistory, { lines }: Plotted): uPlot.AlignedData {
   const withGaps = points.flatMap((point, index): Partial<HistoryPoint>[] => {
     const isLast =
@@ -42,9 +45,7 @@ export function dataOf({ points, stepMs }: LagHistory, { lines }: Plotted): uPlo
   return fields.map((field) => withGaps.map((point) => point[field] ?? null)) as uPlot.AlignedData;
 }
 
-/**
- * A chart that follows the width of its element. Colours are read at each drawing, for dark mode.
- */
+/** Creates a chart that resizes with its element. Colours are read on each draw for dark mode. */
 export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot {
   const colour =
     (name: string, alpha = "") =>
@@ -105,7 +106,7 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
   return plot;
 }
 
-/** The part of `2026-12-24 18:30:05` in which the ticks differ. */
+/** Formats time axis labels with only the date and time parts that differ between ticks. */
 function timeLabels(times: readonly number[]): string[] {
   const stepMs = (times[1] ?? 0) - times[0]!;
   if (stepMs >= 6 * HOUR_MS)

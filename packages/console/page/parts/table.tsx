@@ -8,9 +8,9 @@ export const ROWS_AT_FIRST = 100;
 export interface Column<Row> {
   readonly title: Text;
   readonly cell: (row: Row) => ComponentChildren;
-  /** Classes: `number` stands at the right, `minor` gives way on a phone, `main` takes the room. */
+  /** CSS classes: `number` aligns right, `minor` is hidden on phones, `main` fills the width. */
   readonly look?: string;
-  /** The field by which a click on the title sorts, highest first. */
+  /** The field to sort by, in descending order, when the header is clicked. */
   readonly sort?: keyof Row & string;
 }
 
@@ -20,7 +20,7 @@ interface TableProps<Row> {
   readonly rows: readonly Row[];
   readonly keyOf: (row: Row) => string | number;
   readonly empty?: Text;
-  /** For rows that the server cuts: how many it has, and how to ask for more. */
+  /** The total row count if the server truncates the rows. `onMore` then requests more. */
   readonly total?: number;
   readonly onMore?: (limit: number) => void;
   readonly rowsAtFirst?: number;

@@ -7,7 +7,7 @@ const TOKEN = /"(?:[^"\\]|\\.)*"(?:\s*:)?|\{\}|\[\]|[{}[\],]|[^\s{}[\],"]+/g;
 const INDENT_LEVELS_MAX = 20;
 const structured: ReadonlySet<Shown["format"]> = new Set(["json", "avro", "protobuf", "kafka"]);
 
-/** A key or a value in full. */
+/** Shows a record's full key or value. */
 export function Payload({ title, shown }: { title: Text; shown: Shown | null }): VNode {
   return (
     <section class="payload">
@@ -40,7 +40,7 @@ function highlighted(token: string): ComponentChild {
   return <span class={token.startsWith('"') ? "string" : "literal"}>{token}</span>;
 }
 
-/** Token by token, and never through `JSON.parse`, which would round 9007199254740993. */
+/** Pretty-prints JSON token by token, because `JSON.parse` would round 9007199254740993. */
 export function indentedTokens(json: string): string[] {
   let depth = 0;
   const newLine = (step: number): string =>

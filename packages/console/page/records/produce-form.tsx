@@ -6,7 +6,7 @@ import { adjust } from "../route.ts";
 import { change } from "../server.ts";
 import { PRODUCED } from "./use-search.ts";
 
-/** Whether the form's fields can hold the record without changing a byte of it. */
+/** Returns whether the record can be edited in the form without changing any of its bytes. */
 export function isEditable({ key, value, headers, headerCount }: RecordDetail): boolean {
   const fits = (shown: Shown | null, forbidden: RegExp): boolean =>
     shown !== null &&
@@ -21,7 +21,7 @@ export function isEditable({ key, value, headers, headerCount }: RecordDetail): 
   );
 }
 
-/** Opens the record that was just written. */
+/** Refreshes the record list and opens the record that was just produced. */
 export function showProduced({ partition, offset }: RecordPlace): void {
   document.dispatchEvent(new Event(PRODUCED));
   adjust({ tab: "", record: `${partition}:${offset}` });

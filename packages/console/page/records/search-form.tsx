@@ -27,11 +27,11 @@ const FIRST_LOOK_BACK_MS = 3_600_000;
 interface Props {
   readonly search: Omit<Search, "rest">;
   readonly partitions: readonly number[];
-  /** The form was sent as it is. */
+  /** Called when the form is submitted without changes. */
   readonly onSame: () => void;
 }
 
-/** Choices take effect at once, and what is typed with Enter. All of it stands in the URL. */
+/** The record search form, with its state in the URL. Selects apply at once, and text on Enter. */
 export function SearchForm({ search, partitions, onSame }: Props): VNode {
   const { from, at, mode, filter } = search;
   const typed = useRef<HTMLInputElement>(null);
@@ -89,7 +89,7 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
   );
 }
 
-/** A text is no expression, and an offset no time. */
+/** Returns the parameters to reset when the search mode or start position changes. */
 function resetBy(name: string, value: string): Record<string, string | number> {
   if (name === "mode") return { filter: "" };
   if (name !== "from") return {};

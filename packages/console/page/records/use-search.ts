@@ -4,7 +4,7 @@ import { searchEvents } from "../server.ts";
 
 const LIVE_RECORDS_MAX = 200;
 const WARNINGS_MAX = 5;
-/** On `document`: the list is read again. */
+/** An event on `document` that reruns the current search. */
 export const PRODUCED = "naru-produced";
 
 export interface Found {
@@ -17,7 +17,7 @@ export interface Found {
 }
 
 export interface Searching extends Found {
-  /** From the start; with `rest`, the next page. */
+  /** Runs the search from the start, or loads the next page if `rest` is given. */
   readonly run: (rest?: readonly OffsetRange[]) => void;
   readonly stop: () => void;
 }
@@ -32,7 +32,8 @@ const BEGUN: Found = {
 };
 
 /**
- * Runs a search whenever it changes. Leaving it ends the request, and with that the server's work.
+ * Runs a search whenever its parameters change. Unmounting aborts the request, which also stops the
+ * scan on the server.
  */
 export function useSearch(search: Omit<Search, "rest">): Searching {
   const [found, setFound] = useState(BEGUN);

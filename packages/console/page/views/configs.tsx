@@ -41,7 +41,7 @@ const columns: Column<ConfigRow>[] = [
   },
 ];
 
-/** `7 d` beside 604800000. */
+/** Formats a duration or size setting for display, such as `7 d` for 604800000. */
 function inWords({ name, value }: ConfigRow): string {
   const number = Number(value);
   if (!Number.isSafeInteger(number) || number < 1_000) return "";

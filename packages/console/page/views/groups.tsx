@@ -84,7 +84,7 @@ export function GroupTable({
   );
 }
 
-/** How a group does, since when, why, and what to do first. */
+/** Shows a group's health, when that state began, its cause, and the suggested next step. */
 export function Verdict({ group, isNamed = false }: { group: GroupRow; isNamed?: boolean }): VNode {
   const { health, cause } = group;
   const firstStep = health === "catchingUp" ? undefined : lagWords.firstSteps[cause.kind];

@@ -26,7 +26,7 @@ const columns: Column<PlannedOffset>[] = [
   },
 ];
 
-/** Two steps: the new offsets are shown, and exactly those are committed. */
+/** A two-step form that previews the new offsets and then commits exactly those offsets. */
 export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () => void }): VNode {
   const [to, setTo] = useState("earliest");
   const [plan, setPlan] = useState<PlannedOffset[]>();

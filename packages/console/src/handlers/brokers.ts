@@ -42,7 +42,7 @@ export async function brokerMetrics({
   );
 }
 
-/** Of a topic or a broker: those that somebody has set come first. */
+/** Returns the configuration of a topic or broker, with non-default entries first. */
 export async function configs({ input, caller }: HandlerContext): Promise<ConfigRow[]> {
   const resource = { type: input.choice("type", ["topic", "broker"]), name: input.text("name") };
   const [config] = await caller.admin.describeConfigs([resource], {
@@ -56,7 +56,7 @@ export async function configs({ input, caller }: HandlerContext): Promise<Config
       source,
       isSensitive,
       value: isSensitive ? null : value,
-      // Apache Kafka's has HTML, which the page would show as it is written.
+      // Apache Kafka's descriptions contain HTML tags, which the page would show literally.
       documentation: documentation?.replace(/<\/?[a-z][^<>]*>/g, "") ?? null,
     }));
 }

@@ -25,7 +25,7 @@ export function history({ view, input, monitor }: HandlerContext): LagHistory {
   return smoothed(monitor.history(groupId, { topic, spanMs: input.integer("spanMs") }));
 }
 
-/** Rates over the last minute: one look sees two commits and the next three, which says nothing. */
+/** Averages rates over a trailing minute, because commits do not align with polling intervals. */
 function smoothed({ stepMs, points }: LagHistory): LagHistory {
   const count = Math.ceil(MINUTE_MS / stepMs);
   const meanAt = (index: number, field: "inPerSecond" | "outPerSecond"): number | null => {
@@ -74,7 +74,7 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
   return plan.offsets.map(({ startOffset: _startOffset, ...planned }) => planned);
 }
 
-/** Commits the offsets that a plan has shown. The coordinator refuses while there are members. */
+/** Commits the previewed offsets. Fails if the group has active members. */
 export async function resetOffsets({ input, caller }: HandlerContext): Promise<null> {
   const groupId = input.text("group");
   const tools = new Admin(clusterBehind(caller.kafka));

@@ -7,7 +7,7 @@ import { refusal, type Input } from "../input.ts";
 import { fetchChunk } from "../records/fetch-chunk.ts";
 import type { Opened } from "../records/record-details.ts";
 
-/** The topic's own limit decides; this one only bounds the console's memory. */
+/** Bounds the console's memory use. The topic's own size limit still applies. */
 export const RECORD_BYTES_MAX = 16 * 1_048_576;
 
 export function formatsOf(input: Input): Formats {
@@ -48,7 +48,7 @@ export function produce(call: HandlerContext): Promise<RecordPlace> {
   });
 }
 
-/** The same bytes to the same partition, whatever the page could show of them. */
+/** Produces an exact copy of a record to the same partition, from its undecoded bytes. */
 export async function produceAgain(call: HandlerContext): Promise<RecordPlace> {
   const { topic, partition } = call.input.place();
   const {
@@ -91,7 +91,7 @@ async function open({ input, caller, filterWorkers, signal }: HandlerContext): P
 }
 
 async function send({ caller }: HandlerContext, sent: ProducerRecord): Promise<RecordPlace> {
-  // A producer would create a missing topic, and wait for a missing partition.
+  // Validate first, since a producer would auto-create the topic or wait for the partition.
   const { length } = (await caller.admin.describeTopic(sent.topic, IN_TIME)).partitions;
   if ((sent.partition ?? 0) >= length)
     throw refusal(400, `The partition is ${sent.partition}, expected 0 to ${length - 1}.`);

@@ -9,7 +9,7 @@ import { formatsOf } from "./records.ts";
 const PAGE_RECORDS = 50;
 const LIVE_EVERY_MS = 500;
 
-/** One page of a topic's records, or with `live` all that come until the caller goes. */
+/** Streams one page of a topic's records. With `live`, streams new records until disconnect. */
 export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent> {
   const { input, caller, signal } = call;
   const from = input.choice("from", beginnings);
@@ -67,7 +67,7 @@ async function rangesOf(
   };
 }
 
-/** Twice a second the newest page of what has come since, newest first. */
+/** Polls twice a second, and yields the newest page of records since the previous poll. */
 async function* follow(
   call: HandlerContext,
   parts: Scan,

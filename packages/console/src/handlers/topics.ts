@@ -37,7 +37,7 @@ export function overview(call: HandlerContext): Overview {
   };
 }
 
-/** Searched, sorted and cut here, so that ten thousand topics never travel. */
+/** Lists topics. The server filters, sorts and limits them, as a cluster may have thousands. */
 export async function topics(call: HandlerContext): Promise<{ total: number; rows: TopicRow[] }> {
   const { input, view, caller } = call;
   await caller.disks.update(view.brokers.keys());
@@ -107,7 +107,7 @@ export async function deleteTopic({ input, caller }: HandlerContext): Promise<nu
   return null;
 }
 
-/** Kafka would do it, and every group would lose its offsets. */
+/** Rejects coordinator topics. Kafka allows these changes, but groups would lose their offsets. */
 function changeable(name: string): string {
   if (isCoordinatorTopic(name))
     throw refusal(

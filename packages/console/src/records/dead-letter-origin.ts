@@ -14,7 +14,7 @@ export function deadLetterOrigin(
   const { origin, failure } = new DeadLetterHeaders(
     headers.map(({ key, value }) => [key, value && bufferOf(value)]),
   );
-  // Records in retry topics have the same headers, and are not given up yet.
+  // Records in retry topics have the same headers, but are not dead letters yet.
   if (origin === undefined || /[.-]retry(-\d+)*$/.test(place.topic)) return null;
   const there = serverFlag(bootstrapServers);
   return {

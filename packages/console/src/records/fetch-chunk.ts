@@ -9,13 +9,13 @@ import { ProtocolError, type RecordBatch } from "@naru/protocol";
 import type { OffsetRange, RecordPlace, ShownRecord } from "../api.ts";
 import { IN_TIME } from "../caller.ts";
 
-/** A connection of its own, so that the monitor's requests never wait behind megabytes. */
+/** Uses a separate connection, so that large fetches do not delay the monitor's requests. */
 const LANE = { lane: "console", ...IN_TIME };
 
-/** Unopened batches, which cover a range of offsets. It survives structured clone. */
+/** Undecoded record batches that cover a range of offsets. Can be sent to a worker thread. */
 export interface Chunk extends OffsetRange {
   readonly bytes: Uint8Array;
-  /** Those with records, by their position in `bytes`. */
+  /** The data batches, excluding control batches, with their position in `bytes`. */
   readonly batches: readonly {
     readonly position: number;
     readonly transaction: ShownRecord["transaction"];
@@ -25,14 +25,14 @@ export interface Chunk extends OffsetRange {
 interface ChunkRequest {
   readonly topic: string;
   readonly range: OffsetRange;
-  /** The first batch comes whole, however large it is. */
+  /** The fetch size limit. The first batch is returned in full even if it is larger. */
   readonly maxBytes: number;
   readonly signal: AbortSignal;
 }
 
 /**
- * The beginning of a range, by one Fetch. A consumer would open the batches on this thread, stop at
- * one that is damaged, and hide aborted records or show them like all others.
+ * Reads the start of a range with a raw Fetch request. A consumer is not used, because it would
+ * decode batches on this thread, stop at a corrupt batch, and not mark aborted records.
  */
 export async function fetchChunk(
   kafka: Kafka,
@@ -48,7 +48,7 @@ export async function fetchChunk(
     );
   const stable = await ask({ isCommitted: true });
   if (stable.error === "OFFSET_OUT_OF_RANGE") {
-    // Retention was faster, or the log has become shorter.
+    // Retention has deleted the offset, or the log was truncated.
     const { offset } = (
       await kafka.admin().listOffsets([{ topic, partition, spec: "earliest" }], IN_TIME)
     )[0]!;
@@ -66,7 +66,7 @@ export async function fetchChunk(
   const wanted = batches.filter((batch) => !batch.isControl && batch.baseOffset < high);
   return {
     ...range,
-    // No batch at all: compaction has emptied the rest.
+    // If no batch was returned, compaction has removed the rest of the range.
     high: Math.min(high, Math.max(low + 1, batches.at(-1)?.nextOffset ?? high)),
     bytes: wanted[0]?.bytes ?? new Uint8Array(),
     batches: wanted.map((batch) => ({ position: batch.position, transaction: stateOf(batch) })),
@@ -86,7 +86,7 @@ async function fetchOnce(
       leader === undefined
         ? []
         : await cluster.requestNode(leader, fetchBatchesCall, request, LANE);
-    // A broker that throttles leaves the partition out.
+    // A throttled response omits the partition.
     const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
     if (error === "NONE" || error === "OFFSET_OUT_OF_RANGE") return fetched!;
     throw new ProtocolError(error, `${topic}-${partition} cannot be read: ${error}.`);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { filterErrors } from "./filter-errors.ts";
 
-test("all unknown names of an expression are told, with their columns and the nearest names", () => {
+test("all unknown names in an expression are reported with their column and a suggestion", () => {
   assert.deepEqual(filterErrors('record.partiton == 1 && recort.key.startWith("a")'), [
     "Column 8: unknown field 'partiton'. Did you mean 'partition'?",
     "Column 25: unknown variable 'recort'. Did you mean 'record'?",
@@ -10,7 +10,7 @@ test("all unknown names of an expression are told, with their columns and the ne
   ]);
 });
 
-test("an expression must be well formed, and give true or false", () => {
+test("an expression must be well formed and have a boolean type", () => {
   assert.match(filterErrors("record.key = 1")[0]!, /^Column 12: /);
   assert.match(filterErrors("1 + 1")[0]!, /type int, expected true or false/);
   assert.deepEqual(
@@ -19,7 +19,7 @@ test("an expression must be well formed, and give true or false", () => {
   );
 });
 
-test("each condition's fault is told, be it of syntax, of type or of a name", () => {
+test("syntax, type and name errors are reported for each condition", () => {
   const columnsOf = (expression: string): string[] =>
     filterErrors(expression).map((fault) => fault.split(":")[0]!);
   assert.deepEqual(columnsOf('record.key = "&&" && (1 + "a" == 2 || record.ofset > 1)'), [

@@ -42,7 +42,7 @@ function errorsOf(expression: string): string[] {
 function conditionsOf(expression: string, { isBare = false } = {}): string[] {
   const part = (from: number, to: number): string => expression.slice(from, to).padStart(to);
   const signs = outerSigns(expression);
-  // `?` binds less tightly than they do.
+  // `?` has lower precedence than `&&` and `||`, so a conditional cannot be split at them.
   if (signs.some(([sign]) => sign === "?")) return [];
   const cuts = signs.filter(([sign]) => sign === "&&" || sign === "||").map(({ index }) => index);
   if (cuts.length > 0)
@@ -69,7 +69,7 @@ function unknownNames(node: ASTNode, variables: readonly string[]): string[] {
   const children = [node.args]
     .flat(2)
     .filter((each): each is ASTNode => typeof each === "object" && each !== null && "op" in each);
-  // The first argument of a macro names a variable of its own.
+  // The first argument of a macro declares a local variable.
   const bound = node.op === "rcall" && macros.includes(node.args[0]) ? node.args[2][0] : undefined;
   const inner = bound?.op === "id" ? [...variables, bound.args] : variables;
   return [...children.flatMap((child) => unknownNames(child, inner)), ...ownFaults(node)];

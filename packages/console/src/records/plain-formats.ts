@@ -2,18 +2,18 @@ import { isUtf8 } from "node:buffer";
 import { messageOf } from "@naru/runtime";
 import type { Format, Shown } from "../api.ts";
 
-/** No more of a key or a value is read, also by a search. */
+/** Maximum bytes of a key or value that are decoded or searched. */
 export const DECODED_BYTES_MAX = 16 * 1_048_576;
-/** Its hex is longer than a page shows. */
+/** Just enough bytes for the hex text to exceed the display limit and be marked as truncated. */
 const HEX_BYTES_MAX = 131_073;
-/** A control character other than a tab or the end of a line. */
+/** Matches a control character other than a tab, line feed or carriage return. */
 const BINARY = /[^\t\n\r -\uffff]/;
 
 export type Decoded = Pick<Shown, "format" | "text" | "fault">;
 
 /**
- * Reads bytes without a schema. Those that do not fit the format are shown otherwise, with the
- * reason.
+ * Decodes bytes without a schema. If they do not match the format, falls back to `auto` and
+ * includes the error.
  */
 export function decodePlain(bytes: Uint8Array, format: Exclude<Format, "registry">): Decoded {
   const buffer = bufferOf(bytes);
@@ -28,7 +28,7 @@ export function bufferOf(bytes: Uint8Array): Buffer {
   return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
-/** Invalid UTF-8 becomes U+FFFD. */
+/** Decodes UTF-8, replacing invalid bytes with U+FFFD. */
 export function textOf(bytes: Uint8Array): string {
   return bufferOf(bytes).toString("utf8", 0, DECODED_BYTES_MAX);
 }
@@ -52,7 +52,7 @@ const decoders: Readonly<Record<Exclude<Format, "registry">, (bytes: Buffer) => 
     ...(isUtf8(bytes) ? {} : { fault: "The data is not valid UTF-8." }),
   }),
   json(bytes) {
-    // The text stays as it is: parsing would round integers beyond 2^53.
+    // Validate only, and keep the original text, because parsing rounds integers above 2^53.
     const text = textOf(bytes);
     JSON.parse(text);
     return { format: "json", text };

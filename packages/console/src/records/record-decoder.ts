@@ -8,7 +8,7 @@ import type { Formats, ShownRecord } from "../api.ts";
 import { bufferOf, DECODED_BYTES_MAX, decodePlain, type Decoded } from "./plain-formats.ts";
 import type { SchemaDecoder } from "./schema-decoders.ts";
 
-/** Other binary data may begin with a zero, too, and would name another schema each time. */
+/** Limits schema lookups, since any binary data that starts with 0 looks like a schema ID. */
 const MISSING_SCHEMAS_MAX = 32;
 
 const internalTopics = new Map<
@@ -23,13 +23,11 @@ const internalTopics = new Map<
 export interface RawRecord extends Omit<ShownRecord, "key" | "value"> {
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
-  /** The first of them. */
+  /** The first headers, which may be fewer than `headerCount`. */
   readonly headers: readonly RecordHeader[];
 }
 
-/**
- * Turns the keys and values of one topic into text. It never throws: a fault is part of the result.
- */
+/** Decodes the keys and values of one topic to text. Errors are returned in the result. */
 export class RecordDecoder {
   readonly missingSchemaIds = new Set<SchemaId>();
   readonly #order: Formats & { readonly topic: string };
@@ -71,7 +69,7 @@ export class RecordDecoder {
     const bytes = bufferOf(record[part]!);
     const header = schemaHeader(record, part);
     if (header !== undefined) return this.#bySchema(bytes, header);
-    // Eight bytes that begin with a zero are mostly a Java long.
+    // Without a registry, treat eight bytes that start with a zero as a Java long.
     if (
       bytes[0] !== 0 ||
       !findSchemaId(bytes) ||

@@ -3,7 +3,7 @@ import type { Search } from "../api.ts";
 import { DECODED_BYTES_MAX, textOf, type Decoded } from "./plain-formats.ts";
 import type { RawRecord, RecordDecoder } from "./record-decoder.ts";
 
-/** The fields of `record` in an expression: kafbat's. */
+/** The fields of `record` in a CEL expression. The names match those of Kafbat UI. */
 export const recordFields: Readonly<
   Record<string, (record: RawRecord, decoder: RecordDecoder) => unknown>
 > = {
@@ -24,7 +24,7 @@ export const celEnvironment = new Environment({
 
 type Filter = (record: RawRecord) => boolean;
 
-/** Whether a record matches a search. `warn` is told why some could not be judged. */
+/** Creates the predicate for a search. `warn` reports records that cannot be fully evaluated. */
 export function filterOf(
   { mode, filter }: Pick<Search, "mode" | "filter">,
   decoder: RecordDecoder,
@@ -46,12 +46,12 @@ export function filterOf(
   };
 }
 
-/** Anywhere in key, value or headers, in any case. */
+/** Creates a case-insensitive substring filter on the key, value and headers. */
 function byText(text: string, decoder: RecordDecoder): Filter {
   const pattern = new RegExp(text.replace(/[^\w ]/g, plainOrEscaped), "i");
   const isIn = (record: RawRecord, part: "key" | "value"): boolean => {
     const decoded = decoder.decode(record, part);
-    // Binary formats mostly have their texts in the clear.
+    // Also search the raw bytes, because most binary formats store strings as plain UTF-8.
     return (
       decoded !== null &&
       (pattern.test(decoded.text) ||
@@ -66,7 +66,7 @@ function byText(text: string, decoder: RecordDecoder): Filter {
     );
 }
 
-/** A pattern for one character, also as JSON escapes it: Python does so for all beyond ASCII. */
+/** Matches a character or its JSON escape. Python escapes all non-ASCII characters by default. */
 function plainOrEscaped(character: string): string {
   const code = character.charCodeAt(0).toString(16).padStart(4, "0");
   const backslash = '"/\\'.includes(character) ? "\\\\?" : "";
@@ -79,14 +79,15 @@ function byExpression(
   warn: (warning: string) => void,
 ): Filter {
   const evaluate = celEnvironment.parse(expression);
-  // Only what the expression names is decoded.
+  // Decode only the fields that the expression references.
   const named = Object.entries(recordFields).filter(([name]) =>
     new RegExp(`\\b${name}\\b`).test(expression),
   );
   return (raw) => {
     const record: Record<string, unknown> = {};
     for (const [name, fieldOf] of named) record[name] = fieldOf(raw, decoder);
-    // A field that most records lack throws each time, and stacks would take most of the search.
+    // Disable stack traces. A missing field throws for each record, and they would dominate the
+    // cost.
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;
     try {
@@ -105,7 +106,7 @@ function byExpression(
   };
 }
 
-/** A JSON object is a map; everything else is its text. */
+/** Parses a JSON object into a map. Any other data is returned as text. */
 function objectOrText(decoded: Decoded | null): unknown {
   if (decoded === null || !/^\s*\{/.test(decoded.text)) return decoded?.text;
   try {

@@ -7,21 +7,21 @@ import type { FilterWorkers } from "./filter-workers.ts";
 const PARTITIONS_AT_ONCE = 4;
 const FIRST_FETCH_BYTES = 65_536;
 const FETCH_BYTES_MAX = 1_048_576;
-/** A window grows fourfold until it takes so many fetches. */
+/** The backward scan window grows fourfold until reading it takes this many fetches. */
 const WINDOW_FETCHES = 3;
 
 export interface Scan {
   readonly kafka: Kafka;
   readonly filterWorkers: FilterWorkers;
-  /** With `keeps: "last"` the scan goes from the newest record back. */
+  /** The filter request. With `keeps: "last"`, the scan runs from newest to oldest. */
   readonly order: FilterRequest;
   readonly signal: AbortSignal;
 }
 
 /**
- * One page of the records that match, merged by time from all ranges. A record is handed out once
- * every partition has been read past its time, and each partition's come in the order of their
- * offsets: so pages neither skip nor repeat, whatever the timestamps are.
+ * Yields one page of matching records from all ranges, merged by timestamp. A record is emitted
+ * only after every partition has been scanned past its timestamp. Each partition's records stay in
+ * offset order, so pages never skip or repeat records, even if timestamps are out of order.
  */
 export async function* scan(
   parts: Scan,
@@ -49,15 +49,16 @@ export async function* scan(
 }
 
 /**
- * Reads one range from one end. Kafka reads forwards only, so backwards it goes window by window.
+ * Scans one partition range in either direction. Kafka fetches only forwards, so a backward scan
+ * reads successive windows from the end.
  */
 class PartitionScan {
-  /** Matches that are not handed out yet, the next one first. */
+  /** Matches that have not been emitted yet, in emit order. */
   found: ShownRecord[] = [];
   readonly #parts: Scan;
   readonly #isBackwards: boolean;
   #unread: OffsetRange;
-  /** The timestamp at the edge of what was read. */
+  /** The timestamp of the furthest record scanned so far. */
   #reachedMs: number | undefined;
   #windowOffsets: number;
   #fetchBytes = FIRST_FETCH_BYTES;
@@ -73,20 +74,20 @@ class PartitionScan {
     return this.#unread.high - this.#unread.low;
   }
 
-  /** The lowest is next. */
+  /** The merge priority. The partition with the lowest rank emits next. */
   get rank(): number {
     const timeMs = this.found[0]?.timestampMs ?? this.#reachedMs;
     return timeMs === undefined ? Number.MIN_SAFE_INTEGER : this.#isBackwards ? -timeMs : timeMs;
   }
 
-  /** All that is not handed out yet. */
+  /** The range that has not been emitted yet, including buffered matches. */
   get rest(): OffsetRange {
     const offset = this.found[0]?.offset;
     if (offset === undefined) return this.#unread;
     return { ...this.#unread, ...(this.#isBackwards ? { high: offset + 1 } : { low: offset }) };
   }
 
-  /** Reads on, and returns warnings. */
+  /** Scans the next part of the range, and returns any warnings. */
   read(): Promise<readonly string[]> {
     return this.#isBackwards ? this.#readBackwards() : this.#readForwards();
   }
@@ -115,7 +116,7 @@ class PartitionScan {
     return warnings;
   }
 
-  /** Then there may be more matches than were kept. */
+  /** Whether the match limit was reached, in which case the scanned range may have more matches. */
   get #isFull(): boolean {
     return this.found.length === this.#parts.order.limit;
   }
