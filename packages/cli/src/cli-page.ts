@@ -35,12 +35,12 @@ export function cliPage(): string {
     "",
     ...commands.map(({ declaration }) => `- [naru ${declaration.words}](#${anchor(declaration)})`),
     "- [kafka-topics.sh](#kafka-topicssh)",
-    ...lookAlikes.map(({ name }) => `- [${name}.sh](#${name}sh)`),
+    ...kafkaToolPages.map(({ name }) => `- [${name}.sh](#${name}sh)`),
     "- [kafka-transactions.sh](#kafka-transactionssh)",
     "",
     ...commands.flatMap(commandLines),
     ...kafkaTopicsLines(),
-    ...lookAlikes.flatMap(lookAlikeLines),
+    ...kafkaToolPages.flatMap(kafkaToolLines),
     ...kafkaTransactionsLines(),
   ];
   return `${lines.join("\n")}\n`;
@@ -104,7 +104,7 @@ function kafkaTopicsLines(): string[] {
   ];
 }
 
-interface LookAlike {
+interface KafkaToolPage {
   readonly name: string;
   /** Notes on error reporting and on differences from Kafka's tool. */
   readonly text: readonly string[];
@@ -112,7 +112,7 @@ interface LookAlike {
   readonly examples: readonly string[];
 }
 
-const lookAlikes: readonly LookAlike[] = [
+const kafkaToolPages: readonly KafkaToolPage[] = [
   {
     name: "kafka-acls",
     text: [
@@ -318,7 +318,7 @@ function kafkaTransactionsLines(): string[] {
   ];
 }
 
-function lookAlikeLines({ name, text, flags: its, examples }: LookAlike): string[] {
+function kafkaToolLines({ name, text, flags: its, examples }: KafkaToolPage): string[] {
   const sorted = Object.entries(its).toSorted(([a], [b]) => (a < b ? -1 : 1));
   return [
     "",

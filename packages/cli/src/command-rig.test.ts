@@ -8,11 +8,11 @@ import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated
 import { plainLine, plainLines, type Io } from "./io.ts";
 import { commands } from "./commands.ts";
 import { kafkaTools } from "./kafka-tools/tool-table.ts";
-import { parseWords } from "./program.ts";
+import { parseArguments } from "./program.ts";
 import type { Services } from "./services.ts";
 import { failureText } from "./failure.ts";
 
-export interface Said {
+export interface CommandResult {
   readonly code: number;
   readonly out: string;
   readonly err: string;
@@ -27,7 +27,7 @@ export class CommandRig {
   /** Abort this to simulate a closed standard output. */
   readonly outputEnd = new AbortController();
   /** Whether commands see an interactive terminal. */
-  isPrompted = false;
+  isInteractive = false;
 
   private constructor(sim: SimulatedRuntime) {
     this.sim = sim;
@@ -69,23 +69,23 @@ export class CommandRig {
   }
 
   /** Runs `naru` with the given arguments, as main.ts does. */
-  async naru(words: readonly string[], input = ""): Promise<Said> {
+  async naru(words: readonly string[], input = ""): Promise<CommandResult> {
     const terminal = new Terminal(input, this);
-    const parsed = parseWords(words, commands, {
+    const parsed = parseArguments(words, commands, {
       out: (text) => terminal.written.push(Buffer.from(text)),
       err: (text) => terminal.errors.push(text.trimEnd()),
     });
-    if (typeof parsed === "number") return terminal.said(parsed);
+    if (typeof parsed === "number") return terminal.result(parsed);
     const run = await parsed.command.load();
     return this.#finish(terminal, () => run(parsed.options, this.#services(), terminal));
   }
 
   /** Runs `naru` with a command line that is split at spaces. */
-  line(line: string, input = ""): Promise<Said> {
+  line(line: string, input = ""): Promise<CommandResult> {
     return this.naru(line.split(" "), input);
   }
 
-  kafkaTopics(line: string): Promise<Said> {
+  kafkaTopics(line: string): Promise<CommandResult> {
     return this.kafkaTool("kafka-topics", line);
   }
 
@@ -96,7 +96,7 @@ export class CommandRig {
   ): Promise<string[]> {
     const ready = await Promise.all(
       lines.map(async (line) => {
-        const parsed = parseWords(line.split(" "), commands, { out: () => {}, err: () => {} });
+        const parsed = parseArguments(line.split(" "), commands, { out: () => {}, err: () => {} });
         assert.ok(typeof parsed !== "number", line);
         return { options: parsed.options, run: await parsed.command.load() };
       }),
@@ -105,25 +105,25 @@ export class CommandRig {
       const terminal = new Terminal("", this);
       await this.sim.clock.after(index * apartMs);
       assert.equal(await run(options, this.#services(), terminal), 0);
-      return terminal.said(0).out;
+      return terminal.result(0).out;
     });
     return this.sim.run(Promise.all(work));
   }
 
   /** Runs one of the Kafka-compatible tools. */
-  async kafkaTool(name: keyof typeof kafkaTools, line: string, input = ""): Promise<Said> {
+  async kafkaTool(name: keyof typeof kafkaTools, line: string, input = ""): Promise<CommandResult> {
     const terminal = new Terminal(input, this);
     const words = line === "" ? [] : line.split(" ");
     const tool = await kafkaTools[name]();
     return this.#finish(terminal, () => tool(words, this.#services(), terminal));
   }
 
-  async #finish(terminal: Terminal, run: () => Promise<number>): Promise<Said> {
+  async #finish(terminal: Terminal, run: () => Promise<number>): Promise<CommandResult> {
     try {
-      return terminal.said(await this.sim.run(run()));
+      return terminal.result(await this.sim.run(run()));
     } catch (error) {
       terminal.err(failureText(error));
-      return terminal.said(1);
+      return terminal.result(1);
     }
   }
 
@@ -151,14 +151,14 @@ export class CommandRig {
 class Terminal implements Io {
   readonly written: Uint8Array[] = [];
   readonly errors: string[] = [];
-  readonly isWatched = false;
-  readonly isPrompted: boolean;
+  readonly isStderrTty = false;
+  readonly isInteractive: boolean;
   readonly input: AsyncIterable<Uint8Array>;
   readonly outputEnded: AbortSignal;
 
-  constructor(input: string, { isPrompted, outputEnd }: CommandRig) {
+  constructor(input: string, { isInteractive, outputEnd }: CommandRig) {
     this.input = chunksOf(input);
-    this.isPrompted = isPrompted;
+    this.isInteractive = isInteractive;
     this.outputEnded = outputEnd.signal;
   }
 
@@ -177,7 +177,7 @@ class Terminal implements Io {
 
   progress(): void {}
 
-  said(code: number): Said {
+  result(code: number): CommandResult {
     return {
       code,
       out: Buffer.concat(this.written).toString("latin1"),

@@ -40,10 +40,10 @@ export interface CommandDeclaration {
   readonly options: readonly OptionDeclaration[];
   readonly examples: readonly Example[];
   /**
-   * Passes unknown flags and extra arguments to the command as `strayWords`, so that it can report
-   * all errors at once.
+   * Passes unknown flags and extra arguments to the command as `unknownArguments`, so that it can
+   * report all errors at once.
    */
-  readonly takesStrayWords?: true;
+  readonly takesUnknownArguments?: true;
 }
 
 type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`
@@ -71,8 +71,8 @@ export type OptionsOf<Declaration extends CommandDeclaration> = {
   }
     ? readonly string[]
     : string;
-} & (Declaration["takesStrayWords"] extends true
-    ? { readonly strayWords: readonly string[] }
+} & (Declaration["takesUnknownArguments"] extends true
+    ? { readonly unknownArguments: readonly string[] }
     : unknown);
 
 /** The implementation of a command. Resolves to the exit code. */

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "./command-rig.test.ts";
+import { CommandRig, type CommandResult } from "./command-rig.test.ts";
 
 const AT = "--bootstrap-server dead:9092,localhost:9092";
 
 test("an unresponsive bootstrap host delays commands and Kafka tools by less than a second", async () => {
   const rig = await CommandRig.start({ "group.initial.rebalance.delay.ms": 0 });
   rig.sim.links.unplug("dead");
-  const quickly = async (what: string, run: () => Promise<Said>): Promise<string> => {
+  const quickly = async (what: string, run: () => Promise<CommandResult>): Promise<string> => {
     const startMs = rig.sim.clock.monotonicMs();
     const { code, out, err } = await run();
     const elapsedMs = rig.sim.clock.monotonicMs() - startMs;

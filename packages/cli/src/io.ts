@@ -12,9 +12,9 @@ export interface Io {
   /** Overwrites the progress line. Does nothing unless standard error is a terminal. */
   progress(text: string): void;
   /** Whether standard error is a terminal. */
-  readonly isWatched: boolean;
+  readonly isStderrTty: boolean;
   /** Whether standard input and standard output are both terminals. */
-  readonly isPrompted: boolean;
+  readonly isInteractive: boolean;
   readonly input: AsyncIterable<Uint8Array>;
   /** Aborted when the reader closes standard output, as `| head` does. This is not a failure. */
   readonly outputEnded: AbortSignal;
@@ -71,10 +71,10 @@ export function processIo(): Io {
       stderr.write(`\r${text.padEnd(progressLength)}`);
       progressLength = text.length;
     },
-    isWatched: stderr.isTTY,
+    isStderrTty: stderr.isTTY,
     // These are getters because Node creates stdin on first access, and most commands never need
     // it.
-    get isPrompted() {
+    get isInteractive() {
       return process.stdin.isTTY && stdout.isTTY;
     },
     get input() {

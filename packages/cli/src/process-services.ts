@@ -8,7 +8,7 @@ import { stopSignal } from "./stop-signal.ts";
 export async function processServices(): Promise<Services> {
   const { nodeRuntime } = await import("@naru/runtime/node");
   const runtime = nodeRuntime();
-  const logger = { ...silentLogger, warn: tell, error: tell };
+  const logger = { ...silentLogger, warn: logToStderr, error: logToStderr };
   const own = { runtime, clientId: "naru-cli", logger };
   return {
     runtime,
@@ -33,6 +33,6 @@ function commandName(): string {
   return fs.existsSync("node_modules/.bin/naru") ? "npx naru" : "naru";
 }
 
-function tell(message: string): void {
+function logToStderr(message: string): void {
   process.stderr.write(`naru: ${escapeControls(message)}\n`);
 }

@@ -2,15 +2,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cliPage } from "./cli-page.ts";
 import { commands } from "./commands.ts";
-import { parseWords, type Parsed } from "./program.ts";
+import { parseArguments, type Parsed } from "./program.ts";
 
 function parse(...words: string[]): { parsed: Parsed; out: string; err: string } {
-  const said = { out: "", err: "" };
-  const parsed = parseWords(words, commands, {
-    out: (text) => (said.out += text),
-    err: (text) => (said.err += text),
+  const result = { out: "", err: "" };
+  const parsed = parseArguments(words, commands, {
+    out: (text) => (result.out += text),
+    err: (text) => (result.err += text),
   });
-  return { parsed, ...said };
+  return { parsed, ...result };
 }
 
 /** Splits an example command line into arguments, as a shell would. */

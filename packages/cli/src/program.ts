@@ -27,7 +27,7 @@ Apache Kafka's tools run as subcommands with the same flags. For example:
   naru kafka-topics --help`;
 
 /** Parses the arguments of `naru`. Prints the help, the version and usage errors itself. */
-export function parseWords(
+export function parseArguments(
   words: readonly string[],
   commands: readonly Command[],
   outputs: Outputs,
@@ -48,8 +48,8 @@ export function parseWords(
     sub.action((...given: unknown[]) => {
       const { declaration } = command;
       const options = optionsFrom(declaration, given, sub.opts());
-      if (declaration.takesStrayWords) {
-        options["strayWords"] = sub.args.filter(
+      if (declaration.takesUnknownArguments) {
+        options["unknownArguments"] = sub.args.filter(
           (word, index) =>
             index >= declaration.arguments.length ||
             (word.startsWith("-") && !words.includes("--")),
@@ -85,7 +85,7 @@ function subProgram(
     sub.argument(argumentText(argument), argument.doc);
   }
   for (const option of declaration.options) sub.addOption(optionOf(option));
-  if (declaration.takesStrayWords) sub.allowUnknownOption().allowExcessArguments();
+  if (declaration.takesUnknownArguments) sub.allowUnknownOption().allowExcessArguments();
   sub.addHelpText("after", examplesText(declaration.examples));
   return sub;
 }

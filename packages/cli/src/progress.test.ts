@@ -4,8 +4,8 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import type { Io } from "./io.ts";
 import { Progress } from "./progress.ts";
 
-function watchedIo(isWatched: boolean): { io: Io; told: string[]; lines: string[] } {
-  const told: string[] = [];
+function recordingIo(isStderrTty: boolean): { io: Io; updates: string[]; lines: string[] } {
+  const updates: string[] = [];
   const lines: string[] = [];
   const io: Io = {
     out() {},
@@ -14,17 +14,17 @@ function watchedIo(isWatched: boolean): { io: Io; told: string[]; lines: string[
     },
     write: () => Promise.resolve(),
     progress: (text) => {
-      told.push(text);
+      updates.push(text);
     },
-    isWatched,
-    isPrompted: false,
+    isStderrTty,
+    isInteractive: false,
     input: (async function* (): AsyncGenerator<Uint8Array> {})(),
     outputEnded: new AbortController().signal,
   };
-  return { io, told, lines };
+  return { io, updates, lines };
 }
 
-async function move(io: Io): Promise<Progress> {
+async function runProgress(io: Io): Promise<Progress> {
   const clock = new SimulatedClock();
   const progress = new Progress(io, clock, "Wrote");
   for (let count = 0; count < 4_096; count += 1) {
@@ -36,10 +36,10 @@ async function move(io: Io): Promise<Progress> {
 }
 
 test("prints progress and per-partition totals on a terminal", async () => {
-  const { io, told, lines } = watchedIo(true);
-  await move(io);
-  assert.equal(told[0], "Wrote 256 records, 128.0 KiB, 512 a second");
-  assert.equal(told.length, 4);
+  const { io, updates, lines } = recordingIo(true);
+  await runProgress(io);
+  assert.equal(updates[0], "Wrote 256 records, 128.0 KiB, 512 a second");
+  assert.equal(updates.length, 4);
   assert.deepEqual(lines, [
     "Wrote 4,096 records, 2.0 MiB, 2,048 a second.",
     "t, by partition: 0: 2,048, 1: 2,048",
@@ -47,9 +47,9 @@ test("prints progress and per-partition totals on a terminal", async () => {
 });
 
 test("prints nothing without a terminal, and still returns the totals", async () => {
-  const { io, told, lines } = watchedIo(false);
-  const progress = await move(io);
-  assert.deepEqual([told, lines], [[], []]);
+  const { io, updates, lines } = recordingIo(false);
+  const progress = await runProgress(io);
+  assert.deepEqual([updates, lines], [[], []]);
   assert.deepEqual(progress.totals("t"), {
     topic: "t",
     records: 4_096,

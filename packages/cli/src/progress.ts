@@ -12,7 +12,7 @@ export class Progress {
   readonly #clock: Clock;
   readonly #verb: string;
   readonly #startMs: number;
-  #toldMs: number;
+  #reportedMs: number;
   records = 0;
   bytes = 0;
   readonly byPartition = new Map<number, number>();
@@ -22,23 +22,23 @@ export class Progress {
     this.#clock = clock;
     this.#verb = verb;
     this.#startMs = clock.monotonicMs();
-    this.#toldMs = this.#startMs;
+    this.#reportedMs = this.#startMs;
   }
 
   count(partition: number, bytes: number): void {
     this.records += 1;
     this.bytes += bytes;
     this.byPartition.set(partition, (this.byPartition.get(partition) ?? 0) + 1);
-    if (!this.#io.isWatched || this.records % EVERY_COUNT !== 0) return;
+    if (!this.#io.isStderrTty || this.records % EVERY_COUNT !== 0) return;
     const nowMs = this.#clock.monotonicMs();
-    if (nowMs - this.#toldMs < EVERY_MS) return;
-    this.#toldMs = nowMs;
+    if (nowMs - this.#reportedMs < EVERY_MS) return;
+    this.#reportedMs = nowMs;
     this.#io.progress(`${this.#verb} ${this.#summary()}`);
   }
 
   /** Prints the final totals if standard error is a terminal. */
   finish(topic: string): void {
-    if (!this.#io.isWatched) return;
+    if (!this.#io.isStderrTty) return;
     const where = [...this.byPartition].toSorted(([a], [b]) => a - b);
     const shares = where.map(([partition, records]) => `${partition}: ${countText(records)}`);
     this.#io.err(`${this.#verb} ${this.#summary()}.`);

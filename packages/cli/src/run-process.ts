@@ -28,8 +28,8 @@ export async function runCommand(
   commands: readonly Command[],
   io: Io,
 ): Promise<number> {
-  const { parseWords } = await import("./program.ts");
-  const parsed = parseWords(words.length === 0 ? ["--help"] : words, commands, {
+  const { parseArguments } = await import("./program.ts");
+  const parsed = parseArguments(words.length === 0 ? ["--help"] : words, commands, {
     out: (text) => process.stdout.write(text),
     err: (text) => process.stderr.write(text),
   });

@@ -28,7 +28,7 @@ export async function listAcls(options: ListOptions, services: Services, io: Io)
     ),
   );
   const distinct = new Map(found.flat().map((acl) => [JSON.stringify(acl), acl]));
-  const acls = [...distinct.values()].filter((acl) => isAsked(acl, options));
+  const acls = [...distinct.values()].filter((acl) => matchesFilters(acl, options));
   if (options.json) io.out(JSON.stringify(acls));
   else if (acls.length === 0) io.err("No ACLs found. Add one with 'naru acl allow'.");
   else printAcls(acls, io);
@@ -41,7 +41,7 @@ export function printAcls(acls: readonly AclBinding[], io: Io): void {
   for (const line of [head, ...rows.toSorted()]) io.out(line);
 }
 
-function isAsked(acl: AclBinding, options: ListOptions): boolean {
+function matchesFilters(acl: AclBinding, options: ListOptions): boolean {
   const { user, host, operation, produce, consume } = options;
   const operations = [...operation, ...produce.map(() => "write"), ...consume.map(() => "read")];
   return (

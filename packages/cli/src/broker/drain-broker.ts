@@ -10,7 +10,12 @@ import {
 import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
 import { balanceLeaders } from "../reassignment/leaders.ts";
-import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
+import {
+  beginMoves,
+  followMoves,
+  leaderlessText,
+  type ReassignmentContext,
+} from "../reassignment/moves.ts";
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DrainOptions } from "./broker-options.ts";
@@ -25,8 +30,8 @@ export function drainBroker(options: DrainOptions, services: Services, io: Io): 
   );
 }
 
-async function drain(mover: Mover, id: number): Promise<number> {
-  const { admin, io } = mover;
+async function drain(context: ReassignmentContext, id: number): Promise<number> {
+  const { admin, io } = context;
   let layout = await readLayout(admin);
   const isKnown =
     layout.brokers.some(({ nodeId }) => nodeId === id) ||
@@ -35,23 +40,23 @@ async function drain(mover: Mover, id: number): Promise<number> {
     io.err(noBroker(id));
     return 1;
   }
-  let moves = movesOff(layout, id);
-  const isCordoned = await cordon(mover, layout, id);
+  let moves = planDrain(layout, id);
+  const isCordoned = await cordon(context, layout, id);
   const topics = new Set<string>();
   // Topics created during the drain may get replicas on the broker, so repeat until none remain.
   while (moves.length > 0) {
     for (const { topic } of moves) topics.add(topic);
-    await beginMoves(mover, moves);
-    await handOverLeaders(mover, moves, id);
-    const exitCode = await followMoves(mover, moves);
+    await beginMoves(context, moves);
+    await handOverLeaders(context, moves, id);
+    const exitCode = await followMoves(context, moves);
     if (exitCode !== 0) return exitCode;
     layout = await readLayout(admin);
-    moves = movesOff(layout, id);
+    moves = planDrain(layout, id);
   }
-  if (mover.throttle !== undefined) await clearUnusedThrottles(admin, layout.partitions);
+  if (context.throttle !== undefined) await clearUnusedThrottles(admin, layout.partitions);
   const stuck = layout.partitions.filter(({ replicas }) => replicas.includes(id));
   for (const partition of stuck) io.err(leaderlessText(partition));
-  if ((await balanceLeaders(mover, topics)) !== 0 || stuck.length > 0) return 1;
+  if ((await balanceLeaders(context, topics)) !== 0 || stuck.length > 0) return 1;
   io.out(
     `Broker ${id} has no replicas. Stop it, then run 'naru broker remove ${id}' to unregister it.`,
   );
@@ -63,7 +68,7 @@ async function drain(mover: Mover, id: number): Promise<number> {
  * Plans reassignments off the broker for partitions that have a leader. Throws if no other broker
  * can take a replica.
  */
-function movesOff(layout: ClusterLayout, id: number): Move[] {
+function planDrain(layout: ClusterLayout, id: number): Move[] {
   const hosted = layout.partitions.filter(({ replicas }) => replicas.includes(id));
   const { moves, unplaced } = planReassignment(layout, hosted, { without: id });
   const [partition] = unplaced;
@@ -81,7 +86,7 @@ function movesOff(layout: ClusterLayout, id: number): Move[] {
  * unreachable or the metadata.version does not support cordoning.
  */
 async function cordon(
-  { admin, io }: Mover,
+  { admin, io }: ReassignmentContext,
   { brokers }: ClusterLayout,
   id: number,
 ): Promise<boolean> {
@@ -100,7 +105,7 @@ async function cordon(
 
 /** Moves leadership to the first target replica early, so that clients leave the broker. */
 async function handOverLeaders(
-  { admin, io }: Mover,
+  { admin, io }: ReassignmentContext,
   moves: readonly Move[],
   id: number,
 ): Promise<void> {

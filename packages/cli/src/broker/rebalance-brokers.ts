@@ -10,7 +10,12 @@ import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { inUnits } from "../progress.ts";
 import { balanceLeaders } from "../reassignment/leaders.ts";
-import { beginMoves, followMoves, partitionsText, type Mover } from "../reassignment/moves.ts";
+import {
+  beginMoves,
+  followMoves,
+  partitionsText,
+  type ReassignmentContext,
+} from "../reassignment/moves.ts";
 import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import { noTopic } from "../topic/no-topic.ts";
@@ -34,8 +39,8 @@ export function rebalanceBrokers(
   );
 }
 
-async function rebalance(mover: Mover, options: RebalanceOptions): Promise<number> {
-  const { admin, io } = mover;
+async function rebalance(context: ReassignmentContext, options: RebalanceOptions): Promise<number> {
+  const { admin, io } = context;
   const layout = await readLayout(admin);
   const existing = new Set(layout.partitions.map(({ topic }) => topic));
   const topics = options.topics.length > 0 ? new Set(options.topics) : existing;
@@ -44,7 +49,7 @@ async function rebalance(mover: Mover, options: RebalanceOptions): Promise<numbe
   if (missing.length > 0) return 1;
   const plan = planRebalance(layout, { topics, isLeadersOnly: options.leadersOnly });
   if (options.dryRun) printPlan(io, layout, plan.moves);
-  const exitCode = options.dryRun ? 0 : await execute(mover, plan, topics);
+  const exitCode = options.dryRun ? 0 : await execute(context, plan, topics);
   if (exitCode !== 0) return exitCode;
   if (plan.skipped.length > 0) {
     io.err(
@@ -58,20 +63,20 @@ async function rebalance(mover: Mover, options: RebalanceOptions): Promise<numbe
 }
 
 async function execute(
-  mover: Mover,
+  context: ReassignmentContext,
   { moves }: RebalancePlan,
   topics: ReadonlySet<string>,
 ): Promise<number> {
-  await beginMoves(mover, moves);
-  const exitCode = await followMoves(mover, moves);
+  await beginMoves(context, moves);
+  const exitCode = await followMoves(context, moves);
   if (exitCode !== 0) return exitCode;
-  if (mover.throttle !== undefined) {
+  if (context.throttle !== undefined) {
     await clearUnusedThrottles(
-      mover.admin,
+      context.admin,
       Array.from(topics, (topic) => ({ topic })),
     );
   }
-  return balanceLeaders(mover, topics);
+  return balanceLeaders(context, topics);
 }
 
 function printPlan(io: Io, { brokers }: ClusterLayout, moves: readonly Move[]): void {

@@ -9,9 +9,9 @@ import type { RemoveOptions } from "./broker-options.ts";
 export function removeBroker(options: RemoveOptions, services: Services, io: Io): Promise<number> {
   const id = nodeIdOf(options.id);
   return withKafka(services, options, async (kafka) => {
-    const refusal = refusalOf(await readLayout(kafka.admin()), id);
-    if (refusal !== undefined) {
-      io.err(refusal);
+    const problem = removalProblem(await readLayout(kafka.admin()), id);
+    if (problem !== undefined) {
+      io.err(problem);
       return 1;
     }
     await kafka.admin().unregisterBroker(id);
@@ -20,7 +20,7 @@ export function removeBroker(options: RemoveOptions, services: Services, io: Io)
   });
 }
 
-function refusalOf({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
+function removalProblem({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
   const broker = brokers.find(({ nodeId }) => nodeId === id);
   if (broker === undefined) return noBroker(id);
   const held = partitions.filter(({ replicas }) => replicas.includes(id)).length;

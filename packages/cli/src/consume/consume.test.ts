@@ -27,8 +27,8 @@ const readings = [
 for (const [options, expected] of readings) {
   test(`consume ${options} --exit-at-end`, async () => {
     const rig = await filled();
-    const said = await rig.line(`consume t ${options} --exit-at-end`);
-    assert.deepEqual(said, { code: 0, out: expected, err: "" });
+    const result = await rig.line(`consume t ${options} --exit-at-end`);
+    assert.deepEqual(result, { code: 0, out: expected, err: "" });
   });
 }
 

@@ -26,12 +26,12 @@ export function consumerFor(cluster: Cluster, call: Call): Promise<Consumer | st
     maxPollRecords: inFile?.maxPollRecords ?? BATCH_RECORDS_MAX,
   };
   return options.group === undefined
-    ? lone(cluster, settings, call)
+    ? standaloneConsumer(cluster, settings, call)
     : memberOfGroup(cluster, settings, options);
 }
 
 /** Creates a consumer with manually assigned partitions, positioned at the requested offsets. */
-async function lone(
+async function standaloneConsumer(
   cluster: Cluster,
   settings: ConsumerSettings,
   { options, io }: Call,

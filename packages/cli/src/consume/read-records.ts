@@ -2,7 +2,7 @@ import type { Consumer, ConsumerRecord } from "@naru/client";
 import type { Clock, Timer } from "@naru/runtime";
 
 /** The conditions that stop `readRecords`. */
-export interface ReadingEnds {
+export interface StopConditions {
   readonly clock: Clock;
   /** Maximum number of records to read. */
   readonly countMax: number;
@@ -25,7 +25,7 @@ type Use = (records: readonly ConsumerRecord[]) => Promise<number>;
  */
 export async function readRecords(
   consumer: Consumer,
-  { clock, countMax, idleMs, firstIdleMs = idleMs, until, signals }: ReadingEnds,
+  { clock, countMax, idleMs, firstIdleMs = idleMs, until, signals }: StopConditions,
   use: Use,
 ): Promise<boolean> {
   let left = countMax;

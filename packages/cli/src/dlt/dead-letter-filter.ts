@@ -25,7 +25,7 @@ export function filterOf({ key, error, at, limit }: FilterFlags): DeadLetterFilt
 }
 
 /** Returns the message for a topic without matching dead letters. */
-export function noneWaits(topic: string, { key, error, at }: FilterFlags): string {
+export function noDeadLetters(topic: string, { key, error, at }: FilterFlags): string {
   const isChosen = (key ?? error ?? at[0]) !== undefined;
   return `${topic} has no ${isChosen ? "matching" : "pending"} dead letters.`;
 }

@@ -3,7 +3,7 @@ import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { DiscardOptions } from "./dlt-options.ts";
-import { filterOf, noneWaits } from "./dead-letter-filter.ts";
+import { filterOf, noDeadLetters } from "./dead-letter-filter.ts";
 import { countOf } from "./count-text.ts";
 
 /** Runs `dlt discard`. Returns 0 if no matching dead letters remain, or after a dry run. */
@@ -18,27 +18,28 @@ export async function discardDeadLetters(
     io.err(filter);
     return 1;
   }
-  const isAsked = !yes && !dryRun;
-  if (isAsked && !io.isPrompted) {
+  const needsConfirmation = !yes && !dryRun;
+  if (needsConfirmation && !io.isInteractive) {
     io.err(
       "--yes is required when there is no terminal to confirm in. Use --dry-run to count the records first.",
     );
     return 1;
   }
-  let isMeant = true;
+  let isApproved = true;
   const confirm = async (count: number): Promise<boolean> => {
-    isMeant = !isAsked || (await isConfirmed(`Discard ${countOf(count)} of ${topic}?`, io));
-    return isMeant;
+    isApproved =
+      !needsConfirmation || (await isConfirmed(`Discard ${countOf(count)} of ${topic}?`, io));
+    return isApproved;
   };
   const count = await withKafka(services, options, (kafka) =>
     deadLetters(kafka, topic).discard({ ...filter, dryRun, confirm, signal: services.stop }),
   );
-  if (!isMeant) {
+  if (!isApproved) {
     io.err("Nothing was discarded.");
     return 1;
   }
   if (options.json) io.out(JSON.stringify({ topic, count, dryRun }));
-  else if (count === 0) io.err(noneWaits(topic, options));
+  else if (count === 0) io.err(noDeadLetters(topic, options));
   else io.out(`${dryRun ? "Would discard" : "Discarded"} ${countOf(count)} from ${topic}.`);
   return 0;
 }

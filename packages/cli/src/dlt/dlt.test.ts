@@ -48,7 +48,7 @@ test("dlt discard prompts for confirmation and accepts only yes", async () => {
   const unasked = await rig.line(`dlt discard ${DLT}`);
   assert.equal(unasked.code, 1);
   assert.match(unasked.err, /--yes is required/);
-  rig.isPrompted = true;
+  rig.isInteractive = true;
   const no = await rig.line(`dlt discard ${DLT}`, "no\n");
   assert.equal(no.code, 1);
   assert.equal(

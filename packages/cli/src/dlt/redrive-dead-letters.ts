@@ -2,7 +2,7 @@ import { deadLetters } from "@naru/listener";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RedriveOptions } from "./dlt-options.ts";
-import { filterOf, noneWaits } from "./dead-letter-filter.ts";
+import { filterOf, noDeadLetters } from "./dead-letter-filter.ts";
 import { countOf } from "./count-text.ts";
 
 /** Runs `dlt redrive`. Returns 0 if all matching records were sent, or if none matched. */
@@ -27,7 +27,7 @@ export async function redriveDeadLetters(
     }),
   );
   if (options.json) io.out(JSON.stringify({ topic, count, topics, dryRun }));
-  else if (count === 0) io.err(noneWaits(topic, options));
+  else if (count === 0) io.err(noDeadLetters(topic, options));
   else {
     for (const [target, its] of Object.entries(topics)) {
       io.out(`${countOf(its)} of ${topic} ${dryRun ? "would go" : "went"} to ${target}.`);

@@ -5,7 +5,7 @@ import { plainLine, type Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { ShowOptions } from "./dlt-options.ts";
-import { filterOf, noneWaits } from "./dead-letter-filter.ts";
+import { filterOf, noDeadLetters } from "./dead-letter-filter.ts";
 
 /** Runs `dlt show`. Returns 0 even if no dead letters are pending. */
 export async function showDeadLetters(
@@ -28,7 +28,7 @@ export async function showDeadLetters(
       await io.write(Buffer.from(`${text}\n`));
     }
   });
-  if (count === 0 && !signal.aborted) io.err(noneWaits(topic, options));
+  if (count === 0 && !signal.aborted) io.err(noDeadLetters(topic, options));
   return 0;
 }
 

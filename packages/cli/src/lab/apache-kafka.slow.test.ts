@@ -15,11 +15,11 @@ import { LocalCluster } from "../local-cluster/local-cluster.ts";
 
 const kafkaHome = process.env["LAB_KAFKA_HOME"];
 const { signal } = new AbortController();
-const WITNESS_RATE = 20;
+const VERIFIABLE_RATE = 20;
 
 /** Runs trials concurrently. A broker is killed, stopped or started once all trials request it. */
-function together(cluster: LocalCluster, name: lab.FailureName, words: readonly string[]) {
-  const meet = (act: (id: number) => Promise<void>) => {
+function runConcurrently(cluster: LocalCluster, name: lab.FailureName, words: readonly string[]) {
+  const withBarrier = (act: (id: number) => Promise<void>) => {
     const waiting = new Map<number, (() => void)[]>();
     return (id: number) =>
       new Promise<void>((resolve, reject) => {
@@ -32,9 +32,9 @@ function together(cluster: LocalCluster, name: lab.FailureName, words: readonly 
     access: cluster.access,
     runtime: cluster.runtime,
     clientMachine: () => cluster.clientMachine(),
-    kill: meet((id) => cluster.kill(id)),
-    stop: meet((id) => cluster.stop(id)),
-    start: meet((id) => cluster.start(id)),
+    kill: withBarrier((id) => cluster.kill(id)),
+    stop: withBarrier((id) => cluster.stop(id)),
+    start: withBarrier((id) => cluster.start(id)),
   };
   const plan = { cluster: shared, chance: 0.5, signal, onLeftover: assert.ifError };
   return Promise.all(
@@ -50,11 +50,11 @@ function together(cluster: LocalCluster, name: lab.FailureName, words: readonly 
 /**
  * Runs kafka-verifiable-producer on a partition led by broker 1, with unclean elections enabled.
  */
-async function witness(cluster: LocalCluster) {
+async function startVerifiableProducer(cluster: LocalCluster) {
   const kafka = lab.connect(cluster);
   const configs = { "unclean.leader.election.enable": "true" };
   await kafka.admin().createTopic({ name: "witness", replicasAssignments: [[1, 2, 3]], configs });
-  const flags = `--topic witness --throughput ${WITNESS_RATE} --bootstrap-server ${cluster.access.bootstrapServers}`;
+  const flags = `--topic witness --throughput ${VERIFIABLE_RATE} --bootstrap-server ${cluster.access.bootstrapServers}`;
   const words = [
     "-cp",
     `${kafkaHome}/libs/*`,
@@ -78,7 +78,7 @@ async function witness(cluster: LocalCluster) {
       const gaps = taken
         .slice(1)
         .map(({ timestamp }, index) => timestamp - taken[index]!.timestamp);
-      return { gapSeconds: Math.max(...gaps) / 1_000, lostSeconds: lost.size / WITNESS_RATE };
+      return { gapSeconds: Math.max(...gaps) / 1_000, lostSeconds: lost.size / VERIFIABLE_RATE };
     },
     async [Symbol.asyncDispose]() {
       java.kill("SIGKILL");
@@ -87,52 +87,58 @@ async function witness(cluster: LocalCluster) {
   };
 }
 
-test("failure scenarios have the same outcomes on Apache Kafka as in the simulation", { skip: kafkaHome === undefined }, async (t) => {
-  const program = await brokerProgram({ kafkaHome });
-  await using cluster = await LocalCluster.prepare({
-    program,
-    brokerCount: 3,
-    runtime: nodeRuntime(),
-    signal,
-  });
-  await cluster.configure({});
-  await using java = await witness(cluster);
-  const run = async (name: lab.FailureName, ...words: string[]) => {
-    const outcomes = (await together(cluster, name, words)).map(({ gapSeconds, audit }) => ({
-      gapSeconds,
-      ...audit!,
-    }));
-    const all = [...outcomes, await java.take()];
-    for (const [index, each] of all.entries()) {
-      t.diagnostic(`${name}, ${words[index] ?? "verifiable producer"}: ${JSON.stringify(each)}`);
-    }
-    return all;
-  };
-  const [all, , seenAll] = await run("leader killed", "acks=all", "acks=1");
-  const [plain, two, unclean, seenUnclean] = await run(
-    "one broker left",
-    "acks=all",
-    "min.insync.replicas=2",
-    "unclean.leader.election.enable=true",
-  );
-  const [short, long] = await run(
-    "consumer killed",
-    "session.timeout.ms=6000",
-    "session.timeout.ms=45000",
-  );
+test(
+  "failure scenarios have the same outcomes on Apache Kafka as in the simulation",
+  { skip: kafkaHome === undefined },
+  async (t) => {
+    const program = await brokerProgram({ kafkaHome });
+    await using cluster = await LocalCluster.prepare({
+      program,
+      brokerCount: 3,
+      runtime: nodeRuntime(),
+      signal,
+    });
+    await cluster.configure({});
+    await using java = await startVerifiableProducer(cluster);
+    const run = async (name: lab.FailureName, ...words: string[]) => {
+      const outcomes = (await runConcurrently(cluster, name, words)).map(
+        ({ gapSeconds, audit }) => ({
+          gapSeconds,
+          ...audit!,
+        }),
+      );
+      const all = [...outcomes, await java.take()];
+      for (const [index, each] of all.entries()) {
+        t.diagnostic(`${name}, ${words[index] ?? "verifiable producer"}: ${JSON.stringify(each)}`);
+      }
+      return all;
+    };
+    const [all, , seenAll] = await run("leader killed", "acks=all", "acks=1");
+    const [plain, two, unclean, seenUnclean] = await run(
+      "one broker left",
+      "acks=all",
+      "min.insync.replicas=2",
+      "unclean.leader.election.enable=true",
+    );
+    const [short, long] = await run(
+      "consumer killed",
+      "session.timeout.ms=6000",
+      "session.timeout.ms=45000",
+    );
 
-  assert.deepEqual(
-    [all, seenAll, plain, two].map((each) => each!.lostSeconds),
-    [0, 0, 0, 0],
-  );
-  assert.ok(unclean!.lostSeconds > 25);
-  assert.ok(unclean!.gapSeconds < two!.gapSeconds && unclean!.gapSeconds < plain!.gapSeconds);
-  assert.ok(short!.gapSeconds < long!.gapSeconds);
-  for (const [ours, theirs] of [
-    [all!, seenAll!],
-    [unclean!, seenUnclean!],
-  ] as const) {
-    assert.ok(Math.abs(ours.gapSeconds - theirs.gapSeconds) < 5);
-    assert.ok(Math.abs(ours.lostSeconds - theirs.lostSeconds) < 5);
-  }
-});
+    assert.deepEqual(
+      [all, seenAll, plain, two].map((each) => each!.lostSeconds),
+      [0, 0, 0, 0],
+    );
+    assert.ok(unclean!.lostSeconds > 25);
+    assert.ok(unclean!.gapSeconds < two!.gapSeconds && unclean!.gapSeconds < plain!.gapSeconds);
+    assert.ok(short!.gapSeconds < long!.gapSeconds);
+    for (const [ours, theirs] of [
+      [all!, seenAll!],
+      [unclean!, seenUnclean!],
+    ] as const) {
+      assert.ok(Math.abs(ours.gapSeconds - theirs.gapSeconds) < 5);
+      assert.ok(Math.abs(ours.lostSeconds - theirs.lostSeconds) < 5);
+    }
+  },
+);

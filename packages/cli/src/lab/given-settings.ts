@@ -18,11 +18,11 @@ export async function settingsInFile(
 ): Promise<readonly Setting[]> {
   const file = { name, text: await services.readText(name), env: process.env };
   const { settings, unusedKeys } = readSettings(file, settingKeys);
-  tellUnused(name, unusedKeys, io);
+  warnUnused(name, unusedKeys, io);
   return settings;
 }
 
-export function tellUnused(file: string, keys: readonly string[], io: Io): void {
+export function warnUnused(file: string, keys: readonly string[], io: Io): void {
   if (keys.length > 0) io.err(`${file}: the lab does not use ${keys.join(", ")}.`);
 }
 

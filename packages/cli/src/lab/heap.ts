@@ -11,7 +11,7 @@ import { LocalCluster } from "../local-cluster/local-cluster.ts";
 
 const BROKER_ROUND_COUNT = 3;
 /** Each broker run has three phases: warm-up, throughput and latency. */
-const TURNS_PER_RUN = 3;
+const PHASES_PER_RUN = 3;
 
 /** Runs `lab heap`. Returns 1 if the process failed with every heap configuration. */
 export const heap = interruptible<HeapOptions>(async (options, services, io) => {
@@ -49,7 +49,7 @@ async function ofProgram(job: Job): Promise<lab.HeapResult[]> {
   const own = program.find((word) => /^--max[-_](semi|old)[-_]space[-_]size/.test(word));
   if (own !== undefined)
     throw new Error(`${own} overrides NODE_OPTIONS. Remove it from the command.`);
-  return inTurns(job, 1, (heap) =>
+  return runRounds(job, 1, (heap) =>
     observeProgram(program, { heap, runMs: job.timeMs, clock: runtime.clock, signal }),
   );
 }
@@ -64,10 +64,10 @@ async function ofBroker(job: Job): Promise<lab.HeapResult[]> {
     signal,
   };
   const settings = lab.layeredSettings([{ scope: "topic", key: "replication.factor", value: 1 }]);
-  const turnMs = job.timeMs / BROKER_ROUND_COUNT / TURNS_PER_RUN;
+  const phaseMs = job.timeMs / BROKER_ROUND_COUNT / PHASES_PER_RUN;
   using agents = agentProcesses(runtime.clock, 1);
   let rate: number | undefined;
-  const results = await inTurns(job, BROKER_ROUND_COUNT, async (heap) => {
+  const results = await runRounds(job, BROKER_ROUND_COUNT, async (heap) => {
     using log = new GcLog();
     await using cluster = await LocalCluster.prepare({
       program,
@@ -77,11 +77,11 @@ async function ofBroker(job: Job): Promise<lab.HeapResult[]> {
       heap: log.options(heap),
     });
     const bench = new lab.SpeedBench({ ...load, cluster, agents });
-    await bench.warmUp(settings, turnMs);
+    await bench.warmUp(settings, phaseMs);
     const [earlierCount, fromMs] = [log.pausesMs().length, runtime.clock.monotonicMs()];
-    const { bytesPerSecond } = await bench.throughput(settings, turnMs);
+    const { bytesPerSecond } = await bench.throughput(settings, phaseMs);
     rate ??= bytesPerSecond / 2;
-    const { p99Ms } = await bench.latency(settings, turnMs, rate);
+    const { p99Ms } = await bench.latency(settings, phaseMs, rate);
     return {
       pausesMs: log.pausesMs().slice(earlierCount),
       elapsedMs: runtime.clock.monotonicMs() - fromMs,
@@ -98,7 +98,7 @@ async function ofBroker(job: Job): Promise<lab.HeapResult[]> {
 }
 
 /** Runs each heap configuration once per round. One that fails is recorded and not retried. */
-async function inTurns(
+async function runRounds(
   { heaps, timeMs, services, io }: Job,
   roundCount: number,
   run: (heap: lab.Heap) => Promise<lab.HeapRun>,

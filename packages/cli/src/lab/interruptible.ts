@@ -6,9 +6,9 @@ import { exitCodeOfStop } from "../kafka-tools/framework/tool.ts";
 export function interruptible<Options>(run: Run<Options>): Run<Options> {
   return async (options, services, io) => {
     const { stop } = services;
-    const tell = (): void =>
+    const onStop = (): void =>
       io.err("Stopping and cleaning up. Send a second signal to exit immediately.");
-    stop.addEventListener("abort", tell);
+    stop.addEventListener("abort", onStop);
     try {
       return await run(options, services, io);
     } catch (error) {
@@ -17,7 +17,7 @@ export function interruptible<Options>(run: Run<Options>): Run<Options> {
       if (!messageOf(error).endsWith(messageOf(stop.reason))) io.err(messageOf(error));
       return exitCodeOfStop(services);
     } finally {
-      stop.removeEventListener("abort", tell);
+      stop.removeEventListener("abort", onStop);
     }
   };
 }

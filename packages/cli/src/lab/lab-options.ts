@@ -50,7 +50,7 @@ const ownBrokers = [
   },
 ] as const satisfies readonly OptionDeclaration[];
 
-const site = [
+const environment = [
   {
     ...clusterOptions[0],
     doc: "Cluster to benchmark. Default: three temporary brokers with data in TMPDIR.",
@@ -131,7 +131,7 @@ const comparison = [
     doc: "Path of the HTML report.",
   },
   json,
-  ...site,
+  ...environment,
 ] as const satisfies readonly OptionDeclaration[];
 
 export const profileDeclaration = {
@@ -391,7 +391,7 @@ export const runDeclaration = {
       value: "FILE",
       doc: "Path of the JSON results. Default: WORKLOAD-DRIVER-DATE.json.",
     },
-    ...site,
+    ...environment,
   ],
   examples: [
     { line: "naru lab run simple-workload.yaml", doc: "Run on three temporary brokers." },

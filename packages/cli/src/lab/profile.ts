@@ -13,7 +13,7 @@ import { withKafka, type Services } from "../services.ts";
 import { atMostOne } from "./flag-values.ts";
 import { settingsInFile } from "./given-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
-import { reachTopic } from "./reach-topic.ts";
+import { requireTopic } from "./require-topic.ts";
 
 /** Runs `lab profile`: prints the settings for the given goals, or reviews a configuration file. */
 export async function profile(
@@ -40,7 +40,7 @@ async function ofGoals(options: ProfileOptions, services: Services, io: Io): Pro
     ...(commandConfig === undefined ? [] : ["--command-config", commandConfig]),
   ]);
   return withKafka(services, options, async (kafka) => {
-    await reachTopic(kafka.admin(), topic, services.stop);
+    await requireTopic(kafka.admin(), topic, services.stop);
     return topicChanges(kafka.admin(), { topic, settings, flags, signal: services.stop });
   });
 }

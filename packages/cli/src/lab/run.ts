@@ -6,10 +6,10 @@ import type { Io } from "../io.ts";
 import { javaDateFormat } from "../kafka-tools/framework/java-date-format.ts";
 import type { Services } from "../services.ts";
 import { atMostOne, bytesMaxOf, checkWritable, countOf, durationOf } from "./flag-values.ts";
-import { settingKeys, settingsInWord, tellUnused } from "./given-settings.ts";
+import { settingKeys, settingsInWord, warnUnused } from "./given-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { RunOptions } from "./lab-options.ts";
-import { askConsent, openSite } from "./site.ts";
+import { askConsent, openEnvironment } from "./lab-environment.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -35,17 +35,18 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
     `${path.parse(options.workload).name}-${driver.name.replaceAll("/", "-")}-${date}.json`;
   checkWritable("output", output);
   const bootstrapServer = options.bootstrapServer ?? driver.bootstrapServers;
-  await using site = await openSite(
+  await using environment = await openEnvironment(
     { ...options, bootstrapServer, properties: driver.properties },
     services,
     io,
   );
-  const { cluster } = site;
+  const { cluster } = environment;
   for (const key of Object.keys(settings.broker)) {
-    const obstacle = site.brokerObstacle(key);
+    const obstacle = environment.brokerObstacle(key);
     if (obstacle !== undefined) throw new Error(`${key} cannot be set: ${obstacle}.`);
   }
-  for (const line of lab.alignColumns([...site.facts, ...workloadFacts(workload)])) io.err(line);
+  for (const line of lab.alignColumns([...environment.facts, ...workloadFacts(workload)]))
+    io.err(line);
   if (cluster.own === undefined)
     await askConsent("The lab will put this load on the cluster.", options, services, io);
   using agents = agentProcesses(clock, processCount);
@@ -74,7 +75,7 @@ async function workloadOf(
   io: Io,
 ): Promise<lab.Workload> {
   const workload = lab.readWorkload({ name, text: await services.readText(name) });
-  tellUnused(name, workload.unknownFields, io);
+  warnUnused(name, workload.unknownFields, io);
   if (time === undefined) return workload;
   const testDurationMinutes = durationOf("time", time) / MINUTE_MS;
   const warmupDurationMinutes = Math.min(workload.warmupDurationMinutes, testDurationMinutes / 5);
@@ -90,7 +91,7 @@ async function driverOf(options: RunOptions, services: Services, io: Io): Promis
   if (name === undefined)
     return { name: "Kafka", changes: [], bootstrapServers: undefined, properties: "" };
   const driver = lab.readDriver({ name, text: await services.readText(name) }, settingKeys);
-  tellUnused(name, driver.unknownFields, io);
+  warnUnused(name, driver.unknownFields, io);
   if (ownCluster || naruDefaults || kafkaHome !== undefined)
     return { ...driver, bootstrapServers: undefined };
   if (options.bootstrapServer === undefined && driver.bootstrapServers !== undefined) {

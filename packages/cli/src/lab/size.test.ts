@@ -99,7 +99,7 @@ test("a handler is not loaded without confirmation", async () => {
   const { rig } = await withTopic();
   const line = "lab size --topic emails --rate 1/s --handler ./missing.ts";
   assert.match((await rig.line(line)).err, /side effects are real.*--yes/s);
-  rig.isPrompted = true;
+  rig.isInteractive = true;
   assert.match((await rig.line(line, "no\n")).err, /Continue\?.*Nothing was done/s);
 });
 

@@ -8,8 +8,8 @@ import { atMostOne, bytesMaxOf, countOf, durationOf, rateOf, refuse } from "./fl
 import { settingsInWord } from "./given-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { SizeOptions } from "./lab-options.ts";
-import { reachTopic } from "./reach-topic.ts";
-import { askConsent, openSite, type Site } from "./site.ts";
+import { requireTopic } from "./require-topic.ts";
+import { askConsent, openEnvironment, type LabEnvironment } from "./lab-environment.ts";
 
 const HANDLER_THREADS_MAX = 4_096;
 /** The fractions of --time for each handler concurrency step and for the partition benchmark. */
@@ -28,7 +28,7 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
   if (!/^\d+(\.\d+)? ?%?$/.test(headroom)) refuse("headroom", headroom, "a percentage such as 20");
   countOf("threads", options.threads, 1);
   const terms = await withKafka(services, options, (kafka) =>
-    new Terms({ options, kafka, services, io }).gather(),
+    new SizingInputs({ options, kafka, services, io }).gather(),
   );
   for (const line of options.json
     ? [JSON.stringify({ ...terms, ...lab.sizeTopic(terms) })]
@@ -50,7 +50,7 @@ interface Server {
   readonly threads: number;
 }
 
-class Terms {
+class SizingInputs {
   readonly #parts: Parts;
   readonly #timeMs: number;
   #sample: ConsumerRecord[] | undefined;
@@ -65,21 +65,22 @@ class Terms {
     const typedIn = rateOf("per-partition", options.perPartition);
     const { perSecond: arriving, unit } =
       rateOf("rate", options.rate) ?? (await this.#busiestHour());
-    await using site = unit === "bytes" && typedIn === undefined ? await this.#site() : undefined;
-    if (site === undefined && options.set.length > 0) {
+    await using environment =
+      unit === "bytes" && typedIn === undefined ? await this.#environment() : undefined;
+    if (environment === undefined && options.set.length > 0) {
       refuse(
         "set",
         options.set[0]!,
         "--set only when a partition is measured, which requires a --rate in bytes and no --per-partition",
       );
     }
-    await this.#ask(site);
+    await this.#confirm(environment);
     const server = await this.#server();
     const perServer = await this.#convert(server.rate, unit);
     const perPartition =
-      site === undefined
+      environment === undefined
         ? typedIn && (await this.#convert(typedIn, unit))
-        : await this.#intake(site);
+        : await this.#partitionWriteRate(environment);
     return {
       unit,
       arriving,
@@ -106,16 +107,16 @@ class Terms {
   }
 
   /** Opens the cluster under test. --topic implies an existing cluster, by default on localhost. */
-  async #site(): Promise<Site> {
+  async #environment(): Promise<LabEnvironment> {
     const { options, services, io } = this.#parts;
     const isAtDefault = options.topic !== undefined && options.commandConfig === undefined;
     const bootstrapServer = options.bootstrapServer ?? (isAtDefault ? "localhost:9092" : undefined);
-    const site = await openSite({ ...options, bootstrapServer }, services, io);
-    for (const line of lab.alignColumns(site.facts)) io.err(line);
-    return site;
+    const environment = await openEnvironment({ ...options, bootstrapServer }, services, io);
+    for (const line of lab.alignColumns(environment.facts)) io.err(line);
+    return environment;
   }
 
-  async #ask(site: Site | undefined): Promise<void> {
+  async #confirm(environment: LabEnvironment | undefined): Promise<void> {
     const { options, services, io } = this.#parts;
     const warnings = [];
     if (options.handler !== undefined) {
@@ -123,7 +124,7 @@ class Terms {
         `${options.handler} will be called many times with each record, and its side effects are real.`,
       );
     }
-    if (site !== undefined && site.cluster.own === undefined) {
+    if (environment !== undefined && environment.cluster.own === undefined) {
       warnings.push(
         "The lab will write to one temporary partition at maximum speed for " +
           `${lab.durationText(this.#timeMs * PARTITION_SHARE)}.`,
@@ -197,7 +198,7 @@ class Terms {
    * Measures one partition's write rate in bytes per second. Uses the replication factor and sample
    * records of --topic, if given.
    */
-  async #intake({ cluster }: Site): Promise<number> {
+  async #partitionWriteRate({ cluster }: LabEnvironment): Promise<number> {
     const { options, kafka, services } = this.#parts;
     const topic =
       options.topic === undefined ? undefined : await kafka.admin().describeTopic(options.topic);
@@ -241,7 +242,7 @@ class Terms {
   async #partitions(subject: string): Promise<TopicPartition[]> {
     const { options, kafka, services } = this.#parts;
     if (options.topic === undefined) throw new Error(`--topic is required to measure ${subject}.`);
-    await reachTopic(kafka.admin(), options.topic, services.stop);
+    await requireTopic(kafka.admin(), options.topic, services.stop);
     return lab.ledPartitions(kafka.admin(), [options.topic]);
   }
 }

@@ -31,7 +31,7 @@ export const groupOptions = [
 
 export const lagDeclaration = {
   words: "lag",
-  takesStrayWords: true,
+  takesUnknownArguments: true,
   summary: "Show consumer lag and its likely cause.",
   details:
     "In a terminal, the view refreshes continuously. Use the arrow keys to select a group, " +

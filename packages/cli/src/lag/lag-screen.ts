@@ -55,7 +55,7 @@ export class LagScreen {
   #order = 0;
   #filter = "";
   #isTyping = false;
-  #chosen = 0;
+  #selected = 0;
   /** The groups in the order in which they were last rendered. */
   #groups: readonly GroupSummary[] = [];
 
@@ -69,9 +69,9 @@ export class LagScreen {
     if (this.#isTyping) this.#type(key);
     else if (key === "/") this.#isTyping = true;
     else if (key === "s") this.#order = (this.#order + 1) % orders.length;
-    else if (key === "\r") this.#open(this.#openGroupId ?? this.#groups[this.#chosen]?.groupId);
+    else if (key === "\r") this.#open(this.#openGroupId ?? this.#groups[this.#selected]?.groupId);
     else if (key === ESCAPE) this.#open(undefined);
-    else this.#chosen += steps[key] ?? 0;
+    else this.#selected += steps[key] ?? 0;
     return true;
   }
 
@@ -81,7 +81,7 @@ export class LagScreen {
       this.#openGroupId === undefined
         ? this.#groupsPage(facts)
         : this.#groupPage(facts, this.#openGroupId);
-    this.#chosen = Math.max(0, Math.min(this.#chosen, page.rows.length - 1));
+    this.#selected = Math.max(0, Math.min(this.#selected, page.rows.length - 1));
     const [titles = "", ...texts] = page.table;
     const head = [
       ...this.#statusLines(facts),
@@ -89,19 +89,19 @@ export class LagScreen {
       { text: titles, style: "title" as const },
     ];
     // Repeat the selected group's reason below the table, as a narrow terminal truncates it.
-    const reason = escapeControls(this.#groups[this.#chosen]?.reason ?? "");
+    const reason = escapeControls(this.#groups[this.#selected]?.reason ?? "");
     const keys = this.#isTyping
       ? `Filter: ${this.#filter}_`
       : "↑↓ select   Enter open   Esc back   s sort   / filter   q quit";
-    const room = Math.max(1, facts.rows - head.length - 3);
-    const first = Math.max(0, this.#chosen - room + 1);
+    const bodyHeight = Math.max(1, facts.rows - head.length - 3);
+    const first = Math.max(0, this.#selected - bodyHeight + 1);
     const body = texts.map((text, index): ScreenLine => ({
       text,
-      style: index === this.#chosen ? "chosen" : page.rows[index]!.health,
+      style: index === this.#selected ? "chosen" : page.rows[index]!.health,
     }));
     return [
       ...head,
-      ...body.slice(first, first + room),
+      ...body.slice(first, first + bodyHeight),
       { text: "" },
       { text: reason },
       { text: keys },
@@ -128,12 +128,12 @@ export class LagScreen {
   }
 
   #groupsPage({ view }: ScreenFacts): Page {
-    const chosenId = this.#chosen > 0 ? this.#groups[this.#chosen]?.groupId : undefined;
+    const chosenId = this.#selected > 0 ? this.#groups[this.#selected]?.groupId : undefined;
     const all = view.summaries().sort((a, b) => (a.groupId < b.groupId ? -1 : 1));
-    this.#groups = this.#arranged(all, ({ groupId }) => groupId);
+    this.#groups = this.#filterAndSort(all, ({ groupId }) => groupId);
     // Keep the same group selected when the order changes.
     if (chosenId !== undefined)
-      this.#chosen = this.#groups.findIndex(({ groupId }) => groupId === chosenId);
+      this.#selected = this.#groups.findIndex(({ groupId }) => groupId === chosenId);
     return {
       head: all.length === 0 ? ["There are no consumer groups yet.", ""] : [],
       table: groupsTable(this.#groups),
@@ -143,7 +143,7 @@ export class LagScreen {
 
   #groupPage({ view }: ScreenFacts, groupId: string): Page {
     const group = view.group(groupId);
-    const rows = this.#arranged(
+    const rows = this.#filterAndSort(
       group?.partitions ?? [],
       ({ topic, partition }) => `${topic}-${partition}`,
     );
@@ -155,7 +155,10 @@ export class LagScreen {
     };
   }
 
-  #arranged<Row extends LagFigures>(rows: readonly Row[], nameOf: (row: Row) => string): Row[] {
+  #filterAndSort<Row extends LagFigures>(
+    rows: readonly Row[],
+    nameOf: (row: Row) => string,
+  ): Row[] {
     const filter = this.#filter.toLowerCase();
     return rows
       .filter((row) => nameOf(row).toLowerCase().includes(filter))
@@ -166,7 +169,7 @@ export class LagScreen {
     this.#openGroupId = groupId;
     this.#groups = [];
     this.#filter = "";
-    this.#chosen = 0;
+    this.#selected = 0;
   }
 
   #type(key: string): void {

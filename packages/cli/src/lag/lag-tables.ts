@@ -12,7 +12,7 @@ import { escapeControls } from "@naru/runtime";
 import { table, type Column } from "../table.ts";
 
 const BARS = "▁▂▃▄▅▆▇█";
-const SPARKLINE_LOOKS = 12;
+const SPARKLINE_SAMPLES = 12;
 
 function count(value: number | null | undefined): string {
   return value === null || value === undefined ? "-" : countText(value);
@@ -24,7 +24,7 @@ function labelOf({ groupId, isShareGroup = false }: GroupSummary): string {
 
 function sparkline(group: GroupSummary): string {
   const bars = sparklineOf(group).map((height) => BARS[Math.round(height * (BARS.length - 1))]);
-  return bars.length < 2 ? "-" : bars.slice(-SPARKLINE_LOOKS).join("");
+  return bars.length < 2 ? "-" : bars.slice(-SPARKLINE_SAMPLES).join("");
 }
 
 const figures: readonly Column<LagFigures>[] = [

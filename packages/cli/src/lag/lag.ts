@@ -11,7 +11,7 @@ import { liveLag } from "./live-lag.ts";
 import { MonitorFlags } from "./monitor-flags.ts";
 
 const CONNECT_MS_MAX = 10_000;
-const CONNECT_AGAIN_MS = 500;
+const RECONNECT_BACKOFF_MS = 500;
 
 interface Limit {
   readonly text: string;
@@ -24,7 +24,7 @@ interface Limit {
  * --fail-above, `checkLimit` determines the exit code.
  */
 export function lag(options: LagOptions, services: Services, io: Io): Promise<number> {
-  const flags = new MonitorFlags(lagDeclaration, options.strayWords);
+  const flags = new MonitorFlags(lagDeclaration, options.unknownArguments);
   const limit = options.failAbove === undefined ? undefined : limitOf(options.failAbove, flags);
   const settings = flags.checked({
     ...flags.polling(options),
@@ -35,7 +35,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     const deadlineMs = kafka.runtime.clock.monotonicMs() + CONNECT_MS_MAX;
     // Silence the logger, whose lines would corrupt the table. Warnings are printed separately.
     await using monitor = await startMonitor(kafka, { ...settings, logger: silentLogger });
-    await untilUp(monitor, deadlineMs, services.stop);
+    await waitForBroker(monitor, deadlineMs, services.stop);
     if (!monitor.status.isUp) {
       io.err(
         `naru: cannot reach a broker at ${clusterBehind(kafka).bootstrapServers}: ${monitor.status.failure}`,
@@ -48,7 +48,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     }
     if (options.group !== undefined && monitor.group(options.group) === undefined)
       return noSuchGroup(options.group, monitor, io);
-    if (io.isPrompted && !options.once && !options.json && limit === undefined) {
+    if (io.isInteractive && !options.once && !options.json && limit === undefined) {
       await liveLag(monitor, options.group, services.stop);
       return 0;
     }
@@ -56,7 +56,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     // Printing may wait for a pipe, and the results must not change meanwhile.
     await monitor.close();
     await print(monitor, options, io);
-    return limit === undefined ? 0 : judge(monitor, { ...limit, groupId: options.group }, io);
+    return limit === undefined ? 0 : checkLimit(monitor, { ...limit, groupId: options.group }, io);
   });
 }
 
@@ -78,10 +78,14 @@ function whyIncomplete({ status }: Monitor): string | undefined {
 }
 
 /** Retries until a broker responds or the deadline passes, since it may still be starting. */
-async function untilUp(monitor: Monitor, deadlineMs: number, stop: AbortSignal): Promise<void> {
+async function waitForBroker(
+  monitor: Monitor,
+  deadlineMs: number,
+  stop: AbortSignal,
+): Promise<void> {
   const { clock } = monitor;
   while (!monitor.status.isUp && !stop.aborted && clock.monotonicMs() < deadlineMs) {
-    await clock.after(CONNECT_AGAIN_MS);
+    await clock.after(RECONNECT_BACKOFF_MS);
     await waitAtMost(clock, Math.max(0, deadlineMs - clock.monotonicMs()), monitor.refresh());
   }
 }
@@ -129,7 +133,7 @@ async function printJsonArray(
 }
 
 /** Returns 2 if a group exceeds the limit, 1 if any group's lag is unknown, and otherwise 0. */
-function judge(
+function checkLimit(
   monitor: Monitor,
   { text, figure, most, groupId }: Limit & { groupId: string | undefined },
   io: Io,

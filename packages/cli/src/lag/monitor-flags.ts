@@ -16,28 +16,28 @@ export class MonitorFlags {
   readonly problems: ConfigProblem[] = [];
 
   /** Reports unknown arguments. Only flag names are quoted, because a value may be a secret. */
-  constructor({ words, options }: CommandDeclaration, strayWords: readonly string[]) {
+  constructor({ words, options }: CommandDeclaration, unknownArguments: readonly string[]) {
     const known = options.map(({ name }) => `--${name}`);
     const help = `Run 'naru ${words} --help' for usage.`;
     let surplusCount = 0;
-    for (const [index, word] of strayWords.entries()) {
+    for (const [index, word] of unknownArguments.entries()) {
       const flag = /^-[^=]*/.exec(word)?.[0];
       if (flag !== undefined) {
         const nearest = nearestKey(flag, known);
-        this.fault(
+        this.addProblem(
           flag,
           `is an unknown flag. ${nearest === undefined ? help : `Did you mean ${nearest}?`}`,
         );
-      } else if (!/^-[^=]*$/.test(strayWords[index - 1] ?? "")) surplusCount += 1;
+      } else if (!/^-[^=]*$/.test(unknownArguments[index - 1] ?? "")) surplusCount += 1;
     }
     if (surplusCount > 0)
-      this.fault(
+      this.addProblem(
         words,
         `has ${surplusCount} unexpected argument${surplusCount > 1 ? "s" : ""}. ${help}`,
       );
   }
 
-  fault(flag: string, problem: string): undefined {
+  addProblem(flag: string, problem: string): undefined {
     this.problems.push({ key: flag, problem: `${flag} ${problem}` });
   }
 
@@ -45,7 +45,7 @@ export class MonitorFlags {
   textIn(flag: string, file: string, services: Services): Promise<string | undefined> {
     return services
       .readText(file)
-      .catch((error: unknown) => this.fault(flag, `cannot be read: ${messageOf(error)}.`));
+      .catch((error: unknown) => this.addProblem(flag, `cannot be read: ${messageOf(error)}.`));
   }
 
   /** Parses a duration such as `30s` into milliseconds, or records an error. */

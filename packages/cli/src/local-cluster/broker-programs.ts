@@ -22,7 +22,7 @@ export interface NodePlan {
   readonly heap: string | undefined;
 }
 
-export type NodeProcess = Pick<JavaProcess, "pid" | "isRunning" | "lastWords" | "stop" | "kill">;
+export type NodeProcess = Pick<JavaProcess, "pid" | "isRunning" | "outputTail" | "stop" | "kill">;
 
 /** Naru or Apache Kafka. */
 export interface BrokerProgram {

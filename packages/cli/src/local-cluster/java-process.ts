@@ -8,7 +8,7 @@ const OUTPUT_CHARS_MAX = 16_384;
  * a line on descriptor 3. If this process exits without writing one, even after kill -9, the
  * subshell kills the command.
  */
-const WATCHED = '(read _ <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
+const KILL_WITH_PARENT_SCRIPT = '(read _ <&3 || kill -9 $$) >/dev/null 2>&1 & exec "$@" 3<&-';
 
 /** A Java child process that exits with this process. It does not receive Ctrl-C directly. */
 export class JavaProcess {
@@ -23,7 +23,7 @@ export class JavaProcess {
     const child =
       process.platform === "win32"
         ? spawn(java, words, { env, stdio: ["ignore", "pipe", "pipe"] })
-        : spawn("/bin/sh", ["-c", WATCHED, "sh", java, ...words], {
+        : spawn("/bin/sh", ["-c", KILL_WITH_PARENT_SCRIPT, "sh", java, ...words], {
             stdio: ["ignore", "pipe", "pipe", "pipe"],
             detached: true,
             env,
@@ -49,7 +49,7 @@ export class JavaProcess {
   }
 
   /** The last lines of output, without stack frames. */
-  get lastWords(): string {
+  get outputTail(): string {
     const lines = this.#output.split("\n").filter((line) => /^\S/.test(line));
     return [...new Set(lines)].slice(-5).join("\n");
   }
@@ -58,7 +58,7 @@ export class JavaProcess {
   async describeExit(name: string, logFile: string): Promise<string> {
     const end = await this.ended;
     const how = typeof end === "number" ? `exit code ${end}` : end;
-    return `${name} exited (${how}). See its log at ${logFile}.\n${this.lastWords}`.trimEnd();
+    return `${name} exited (${how}). See its log at ${logFile}.\n${this.outputTail}`.trimEnd();
   }
 
   /** Requests a clean shutdown with SIGTERM, and resolves when the process has exited. */

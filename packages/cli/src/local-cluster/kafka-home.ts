@@ -47,7 +47,7 @@ export class KafkaHome {
     ]);
     if ((await tool.ended) === 0) return;
     throw new Error(
-      `Apache Kafka failed to format the log directory configured in ${propertiesFile}:\n${tool.lastWords}`,
+      `Apache Kafka failed to format the log directory configured in ${propertiesFile}:\n${tool.outputTail}`,
     );
   }
 
@@ -107,7 +107,7 @@ function libsIn(home: string): { readonly folder: string; readonly version: stri
 async function javaProblem(java: string): Promise<string | undefined> {
   const asked = new JavaProcess(java, ["-version"]);
   await asked.ended;
-  const version = /version "(?:1\.)?(\d+)/.exec(asked.lastWords)?.[1];
+  const version = /version "(?:1\.)?(\d+)/.exec(asked.outputTail)?.[1];
   if (Number(version) >= JAVA_MIN) return undefined;
   return (
     `${java}: found ${version === undefined ? "no Java" : `Java ${version}`}, expected ` +

@@ -76,9 +76,9 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   }
 
   checkAlive(): void {
-    for (const [id, { isRunning, lastWords }] of this.#processes) {
+    for (const [id, { isRunning, outputTail }] of this.#processes) {
       if (!isRunning)
-        throw new Error(`node ${id} of the lab's cluster exited. ${lastWords.trim()}`);
+        throw new Error(`node ${id} of the lab's cluster exited. ${outputTail.trim()}`);
     }
   }
 
@@ -199,7 +199,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
 }
 
 /** Returns the data directories that were left behind by runs that have exited. */
-export function leftFolders(): string[] {
+export function leftoverDirectories(): string[] {
   const isGone = (pid: number): boolean => {
     try {
       return !process.kill(pid, 0);

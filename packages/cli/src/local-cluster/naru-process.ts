@@ -13,7 +13,7 @@ export class NaruProcess {
   readonly hasStarted: Promise<boolean>;
   isRunning = true;
   /** The most recent standard error output. */
-  lastWords = "";
+  outputTail = "";
   readonly #exited: Promise<unknown>;
 
   constructor(words: readonly string[], { execArgv = process.execArgv, env = process.env } = {}) {
@@ -34,7 +34,7 @@ export class NaruProcess {
       child.stdout?.on("data", () => resolve(true));
     });
     child.stderr?.setEncoding("utf8").on("data", (text: string) => {
-      this.lastWords = (this.lastWords + text).slice(-OUTPUT_CHARS_MAX);
+      this.outputTail = (this.outputTail + text).slice(-OUTPUT_CHARS_MAX);
     });
   }
 

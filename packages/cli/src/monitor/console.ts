@@ -12,7 +12,7 @@ export async function runConsole(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const flags = new MonitorFlags(consoleDeclaration, values.strayWords);
+  const flags = new MonitorFlags(consoleDeclaration, values.unknownArguments);
   const given = values.schemaRegistry;
   const schemaRegistry =
     given?.startsWith("@") === true

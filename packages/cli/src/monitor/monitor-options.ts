@@ -99,7 +99,7 @@ const options = [
 
 export const monitorDeclaration = {
   words: "monitor",
-  takesStrayWords: true,
+  takesUnknownArguments: true,
   summary: "Export lag metrics, send alerts, serve the Burrow API.",
   details:
     "Works with Kafka 3.0 and later. The monitor does not join groups, commit offsets or create topics.",
@@ -121,7 +121,7 @@ export type MonitorFlagValues = OptionsOf<typeof monitorDeclaration>;
 
 export const consoleDeclaration = {
   words: "console",
-  takesStrayWords: true,
+  takesUnknownArguments: true,
   summary: "Serve the web console for a cluster.",
   details:
     "The console shows topics, records, brokers and lag history, and includes all features " +

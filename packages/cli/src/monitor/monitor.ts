@@ -16,7 +16,7 @@ interface Read {
 
 /** Runs `monitor` until a stop signal arrives. */
 export function monitor(values: MonitorFlagValues, services: Services, io: Io): Promise<number> {
-  const flags = new MonitorFlags(monitorDeclaration, values.strayWords);
+  const flags = new MonitorFlags(monitorDeclaration, values.unknownArguments);
   return watch(
     values,
     { services, io, flags },
@@ -69,9 +69,9 @@ async function readFlags(
     alert.push(...lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line)));
   }
   if (alert.length === 0 && (values.testAlert || values.alert.length > 0))
-    flags.fault("--alert", "must specify at least one receiver.");
+    flags.addProblem("--alert", "must specify at least one receiver.");
   if (values.noHistory && values.history !== undefined)
-    flags.fault("--history", "and --no-history cannot be used together.");
+    flags.addProblem("--history", "and --no-history cannot be used together.");
   const token =
     values.tokenFile === undefined
       ? undefined

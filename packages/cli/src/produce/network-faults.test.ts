@@ -12,7 +12,7 @@ const RECORD_COUNT = 400;
 const PARTITION_COUNT = 3;
 
 /** Schedules connection resets and temporary network partitions at random times. */
-function disturb(sim: SimulatedRuntime): void {
+function injectNetworkFaults(sim: SimulatedRuntime): void {
   const random = sim.random.fork("faults");
   for (let atMs = 5; atMs < 4_000; atMs += 20 + random.integer(400)) {
     sim.clock.schedule(atMs, () => {
@@ -40,7 +40,7 @@ async function produceUnderFaults(sim: SimulatedRuntime): Promise<Map<number, nu
     requestTimeoutMs: 1_000,
     socketConnectionSetupTimeoutMs: 500,
   });
-  disturb(sim);
+  injectNetworkFaults(sim);
   const producer = kafka.producer({ batchSize: 300, requestTimeoutMs: 1_000 });
   const sends: Promise<unknown>[] = [];
   for (let count = 0; count < RECORD_COUNT; count += 1) {

@@ -38,7 +38,7 @@ export async function produce(
     try {
       for await (const chunk of split(untilStopped(input, services.stop))) {
         for (const line of chunk) {
-          if (delivery.outstanding >= OUTSTANDING_COUNT_MAX) await delivery.room();
+          if (delivery.outstanding >= OUTSTANDING_COUNT_MAX) await delivery.waitForCapacity();
           if (delivery.failure !== undefined) break;
           lineNumber += 1;
           const plain = toRecord(line);
@@ -85,7 +85,7 @@ function producerOptions(options: ProduceOptions, inFile: ProducerOptions = {}):
 class Delivery {
   readonly #producer: Producer;
   readonly #progress: Progress;
-  #room: Deferred<void> | undefined;
+  #capacity: Deferred<void> | undefined;
   outstanding = 0;
   failure: Error | undefined;
 
@@ -110,15 +110,15 @@ class Delivery {
   }
 
   /** Resolves when the number of records in flight has dropped to half of the maximum. */
-  room(): Promise<void> {
-    this.#room ??= deferred();
-    return this.#room.promise;
+  waitForCapacity(): Promise<void> {
+    this.#capacity ??= deferred();
+    return this.#capacity.promise;
   }
 
   #settled(): void {
     this.outstanding -= 1;
-    if (this.#room === undefined || this.outstanding > OUTSTANDING_COUNT_MAX / 2) return;
-    this.#room.resolve();
-    this.#room = undefined;
+    if (this.#capacity === undefined || this.outstanding > OUTSTANDING_COUNT_MAX / 2) return;
+    this.#capacity.resolve();
+    this.#capacity = undefined;
   }
 }

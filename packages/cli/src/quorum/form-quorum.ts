@@ -1,5 +1,5 @@
 import { ELIGIBLE_LEADER_REPLICAS } from "@naru/broker/tools";
-import { voterOf, type KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
+import { voterOf, type KafkaControllers, type QuorumContext } from "./kafka-controllers.ts";
 import type { LocalController } from "./quorum-directory.ts";
 import { propertiesOf } from "./quorum-settings.ts";
 
@@ -7,16 +7,19 @@ import { propertiesOf } from "./quorum-settings.ts";
  * Adds the running controllers as voters, one at a time, and configures a new cluster. Returns
  * false if a controller on another machine has already joined with the same node ID.
  */
-export async function formQuorum(site: QuorumSite, running: KafkaControllers): Promise<boolean> {
-  const { folder, io } = site;
+export async function formQuorum(
+  context: QuorumContext,
+  running: KafkaControllers,
+): Promise<boolean> {
+  const { folder, io } = context;
   for (const controller of folder.plan.controllers) {
     const { nodeId, state } = controller;
     if (!running.running.has(nodeId)) continue;
-    if (await becomesVoter(site, running, controller)) {
+    if (await becomesVoter(context, running, controller)) {
       if (state === "joining") await folder.saveState(nodeId, "voter");
       continue;
     }
-    if (state === "joining" && site.join !== undefined) return false;
+    if (state === "joining" && context.join !== undefined) return false;
     await folder.saveState(nodeId, "removed");
     io.err(`Controller ${nodeId} was removed from the quorum and has been stopped.`);
     await running.running.get(nodeId)?.stop();
@@ -24,7 +27,7 @@ export async function formQuorum(site: QuorumSite, running: KafkaControllers): P
   }
   if (folder.plan.stage === "configured") return true;
   await running.atLeader("the cluster configuration", async ({ admin }) => {
-    const set = { "min.insync.replicas": propertiesOf(site)["min.insync.replicas"]! };
+    const set = { "min.insync.replicas": propertiesOf(context)["min.insync.replicas"]! };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
     await admin.updateFeatures([{ name: ELIGIBLE_LEADER_REPLICAS, level: 1, type: "upgrade" }]);
   });
@@ -33,12 +36,12 @@ export async function formQuorum(site: QuorumSite, running: KafkaControllers): P
 }
 
 function becomesVoter(
-  site: QuorumSite,
+  context: QuorumContext,
   running: KafkaControllers,
   controller: LocalController,
 ): Promise<boolean> {
-  const voter = voterOf(site, controller);
-  const { clusterId } = site.folder.plan;
+  const voter = voterOf(context, controller);
+  const { clusterId } = context.folder.plan;
   const what = controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
   return running.atLeader(what, async ({ admin, quorum }) => {
     const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);

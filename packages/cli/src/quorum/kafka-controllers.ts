@@ -7,16 +7,16 @@ import type { JavaProcess } from "../local-cluster/java-process.ts";
 import { CONTROLLER_HEAP, propertiesText, type KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
 import type { LocalController } from "./quorum-directory.ts";
-import { propertiesOf, type SettingsSite } from "./quorum-settings.ts";
+import { propertiesOf, type SettingsContext } from "./quorum-settings.ts";
 import { withLeader, type QuorumLeader } from "./with-leader.ts";
 
 const LISTENER = "CONTROLLER";
-const TRY_AGAIN_MS = 200;
+const RETRY_BACKOFF_MS = 200;
 /** Interval between progress messages while a step is being retried. */
-const TELL_EVERY_MS = 20_000;
+const PROGRESS_INTERVAL_MS = 20_000;
 
 /** The context shared by all steps of `quorum start`. */
-export interface QuorumSite extends SettingsSite {
+export interface QuorumContext extends SettingsContext {
   readonly kafka: KafkaHome;
   /** How this command connects to the controllers. */
   readonly settings: KafkaOptions;
@@ -29,20 +29,20 @@ export class KafkaControllers {
   readonly running = new Map<number, JavaProcess>();
   /** The controller addresses, in the format of `controller.quorum.bootstrap.servers`. */
   readonly addresses: string;
-  readonly #site: QuorumSite;
+  readonly #context: QuorumContext;
   readonly #controllers: readonly LocalController[];
 
-  constructor(site: QuorumSite, controllers: readonly LocalController[]) {
-    this.#site = site;
+  constructor(context: QuorumContext, controllers: readonly LocalController[]) {
+    this.#context = context;
     this.#controllers = controllers;
-    const { host } = site.folder.plan;
+    const { host } = context.folder.plan;
     const own = controllers.map(({ port }) => addressText({ host, port }));
-    this.addresses = [...(site.join === undefined ? [] : [site.join]), ...own].join();
+    this.addresses = [...(context.join === undefined ? [] : [context.join]), ...own].join();
   }
 
   /** Writes a controller's properties file and returns its path. */
   writeProperties({ nodeId, port }: LocalController): string {
-    const { folder } = this.#site;
+    const { folder } = this.#context;
     const { host } = folder.plan;
     const dataDir = folder.dataDirOf({ nodeId });
     const text = propertiesText({
@@ -53,7 +53,7 @@ export class KafkaControllers {
       "advertised.listeners": `${LISTENER}://${addressText({ host, port })}`,
       "controller.listener.names": LISTENER,
       "controller.quorum.bootstrap.servers": this.addresses,
-      ...propertiesOf(this.#site),
+      ...propertiesOf(this.#context),
     });
     const file = `${dataDir}.properties`;
     const header = "# Overwritten by every 'naru quorum start'. Use --set to change a property.\n";
@@ -64,7 +64,10 @@ export class KafkaControllers {
   start(): void {
     for (const controller of this.#controllers) {
       const file = this.writeProperties(controller);
-      this.running.set(controller.nodeId, this.#site.kafka.start(file, { heap: CONTROLLER_HEAP }));
+      this.running.set(
+        controller.nodeId,
+        this.#context.kafka.start(file, { heap: CONTROLLER_HEAP }),
+      );
     }
   }
 
@@ -73,31 +76,31 @@ export class KafkaControllers {
    * start much later. Rejects on Ctrl-C, or if a local controller exits.
    */
   async atLeader<T>(what: string, step: (leader: QuorumLeader) => T | Promise<T>): Promise<T> {
-    const { services, io, settings } = this.#site;
+    const { services, io, settings } = this.#context;
     const { clock } = services.runtime;
     const addresses = this.addresses.split(",");
-    let toldMs = clock.monotonicMs();
+    let reportedMs = clock.monotonicMs();
     for (let attempt = 0; ; attempt += 1) {
       services.stop.throwIfAborted();
       for (const [nodeId, { isRunning }] of this.running) {
-        if (!isRunning) throw new Error(await this.whenEnded(nodeId));
+        if (!isRunning) throw new Error(await this.describeExit(nodeId));
       }
       try {
         const controllers = addresses[attempt % addresses.length]!;
         return await withLeader(services, { controllers, settings }, step);
       } catch (error) {
-        if (clock.monotonicMs() - toldMs >= TELL_EVERY_MS) {
+        if (clock.monotonicMs() - reportedMs >= PROGRESS_INTERVAL_MS) {
           io.err(`Still waiting for ${what}. ${messageOf(error)}`);
-          toldMs = clock.monotonicMs();
+          reportedMs = clock.monotonicMs();
         }
       }
-      await clock.after(TRY_AGAIN_MS);
+      await clock.after(RETRY_BACKOFF_MS);
     }
   }
 
   /** Resolves to a message about a controller's exit, once its process has exited. */
-  whenEnded(nodeId: number): Promise<string> {
-    const log = `${this.#site.folder.dataDirOf({ nodeId })}.log`;
+  describeExit(nodeId: number): Promise<string> {
+    const log = `${this.#context.folder.dataDirOf({ nodeId })}.log`;
     return this.running.get(nodeId)!.describeExit(`Controller ${nodeId}`, log);
   }
 
@@ -107,7 +110,7 @@ export class KafkaControllers {
 }
 
 /** Returns the voter ID, directory ID and endpoint of a formatted controller. */
-export function voterOf({ services, folder }: QuorumSite, controller: LocalController): Voter {
+export function voterOf({ services, folder }: QuorumContext, controller: LocalController): Voter {
   const identity = readIdentity(services.runtime, folder.dataDirOf(controller));
   return {
     voterId: controller.nodeId,

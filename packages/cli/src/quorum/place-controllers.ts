@@ -3,7 +3,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { writeIdentity } from "@naru/broker/tools";
 import { randomUuid } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
-import { boundHost, type QuorumSite } from "./kafka-controllers.ts";
+import { boundHost, type QuorumContext } from "./kafka-controllers.ts";
 import type { LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 
@@ -15,7 +15,7 @@ const PORT_ATTEMPTS = 10;
 const PORT_PAUSE_MS = 200;
 
 /** The existing cluster to which new controllers are added. */
-export interface Neighbours {
+export interface ExistingCluster {
   readonly clusterId: string;
   readonly takenIds: readonly number[];
   /** The existing controller whose node ID and port the first new controller takes over. */
@@ -27,9 +27,9 @@ export interface Neighbours {
  * controllers. Returns the first controller.
  */
 export async function placeControllers(
-  site: QuorumSite,
+  context: QuorumContext,
   options: Pick<StartOptions, "host" | "join" | "port">,
-  { clusterId, takenIds, kept }: Neighbours,
+  { clusterId, takenIds, kept }: ExistingCluster,
 ): Promise<LocalController> {
   const { host = "localhost", join, port = kept?.port ?? FIRST_PORT } = options;
   const count = options.host === undefined && join === undefined ? 3 : 1;
@@ -40,12 +40,12 @@ export async function placeControllers(
       state: index === 0 && join === undefined ? "voter" : "joining",
     }),
   );
-  await site.folder.save({ clusterId, host, controllers });
-  await checkPorts(site, controllers);
-  const { runtime } = site.services;
+  await context.folder.save({ clusterId, host, controllers });
+  await checkPorts(context, controllers);
+  const { runtime } = context.services;
   for (const { nodeId } of controllers.filter(({ state }) => state === "joining")) {
     const identity = { clusterId, nodeId, directoryId: randomUuid(runtime.random) };
-    await writeIdentity(runtime, site.folder.dataDirOf({ nodeId }), identity);
+    await writeIdentity(runtime, context.folder.dataDirOf({ nodeId }), identity);
   }
   return controllers[0]!;
 }
@@ -58,7 +58,7 @@ function freeIds(count: number, takenIds: readonly number[], first: number | und
 
 /** Throws unless every controller's port is free, to avoid connecting to an unrelated process. */
 export async function checkPorts(
-  { folder, services }: QuorumSite,
+  { folder, services }: QuorumContext,
   controllers: readonly LocalController[],
 ): Promise<void> {
   for (const { nodeId, port } of controllers) {

@@ -1,68 +1,68 @@
 import { ELIGIBLE_LEADER_REPLICAS, hasAuthorizer } from "@naru/broker/tools";
 import { randomUuid } from "@naru/protocol";
-import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
+import { KafkaControllers, type QuorumContext } from "./kafka-controllers.ts";
 import { placeControllers } from "./place-controllers.ts";
 import type { StartOptions } from "./quorum-options.ts";
 import { isAuthorizing } from "./quorum-settings.ts";
 import { completeTakeOver, oldNodeIn, takeOver } from "./take-over.ts";
 
 /** Creates the data directories of this machine's controllers, unless they already exist. */
-export async function prepareQuorum(site: QuorumSite, options: StartOptions): Promise<void> {
-  const { folder } = site;
-  await completeTakeOver(site);
-  if (folder.plan.stage !== "preparing") return checkSameLine(site, options);
+export async function prepareQuorum(context: QuorumContext, options: StartOptions): Promise<void> {
+  const { folder } = context;
+  await completeTakeOver(context);
+  if (folder.plan.stage !== "preparing") return checkFlagsMatchPlan(context, options);
   await folder.clear();
-  if (options.join !== undefined) return prepareJoining(site, options);
-  if (options.from === undefined) return prepareNewCluster(site, options);
-  await takeOver(site, options, options.from);
-  await completeTakeOver(site);
+  if (options.join !== undefined) return prepareJoining(context, options);
+  if (options.from === undefined) return prepareNewCluster(context, options);
+  await takeOver(context, options, options.from);
+  await completeTakeOver(context);
 }
 
-async function prepareNewCluster(site: QuorumSite, options: StartOptions): Promise<void> {
-  const { kafka, folder, services } = site;
+async function prepareNewCluster(context: QuorumContext, options: StartOptions): Promise<void> {
+  const { kafka, folder, services } = context;
   const clusterId = randomUuid(services.runtime.random);
-  const first = await placeControllers(site, options, { clusterId, takenIds: [] });
+  const first = await placeControllers(context, options, { clusterId, takenIds: [] });
   // Naru brokers do not support streams groups, which Kafka enables from 4.2.
   const words = /^4\.[01]\./.test(kafka.version)
     ? ["--feature", `${ELIGIBLE_LEADER_REPLICAS}=1`]
     : ["--feature", "streams.version=0"];
   // Brokers of earlier Naru releases cannot read the metadata of Kafka 4.4.
   if (!/^4\.[0-3]\./.test(kafka.version)) words.push("--release-version", "4.3");
-  const file = new KafkaControllers(site, [first]).writeProperties(first);
+  const file = new KafkaControllers(context, [first]).writeProperties(first);
   await kafka.format(file, clusterId, ["--standalone", ...words]);
   await folder.save({ stage: "prepared" });
 }
 
-async function prepareJoining(site: QuorumSite, options: StartOptions): Promise<void> {
-  site.io.err(`Requesting a node ID from the quorum at ${site.join}.`);
-  const others = new KafkaControllers(site, []);
+async function prepareJoining(context: QuorumContext, options: StartOptions): Promise<void> {
+  context.io.err(`Requesting a node ID from the quorum at ${context.join}.`);
+  const others = new KafkaControllers(context, []);
   const { clusterId, quorum, takesVoters } = await others.atLeader(
     "that quorum",
     (leader) => leader,
   );
   if (!takesVoters) {
     throw new Error(
-      `Cannot join ${site.join}: it is a Naru controller or a static quorum (kraft.version ` +
+      `Cannot join ${context.join}: it is a Naru controller or a static quorum (kraft.version ` +
         "0), which cannot add voters. Migrate a Naru controller with 'naru quorum start " +
         "--from DIR'. Upgrade a static quorum with 'kafka-features.sh upgrade --feature " +
         "kraft.version=1'.",
     );
   }
-  const mustCheck = !options.allowNoAuthorizer && !hasAuthorizer(site.properties);
+  const mustCheck = !options.allowNoAuthorizer && !hasAuthorizer(context.properties);
   if (mustCheck && (await others.atLeader("that quorum", ({ admin }) => isAuthorizing(admin)))) {
     throw new Error(
-      `The quorum at ${site.join} has an authorizer, but this controller has none, so ACLs would ` +
+      `The quorum at ${context.join} has an authorizer, but this controller has none, so ACLs would ` +
         "not be enforced while it leads. Set the same authorizer.class.name and super.users " +
         "with --set, or add --allow-no-authorizer.",
     );
   }
   const takenIds = [...quorum.voters, ...quorum.observers].map(({ replicaId }) => replicaId);
-  await placeControllers(site, options, { clusterId, takenIds });
-  await site.folder.save({ stage: "configured" });
+  await placeControllers(context, options, { clusterId, takenIds });
+  await context.folder.save({ stage: "configured" });
 }
 
 /** Throws if the flags describe a different quorum from the one stored in the directory. */
-function checkSameLine({ folder, services }: QuorumSite, options: StartOptions): void {
+function checkFlagsMatchPlan({ folder, services }: QuorumContext, options: StartOptions): void {
   const { runtime } = services;
   const { clusterId, host, controllers } = folder.plan;
   const refuse = (found: string, expected: string): never => {

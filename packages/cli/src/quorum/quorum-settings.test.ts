@@ -8,7 +8,7 @@ import {
   inheritSettings,
   propertiesOf,
   warnOfUnenforcedAcls,
-  type SettingsSite,
+  type SettingsContext,
 } from "./quorum-settings.ts";
 
 const security = { acls: [{ user: "reader", allow: ["READ"], topic: "orders" }] } as const;
@@ -31,10 +31,10 @@ async function migrate(
     if (!isRecorded) await runtime.disk.unlink("/old/naru-controller-settings.json");
     const folder = new QuorumDirectory(runtime.disk, "/quorum");
     const io = { err: (line: string) => void lines.push(line) };
-    const site = { services: { runtime }, io, folder, properties } as unknown as SettingsSite;
-    await inheritSettings(site, "/old", { allowNoAuthorizer, host: "a" });
+    const context = { services: { runtime }, io, folder, properties } as unknown as SettingsContext;
+    await inheritSettings(context, "/old", { allowNoAuthorizer, host: "a" });
     folder.release();
-    const restarted = { ...site, folder: new QuorumDirectory(runtime.disk, "/quorum") };
+    const restarted = { ...context, folder: new QuorumDirectory(runtime.disk, "/quorum") };
     await warnOfUnenforcedAcls(restarted, "/old");
     return { settings: propertiesOf(restarted), printed: lines.join("\n") };
   });

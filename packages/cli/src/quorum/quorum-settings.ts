@@ -20,7 +20,7 @@ const ANONYMOUS = "User:ANONYMOUS";
 const defaults = { "default.replication.factor": "3", [MIN_ISR]: "2" };
 
 /** The sources of a quorum's settings. */
-export interface SettingsSite {
+export interface SettingsContext {
   readonly services: Services;
   readonly io: Io;
   readonly folder: QuorumDirectory;
@@ -29,17 +29,17 @@ export interface SettingsSite {
 }
 
 /** Returns the effective settings of this machine's controllers. */
-export function propertiesOf({ folder, properties }: SettingsSite): ControllerSettings {
+export function propertiesOf({ folder, properties }: SettingsContext): ControllerSettings {
   return { ...defaults, ...folder.plan.inherited, ...properties };
 }
 
 /** Stores the settings of the controller in `oldPath` as the quorum's defaults. */
 export async function inheritSettings(
-  site: SettingsSite,
+  context: SettingsContext,
   oldPath: string,
   { allowNoAuthorizer, host }: Pick<StartOptions, "allowNoAuthorizer" | "host">,
 ): Promise<void> {
-  const { services, io, folder, properties: own } = site;
+  const { services, io, folder, properties: own } = context;
   const recorded = readControllerSettings(services.runtime, oldPath);
   const { acls, configs } = await readImage(services.runtime, oldPath);
   const minIsr = configs.of(configResourceTypes.BROKER, "").get(MIN_ISR);
@@ -82,13 +82,16 @@ export async function isAuthorizing(admin: PublicAdmin): Promise<boolean> {
 }
 
 /** Warns if a controller has ACLs in its metadata but is about to start without an authorizer. */
-export async function warnOfUnenforcedAcls(site: SettingsSite, dataDir: string): Promise<void> {
-  if (hasAuthorizer(propertiesOf(site))) return;
+export async function warnOfUnenforcedAcls(
+  context: SettingsContext,
+  dataDir: string,
+): Promise<void> {
+  if (hasAuthorizer(propertiesOf(context))) return;
   try {
-    const { acls } = await readImage(site.services.runtime, dataDir);
-    if (acls.size > 0) site.io.err(`Warning: ${ACLS_NOT_ENFORCED}`);
+    const { acls } = await readImage(context.services.runtime, dataDir);
+    if (acls.size > 0) context.io.err(`Warning: ${ACLS_NOT_ENFORCED}`);
   } catch (error) {
     // Apache Kafka may still be able to read the directory.
-    site.io.err(`Could not check whether the cluster has ACLs. ${messageOf(error)}`);
+    context.io.err(`Could not check whether the cluster has ACLs. ${messageOf(error)}`);
   }
 }

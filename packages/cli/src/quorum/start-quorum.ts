@@ -9,7 +9,7 @@ import { shellWord } from "../shell-word.ts";
 import { brokerCommand } from "../start/broker-command.ts";
 import { keyValues } from "../topic/key-values.ts";
 import { formQuorum } from "./form-quorum.ts";
-import { KafkaControllers, type QuorumSite } from "./kafka-controllers.ts";
+import { KafkaControllers, type QuorumContext } from "./kafka-controllers.ts";
 import { checkPorts } from "./place-controllers.ts";
 import { prepareQuorum } from "./prepare-quorum.ts";
 import { QuorumDirectory, type LocalController } from "./quorum-directory.ts";
@@ -40,12 +40,12 @@ export async function startQuorum(
   const { settings, properties: secured } = await secureQuorum(options, services);
   const properties = { ...secured, ...set };
   const folder = new QuorumDirectory(services.runtime.disk, options.dataDir);
-  const site = { services, io, kafka, folder, properties, settings, join: options.join };
+  const context = { services, io, kafka, folder, properties, settings, join: options.join };
   try {
     if (folder.plan.stage !== "preparing") checkHost(folder.plan.host, options);
     for (;;) {
-      await prepareQuorum(site, options);
-      const exitCode = await run(site, options);
+      await prepareQuorum(context, options);
+      const exitCode = await run(context, options);
       if (exitCode !== undefined) return exitCode;
       io.err("Another controller joined with the same node ID. Retrying with the next ID.");
       await folder.clear();
@@ -88,21 +88,21 @@ function checkHost(host: string, { secure, insecureListen }: StartOptions): void
 }
 
 /** Runs the controllers. Returns the exit code, or undefined if the node ID was already taken. */
-async function run(site: QuorumSite, options: StartOptions): Promise<number | undefined> {
-  const { services, io, folder } = site;
-  const present = folder.plan.controllers.filter((each) => mayStart(site, each));
-  await checkPorts(site, present);
-  const controllers = new KafkaControllers(site, present);
+async function run(context: QuorumContext, options: StartOptions): Promise<number | undefined> {
+  const { services, io, folder } = context;
+  const present = folder.plan.controllers.filter((each) => mayStart(context, each));
+  await checkPorts(context, present);
+  const controllers = new KafkaControllers(context, present);
   try {
     if (present.length === 0) return 1;
-    await warnOfUnenforcedAcls(site, folder.dataDirOf(present[0]!));
-    io.err(`Starting Apache Kafka ${site.kafka.version}.`);
+    await warnOfUnenforcedAcls(context, folder.dataDirOf(present[0]!));
+    io.err(`Starting Apache Kafka ${context.kafka.version}.`);
     controllers.start();
-    if (!(await formQuorum(site, controllers))) return undefined;
+    if (!(await formQuorum(context, controllers))) return undefined;
     if (controllers.running.size === 0) return 1;
-    greet(site, controllers, options);
+    printBanner(context, controllers, options);
     const ends = Array.from(controllers.running.keys(), async (nodeId) => {
-      const end = await controllers.whenEnded(nodeId);
+      const end = await controllers.describeExit(nodeId);
       if (!services.stop.aborted) io.err(`${end}\nRun this command again to restart it.`);
     });
     if (!services.stop.aborted)
@@ -115,7 +115,7 @@ async function run(site: QuorumSite, options: StartOptions): Promise<number | un
 }
 
 function mayStart(
-  { services, folder, io }: QuorumSite,
+  { services, folder, io }: QuorumContext,
   { nodeId, state }: LocalController,
 ): boolean {
   if (state === "removed") {
@@ -136,8 +136,8 @@ function mayStart(
   return false;
 }
 
-function greet(
-  { services, folder, io }: QuorumSite,
+function printBanner(
+  { services, folder, io }: QuorumContext,
   { running }: KafkaControllers,
   { from, secure }: StartOptions,
 ): void {
@@ -151,11 +151,13 @@ function greet(
   io.out(`The quorum of cluster ${clusterId} is ready. Its data and logs are in ${folder.path}.`);
   io.out("Start brokers in other terminals. Topic creation fails until three brokers have joined:");
   const controller = { host, port: voters[0]!.port };
-  const site = { commandName: services.commandName, secure, controller };
+  const context = { commandName: services.commandName, secure, controller };
   const old = from === undefined ? undefined : readIdentity(services.runtime, from);
   if (old !== undefined && !running.has(old.nodeId)) {
-    io.out(`  ${brokerCommand(site, host)} --node-id ${old.nodeId} --data-dir ${shellWord(from!)}`);
+    io.out(
+      `  ${brokerCommand(context, host)} --node-id ${old.nodeId} --data-dir ${shellWord(from!)}`,
+    );
   }
   const port = isLoopbackHost(host) ? " --port PORT" : "";
-  io.out(`  ${brokerCommand(site)} --node-id ID${port} --data-dir DIR`);
+  io.out(`  ${brokerCommand(context)} --node-id ID${port} --data-dir DIR`);
 }

@@ -24,8 +24,8 @@ import {
 } from "@naru/broker/tools";
 import { randomUuid } from "@naru/protocol";
 import type { Disk, Runtime } from "@naru/runtime";
-import { KafkaControllers, voterOf, type QuorumSite } from "./kafka-controllers.ts";
-import { freePort, placeControllers, type Neighbours } from "./place-controllers.ts";
+import { KafkaControllers, voterOf, type QuorumContext } from "./kafka-controllers.ts";
+import { freePort, placeControllers, type ExistingCluster } from "./place-controllers.ts";
 import type { LocalController } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 import { inheritSettings } from "./quorum-settings.ts";
@@ -48,11 +48,11 @@ export function oldNodeIn(runtime: Runtime, from: string): OldNode | undefined {
 
 /** Performs steps 1 to 3 of the migration. */
 export async function takeOver(
-  site: QuorumSite,
+  context: QuorumContext,
   options: StartOptions,
   from: string,
 ): Promise<void> {
-  const { folder, services, io } = site;
+  const { folder, services, io } = context;
   const { disk, random } = services.runtime;
   const old = oldNodeIn(services.runtime, from);
   if (old === undefined) {
@@ -63,20 +63,24 @@ export async function takeOver(
   }
   const lock = disk.lock(`${old.path}/.lock`);
   try {
-    const { voter, brokerIds } = await copyOldMetadata(site, old);
-    await inheritSettings(site, old.path, options);
+    const { voter, brokerIds } = await copyOldMetadata(context, old);
+    await inheritSettings(context, old.path, options);
     const { clusterId, nodeId } = old;
     const kept = brokerIds.includes(nodeId) ? undefined : placeOf(voter, options);
-    const first = await placeControllers(site, options, { clusterId, takenIds: brokerIds, kept });
+    const first = await placeControllers(context, options, {
+      clusterId,
+      takenIds: brokerIds,
+      kept,
+    });
     const directoryId = kept === undefined ? randomUuid(random) : voter.voterDirectoryId;
     io.err(
-      `Testing Apache Kafka ${site.kafka.version} with a copy of the metadata in ${old.path}.`,
+      `Testing Apache Kafka ${context.kafka.version} with a copy of the metadata in ${old.path}.`,
     );
     const trial = { ...first, port: await freePort(folder.plan.host, 0) };
-    await makeFirstFolder(site, trial, directoryId);
-    await tryOut(site, trial);
+    await createFirstVoterDirectory(context, trial, directoryId);
+    await testController(context, trial);
     await disk.removeFolder(folder.dataDirOf(trial));
-    await makeFirstFolder(site, first, directoryId);
+    await createFirstVoterDirectory(context, first, directoryId);
     // Follow Kafka's naming convention for a log that is being deleted.
     const unique = Buffer.from(random.bytes(new Uint8Array(16))).toString("hex");
     const retired = `${old.path}/${METADATA_FOLDER}.${unique}-delete`;
@@ -91,7 +95,7 @@ export async function takeOver(
 }
 
 /** Performs step 4 if step 3 is done, either in this run or before a crash. */
-export async function completeTakeOver({ folder, services, io }: QuorumSite): Promise<void> {
+export async function completeTakeOver({ folder, services, io }: QuorumContext): Promise<void> {
   const { disk } = services.runtime;
   const { retired, stage } = folder.plan;
   if (retired === undefined || disk.stat(retired) === undefined) return;
@@ -102,7 +106,7 @@ export async function completeTakeOver({ folder, services, io }: QuorumSite): Pr
 }
 
 /** Returns a dedicated controller's ID and port, which are kept so that its brokers reconnect. */
-function placeOf({ voterId, endpoints }: Voter, options: StartOptions): Neighbours["kept"] {
+function placeOf({ voterId, endpoints }: Voter, options: StartOptions): ExistingCluster["kept"] {
   const [endpoint] = endpoints;
   if (endpoint === undefined) return undefined;
   const { host, port } = endpoint;
@@ -113,7 +117,7 @@ function placeOf({ voterId, endpoints }: Voter, options: StartOptions): Neighbou
 }
 
 async function copyOldMetadata(
-  { folder, services }: QuorumSite,
+  { folder, services }: QuorumContext,
   old: OldNode,
 ): Promise<{ readonly voter: Voter; readonly brokerIds: readonly number[] }> {
   const { runtime } = services;
@@ -140,22 +144,22 @@ async function copyOldMetadata(
 }
 
 /** Creates a data directory from the old metadata, with this controller as the only voter. */
-async function makeFirstFolder(
-  site: QuorumSite,
+async function createFirstVoterDirectory(
+  context: QuorumContext,
   controller: LocalController,
   directoryId: string,
 ): Promise<void> {
-  const { folder } = site;
-  const { runtime } = site.services;
+  const { folder } = context;
+  const { runtime } = context.services;
   const dataDir = folder.dataDirOf(controller);
   await copyMetadata(runtime.disk, { from: folder.path, to: dataDir });
   const { clusterId } = folder.plan;
   await writeIdentity(runtime, dataDir, { clusterId, nodeId: controller.nodeId, directoryId });
-  await handOverQuorum(runtime, dataDir, voterOf(site, controller));
+  await handOverQuorum(runtime, dataDir, voterOf(context, controller));
 }
 
-async function tryOut(site: QuorumSite, controller: LocalController): Promise<void> {
-  const trial = new KafkaControllers(site, [controller]);
+async function testController(context: QuorumContext, controller: LocalController): Promise<void> {
+  const trial = new KafkaControllers(context, [controller]);
   trial.start();
   try {
     // Only an active controller that has replayed all records responds to this request.

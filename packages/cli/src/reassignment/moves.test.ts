@@ -131,7 +131,7 @@ test("draining a dead broker redirects a reassignment that targets it", async ()
 
 test("invalid broker, topic and quorum commands fail with actionable messages", async () => {
   const rig = await clusterWith("ab", "1:2");
-  for (const [line, said] of [
+  for (const [line, expected] of [
     ["broker drain 2", /Start another broker, or reduce the replication factor/],
     ["broker drain 9", /Broker 9 does not exist/],
     ["broker remove two", /expected a whole number/],
@@ -140,7 +140,7 @@ test("invalid broker, topic and quorum commands fail with actionable messages", 
     ["quorum remove 100", /0 of the 0 remaining voters are running/],
     ["quorum describe --controllers localhost:1", /Cannot reach a controller/],
   ] as const) {
-    assert.match(await fails(rig, line), said);
+    assert.match(await fails(rig, line), expected);
   }
   assert.match(await succeeds(rig, "quorum describe"), /100 +leader +localhost:9093/);
 });

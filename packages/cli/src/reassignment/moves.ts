@@ -21,7 +21,7 @@ const POLLS_PER_LINE = 20;
 const LATE_POLLS_MAX = 20;
 
 /** The context of a command that reassigns partitions. */
-export interface Mover {
+export interface ReassignmentContext {
   readonly admin: Admin;
   readonly services: Services;
   readonly io: Io;
@@ -31,7 +31,7 @@ export interface Mover {
 
 /** Sets the throttle, and starts the reassignment. */
 export async function beginMoves(
-  { admin, throttle, io }: Mover,
+  { admin, throttle, io }: ReassignmentContext,
   moves: readonly Move[],
 ): Promise<void> {
   if (throttle !== undefined) {
@@ -48,8 +48,11 @@ export async function beginMoves(
 }
 
 /** Prints progress until the reassignment ends. Returns 0 if all targets were reached. */
-export async function followMoves(mover: Mover, moves: readonly Move[]): Promise<number> {
-  const { admin, services, io } = mover;
+export async function followMoves(
+  context: ReassignmentContext,
+  moves: readonly Move[],
+): Promise<number> {
+  const { admin, services, io } = context;
   const targets = new Map(moves.map((move) => [nameOf(move), move.targetReplicas.join()]));
   for (let polls = 1, latePolls = 0; !services.stop.aborted; polls += 1) {
     const layout = await readLayout(admin);
@@ -59,7 +62,7 @@ export async function followMoves(mover: Mover, moves: readonly Move[]): Promise
     if (moving.length > 0) {
       const text = `${ours.length - moving.length} of ${partitionsText(ours.length)} moved${restText(layout, moving)}`;
       io.progress(text);
-      if (!io.isWatched && polls % POLLS_PER_LINE === 0) io.err(text);
+      if (!io.isStderrTty && polls % POLLS_PER_LINE === 0) io.err(text);
     } else if (elsewhere.length === 0) {
       if (ours.length > 0) io.err(`Moved ${partitionsText(ours.length)}.`);
       return 0;

@@ -119,7 +119,7 @@ export class SecureStart {
     return hosts.filter((host) => host !== this.#voters?.own.host);
   }
 
-  greet(broker: Broker, services: Services, io: Pick<Io, "out">): void {
+  printBanner(broker: Broker, services: Services, io: Pick<Io, "out">): void {
     const { port } = broker.advertisedListeners.find(
       ({ name }) => name === this.listeners.clients,
     )!;
@@ -132,7 +132,7 @@ export class SecureStart {
         `User ${ADMIN} was not created because the data directory already contains users. ` +
           "To create it, start with --reset-password.",
       );
-    } else this.invite(port, services, io);
+    } else this.printExamples(port, services, io);
   }
 
   /**
@@ -161,7 +161,7 @@ export class SecureStart {
   }
 
   /** Prints where the admin credentials are, and example commands for this port. */
-  invite(port: number, { commandName: naru }: Services, io: Pick<Io, "out">): void {
+  printExamples(port: number, { commandName: naru }: Services, io: Pick<Io, "out">): void {
     const address = this.#clientAddress(port);
     const file = shown(this.folder.fileOf("admin.properties"));
     const there =

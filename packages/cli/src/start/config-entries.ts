@@ -43,7 +43,7 @@ export async function externalEntries(
     ...variables,
   ];
   const advertised = variables.findLast(({ key }) => key === "advertised.listeners");
-  if (advertised === undefined || namesListeners(entries)) return entries;
+  if (advertised === undefined || hasListeners(entries)) return entries;
   // As in the images, the listeners default to the advertised ports on all interfaces.
   const value = advertised.value.replaceAll(/:\/\/[^,]*:(?=\d+\s*(,|$))/g, "://0.0.0.0:");
   return [...entries, { ...advertised, key: "listeners", value }];
@@ -57,12 +57,12 @@ export function settingOf(entries: readonly ConfigEntry[], key: string): string 
 }
 
 /** Returns whether the entries set `log.dirs` or `log.dir`. */
-export function namesFolder(entries: readonly ConfigEntry[]): boolean {
+export function hasLogDirs(entries: readonly ConfigEntry[]): boolean {
   return entries.some(({ key }) => folderKeys.includes(key));
 }
 
 /** Returns whether the entries set `listeners`. */
-export function namesListeners(entries: readonly ConfigEntry[]): boolean {
+export function hasListeners(entries: readonly ConfigEntry[]): boolean {
   return entries.some(({ key }) => key === "listeners");
 }
 

@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { startConsole, type ConsoleOptions } from "@naru/console";
 import { silentLogger } from "@naru/runtime";
-import type { ConsoleLine, ConsoleOrder } from "./start-console.ts";
+import type { ConsoleLine, ConsoleThreadData } from "./start-console.ts";
 
-const { client, users, port, isInMemory, schemaRegistry } = workerData as ConsoleOrder;
-const say = (line: ConsoleLine): void => parentPort!.postMessage(line, []);
-const tell = (text: string): void => say({ to: "err", text: `console: ${text}` });
+const { client, users, port, isInMemory, schemaRegistry } = workerData as ConsoleThreadData;
+const post = (line: ConsoleLine): void => parentPort!.postMessage(line, []);
+const logWarning = (text: string): void => post({ to: "err", text: `console: ${text}` });
 const logIn: ConsoleOptions["logIn"] =
   users &&
   ((username, password) => ({
@@ -18,10 +18,10 @@ const logIn: ConsoleOptions["logIn"] =
 
 async function serve(): Promise<void> {
   const running = await startConsole(
-    { ...client, logger: { ...silentLogger, warn: tell, error: tell } },
+    { ...client, logger: { ...silentLogger, warn: logWarning, error: logWarning } },
     { listen: `localhost:${port}`, history: isInMemory ? ":memory:" : true, logIn, schemaRegistry },
   );
-  say({ to: "out", text: `The console is at ${running.url}.` });
+  post({ to: "out", text: `The console is at ${running.url}.` });
   await once(parentPort!, "message");
   await running.close();
   process.exit();

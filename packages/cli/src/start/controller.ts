@@ -5,7 +5,7 @@ import { componentLogger } from "@naru/runtime";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
 import { brokerCommand } from "./broker-command.ts";
-import { namesFolder, settingOf } from "./config-entries.ts";
+import { hasLogDirs, settingOf } from "./config-entries.ts";
 import type { StartOptions } from "./start-options.ts";
 import { untilStopped } from "./until-stopped.ts";
 import type { StartOutput } from "./start-output.ts";
@@ -59,7 +59,7 @@ export async function controller(
   entries: readonly ConfigEntry[],
   { services, io }: { readonly services: Services; readonly io: StartOutput },
 ): Promise<number> {
-  const keepsFolder = options.memory || namesFolder(entries);
+  const keepsFolder = options.memory || hasLogDirs(entries);
   const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
   const configEntries = [
     { key: "node.id", value: DEFAULT_NODE_ID, source: "the controller default" },

@@ -1,7 +1,7 @@
 import { isLoopbackHost } from "@naru/broker/tools";
 import type { ConfigEntry } from "@naru/config";
 import { addressText } from "../name-of.ts";
-import { namesListeners, settingOf } from "./config-entries.ts";
+import { hasListeners, settingOf } from "./config-entries.ts";
 import { isController } from "./controller.ts";
 import type { StartOptions } from "./start-options.ts";
 import { votersIn } from "./voters.ts";
@@ -18,9 +18,9 @@ export function withHostListeners(
   entries: readonly ConfigEntry[],
 ): readonly ConfigEntry[] {
   const [host = votersIn(entries)?.own.host] = options.host;
-  if (namesListeners(entries) && options.host.length > 0)
+  if (hasListeners(entries) && options.host.length > 0)
     throw new Error("--host cannot be used with listeners. Set advertised.listeners instead.");
-  if (host === undefined || namesListeners(entries)) return withControllerListener(entries);
+  if (host === undefined || hasListeners(entries)) return withControllerListener(entries);
   const [name, defaultPort] = isController(options, entries)
     ? ["CONTROLLER", 9093]
     : ["PLAINTEXT", 9092];

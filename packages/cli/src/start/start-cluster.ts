@@ -70,9 +70,9 @@ export async function startCluster(
   const isUp = started.length > 0;
   if (isUp) {
     const all = [...controllers, ...started];
-    greet(all, io);
-    if (secure === undefined) invite(started, options, services, io);
-    else secure.invite(started[0]!.port, services, io);
+    printBanner(all, io);
+    if (secure === undefined) printExamples(started, options, services, io);
+    else secure.printExamples(started[0]!.port, services, io);
     const clients = (): Promise<ConsoleClients> => consoleClients(started, secure);
     const allClients = await withRegistry(options, clients, { services, io, secure });
     await startConsole(options, allClients, services, io);
@@ -215,7 +215,7 @@ function startProcess(name: string, words: readonly string[], io: StartOutput): 
   return node;
 }
 
-function greet(members: readonly Member[], io: StartOutput): void {
+function printBanner(members: readonly Member[], io: StartOutput): void {
   for (const { name, port, metricsPort, node } of members) {
     const metrics = metricsPort === undefined ? "" : `  metrics port ${metricsPort}`;
     io.out(`${name.padEnd(10)}  localhost:${port}  process ${node.pid}${metrics}`);
@@ -223,7 +223,7 @@ function greet(members: readonly Member[], io: StartOutput): void {
   if (members.some(({ name }) => name === "controller")) io.out(WITHOUT_CONTROLLER);
 }
 
-function invite(
+function printExamples(
   brokers: readonly Member[],
   options: StartOptions,
   { commandName }: Services,

@@ -18,7 +18,7 @@ export interface ConsoleClients {
   readonly schemaRegistry?: { readonly url: string } | undefined;
 }
 
-export interface ConsoleOrder extends ConsoleClients {
+export interface ConsoleThreadData extends ConsoleClients {
   readonly port: number;
   readonly isInMemory: boolean;
 }
@@ -51,7 +51,7 @@ export async function startConsole(
   if (!wantsConsole(options)) return;
   const clients = await findClients();
   if (stop.aborted) return;
-  const workerData: ConsoleOrder = {
+  const workerData: ConsoleThreadData = {
     ...clients,
     port: options.consolePort ?? DEFAULT_PORT,
     isInMemory: options.memory,

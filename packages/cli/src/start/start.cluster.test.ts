@@ -129,8 +129,8 @@ test("a signal during startup stops the broker once startup completes", async ()
     err: add,
     write: async () => {},
     progress() {},
-    isWatched: false,
-    isPrompted: false,
+    isStderrTty: false,
+    isInteractive: false,
     input: (async function* () {})(),
     outputEnded: new AbortController().signal,
   };

@@ -9,7 +9,7 @@ import { wantsRegistry, withRegistry } from "../schema-registry/registry-thread.
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
-import { configEntries, namesFolder, namesListeners } from "./config-entries.ts";
+import { configEntries, hasLogDirs, hasListeners } from "./config-entries.ts";
 import {
   clusterEntries,
   controller,
@@ -81,7 +81,7 @@ async function startNodes(
   if (options.brokers !== undefined) return startCluster(options, services, io, secure);
   const entries = secure?.entries ?? (await plainEntries(options, services, io));
   // Listeners from --secure and --host already include the port. The option would replace them.
-  const placed = namesListeners(entries) ? { ...options, port: undefined } : options;
+  const placed = hasListeners(entries) ? { ...options, port: undefined } : options;
   const run = isController(options, entries) ? controller : runBroker;
   return run(placed, entries, { services, io, secure });
 }
@@ -120,7 +120,7 @@ async function runBroker(
     secure,
   }: { services: Services; io: StartOutput; secure: SecureStart | undefined },
 ): Promise<number> {
-  const keepsFolder = options.memory || namesFolder(entries);
+  const keepsFolder = options.memory || hasLogDirs(entries);
   const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
   const stopLater = (): void => {
     io.status("Stopping as soon as startup completes. Send a second signal to exit immediately.");
@@ -142,9 +142,9 @@ async function runBroker(
   const broker = await startBroker(brokerOptions);
   services.stop.removeEventListener("abort", stopLater);
   if (controllerLauncher !== undefined) io.out(controllerLauncher.description);
-  if (secure === undefined) greet(broker, options, services, io);
+  if (secure === undefined) printBanner(broker, options, services, io);
   else {
-    secure.greet(broker, services, io);
+    secure.printBanner(broker, services, io);
     mentionMetrics(broker, io);
   }
   // The parent process of `--brokers` waits for this message.
@@ -202,10 +202,10 @@ function placeOf(
   entries: readonly ConfigEntry[],
 ): { readonly port?: number } {
   if (port !== undefined) return { port };
-  return namesListeners(entries) ? {} : { port: DEFAULT_PORT };
+  return hasListeners(entries) ? {} : { port: DEFAULT_PORT };
 }
 
-function greet(
+function printBanner(
   broker: Broker,
   options: StartOptions,
   { commandName }: Services,

@@ -5,15 +5,20 @@ import {
   readLayout,
 } from "@naru/client/tools";
 import { balanceLeaders } from "../reassignment/leaders.ts";
-import { beginMoves, followMoves, leaderlessText, type Mover } from "../reassignment/moves.ts";
+import {
+  beginMoves,
+  followMoves,
+  leaderlessText,
+  type ReassignmentContext,
+} from "../reassignment/moves.ts";
 import { noTopic } from "./no-topic.ts";
 
 /** Changes the replication factor of one topic, or of all topics. Returns the exit code. */
 export async function alterReplicationFactor(
-  mover: Mover,
+  context: ReassignmentContext,
   { name, count }: { readonly name: string | undefined; readonly count: number },
 ): Promise<number> {
-  const { admin, io } = mover;
+  const { admin, io } = context;
   const layout = await readLayout(admin);
   const partitions = layout.partitions.filter(({ topic }) => topic === (name ?? topic));
   if (name !== undefined && partitions.length === 0) {
@@ -34,12 +39,12 @@ export async function alterReplicationFactor(
     );
   }
   for (const partition of stuck) io.err(leaderlessText(partition));
-  await beginMoves(mover, moves);
-  const exitCode = await followMoves(mover, moves);
+  await beginMoves(context, moves);
+  const exitCode = await followMoves(context, moves);
   if (exitCode !== 0) return exitCode;
-  if (mover.throttle !== undefined) await clearUnusedThrottles(admin, partitions);
+  if (context.throttle !== undefined) await clearUnusedThrottles(admin, partitions);
   const topics = new Set(partitions.map(({ topic }) => topic));
-  if ((await balanceLeaders(mover, topics)) !== 0 || stuck.length > 0) return 1;
+  if ((await balanceLeaders(context, topics)) !== 0 || stuck.length > 0) return 1;
   io.out(
     `${name === undefined ? "Every topic" : `Topic ${name}`} has a replication factor of ${count}.`,
   );

@@ -41,8 +41,8 @@ test("abort --id fails for an unknown ID and does not create it", async () => {
 test("find-hanging and list report empty results", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders");
-  const said = await rig.line("transaction find-hanging --topic orders --older-than 0");
-  assert.deepEqual(said, { code: 0, out: "", err: "No hanging transactions found." });
+  const result = await rig.line("transaction find-hanging --topic orders --older-than 0");
+  assert.deepEqual(result, { code: 0, out: "", err: "No hanging transactions found." });
   assert.equal((await rig.line("transaction find-hanging --json")).out, "[]\n");
   assert.equal((await rig.line("transaction list")).err, "No transactional IDs found.");
 });

@@ -22,7 +22,7 @@ export async function createUser(
       );
     }
     await admin.alterUserScramCredentials([{ user, mechanism, password }]);
-    tell(`Created user ${user}.`, given === undefined ? password : undefined, io);
+    printResult(`Created user ${user}.`, given === undefined ? password : undefined, io);
     return 0;
   });
 }
@@ -36,9 +36,9 @@ export async function alterUser(
   const { name: user } = options;
   const quotas = quotasOf(options);
   const given = await readPassword(options.passwordFile, services, io);
-  const madeUp =
+  const generated =
     options.newPassword && given === undefined ? newPassword(services.runtime.random) : undefined;
-  const password = given ?? madeUp;
+  const password = given ?? generated;
   if (password === undefined && Object.keys(quotas).length === 0) {
     throw new Error("Nothing to alter: expected --new-password, --password-file or a quota.");
   }
@@ -47,7 +47,7 @@ export async function alterUser(
     if (Object.keys(quotas).length > 0)
       await admin.alterClientQuotas([{ entity: { user }, quotas }]);
     if (password !== undefined) await setPassword(admin, user, password);
-    tell(`Altered user ${user}.`, madeUp, io);
+    printResult(`Altered user ${user}.`, generated, io);
     return 0;
   });
 }
@@ -70,9 +70,9 @@ async function setPassword(admin: Admin, user: string, password: string | null):
   }
 }
 
-function tell(done: string, madeUp: string | undefined, io: Io): void {
-  io.err(madeUp === undefined ? done : `${done} The password is shown only once:`);
-  if (madeUp !== undefined) io.out(madeUp);
+function printResult(done: string, generated: string | undefined, io: Io): void {
+  io.err(generated === undefined ? done : `${done} The password is shown only once:`);
+  if (generated !== undefined) io.out(generated);
 }
 
 function quotasOf(options: AlterOptions): Record<string, number | null> {

@@ -4,13 +4,13 @@ import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 
 /** Only letters and digits, so that a password needs no escaping in a shell or config file. */
-const SIGNS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
+const ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
 /** Gives about 140 bits of entropy. */
 const LENGTH = 24;
 const FILE_BYTES_MAX = 4_096;
 
 export function newPassword(random: Random): string {
-  return Array.from({ length: LENGTH }, () => SIGNS[random.integer(SIGNS.length)]).join("");
+  return Array.from({ length: LENGTH }, () => ALPHABET[random.integer(ALPHABET.length)]).join("");
 }
 
 /** Reads --password-file and strips the line ending. Returns undefined if the flag is omitted. */

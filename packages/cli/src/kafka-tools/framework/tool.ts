@@ -16,7 +16,7 @@ interface Tool<Name extends string> {
   /** The description above the help. */
   readonly about: string;
   /** The description printed when there are no arguments. A tool without it runs instead. */
-  readonly aboutWithoutWords?: string;
+  readonly aboutWithoutArguments?: string;
 }
 
 /**
@@ -24,13 +24,14 @@ interface Tool<Name extends string> {
  * error, followed by the help.
  */
 export async function runTool<Name extends string>(
-  { flags, about, aboutWithoutWords }: Tool<Name>,
+  { flags, about, aboutWithoutArguments }: Tool<Name>,
   { words, io }: { readonly words: readonly string[]; readonly io: Io },
   run: (given: GivenFlags<Name | "help" | "version">) => Promise<number>,
 ): Promise<number> {
   try {
     const given = new GivenFlags(flags, words);
-    if (words.length === 0 && aboutWithoutWords !== undefined) throw withUsage(aboutWithoutWords);
+    if (words.length === 0 && aboutWithoutArguments !== undefined)
+      throw withUsage(aboutWithoutArguments);
     if (given.has("help")) throw withUsage(about);
     if (given.has("version")) {
       io.out(KAFKA_VERSION);

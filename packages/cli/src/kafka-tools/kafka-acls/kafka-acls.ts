@@ -21,7 +21,7 @@ const about = "This tool helps to manage acls on kafka.";
 
 /** Apache Kafka's kafka-acls: adds, removes and lists ACLs. */
 export function kafkaAcls(words: readonly string[], services: Services, io: Io): Promise<number> {
-  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, async (given) => {
+  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, async (given) => {
     checkFlags(given);
     const settings = await settingsOf(given.text("command-config"), { services, io });
     const controller = given.text("bootstrap-controller");

@@ -15,7 +15,7 @@ export function kafkaBrokerApiVersions(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, (given) =>
+  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, (given) =>
     orFailure(io, async () => {
       const servers = given.text("bootstrap-server");
       if (servers === undefined) throw withUsage('Missing required argument "[bootstrap-server]"');

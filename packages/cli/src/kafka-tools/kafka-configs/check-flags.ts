@@ -5,7 +5,7 @@ import { entityTypes, hasShortFlag, namesIn, typesIn, type EntityType } from "./
 import type { FlagName, Given } from "./flags.ts";
 
 /** The action and entities that the validated flags select. */
-export interface Asked {
+export interface ConfigCommand {
   readonly action: "alter" | "describe";
   /** One type, or users and clients together. */
   readonly types: readonly EntityType[];
@@ -13,7 +13,7 @@ export interface Asked {
 }
 
 /** Returns the request. Throws Kafka's message for conflicting flags. */
-export async function checkFlags(given: Given): Promise<Asked> {
+export async function checkFlags(given: Given): Promise<ConfigCommand> {
   if (given.has("alter") === given.has("describe")) {
     throw withUsage("Command must include exactly one action: --describe, --alter");
   }

@@ -5,14 +5,14 @@ import { scalaOrder } from "../framework/scala-order.ts";
 import { singular } from "./entities.ts";
 import { checkTopicName, configSources, configsOf, type ResourceType } from "./resources.ts";
 
-interface Question {
+interface DescribeRequest {
   readonly type: ResourceType;
   /** undefined selects all resources of the type. */
   readonly name: string | undefined;
   readonly isAll: boolean;
 }
 
-interface Surroundings {
+interface DescribeContext {
   readonly admin: Admin;
   readonly cluster: Cluster;
   readonly io: Io;
@@ -20,8 +20,8 @@ interface Surroundings {
 
 /** Runs --describe. Prints a heading for each resource, followed by its configuration entries. */
 export async function describeResources(
-  { type, name, isAll }: Question,
-  { admin, cluster, io }: Surroundings,
+  { type, name, isAll }: DescribeRequest,
+  { admin, cluster, io }: DescribeContext,
 ): Promise<void> {
   if (!isAll && name !== undefined && !(await exists(type, name, { admin, cluster }))) {
     io.out(`The ${singular(type)} '${name}' doesn't exist and doesn't have dynamic config.`);

@@ -2,11 +2,11 @@
 // Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 
-function run(rig: CommandRig, flags: string): Promise<Said> {
+function run(rig: CommandRig, flags: string): Promise<CommandResult> {
   return rig.kafkaTool("kafka-configs", `${AT} ${flags}`);
 }
 
@@ -22,7 +22,7 @@ const RETENTION =
   "retention.ms=7777 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=7777}";
 
 /** Flags, exit code and standard output. The cases run in order against one broker. */
-const told: readonly (readonly [string, number, string])[] = [
+const cases: readonly (readonly [string, number, string])[] = [
   [
     "--alter --topic orders --add-config retention.ms=1000000,cleanup.policy=[compact,delete]",
     0,
@@ -92,7 +92,7 @@ const told: readonly (readonly [string, number, string])[] = [
 
 test("a sequence of alter and describe commands prints the same output as Kafka's tool", async () => {
   const rig = await filled();
-  for (const [flags, code, out] of told) {
+  for (const [flags, code, out] of cases) {
     assert.deepEqual(await run(rig, flags), { code, out, err: "" }, flags);
   }
   const all = await run(rig, "--describe --topic orders --all");

@@ -6,9 +6,9 @@ import { javaExecutionException } from "../framework/java-exception.ts";
 import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { alter } from "./alter.ts";
-import { naming } from "./unsupported-api.ts";
+import { withApiName } from "./unsupported-api.ts";
 import { changedConfigs } from "./changed-configs.ts";
-import { checkFlags, type Asked } from "./check-flags.ts";
+import { checkFlags, type ConfigCommand } from "./check-flags.ts";
 import { describeResources } from "./describe-resources.ts";
 import { flags, type Given } from "./flags.ts";
 import { describeQuotas } from "./quotas.ts";
@@ -17,7 +17,7 @@ import { describeScram } from "./scram.ts";
 const about =
   "This tool helps to manipulate and describe entity config for a topic, client, user, broker, ip, " +
   "client-metrics or group";
-const tool = { flags, about, aboutWithoutWords: about };
+const tool = { flags, about, aboutWithoutArguments: about };
 
 /**
  * Apache Kafka's kafka-configs, with the same flags, output and exit codes. Errors go to standard
@@ -36,8 +36,8 @@ async function run(
   { words, services, io }: { words: readonly string[]; services: Services; io: Io },
 ): Promise<number> {
   try {
-    const asked = await checkFlags(given);
-    await act(asked, { given, services, io });
+    const request = await checkFlags(given);
+    await act(request, { given, services, io });
     return 0;
   } catch (error) {
     if (error instanceof UsageError) throw error;
@@ -58,12 +58,12 @@ interface Call {
   readonly io: Io;
 }
 
-async function act(asked: Asked, { given, services, io }: Call): Promise<void> {
+async function act(request: ConfigCommand, { given, services, io }: Call): Promise<void> {
   const file = given.text("command-config");
   // Read the file first, so that a missing file is a NoSuchFileException and not a usage error.
   if (file !== undefined) await services.readText(file);
   const settings = await settingsOf(file, { services, io });
-  const { action, types, names } = asked;
+  const { action, types, names } = request;
   if (action === "alter" && types.length !== names.length) {
     throw new Error("An entity name must be specified for every entity type");
   }
@@ -74,16 +74,16 @@ async function act(asked: Asked, { given, services, io }: Call): Promise<void> {
     controllers === undefined ? settings : { ...settings, endpoints: "controllers" },
   );
   try {
-    await naming("Metadata", cluster.refresh([]));
+    await withApiName("Metadata", cluster.refresh([]));
     if (changes !== undefined) await alter(new Admin(cluster), { types, names }, { changes, io });
-    else await describe(asked, { cluster, isAll: given.has("all"), io });
+    else await describe(request, { cluster, isAll: given.has("all"), io });
   } finally {
     cluster.close();
   }
 }
 
 async function describe(
-  { types, names }: Asked,
+  { types, names }: ConfigCommand,
   { cluster, isAll, io }: { readonly cluster: Cluster; readonly isAll: boolean; readonly io: Io },
 ): Promise<void> {
   const admin = new Admin(cluster);

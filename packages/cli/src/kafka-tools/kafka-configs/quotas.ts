@@ -2,7 +2,7 @@ import type { Admin, ClientQuota, ClientQuotaEntity } from "@naru/client/tools";
 import { hashMapOrder, javaStringHash } from "@naru/protocol";
 import { formatDouble } from "@naru/config";
 import type { Io } from "../../io.ts";
-import { naming } from "./unsupported-api.ts";
+import { withApiName } from "./unsupported-api.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
 import type { EntityType } from "./entities.ts";
 
@@ -67,7 +67,7 @@ export async function alterQuotas(
   const entity = Object.fromEntries(
     types.map((type, index) => [partOf(type), names[index] || null]),
   );
-  await naming("AlterClientQuotas", admin.alterClientQuotas({ entity, quotas }));
+  await withApiName("AlterClientQuotas", admin.alterClientQuotas({ entity, quotas }));
 }
 
 async function quotasOf(
@@ -79,7 +79,7 @@ async function quotasOf(
     entityType: partOf(type),
     match: names[index] === "" ? null : names[index],
   }));
-  const found = await naming(
+  const found = await withApiName(
     "DescribeClientQuotas",
     admin.describeClientQuotas({ components, strict: true }),
   );

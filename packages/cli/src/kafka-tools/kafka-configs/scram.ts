@@ -6,7 +6,7 @@ import {
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
-import { naming } from "./unsupported-api.ts";
+import { withApiName } from "./unsupported-api.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
 
 type ScramMechanism = keyof typeof scramMechanisms;
@@ -21,8 +21,8 @@ export function isScram(key: string): key is ScramMechanism {
 
 /** Runs --describe for these users, or for all users with SCRAM credentials. */
 export async function describeScram(admin: Admin, users: readonly string[], io: Io): Promise<void> {
-  const asked = admin.describeScramCredentials(users.length === 0 ? undefined : users);
-  const described = await naming("DescribeUserScramCredentials", asked);
+  const request = admin.describeScramCredentials(users.length === 0 ? undefined : users);
+  const described = await withApiName("DescribeUserScramCredentials", request);
   for (const { name, error, message, credentials } of described) {
     if (error === "RESOURCE_NOT_FOUND") continue;
     if (error === "NONE") {
@@ -53,7 +53,7 @@ export async function alterScram(
     .filter(isScram)
     .map((mechanism) => ({ user, mechanism, password: null }));
   const altered = admin.alterScramCredentials([...deletions, ...upsertions]);
-  await naming("AlterUserScramCredentials", altered);
+  await withApiName("AlterUserScramCredentials", altered);
 }
 
 /** Parses `[iterations=8192,password=secret]`. The iteration count is optional. */

@@ -1,7 +1,7 @@
 import { ProtocolError } from "@naru/protocol";
 
 /** Adds the API's name to an unsupported-version error, as Kafka's client does. */
-export async function naming<Answer>(api: string, answer: Promise<Answer>): Promise<Answer> {
+export async function withApiName<Answer>(api: string, answer: Promise<Answer>): Promise<Answer> {
   try {
     return await answer;
   } catch (error) {

@@ -32,7 +32,7 @@ export function checkFlags(given: Given): void {
 }
 
 /** Returns the flag name that was used. A deprecated name prints Kafka's warning. */
-export function oldOrNew<Name extends string>(
+export function usedFlagName<Name extends string>(
   given: GivenFlags<Name>,
   [older, newer]: readonly [Name, Name],
   io: Pick<Io, "out">,
@@ -52,10 +52,10 @@ export async function givenProperties(
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<Properties> {
-  const words = oldOrNew(given, ["consumer-property", "command-property"], io);
+  const words = usedFlagName(given, ["consumer-property", "command-property"], io);
   // The share consumer spells the deprecated flag with a hyphen.
   const deprecated = given.has("consumer-config") ? "consumer-config" : "consumer.config";
-  const config = oldOrNew(given, [deprecated, "command-config"], io);
+  const config = usedFlagName(given, [deprecated, "command-config"], io);
   const inFile = await clientFileProperties(given.text(config), services);
   const inWords = wordProperties(given.all(words));
   checkGroup(given, [inFile, inWords]);

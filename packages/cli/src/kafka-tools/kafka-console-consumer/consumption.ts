@@ -1,6 +1,6 @@
 import type { Consumer, ConsumerRecord } from "@naru/client";
 import { toError } from "@naru/runtime";
-import { readRecords, type ReadingEnds } from "../../consume/read-records.ts";
+import { readRecords, type StopConditions } from "../../consume/read-records.ts";
 import type { Io } from "../../io.ts";
 import { bareFailure } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
@@ -13,7 +13,7 @@ export interface ConsumptionOptions {
   readonly maxMessages: number;
   /** Infinity means no timeout. */
   readonly timeoutMs: number;
-  readonly skipsFaults: boolean;
+  readonly skipsErrors: boolean;
   readonly services: Services;
   readonly io: Io;
 }
@@ -22,7 +22,7 @@ export interface ConsumptionOptions {
 export class Consumption {
   readonly #options: ConsumptionOptions;
   #count = 0;
-  #fault: Error | undefined;
+  #formatError: Error | undefined;
 
   constructor(options: ConsumptionOptions) {
     this.#options = options;
@@ -38,21 +38,21 @@ export class Consumption {
     if (io.outputEnded.aborted) io.err("Unable to write to standard out, closing consumer.");
     await consumer.close();
     io.err(`Processed a total of ${this.#count} messages`);
-    if (this.#fault !== undefined) throw this.#fault;
+    if (this.#formatError !== undefined) throw this.#formatError;
   }
 
   /** Consumes until a stop condition. Returns the error that Kafka's tool would log, if any. */
   async #read(): Promise<string | undefined> {
     const { consumer, maxMessages, timeoutMs, services, io } = this.#options;
-    const ends: ReadingEnds = {
+    const ends: StopConditions = {
       clock: services.runtime.clock,
       countMax: maxMessages === -1 ? Number.POSITIVE_INFINITY : maxMessages,
       idleMs: timeoutMs,
       signals: [services.stop, io.outputEnded],
     };
     try {
-      const isLate = await readRecords(consumer, ends, (records) => this.#write(records));
-      return isLate ? "org.apache.kafka.common.errors.TimeoutException" : undefined;
+      const timedOut = await readRecords(consumer, ends, (records) => this.#write(records));
+      return timedOut ? "org.apache.kafka.common.errors.TimeoutException" : undefined;
     } catch (error) {
       return bareFailure(error);
     }
@@ -60,7 +60,7 @@ export class Consumption {
 
   /** Prints records until one cannot be formatted. As in Kafka's tool, that record is counted. */
   async #write(records: readonly ConsumerRecord[]): Promise<number> {
-    const { consumer, formatter, skipsFaults, io } = this.#options;
+    const { consumer, formatter, skipsErrors, io } = this.#options;
     const parts: Uint8Array[] = [];
     let done = 0;
     for (const record of records) {
@@ -68,8 +68,8 @@ export class Consumption {
       try {
         parts.push(formatter(record));
       } catch (error) {
-        if (!skipsFaults) {
-          this.#fault = toError(error);
+        if (!skipsErrors) {
+          this.#formatError = toError(error);
           consumer.stop();
           break;
         }

@@ -2,7 +2,7 @@ import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
 import { withUsage } from "../framework/tool.ts";
-import { oldOrNew } from "./check-flags.ts";
+import { usedFlagName } from "./check-flags.ts";
 import type { Given } from "./flags.ts";
 import { coordinatorFormatter } from "./coordinator-formatter.ts";
 import { defaultFormatter } from "./default-formatter.ts";
@@ -37,7 +37,7 @@ async function formatterProperties(
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<Properties> {
-  const words = oldOrNew(given, ["property", "formatter-property"], io);
+  const words = usedFlagName(given, ["property", "formatter-property"], io);
   const properties = new Map(await fileProperties(given.text("formatter-config"), services));
   for (const kind of ["key", "value"] as const) {
     const className = given.text(`${kind}-deserializer`);

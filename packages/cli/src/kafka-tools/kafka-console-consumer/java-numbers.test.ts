@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { javaDouble, javaFloat } from "./java-numbers.ts";
 
 test("doubles are printed as Java prints them", () => {
-  const told = [
+  const cases = [
     [0, "0.0"],
     [-0, "-0.0"],
     [1, "1.0"],
@@ -19,7 +19,7 @@ test("doubles are printed as Java prints them", () => {
     [Number.NaN, "NaN"],
     [Number.NEGATIVE_INFINITY, "-Infinity"],
   ] as const;
-  for (const [value, text] of told) assert.equal(javaDouble(value), text);
+  for (const [value, text] of cases) assert.equal(javaDouble(value), text);
 });
 
 test("floats are printed with the fewest digits that identify them", () => {

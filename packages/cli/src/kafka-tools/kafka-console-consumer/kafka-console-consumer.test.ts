@@ -1,7 +1,7 @@
 // The expected output was captured from Apache Kafka 4.3.1's kafka-console-consumer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 const FORMATTERS = "org.apache.kafka.tools.consumer";
@@ -22,7 +22,7 @@ async function filled(): Promise<CommandRig> {
   return rig;
 }
 
-function consumer(rig: CommandRig, flags: string): Promise<Said> {
+function consumer(rig: CommandRig, flags: string): Promise<CommandResult> {
   return rig.kafkaTool("kafka-console-consumer", `${AT} ${flags}`);
 }
 
@@ -61,22 +61,22 @@ const readings: readonly (readonly [flags: string, out: string])[] = [
 
 for (const [flags, out] of readings) {
   test(`kafka-console-consumer --topic t ${flags}`, async () => {
-    const said = await consumer(await filled(), `--topic t ${flags} --timeout-ms 4000`);
-    assert.deepEqual([said.code, said.out], [0, out]);
+    const result = await consumer(await filled(), `--topic t ${flags} --timeout-ms 4000`);
+    assert.deepEqual([result.code, result.out], [0, out]);
     const first = flags.includes("--partition") ? "" : NOTE;
     assert.equal(
-      said.err.replace(/\d messages$/, "? messages"),
+      result.err.replace(/\d messages$/, "? messages"),
       `${first}${TIMED_OUT}Processed a total of ? messages`,
     );
   });
 }
 
 test("--max-messages exits immediately after that number of records", async () => {
-  const said = await consumer(
+  const result = await consumer(
     await filled(),
     "--topic t --partition 0 --from-beginning --max-messages 2",
   );
-  assert.deepEqual(said, { code: 0, out: "a\nb\n", err: processed(2) });
+  assert.deepEqual(result, { code: 0, out: "a\nb\n", err: processed(2) });
 });
 
 test("a group commits only the printed records, and resumes after them", async () => {
@@ -130,8 +130,11 @@ test("--include matches whole topic names and excludes internal topics", async (
   const rig = await filled();
   await rig.line("topic create tt");
   await rig.line("produce tt", "of tt\n");
-  const said = await consumer(rig, "--include t|__.* --from-beginning --group g --timeout-ms 8000");
-  assert.equal(said.out, "a\nb\nword\nnull\n");
+  const result = await consumer(
+    rig,
+    "--include t|__.* --from-beginning --group g --timeout-ms 8000",
+  );
+  assert.equal(result.out, "a\nb\nword\nnull\n");
 });
 
 test("a topic created while the consumer waits is read from the beginning", async () => {
@@ -213,8 +216,8 @@ test("deprecated flags are accepted, with a warning on standard output", async (
 test("SIGTERM exits with code 143 after printing the consumed records", async () => {
   const rig = await filled();
   rig.sim.clock.schedule(9_000, () => rig.stop.abort("SIGTERM"));
-  const said = await consumer(rig, "--topic t --from-beginning --enable-systest-events");
-  assert.deepEqual(said, {
+  const result = await consumer(rig, "--topic t --from-beginning --enable-systest-events");
+  assert.deepEqual(result, {
     code: 143,
     out: "a\nb\nword\nnull\nshutdown_complete\n",
     err: `${NOTE}${processed(4)}`,
@@ -224,8 +227,8 @@ test("SIGTERM exits with code 143 after printing the consumed records", async ()
 test("a closed standard output makes the consumer leave the group and exit with code 0", async () => {
   const rig = await filled();
   rig.sim.clock.schedule(9_000, () => rig.outputEnd.abort());
-  const said = await consumer(rig, "--topic t --group g --from-beginning");
-  assert.deepEqual(said, {
+  const result = await consumer(rig, "--topic t --group g --from-beginning");
+  assert.deepEqual(result, {
     code: 0,
     out: "a\nb\nword\nnull\n",
     err: `${NOTE}Unable to write to standard out, closing consumer.\n${processed(4)}`,
@@ -259,8 +262,8 @@ const mistakes: readonly (readonly [flags: string, err: string])[] = [
 
 for (const [flags, err] of mistakes) {
   test(`kafka-console-consumer ${flags}: prints an error and exits with code 1`, async () => {
-    const said = await consumer(await CommandRig.start(), flags);
-    assert.deepEqual([said.code, said.out, said.err.split("\n")[0]], [1, "", err]);
+    const result = await consumer(await CommandRig.start(), flags);
+    assert.deepEqual([result.code, result.out, result.err.split("\n")[0]], [1, "", err]);
   });
 }
 

@@ -14,7 +14,7 @@ const CONSUMER_PROTOCOL_NOTE =
   "See https://kafka.apache.org/documentation/#consumer_rebalance_protocol";
 
 const about = "This tool helps to read data from Kafka topics and outputs it to standard output.";
-const tool = { flags, about, aboutWithoutWords: about };
+const tool = { flags, about, aboutWithoutArguments: about };
 
 /**
  * Apache Kafka's kafka-console-consumer. Records go to standard output, and everything else to
@@ -47,7 +47,7 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
       formatter,
       maxMessages,
       timeoutMs: timeoutMs < 0 ? Number.POSITIVE_INFINITY : timeoutMs,
-      skipsFaults: given.has("skip-message-on-error"),
+      skipsErrors: given.has("skip-message-on-error"),
       services,
       io,
     });

@@ -12,7 +12,7 @@ export class Delivery {
   readonly #io: Pick<Io, "err">;
   readonly #bytesMax: number;
   #bytes = 0;
-  #room = deferred<void>();
+  #bufferAvailable = deferred<void>();
 
   constructor(producer: Producer, bufferMemory: number, io: Pick<Io, "err">) {
     this.#producer = producer;
@@ -22,7 +22,7 @@ export class Delivery {
 
   /** Sends a record without waiting for it. A failure is printed and does not stop the tool. */
   async send(record: ProducerRecord): Promise<void> {
-    while (this.#bytes > this.#bytesMax) await this.#room.promise;
+    while (this.#bytes > this.#bytesMax) await this.#bufferAvailable.promise;
     const bytes = sizeOf(record.key) + sizeOf(record.value) + RECORD_BYTES;
     this.#bytes += bytes;
     void this.#producer.send(record).then(
@@ -46,8 +46,8 @@ export class Delivery {
 
   #settled(bytes: number): void {
     this.#bytes -= bytes;
-    this.#room.resolve();
-    this.#room = deferred<void>();
+    this.#bufferAvailable.resolve();
+    this.#bufferAvailable = deferred<void>();
   }
 }
 

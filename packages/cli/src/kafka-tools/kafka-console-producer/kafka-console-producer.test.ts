@@ -1,7 +1,7 @@
 // The expected records and output were captured from Apache Kafka 4.3.1's kafka-console-producer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 
@@ -11,7 +11,7 @@ async function withTopic(): Promise<CommandRig> {
   return rig;
 }
 
-function producer(rig: CommandRig, flags: string, input: string): Promise<Said> {
+function producer(rig: CommandRig, flags: string, input: string): Promise<CommandResult> {
   return rig.kafkaTool("kafka-console-producer", `${AT} ${flags}`, input);
 }
 
@@ -48,19 +48,19 @@ const inputs: readonly (readonly [flags: string, input: string, written: string]
 for (const [flags, input, expected] of inputs) {
   test(`kafka-console-producer ${flags}: ${JSON.stringify(input)}`, async () => {
     const rig = await withTopic();
-    const said = await producer(rig, `--topic t ${flags}`.trim(), input);
-    assert.deepEqual(said, { code: 0, out: "", err: "" });
+    const result = await producer(rig, `--topic t ${flags}`.trim(), input);
+    assert.deepEqual(result, { code: 0, out: "", err: "" });
     assert.equal(await written(rig), expected);
   });
 }
 
-const wrongLines: readonly (readonly [flags: string, input: string, err: string])[] = [
+const invalidLines: readonly (readonly [flags: string, input: string, err: string])[] = [
   [KEYS, "k\tv\nh\n", "No key separator found on line number 2: 'h'"],
   [`${KEYS} ${HEADERS}`, "bad\n", "No headers delimiter found on line number 1: 'bad'"],
   [HEADERS, "h\tv\n", "No header key separator found in pair 'h' on line number 1"],
 ];
 
-for (const [flags, input, err] of wrongLines) {
+for (const [flags, input, err] of invalidLines) {
   test(`an invalid line exits with code 1 after earlier lines are sent: ${err}`, async () => {
     const rig = await withTopic();
     assert.deepEqual(await producer(rig, `--topic t ${flags}`, input), { code: 1, out: "", err });
@@ -71,13 +71,13 @@ for (const [flags, input, err] of wrongLines) {
 test("a failed record is reported, and stops the producer only with --sync", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create t --config cleanup.policy=compact");
-  const told = await producer(rig, "--topic t", "abc\nde\n");
-  assert.equal(told.code, 0);
+  const reported = await producer(rig, "--topic t", "abc\nde\n");
+  assert.equal(reported.code, 0);
   assert.match(
-    told.err,
+    reported.err,
     /^Error when sending message to topic t with key: null, value: 3 bytes with error: .*Compacted/,
   );
-  assert.equal(told.err.split("\n").length, 2);
+  assert.equal(reported.err.split("\n").length, 2);
   const ended = await producer(rig, "--topic t --sync", "abc\nde\n");
   assert.equal(ended.code, 1);
   assert.equal(ended.err.split("\n").length, 1);
@@ -133,9 +133,9 @@ const mistakes: readonly (readonly [flags: string, err: RegExp])[] = [
 for (const [flags, err] of mistakes) {
   test(`kafka-console-producer ${flags}: prints an error and exits with code 1`, async () => {
     const rig = await withTopic();
-    const said = await producer(rig, flags, "x\n");
-    assert.deepEqual([said.code, said.out], [1, ""]);
-    assert.match(said.err, err);
+    const result = await producer(rig, flags, "x\n");
+    assert.deepEqual([result.code, result.out], [1, ""]);
+    assert.match(result.err, err);
     assert.equal(await written(rig), "");
   });
 }

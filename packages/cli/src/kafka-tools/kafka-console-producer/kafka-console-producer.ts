@@ -12,7 +12,7 @@ import { mergedProperties } from "./merged-properties.ts";
 import { textLines } from "./text-lines.ts";
 
 const about = "This tool helps to read data from standard input and publish it to Kafka.";
-const tool = { flags, about, aboutWithoutWords: about };
+const tool = { flags, about, aboutWithoutArguments: about };
 
 /**
  * Apache Kafka's kafka-console-producer: sends one record per line of standard input. A failed
@@ -95,7 +95,7 @@ async function* recordsOf(
   io: Io,
 ): AsyncGenerator<ProducerRecord> {
   const prompt = (): Promise<void> =>
-    io.isPrompted ? io.write(Buffer.from(">")) : Promise.resolve();
+    io.isInteractive ? io.write(Buffer.from(">")) : Promise.resolve();
   let lineNumber = 0;
   await prompt();
   for await (const lines of textLines(untilStopped(io.input, services.stop))) {

@@ -14,7 +14,7 @@ type Given = GivenFlags<FlagName | keyof typeof flags>;
 
 const NAME = "console-share-consumer";
 const about = "Consumes a topic as a member of a share group, and prints the records.";
-const tool = { flags, about, aboutWithoutWords: about };
+const tool = { flags, about, aboutWithoutArguments: about };
 
 /** Apache Kafka's kafka-console-share-consumer, with the exit codes of kafka-console-consumer. */
 export function kafkaConsoleShareConsumer(

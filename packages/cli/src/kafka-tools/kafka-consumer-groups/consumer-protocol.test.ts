@@ -44,13 +44,13 @@ async function withMember(): Promise<CommandRig> {
 }
 
 async function shown(rig: CommandRig, flags: string): Promise<string> {
-  const said = await rig.kafkaTool(
+  const result = await rig.kafkaTool(
     "kafka-consumer-groups",
     `--bootstrap-server localhost:9092 --describe --group g ${flags}`,
   );
-  assert.deepEqual([said.code, said.err], [0, ""]);
+  assert.deepEqual([result.code, result.err], [0, ""]);
   // Mask the client host, which depends on the simulated network.
-  return said.out.replaceAll(/\/\S+ +/g, "HOST ").replaceAll(/ +/g, " ");
+  return result.out.replaceAll(/\/\S+ +/g, "HOST ").replaceAll(/ +/g, " ");
 }
 
 test("--members --verbose shows each member's epoch and target assignment", async () => {

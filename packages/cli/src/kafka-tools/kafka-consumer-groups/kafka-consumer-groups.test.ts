@@ -2,11 +2,11 @@
 // Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 
-function run(rig: CommandRig, flags: string): Promise<Said> {
+function run(rig: CommandRig, flags: string): Promise<CommandResult> {
   return rig.kafkaTool("kafka-consumer-groups", `${AT} ${flags}`);
 }
 
@@ -31,7 +31,7 @@ const FAILED = "\nError: Executing consumer group command failed due to ";
 const NOT_FOUND = "org.apache.kafka.common.errors.GroupIdNotFoundException: ";
 
 /** Flags with the expected standard output and standard error. Each case exits with code 0. */
-const told: readonly (readonly [string, string, string?])[] = [
+const cases: readonly (readonly [string, string, string?])[] = [
   ["--list", "g\n"],
   [
     "--list --state",
@@ -168,7 +168,7 @@ const told: readonly (readonly [string, string, string?])[] = [
   ["--version", "4.3.1\n"],
 ];
 
-for (const [flags, out, err = ""] of told) {
+for (const [flags, out, err = ""] of cases) {
   test(`kafka-consumer-groups ${flags}`, async () => {
     const rig = await filled();
     rig.files.set("plan2", "g,orders,0,1\n");
@@ -178,14 +178,17 @@ for (const [flags, out, err = ""] of told) {
 
 test("a reset past the end is clamped to the end offset, with a warning", async () => {
   const rig = await filled();
-  const said = await run(
+  const result = await run(
     rig,
     "--reset-offsets --group g --topic orders:0 --to-offset 99 --execute",
   );
-  assert.equal(said.out, `${RESET}g               orders          0          10\n`);
-  assert.match(said.err, /^\[[-\d]+ [:,\d]+\] WARN New offset \(99\) is higher than latest offset/);
+  assert.equal(result.out, `${RESET}g               orders          0          10\n`);
+  assert.match(
+    result.err,
+    /^\[[-\d]+ [:,\d]+\] WARN New offset \(99\) is higher than latest offset/,
+  );
   assert.ok(
-    said.err.endsWith(
+    result.err.endsWith(
       "for topic partition orders-0. Value will be set to 10 (org.apache.kafka.tools.OffsetsUtils)",
     ),
   );
@@ -278,9 +281,9 @@ for (const [regex, verdict] of [
 ]) {
   test(`kafka-consumer-groups --validate-regex ${regex}: reports ${verdict}`, async () => {
     const rig = await CommandRig.start();
-    const said = await rig.kafkaTool("kafka-consumer-groups", `--validate-regex ${regex}`);
+    const result = await rig.kafkaTool("kafka-consumer-groups", `--validate-regex ${regex}`);
     const out = `The regular expression \`${regex}\` is ${verdict}.\n`;
-    assert.deepEqual(said, { code: 0, out, err: "" });
+    assert.deepEqual(result, { code: 0, out, err: "" });
   });
 }
 

@@ -51,7 +51,7 @@ export async function resetOffsets(admin: Admin, call: Call, io: Io): Promise<vo
   if (given.has("export")) {
     const csv = formatOffsets(plans, { hasGroups: given.all("group").length !== 1 });
     // Write exact names to a file or pipe, but escape control characters on a terminal.
-    if (io.isPrompted) printText(io, csv);
+    if (io.isInteractive) printText(io, csv);
     else await io.write(Buffer.from(`${csv}\n`));
     return;
   }

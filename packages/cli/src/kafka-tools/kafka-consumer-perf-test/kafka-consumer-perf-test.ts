@@ -31,7 +31,7 @@ export function kafkaConsumerPerfTest(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, (given) =>
+  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, (given) =>
     orFailure(io, async () => {
       checkFlags(given, io);
       const properties = await propertiesOf(given, services);

@@ -27,7 +27,7 @@ export async function kafkaE2eLatency(
 ): Promise<number> {
   const code = await orFailure(io, () =>
     runTool(
-      { flags, about, aboutWithoutWords: about },
+      { flags, about, aboutWithoutArguments: about },
       { words: withFlags(given, io), io },
       (read) => measure(read, services, io),
     ),

@@ -5,7 +5,7 @@ import { CommandRig } from "../../command-rig.test.ts";
 
 const NONE = "Error occurred: Could not match any topic-partitions with the specified filters";
 
-const told: readonly (readonly [string, number, string, string?])[] = [
+const cases: readonly (readonly [string, number, string, string?])[] = [
   ["--topic orders", 0, "orders:0:2\norders:1:0\norders:2:0\n"],
   ["--topic orders --time earliest", 0, "orders:0:0\norders:1:0\norders:2:0\n"],
   // Both records have the same timestamp, so max-timestamp returns the first.
@@ -43,7 +43,7 @@ const told: readonly (readonly [string, number, string, string?])[] = [
   ],
 ];
 
-for (const [flags, code, out, err = ""] of told) {
+for (const [flags, code, out, err = ""] of cases) {
   test(`kafka-get-offsets ${flags}`, async () => {
     const rig = await CommandRig.start();
     await rig.line("topic create orders --partitions 3");

@@ -6,7 +6,7 @@ import { flags, type Given } from "./flags.ts";
 import { partitionFilter, type PartitionFilter } from "./partition-filter.ts";
 
 const about = "An interactive shell for getting topic-partition offsets.";
-const tool = { flags, about, aboutWithoutWords: about };
+const tool = { flags, about, aboutWithoutArguments: about };
 
 /** Apache Kafka's kafka-get-offsets: prints `topic:partition:offset` for each partition. */
 export function kafkaGetOffsets(
@@ -38,7 +38,7 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
   }
 }
 
-interface Question {
+interface OffsetQuery {
   readonly given: Given;
   readonly spec: OffsetSpec;
   readonly isWanted: PartitionFilter;
@@ -46,7 +46,7 @@ interface Question {
 
 async function lines(
   cluster: Cluster,
-  { given, spec, isWanted }: Question,
+  { given, spec, isWanted }: OffsetQuery,
 ): Promise<readonly string[]> {
   const admin = new Admin(cluster);
   const places = (await admin.listTopics())

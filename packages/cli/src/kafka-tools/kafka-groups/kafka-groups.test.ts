@@ -6,7 +6,7 @@ import { CommandRig } from "../../command-rig.test.ts";
 const HEADER = "GROUP                TYPE                 PROTOCOL            \n";
 const GROUP = "g                    Classic                                   \n";
 
-const told: readonly (readonly [string, number, string, string?])[] = [
+const cases: readonly (readonly [string, number, string, string?])[] = [
   ["--list", 0, HEADER + GROUP],
   ["--list --consumer", 0, HEADER + GROUP],
   ["--list --group-type classic", 0, HEADER + GROUP],
@@ -17,14 +17,14 @@ const told: readonly (readonly [string, number, string, string?])[] = [
   ["", 1, "", "Command must include exactly one action: --list."],
 ];
 
-for (const [flags, code, out, err = ""] of told) {
+for (const [flags, code, out, err = ""] of cases) {
   test(`kafka-groups ${flags}`, async () => {
     const rig = await CommandRig.start();
     const at = "--bootstrap-server localhost:9092";
     await rig.line("topic create orders");
     const reset = "--reset-offsets --group g --topic orders --to-earliest --execute";
     await rig.kafkaTool("kafka-consumer-groups", `${at} ${reset}`);
-    const said = await rig.kafkaTool("kafka-groups", `${at} ${flags}`);
-    assert.deepEqual({ ...said, err: said.err.split("\n")[0] }, { code, out, err });
+    const result = await rig.kafkaTool("kafka-groups", `${at} ${flags}`);
+    assert.deepEqual({ ...result, err: result.err.split("\n")[0] }, { code, out, err });
   });
 }

@@ -10,7 +10,7 @@ const UNKNOWN =
 const ONE_WAY =
   "One and only one of the following options is required: topic, all-topic-partitions, path-to-json-file";
 
-const told: readonly (readonly [string, number, string, string?])[] = [
+const cases: readonly (readonly [string, number, string, string?])[] = [
   [`${PREFERRED} --all-topic-partitions`, 0, ""],
   [
     `${PREFERRED} --topic orders --partition 1`,
@@ -54,7 +54,7 @@ const told: readonly (readonly [string, number, string, string?])[] = [
   ],
 ];
 
-for (const [flags, code, out, err = ""] of told) {
+for (const [flags, code, out, err = ""] of cases) {
   test(`kafka-leader-election ${flags}`, async () => {
     const rig = await CommandRig.start();
     await rig.line("topic create orders --partitions 2");

@@ -17,15 +17,15 @@ export function kafkaLeaderElection(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const tool = { flags, about, aboutWithoutWords: about };
+  const tool = { flags, about, aboutWithoutArguments: about };
   return runTool(tool, { words, io }, (given) => orFailure(io, () => run(given, { services, io })));
 }
 
 async function run(
   given: Given,
-  world: { readonly services: Services; readonly io: Io },
+  context: { readonly services: Services; readonly io: Io },
 ): Promise<number> {
-  const { services, io } = world;
+  const { services, io } = context;
   checkFlags(given);
   const type = electionType(given.text("election-type")!);
   const partitions = await requestedPartitions(given, services);
@@ -36,7 +36,7 @@ async function run(
     );
   }
   const file = given.text("command-config") ?? given.text("admin.config");
-  const settings = await settingsOf(file, world);
+  const settings = await settingsOf(file, context);
   const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
   try {
     return await elect(cluster, { type, partitions }, io);
@@ -85,8 +85,9 @@ async function elect(
   if (elected !== "") {
     io.out(`Successfully completed leader election (${type}) for partitions ${elected}`);
   }
-  const home = namesOf("ELECTION_NOT_NEEDED");
-  if (home !== "") io.out(`Valid replica already elected for partitions ${home}`);
+  const alreadyElected = namesOf("ELECTION_NOT_NEEDED");
+  if (alreadyElected !== "")
+    io.out(`Valid replica already elected for partitions ${alreadyElected}`);
   const failed = outcomes.filter(
     ({ error }) => error !== "NONE" && error !== "ELECTION_NOT_NEEDED",
   );

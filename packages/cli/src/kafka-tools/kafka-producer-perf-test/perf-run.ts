@@ -30,9 +30,9 @@ export class PerfRun {
   readonly #errors = new Set<string>();
   #window: SendStats;
   #steady: SendStats | undefined;
-  #hasToldSteady = false;
+  #hasReportedSteady = false;
   #sentCount = 0;
-  #unansweredBytes = 0;
+  #inFlightBytes = 0;
 
   constructor(plan: PerfPlan, clock: Clock, io: Io) {
     this.#plan = plan;
@@ -46,14 +46,15 @@ export class PerfRun {
   async run(producer: Producer, stop: AbortSignal): Promise<void> {
     const { recordCount, transactionMs } = this.#plan;
     const bufferBytes = producer.metrics()["buffer-total-bytes"];
-    const goesOn = (): boolean => this.#sentCount < recordCount && !stop.aborted;
+    const shouldContinue = (): boolean => this.#sentCount < recordCount && !stop.aborted;
     const sendFor = async (ms: number, sender: Pick<Producer, "send">): Promise<void> => {
       const untilMs = this.#nowMs() + ms;
-      while (goesOn() && this.#nowMs() <= untilMs) await this.#sendSlice(sender, bufferBytes);
+      while (shouldContinue() && this.#nowMs() <= untilMs)
+        await this.#sendSlice(sender, bufferBytes);
     };
     if (transactionMs === undefined) await sendFor(Infinity, producer);
     else
-      while (goesOn())
+      while (shouldContinue())
         await producer.transaction((transaction) => sendFor(transactionMs, transaction));
     if (stop.aborted) await producer.close({ timeoutMs: 1_000 });
     await producer.flush();
@@ -70,10 +71,10 @@ export class PerfRun {
         ? Infinity
         : 1 + ((nowMs - this.#total.fromMs) * recordsPerSecond) / 1_000;
     const untilCount = Math.min(recordCount, Math.floor(dueCount));
-    const untilBytes = this.#unansweredBytes + SLICE_BYTES;
-    while (this.#sentCount < untilCount && this.#unansweredBytes < bufferBytes) {
+    const untilBytes = this.#inFlightBytes + SLICE_BYTES;
+    while (this.#sentCount < untilCount && this.#inFlightBytes < bufferBytes) {
       this.#send(sender, nowMs);
-      if (this.#unansweredBytes >= untilBytes)
+      if (this.#inFlightBytes >= untilBytes)
         return new Promise((resolve) => this.#clock.atEndOfTurn(resolve));
     }
     return this.#clock.after(1);
@@ -85,10 +86,10 @@ export class PerfRun {
     const steady = this.#steady;
     const value = valueOf(this.#sentCount++);
     const bytes = value.length;
-    this.#unansweredBytes += bytes + RECORD_OVERHEAD_BYTES;
+    this.#inFlightBytes += bytes + RECORD_OVERHEAD_BYTES;
     sender.send({ topic, value }).then(
       () => {
-        this.#unansweredBytes -= bytes + RECORD_OVERHEAD_BYTES;
+        this.#inFlightBytes -= bytes + RECORD_OVERHEAD_BYTES;
         const nowMs = this.#nowMs();
         const record = { latencyMs: nowMs - sentMs, bytes };
         this.#total.record(record);
@@ -97,7 +98,7 @@ export class PerfRun {
         if (nowMs - this.#window.fromMs >= this.#plan.reportEveryMs) this.#report(nowMs);
       },
       (error: unknown) => {
-        this.#unansweredBytes -= bytes + RECORD_OVERHEAD_BYTES;
+        this.#inFlightBytes -= bytes + RECORD_OVERHEAD_BYTES;
         const message = messageOf(error);
         if (this.#errors.has(message) || this.#errors.size >= ERROR_LINES_MAX) return;
         this.#errors.add(message);
@@ -107,8 +108,8 @@ export class PerfRun {
   }
 
   #report(nowMs: number): void {
-    if (!this.#hasToldSteady && this.#window.fromMs >= (this.#steady?.fromMs ?? Infinity)) {
-      this.#hasToldSteady = true;
+    if (!this.#hasReportedSteady && this.#window.fromMs >= (this.#steady?.fromMs ?? Infinity)) {
+      this.#hasReportedSteady = true;
       this.#io.out("In steady state.");
     }
     this.#io.out(this.#window.windowLine(nowMs));

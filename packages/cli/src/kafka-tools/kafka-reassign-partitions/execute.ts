@@ -23,22 +23,22 @@ import {
   TerseError,
   topicsOf,
   type Plan,
-  type Reassigner,
+  type ReassignContext,
 } from "./plan.ts";
 import { clearThrottles } from "./verify.ts";
 
 const TIMEOUT_MS = 10_000;
-const TRY_AGAIN_MS = 100;
+const RETRY_BACKOFF_MS = 100;
 const LONG_MAX = 2 ** 63;
 
 /** Runs --execute: validates the plan, sets throttles and starts the reassignments. */
-export async function execute(tool: Reassigner): Promise<void> {
+export async function execute(tool: ReassignContext): Promise<void> {
   const { admin, given, io } = tool;
   const plan = await readPlan(tool);
   const { partitions } = plan;
   checkPlan(plan);
-  const underWay = await admin.listPartitionReassignments();
-  if (underWay.length > 0 && !given.has("additional")) {
+  const inProgress = await admin.listPartitionReassignments();
+  if (inProgress.length > 0 && !given.has("additional")) {
     throw new TerseError(
       "Cannot execute because there is an existing partition assignment.  Use --additional to " +
         "override this and create a new partition assignment in addition to the existing one. The " +
@@ -67,7 +67,7 @@ export async function execute(tool: Reassigner): Promise<void> {
   );
   io.out("Save this to use as the --reassignment-json-file option during rollback");
   const copies = current.map((each, index) => copyOf(each, partitions[index]!.replicas));
-  await throttle(tool, plan, withOthers(copies, underWay));
+  await throttle(tool, plan, withOthers(copies, inProgress));
   const failures = await reassign(
     tool,
     partitions.map((each) => ({ ...each, targetReplicas: each.replicas })),
@@ -79,11 +79,11 @@ export async function execute(tool: Reassigner): Promise<void> {
 }
 
 /** Runs --cancel: cancels the plan's active reassignments and log directory moves. */
-export async function cancel(tool: Reassigner): Promise<void> {
+export async function cancel(tool: ReassignContext): Promise<void> {
   const { admin, io } = tool;
   const plan = await readPlan(tool);
-  const underWay = new Set((await admin.listPartitionReassignments()).map(nameOf));
-  const active = plan.partitions.filter((each) => underWay.has(nameOf(each)));
+  const inProgress = new Set((await admin.listPartitionReassignments()).map(nameOf));
+  const active = plan.partitions.filter((each) => inProgress.has(nameOf(each)));
   const failures = await reassign(
     tool,
     active.map((each) => ({ ...each, targetReplicas: null })),
@@ -129,15 +129,15 @@ function checkPlan({ partitions }: Plan): void {
 }
 
 /** A throttle also covers reassignments that are already in progress. */
-function withOthers(copies: readonly Copy[], underWay: readonly PartitionReassignment[]): Copy[] {
-  const others = underWay.map((move) =>
+function withOthers(copies: readonly Copy[], inProgress: readonly PartitionReassignment[]): Copy[] {
+  const others = inProgress.map((move) =>
     copyOf({ ...move, adding: move.addingReplicas }, move.addingReplicas),
   );
   return [...new Map([...others, ...copies].map((copy) => [nameOf(copy), copy])).values()];
 }
 
 async function throttle(
-  { admin, given, io }: Reassigner,
+  { admin, given, io }: ReassignContext,
   { logDirs }: Plan,
   copies: readonly Copy[],
 ): Promise<void> {
@@ -161,7 +161,7 @@ async function throttle(
 
 /** Submits reassignments, and returns a message for each one that the controller rejects. */
 async function reassign(
-  { admin, given }: Reassigner,
+  { admin, given }: ReassignContext,
   moves: readonly NewPartitionReassignment[],
 ): Promise<string[]> {
   const allowReplicationFactorChange = !given.has("disallow-replication-factor-change");
@@ -173,12 +173,12 @@ async function reassign(
 
 /** Starts log directory moves. Retries REPLICA_NOT_AVAILABLE until the replica is created. */
 async function moveLogDirs(
-  { admin, given, services, io }: Reassigner,
+  { admin, given, services, io }: ReassignContext,
   replicas: readonly ReplicaLogDir[],
 ): Promise<void> {
   const { clock } = services.runtime;
   const deadlineMs = clock.monotonicMs() + (given.integer("timeout", LONG_MAX) ?? TIMEOUT_MS);
-  for (let pending = replicas; ; await clock.after(TRY_AGAIN_MS)) {
+  for (let pending = replicas; ; await clock.after(RETRY_BACKOFF_MS)) {
     const failures = await failuresOf(admin.alterReplicaLogDirs(pending));
     for (const [index, cause] of failures) {
       if (isProtocolError(cause) && cause.code === "REPLICA_NOT_AVAILABLE") continue;

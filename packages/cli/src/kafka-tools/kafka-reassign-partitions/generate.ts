@@ -2,10 +2,10 @@ import { placeReplicas } from "@naru/broker/tools";
 import { groupBy } from "@naru/runtime";
 import { printText } from "../../io.ts";
 import { currentPlanText, partitionsOf } from "./current-plan.ts";
-import { duplicatesIn, entriesIn, planText, type Reassigner } from "./plan.ts";
+import { duplicatesIn, entriesIn, planText, type ReassignContext } from "./plan.ts";
 
 /** Runs --generate: proposes an assignment with the controller's replica placement algorithm. */
-export async function generate(tool: Reassigner): Promise<void> {
+export async function generate(tool: ReassignContext): Promise<void> {
   const { admin, services, io } = tool;
   const brokers = await listedBrokers(tool);
   const topics = (await entriesIn(tool, "topics-to-move-json-file", "topics")).map(({ topic }) =>
@@ -30,7 +30,7 @@ export async function generate(tool: Reassigner): Promise<void> {
 async function listedBrokers({
   admin,
   given,
-}: Reassigner): Promise<Parameters<typeof placeReplicas>[1]> {
+}: ReassignContext): Promise<Parameters<typeof placeReplicas>[1]> {
   const words = given.text("broker-list")!.split(",");
   const wrong = words.find((word) => !/^[+-]?\d+$/.test(word));
   if (wrong !== undefined) throw new Error(`For input string: "${wrong}"`);

@@ -17,7 +17,7 @@ export function kafkaReassignPartitions(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, async (given) => {
+  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, async (given) => {
     const action = actions[actionOf(given)];
     const settings = await settingsOf(given.text("command-config"), { services, io });
     const endpoints = given.has("bootstrap-controller") ? "controllers" : "brokers";

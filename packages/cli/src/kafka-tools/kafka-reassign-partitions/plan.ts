@@ -7,7 +7,7 @@ import type { Services } from "../../services.ts";
 import type { Given } from "./flags.ts";
 
 /** The context of each action of the tool. */
-export interface Reassigner {
+export interface ReassignContext {
   readonly admin: Admin;
   readonly given: Given;
   readonly services: Services;
@@ -29,7 +29,7 @@ export interface Plan {
 
 const ANY_LOG_DIR = "any";
 
-export async function readPlan(tool: Reassigner): Promise<Plan> {
+export async function readPlan(tool: ReassignContext): Promise<Plan> {
   const entries = (await entriesIn(tool, "reassignment-json-file", "partitions"))
     .map(assignmentIn)
     .toSorted(comparePartitions);
@@ -46,7 +46,7 @@ export async function readPlan(tool: Reassigner): Promise<Plan> {
 
 /** Reads the list under `key` in the JSON file that a flag names. */
 export async function entriesIn(
-  { given, services }: Reassigner,
+  { given, services }: ReassignContext,
   flag: "reassignment-json-file" | "topics-to-move-json-file",
   key: string,
 ): Promise<Record<string, unknown>[]> {

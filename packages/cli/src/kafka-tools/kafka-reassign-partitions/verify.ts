@@ -16,11 +16,11 @@ import {
   topicsOf,
   type Assignment,
   type Plan,
-  type Reassigner,
+  type ReassignContext,
 } from "./plan.ts";
 
 /** Runs --list: prints the reassignments in progress. */
-export async function list({ admin, io }: Reassigner): Promise<void> {
+export async function list({ admin, io }: ReassignContext): Promise<void> {
   const moves = (await admin.listPartitionReassignments()).toSorted(comparePartitions);
   io.out(
     moves.length === 0 ? "No partition reassignments found." : "Current partition reassignments:",
@@ -37,7 +37,7 @@ export async function list({ admin, io }: Reassigner): Promise<void> {
 }
 
 /** Runs --verify. Throttles are kept while any reassignment in the cluster is in progress. */
-export async function verify(tool: Reassigner): Promise<void> {
+export async function verify(tool: ReassignContext): Promise<void> {
   const { admin, io } = tool;
   const plan = await readPlan(tool);
   const moves = await admin.listPartitionReassignments();
@@ -57,7 +57,10 @@ export async function verify(tool: Reassigner): Promise<void> {
 }
 
 /** Removes the throttles of all running brokers and of the plan's topics, unless preserved. */
-export async function clearThrottles({ admin, given, io }: Reassigner, plan: Plan): Promise<void> {
+export async function clearThrottles(
+  { admin, given, io }: ReassignContext,
+  plan: Plan,
+): Promise<void> {
   if (given.has("preserve-throttles")) return;
   if (given.has("bootstrap-controller")) {
     throw new Error(

@@ -14,7 +14,7 @@ import { describe, list } from "./describe.ts";
 import { flags } from "./flags.ts";
 
 const about = "Lists, describes, resets and deletes share groups.";
-const tool = { flags, about, aboutWithoutWords: about };
+const tool = { flags, about, aboutWithoutArguments: about };
 const actions = { list, describe, delete: deleteGroups, "delete-offsets": deleteOffsets };
 
 /**

@@ -35,7 +35,7 @@ export function kafkaStorage(
   const spelled = words.map((word) =>
     Object.hasOwn(shortFlags, word) ? `--${shortFlags[word]}` : word,
   );
-  return runTool({ flags, about, aboutWithoutWords: about }, { words: spelled, io }, (given) =>
+  return runTool({ flags, about, aboutWithoutArguments: about }, { words: spelled, io }, (given) =>
     orFailure(io, async () => {
       const { runtime } = services;
       if (words[0] === "info") return info(await configOf(given, services), runtime, io);

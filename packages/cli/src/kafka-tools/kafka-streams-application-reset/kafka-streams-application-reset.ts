@@ -34,7 +34,7 @@ export function kafkaStreamsApplicationReset(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutWords: about }, { words, io }, (given) => {
+  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, (given) => {
     const [groupId] = given.all("application-id");
     if (groupId === undefined) throw withUsage("Missing required option(s) [application-id]");
     const [first, second] = targets.filter((name) => given.has(name));
@@ -82,9 +82,9 @@ async function reset(call: Call): Promise<number> {
   if (intermediates.length > 0)
     io.out(`Seek-to-end for intermediate topics [${intermediates.join(", ")}]`);
   await moveOffsets(call, topics);
-  const [kind, doomed] = chosen.length > 0 ? ["specified", chosen] : ["inferred", internalTopics];
-  io.out(`Deleting ${kind} internal topics [${doomed.join(", ")}]`);
-  if (!dryRun) await admin.deleteTopics(doomed);
+  const [kind, toDelete] = chosen.length > 0 ? ["specified", chosen] : ["inferred", internalTopics];
+  io.out(`Deleting ${kind} internal topics [${toDelete.join(", ")}]`);
+  if (!dryRun) await admin.deleteTopics(toDelete);
   io.out("Done.");
   return Number(named.some((topic) => !topics.includes(topic)));
 }

@@ -25,7 +25,7 @@ interface Described {
 }
 
 /** The inputs for describing a topic. */
-interface Surroundings {
+interface DescribeContext {
   readonly given: GivenTopicFlags;
   readonly liveBrokers: ReadonlySet<number>;
   readonly reassignments: readonly PartitionReassignment[];
@@ -33,7 +33,7 @@ interface Surroundings {
 }
 
 /** The inputs for describing a partition. */
-interface Circumstances {
+interface PartitionContext {
   readonly given: GivenTopicFlags;
   readonly liveBrokers: ReadonlySet<number>;
   readonly minIsr: number;
@@ -64,7 +64,7 @@ export async function describe(
 function describeTopic(
   topic: Described,
   entries: ResourceConfigs["configs"],
-  { given, liveBrokers, reassignments, io }: Surroundings,
+  { given, liveBrokers, reassignments, io }: DescribeContext,
 ): void {
   const own = entries.filter(({ configSource }) => configSource !== DEFAULT_CONFIG);
   const minIsr = Number(entries.find(({ name }) => name === "min.insync.replicas")?.value ?? 1);
@@ -127,7 +127,7 @@ function isReport(given: GivenTopicFlags): boolean {
   );
 }
 
-function isShown(partition: Described["partitions"][number], now: Circumstances): boolean {
+function isShown(partition: Described["partitions"][number], now: PartitionContext): boolean {
   const { given, liveBrokers, minIsr, reassignment } = now;
   const { leaderId, isr } = partition;
   if (!isReport(given)) return true;

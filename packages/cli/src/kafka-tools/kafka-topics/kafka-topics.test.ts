@@ -2,13 +2,13 @@
 // Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type Said } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 
-async function run(rig: CommandRig, flags: string): Promise<Said> {
-  const said = await rig.kafkaTopics(`${AT} ${flags}`);
-  return { ...said, out: said.out.replaceAll(/TopicId: \S{22}/g, "TopicId: ID") };
+async function run(rig: CommandRig, flags: string): Promise<CommandResult> {
+  const result = await rig.kafkaTopics(`${AT} ${flags}`);
+  return { ...result, out: result.out.replaceAll(/TopicId: \S{22}/g, "TopicId: ID") };
 }
 
 async function filled(): Promise<CommandRig> {
@@ -27,7 +27,7 @@ const WARNING =
   "To avoid issues it is best to use either, but not both.\n";
 
 /** Flags with the expected exit code and standard output. */
-const told: readonly (readonly [string, number, string])[] = [
+const cases: readonly (readonly [string, number, string])[] = [
   ["--create --topic c", 0, "Created topic c.\n"],
   ["--create --topic=c --partitions=2", 0, "Created topic c.\n"],
   ["--create --topic a", 1, `${FAILED}Topic 'a' already exists.\n`],
@@ -115,7 +115,7 @@ const told: readonly (readonly [string, number, string])[] = [
   ["--version", 0, "4.3.1\n"],
 ];
 
-for (const [flags, code, out] of told) {
+for (const [flags, code, out] of cases) {
   test(`kafka-topics ${flags}`, async () => {
     assert.deepEqual(await run(await filled(), flags), { code, out, err: "" });
   });

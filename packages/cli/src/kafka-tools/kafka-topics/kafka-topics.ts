@@ -13,7 +13,7 @@ import { matchingTopics } from "./topic-filter.ts";
 const tool = {
   flags,
   about: "This tool helps to create, delete, describe, or change a topic.",
-  aboutWithoutWords: "Create, delete, describe, or change a topic.",
+  aboutWithoutArguments: "Create, delete, describe, or change a topic.",
 };
 
 /**

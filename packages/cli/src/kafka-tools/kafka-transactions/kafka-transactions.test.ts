@@ -11,7 +11,7 @@ const HANGING =
   "Topic\tPartition\tProducerId\tProducerEpoch\tCoordinatorEpoch\tStartOffset\t" +
   "LastTimestamp\tDuration(min)\t\n";
 
-const told: readonly (readonly [words: string, code: number, out: string, err?: string])[] = [
+const cases: readonly (readonly [words: string, code: number, out: string, err?: string])[] = [
   [`${AT} describe-producers --topic t --partition 0`, 0, PRODUCERS],
   [`${AT} find-hanging --topic t --max-transaction-timeout 0`, 0, HANGING],
   [`${AT} find-hanging --broker-id=7`, 0, HANGING],
@@ -55,7 +55,7 @@ const told: readonly (readonly [words: string, code: number, out: string, err?: 
   ],
 ];
 
-for (const [words, code, out, err = ""] of told) {
+for (const [words, code, out, err = ""] of cases) {
   test(`kafka-transactions ${words}`, async () => {
     const rig = await CommandRig.start();
     await rig.line("topic create t");
@@ -84,9 +84,9 @@ const wrongWords: readonly (readonly [words: string, message: string])[] = [
 
 for (const [words, message] of wrongWords) {
   test(`kafka-transactions ${words}: ${message}`, async () => {
-    const said = await (await CommandRig.start()).kafkaTool("kafka-transactions", words);
-    const [usage, error] = said.err.split("\n");
-    assert.deepEqual([said.code, said.out], [1, ""]);
+    const result = await (await CommandRig.start()).kafkaTool("kafka-transactions", words);
+    const [usage, error] = result.err.split("\n");
+    assert.deepEqual([result.code, result.out], [1, ""]);
     assert.match(usage ?? "", /^usage: kafka-transactions\.sh /);
     assert.equal(error, `kafka-transactions.sh: error: ${message}`);
   });

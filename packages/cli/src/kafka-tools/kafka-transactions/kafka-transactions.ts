@@ -8,7 +8,7 @@ import { describe, describeProducers } from "./describe.ts";
 import { findHanging } from "./find-hanging.ts";
 import { list } from "./list.ts";
 import { parse, type Given } from "./parse.ts";
-import { Failure, orFail, told } from "./report.ts";
+import { Failure, orFail, failureMessage } from "./report.ts";
 import type { SubcommandName } from "./subcommands.ts";
 
 /** The commit of the Kafka release, which the tool prints after its version. */
@@ -38,12 +38,12 @@ export async function kafkaTransactions(
   }
 }
 
-interface World {
+interface Context {
   readonly services: Services;
   readonly io: Io;
 }
 
-async function run(name: SubcommandName, given: Given, { services, io }: World): Promise<number> {
+async function run(name: SubcommandName, given: Given, { services, io }: Context): Promise<number> {
   try {
     const settings = await settingsOf(given.text("command-config"), { services, io });
     const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
@@ -55,7 +55,7 @@ async function run(name: SubcommandName, given: Given, { services, io }: World):
     return 0;
   } catch (error) {
     if (error instanceof UsageError) {
-      io.err(told("Failed to load admin client properties", error.message));
+      io.err(failureMessage("Failed to load admin client properties", error.message));
     } else io.err(error instanceof Failure ? error.message : bareFailure(error));
     return 1;
   }

@@ -85,8 +85,8 @@ function takeFlags(
   values: Map<string, string | number>,
 ): string | undefined {
   for (let word = queue[0]; word?.startsWith("-") === true; word = queue[0]) {
-    const question = Object.hasOwn(questions, word) ? questions[word] : undefined;
-    if (question !== undefined) return question;
+    const infoFlag = Object.hasOwn(infoFlags, word) ? infoFlags[word] : undefined;
+    if (infoFlag !== undefined) return infoFlag;
     const [, name = "", inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
     if (flag === undefined) return `unrecognized arguments: '${word}'`;
@@ -98,7 +98,7 @@ function takeFlags(
   return undefined;
 }
 
-const questions: Readonly<Record<string, "help" | "version">> = {
+const infoFlags: Readonly<Record<string, "help" | "version">> = {
   "-h": "help",
   "--help": "help",
   "-v": "version",
@@ -108,12 +108,12 @@ const questions: Readonly<Record<string, "help" | "version">> = {
 function readValue({ kind }: TransactionsFlag, word: string | undefined): string | number | Error {
   if (word === undefined) return new Error("expected one argument");
   if (kind === "text") return word;
-  const isNumber = /^[+-]?\d+$/.test(word) && Math.abs(Number(word)) <= mostOf[kind];
+  const isNumber = /^[+-]?\d+$/.test(word) && Math.abs(Number(word)) <= maxValues[kind];
   if (isNumber) return Number(word);
   return new Error(`could not convert '${word}' to ${kind} (For input string: "${word}")`);
 }
 
-const mostOf = { Short: 32_767, Integer: 2_147_483_647, Long: Number.MAX_SAFE_INTEGER } as const;
+const maxValues = { Short: 32_767, Integer: 2_147_483_647, Long: Number.MAX_SAFE_INTEGER } as const;
 
 function isSubcommand(name: string): name is SubcommandName {
   return Object.hasOwn(subcommands, name);

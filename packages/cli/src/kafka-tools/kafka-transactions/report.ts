@@ -16,12 +16,12 @@ export async function orFail<T>(
     return await attempt();
   } catch (error) {
     const reason = error instanceof ProtocolError ? reasonOf(error) : bareFailure(error);
-    throw new Failure(told(what, reason));
+    throw new Failure(failureMessage(what, reason));
   }
 }
 
 /** Formats a failure and its reason as Kafka's tool does. */
-export function told(what: string, reason: string): string {
+export function failureMessage(what: string, reason: string): string {
   return `${what}: ${reason}. Enable debug logging for additional detail.`;
 }
 

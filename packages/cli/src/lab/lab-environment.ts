@@ -6,11 +6,11 @@ import { isConfirmed } from "../is-confirmed.ts";
 import { settingsIn, type Services } from "../services.ts";
 import { brokerProgram, naruRules, type ProgramFlags } from "../local-cluster/broker-programs.ts";
 import { atMostOne } from "./flag-values.ts";
-import { leftFolders, LocalCluster } from "../local-cluster/local-cluster.ts";
+import { leftoverDirectories, LocalCluster } from "../local-cluster/local-cluster.ts";
 import { commandedStage, realStage, type FailureFlags } from "./real-stage.ts";
 import { simulatedStage } from "./simulated-stage.ts";
 
-export interface SiteFlags extends ProgramFlags, FailureFlags {
+export interface EnvironmentFlags extends ProgramFlags, FailureFlags {
   readonly bootstrapServer: string | undefined;
   readonly commandConfig: string | undefined;
   /** Client properties from another source. Those in --command-config take precedence. */
@@ -18,7 +18,7 @@ export interface SiteFlags extends ProgramFlags, FailureFlags {
 }
 
 /** The cluster under test: local Naru brokers, local Apache Kafka brokers, or the user's own. */
-export interface Site extends AsyncDisposable {
+export interface LabEnvironment extends AsyncDisposable {
   readonly cluster: LabCluster;
   readonly stage: FailureStage;
   /** A description of the environment, printed in the plan and the report. */
@@ -36,19 +36,27 @@ const KILL_FOR_STOP =
   'Without --stop, the "one broker left" test kills two brokers instead of stopping them gracefully.';
 
 /** Prepares the cluster under test without starting it, and reports leftovers of killed runs. */
-export function openSite(flags: SiteFlags, services: Services, io: Io): Promise<Site> {
+export function openEnvironment(
+  flags: EnvironmentFlags,
+  services: Services,
+  io: Io,
+): Promise<LabEnvironment> {
   const isOwn = flags.bootstrapServer === undefined && flags.commandConfig === undefined;
-  return isOwn ? ownSite(flags, services, io) : usersSite(flags, services, io);
+  return isOwn ? localEnvironment(flags, services, io) : externalEnvironment(flags, services, io);
 }
 
-async function ownSite(flags: SiteFlags, { runtime, stop }: Services, io: Io): Promise<Site> {
+async function localEnvironment(
+  flags: EnvironmentFlags,
+  { runtime, stop }: Services,
+  io: Io,
+): Promise<LabEnvironment> {
   if ((flags.kill ?? flags.start ?? flags.stop) !== undefined) {
     throw new Error(
       "--kill, --stop and --start apply only to your own cluster and require --bootstrap-server.",
     );
   }
   const program = await brokerProgram(flags);
-  for (const folder of leftFolders())
+  for (const folder of leftoverDirectories())
     io.err(`An interrupted run left ${folder} behind. You can delete it.`);
   const cluster = await LocalCluster.prepare({ program, brokerCount: 3, runtime, signal: stop });
   const isSimulated = flags.kafkaHome === undefined;
@@ -75,7 +83,11 @@ async function ownSite(flags: SiteFlags, { runtime, stop }: Services, io: Io): P
   };
 }
 
-async function usersSite(flags: SiteFlags, services: Services, io: Io): Promise<Site> {
+async function externalEnvironment(
+  flags: EnvironmentFlags,
+  services: Services,
+  io: Io,
+): Promise<LabEnvironment> {
   const { commandConfig } = flags;
   atMostOne({
     "bootstrap-server": true,
@@ -136,7 +148,7 @@ export async function askConsent(
 ): Promise<void> {
   io.err(warning);
   if (yes) return;
-  if (!io.isPrompted)
+  if (!io.isInteractive)
     throw new Error("--yes is required when there is no terminal to confirm in. Nothing was done.");
   const answer = await Promise.race([isConfirmed("Continue?", io), once(stop, "abort")]);
   if (answer !== true) throw new Error("Nothing was done.");

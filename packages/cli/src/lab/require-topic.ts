@@ -3,7 +3,11 @@ import { reachBrokers } from "@naru/lab/tools";
 import { noTopic } from "../topic/no-topic.ts";
 
 /** Throws an actionable error unless the cluster is reachable and the topic exists. */
-export async function reachTopic(admin: Admin, topic: string, signal: AbortSignal): Promise<void> {
+export async function requireTopic(
+  admin: Admin,
+  topic: string,
+  signal: AbortSignal,
+): Promise<void> {
   await reachBrokers(admin, signal);
   await admin.describeTopic(topic, { signal }).catch((error: unknown) => {
     const isUnknown = (error as { code?: string }).code === "UNKNOWN_TOPIC_OR_PARTITION";
