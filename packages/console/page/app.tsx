@@ -6,7 +6,7 @@ import { Field, Form, MayChange } from "./parts/forms.tsx";
 import { Icon } from "./parts/icon.tsx";
 import { Failure } from "./parts/layout.tsx";
 import { link, place, useRoute } from "./route.ts";
-import { logIn, logOut, useAnswer } from "./server.ts";
+import { logIn, logOut, useQuery } from "./server.ts";
 import { Broker, Brokers } from "./views/brokers.tsx";
 import { Group } from "./views/group.tsx";
 import { Groups } from "./views/groups.tsx";
@@ -27,7 +27,7 @@ const sections = [
 
 export function App(): VNode {
   useRoute();
-  const { data: session, error } = useAnswer("session", {});
+  const { data: session, error } = useQuery("session", {});
   if (session === undefined) return <Failure error={error} />;
   const { inside, login } = session;
   if (inside === null) return <Login asksForUser={login === "user"} />;

@@ -19,13 +19,13 @@ function settings(): URLSearchParams {
 }
 
 /** Returns a query parameter of the route, or an empty string if it is not set. */
-export function setting(name: string): string {
+export function queryParam(name: string): string {
   return settings().get(name) ?? "";
 }
 
 /** Returns a query parameter if it is one of `choices`, and otherwise the first choice. */
 export function chosen<Choice extends string>(name: string, choices: readonly Choice[]): Choice {
-  return choices.find((choice) => choice === setting(name)) ?? choices[0]!;
+  return choices.find((choice) => choice === queryParam(name)) ?? choices[0]!;
 }
 
 export function link(section: string, name: string | number = "", given: Settings = {}): string {
@@ -42,7 +42,7 @@ export function linkWith(changed: Settings): string {
 }
 
 /** Updates query parameters without adding a browser history entry. */
-export function adjust(changed: Settings): void {
+export function setQueryParams(changed: Settings): void {
   history.replaceState(null, "", linkWith(changed));
   dispatchEvent(new Event("hashchange"));
 }

@@ -3,7 +3,7 @@ import type { Changes, Questions, Search, SearchEvent, Session } from "../src/ap
 import { t } from "./language/language.ts";
 
 const SESSION_KEY = "naru-session";
-const ASK_AGAIN_MS = 3_000;
+const POLL_INTERVAL_MS = 3_000;
 /** An event on `document` that refetches all active queries. */
 const CHANGED = "naru-changed";
 
@@ -30,12 +30,12 @@ async function request(
   );
 }
 
-type Asked = Questions & { session: [object, Session] };
+type Queries = Questions & { session: [object, Session] };
 
-export async function ask<Name extends keyof Asked>(
+export async function runQuery<Name extends keyof Queries>(
   name: Name,
-  input: Asked[Name][0],
-): Promise<Asked[Name][1]> {
+  input: Queries[Name][0],
+): Promise<Queries[Name][1]> {
   return (
     await request(`${name}?${new URLSearchParams(input as Record<string, string>).toString()}`)
   ).json();
@@ -76,7 +76,7 @@ export async function* searchEvents(
 }
 
 /** The state of a query. The last data is kept during a refetch, and if the refetch fails. */
-export interface Answer<Data> {
+export interface QueryState<Data> {
   readonly data?: Data;
   readonly error?: string;
 }
@@ -85,12 +85,12 @@ export interface Answer<Data> {
  * Runs a query now and after each mutation. Unless `once` is set, it also polls while the page is
  * visible.
  */
-export function useAnswer<Name extends keyof Asked>(
+export function useQuery<Name extends keyof Queries>(
   name: Name,
-  input: Asked[Name][0],
+  input: Queries[Name][0],
   { once = false } = {},
-): Answer<Asked[Name][1]> {
-  const [answer, setAnswer] = useState<Answer<Asked[Name][1]>>({});
+): QueryState<Queries[Name][1]> {
+  const [query, setAnswer] = useState<QueryState<Queries[Name][1]>>({});
   useLayoutEffect(() => {
     const left = new AbortController();
     let timer = 0;
@@ -98,14 +98,14 @@ export function useAnswer<Name extends keyof Asked>(
     const again = async (): Promise<void> => {
       window.clearTimeout(timer);
       const own = (latest += 1);
-      const next: typeof answer = await ask(name, input).then(
+      const next: typeof query = await runQuery(name, input).then(
         (data) => ({ data }),
         (error: Error) => ({ error: error.message }),
       );
       if (left.signal.aborted || own !== latest) return;
       setAnswer((before) => ("data" in next ? next : { ...before, ...next }));
       if (!document.hidden && (!once || "error" in next))
-        timer = window.setTimeout(() => void again(), ASK_AGAIN_MS);
+        timer = window.setTimeout(() => void again(), POLL_INTERVAL_MS);
     };
     for (const event of [CHANGED, "visibilitychange"])
       document.addEventListener(event, () => void again(), { signal: left.signal });
@@ -115,5 +115,5 @@ export function useAnswer<Name extends keyof Asked>(
       window.clearTimeout(timer);
     };
   }, [name, JSON.stringify(input)]);
-  return answer;
+  return query;
 }

@@ -18,13 +18,13 @@ import {
   topic,
   topics,
 } from "./handlers/topics.ts";
-import { Input, refusal } from "./input.ts";
+import { Input, httpError } from "./input.ts";
 import type { Sessions } from "./sessions.ts";
 
 const LOGIN_BYTES_MAX = 4_096;
 const SEARCHES_MAX = 16;
 /** While a page is open, the monitor polls more often, but for at most 2% of the time. */
-const EAGER = { afterMs: 2_500, lookFactor: 50 };
+const EAGER = { afterMs: 2_500, pollFactor: 50 };
 
 /** Maps each route name to its handler and required ACL. `$topic` refers to that input field. */
 type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
@@ -36,7 +36,7 @@ type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
 
 const READ_TOPIC = "READ on topic $topic";
 
-const questions: Table<Questions> = {
+const queries: Table<Questions> = {
   overview: [overview],
   topics: [topics],
   topic: [topic],
@@ -52,7 +52,7 @@ const questions: Table<Questions> = {
   subject: [subject],
 };
 
-const changes: Table<Changes> = {
+const mutations: Table<Changes> = {
   createTopic: [createTopic, "CREATE on topic $topic"],
   addPartitions: [addPartitions, "ALTER on topic $topic"],
   configureTopic: [configureTopic, "ALTER_CONFIGS on topic $topic"],
@@ -78,17 +78,17 @@ export function apiRoutes(parts: ApiParts): Hono {
     (c, next) => (parts.logins.callerOf(c) === undefined ? Promise.reject(noLogin()) : next()),
     limitTo(RECORD_BYTES_MAX),
   );
-  for (const [name, [handle, right]] of Object.entries(questions)) {
-    app.get(`/${name}`, async (c) => answer(c, await callOf(c, parts), right, handle));
+  for (const [name, [handle, requiredAcl]] of Object.entries(queries)) {
+    app.get(`/${name}`, async (c) => respond(c, await callOf(c, parts), requiredAcl, handle));
   }
-  for (const [name, [handle, right]] of Object.entries(changes)) {
+  for (const [name, [handle, requiredAcl]] of Object.entries(mutations)) {
     app.post(`/${name}`, async (c) => {
       if (parts.readOnly)
-        throw refusal(403, "This console was started with --read-only and cannot make changes.");
-      return answer(c, await callOf(c, parts), right, async (call) => {
+        throw httpError(403, "This console was started with --read-only and cannot make changes.");
+      return respond(c, await callOf(c, parts), requiredAcl, async (call) => {
         const result = await handle(call);
         // Refresh the caches, so that the page's next query reflects this change.
-        call.caller.forgetSight();
+        call.caller.invalidatePermissions();
         await parts.monitor.refresh();
         return result;
       });
@@ -99,7 +99,7 @@ export function apiRoutes(parts: ApiParts): Hono {
 }
 
 function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiParts): void {
-  let looking: Promise<void> | undefined;
+  let refreshing: Promise<void> | undefined;
   app.get("/session", (c) => {
     const caller = logins.callerOf(c);
     if (caller === undefined) return c.json<Session>({ login: logins.kind, inside: null });
@@ -109,9 +109,9 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
     const status = user === null ? monitor.status : { ...monitor.status, notices: [] };
     if (
       nowMs - (status.updatedMs ?? 0) >
-      Math.max(EAGER.afterMs, EAGER.lookFactor * status.lookMs)
+      Math.max(EAGER.afterMs, EAGER.pollFactor * status.lookMs)
     ) {
-      looking ??= monitor.refresh().finally(() => (looking = undefined));
+      refreshing ??= monitor.refresh().finally(() => (refreshing = undefined));
     }
     return c.json<Session>({
       login: logins.kind,
@@ -128,7 +128,7 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
   app.post("/logIn", limitTo(LOGIN_BYTES_MAX), async (c) => {
     const input = await inputOf(c);
     const id = await logins.logIn({ user: input.text("user"), password: input.text("password") });
-    if (id === undefined) throw refusal(401, "Invalid credentials.");
+    if (id === undefined) throw httpError(401, "Invalid credentials.");
     return c.json(id);
   });
   app.post("/logOut", async (c) => c.json(await logins.logOut(c).then(() => null)));
@@ -141,11 +141,14 @@ function addSearch(app: Hono, parts: ApiParts): void {
     searchCount += 1;
     try {
       if (searchCount > SEARCHES_MAX)
-        throw refusal(429, `${SEARCHES_MAX} searches are already running. Stop one and try again.`);
+        throw httpError(
+          429,
+          `${SEARCHES_MAX} searches are already running. Stop one and try again.`,
+        );
       for await (const event of search(call)) yield lineOf(event);
     } catch (error) {
       if (!call.signal.aborted)
-        yield lineOf({ error: errorResponse(error, rightOf(READ_TOPIC, call)).message });
+        yield lineOf({ error: errorResponse(error, aclText(READ_TOPIC, call)).message });
     } finally {
       searchCount -= 1;
     }
@@ -184,21 +187,21 @@ async function inputOf({ req }: Context): Promise<Input> {
   return new Input(req.method === "POST" ? await req.json().catch(() => null) : req.query());
 }
 
-async function answer(
+async function respond(
   c: Context,
   call: HandlerContext,
-  right: string | undefined,
+  requiredAcl: string | undefined,
   handle: (call: HandlerContext) => unknown,
 ): Promise<Response> {
   try {
     return c.json(await handle(call));
   } catch (error) {
-    return failed(c, errorResponse(error, right && rightOf(right, call)));
+    return failed(c, errorResponse(error, requiredAcl && aclText(requiredAcl, call)));
   }
 }
 
-function rightOf(right: string, { input }: HandlerContext): string {
-  return right.replace(/\$(\w+)/g, (_, name: string) => input.text(name));
+function aclText(requiredAcl: string, { input }: HandlerContext): string {
+  return requiredAcl.replace(/\$(\w+)/g, (_, name: string) => input.text(name));
 }
 
 function failed(c: Context, { status, message }: ReturnType<typeof errorResponse>): Response {
@@ -214,5 +217,5 @@ function limitTo(maxSize: number): ReturnType<typeof bodyLimit> {
 }
 
 function noLogin(): Error {
-  return refusal(401, "Authentication is required.");
+  return httpError(401, "Authentication is required.");
 }

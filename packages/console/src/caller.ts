@@ -6,11 +6,11 @@ import { BrokerScraper } from "./broker-scraper.ts";
 import { DiskUsage } from "./disk-usage.ts";
 
 /** How long a user's permissions are cached. A revoked ACL takes effect within this time. */
-const SIGHT_MS = 3_000;
+const PERMISSIONS_TTL_MS = 3_000;
 /** The timeout for every Kafka call. It is short, because a user is waiting for the response. */
-export const IN_TIME = { timeoutMs: 10_000 } as const;
+export const CALL_TIMEOUT = { timeoutMs: 10_000 } as const;
 /** OffsetFetch results that a broker returns only after authorization has succeeded. */
-const grantedAnswers = new Set([
+const authorizedResults = new Set([
   "NONE",
   "NOT_COORDINATOR",
   "COORDINATOR_LOAD_IN_PROGRESS",
@@ -25,7 +25,7 @@ export class Caller {
   readonly scraper: BrokerScraper;
   /** The Kafka user name, or null if the caller uses the console's own credentials. */
   readonly user: string | null;
-  #sight: { readonly untilMs: number; readonly found: Promise<Sight> } | undefined;
+  #permissions: { readonly untilMs: number; readonly found: Promise<Sight> } | undefined;
 
   constructor(kafka: Kafka, user: string | null) {
     this.kafka = kafka;
@@ -39,28 +39,30 @@ export class Caller {
   async sight(): Promise<Sight | undefined> {
     if (this.user === null) return undefined;
     const nowMs = this.kafka.runtime.clock.monotonicMs();
-    if (this.#sight === undefined || nowMs > this.#sight.untilMs)
-      this.#sight = { untilMs: nowMs + SIGHT_MS, found: this.#askSight() };
-    return this.#sight.found;
+    if (this.#permissions === undefined || nowMs > this.#permissions.untilMs)
+      this.#permissions = { untilMs: nowMs + PERMISSIONS_TTL_MS, found: this.#fetchPermissions() };
+    return this.#permissions.found;
   }
 
   /** Clears the cached permissions after the caller makes a change, such as creating a topic. */
-  forgetSight(): void {
-    this.#sight = undefined;
+  invalidatePermissions(): void {
+    this.#permissions = undefined;
   }
 
-  async #askSight(): Promise<Sight> {
-    const topics = await this.admin.listTopics({ listInternal: true, ...IN_TIME });
+  async #fetchPermissions(): Promise<Sight> {
+    const topics = await this.admin.listTopics({ listInternal: true, ...CALL_TIMEOUT });
     // DESCRIBE on the cluster lists every group, so check each group's own ACL with OffsetFetch.
-    const listed = (await this.admin.listGroups(IN_TIME)).map(({ groupId }) => ({
+    const listed = (await this.admin.listGroups(CALL_TIMEOUT)).map(({ groupId }) => ({
       groupId,
       topics: [],
     }));
-    const told =
+    const responses =
       listed.length === 0
         ? []
         : (await clusterBehind(this.kafka).requestAny(offsetFetchCall, { groups: listed })).groups;
-    const groups = told.filter(({ errorCode }) => grantedAnswers.has(errorByCode(errorCode)));
+    const groups = responses.filter(({ errorCode }) =>
+      authorizedResults.has(errorByCode(errorCode)),
+    );
     return {
       topics: new Set(topics.map(({ name }) => name)),
       groups: new Set(groups.map(({ groupId }) => groupId)),

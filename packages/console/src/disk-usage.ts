@@ -39,17 +39,17 @@ export class DiskUsage {
     const { clock } = this.#kafka.runtime;
     if (clock.monotonicMs() < this.#freshUntilMs) return;
     this.#freshUntilMs = clock.monotonicMs() + FRESH_MS;
-    const asked = Array.from(nodeIds, async (nodeId) => {
-      const disk = await this.#ask(nodeId).catch((error: unknown) => ({
+    const requests = Array.from(nodeIds, async (nodeId) => {
+      const disk = await this.#fetch(nodeId).catch((error: unknown) => ({
         ...UNKNOWN,
         failure: errorResponse(error, "DESCRIBE on the cluster").message,
       }));
       this.#disks.set(nodeId, disk);
     });
-    await waitAtMost(clock, WAIT_MS, Promise.all(asked));
+    await waitAtMost(clock, WAIT_MS, Promise.all(requests));
   }
 
-  async #ask(nodeId: number): Promise<BrokerDisk> {
+  async #fetch(nodeId: number): Promise<BrokerDisk> {
     const { logDirs } = (
       await this.#kafka.admin().describeLogDirs([nodeId], { timeoutMs: FRESH_MS })
     )[0]!;

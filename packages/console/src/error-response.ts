@@ -1,10 +1,10 @@
 import { isErrorNamed, messageOf } from "@naru/runtime";
 import { HTTPException } from "hono/http-exception";
 
-/** Returns the HTTP status and message for an error. `right` is the ACL that the request needs. */
+/** Returns the HTTP status and message for an error. A 403 message names `requiredAcl`. */
 export function errorResponse(
   thrown: unknown,
-  right?: string,
+  requiredAcl?: string,
 ): Pick<HTTPException, "status" | "message"> {
   if (thrown instanceof HTTPException) return { status: thrown.status, message: thrown.message };
   const error = isErrorNamed(thrown, "PartialFailureError") ? thrown.cause : thrown;
@@ -13,7 +13,10 @@ export function errorResponse(
   if (String(code).endsWith("AUTHORIZATION_FAILED")) {
     return {
       status: 403,
-      message: right === undefined ? message : `Not authorized: this action requires ${right}.`,
+      message:
+        requiredAcl === undefined
+          ? message
+          : `Not authorized: this action requires ${requiredAcl}.`,
     };
   }
   return { status: code === undefined ? 500 : retriable === true ? 503 : 400, message };

@@ -1,7 +1,10 @@
 import { HTTPException } from "hono/http-exception";
 
 /** Creates an HTTP error whose message the page displays. */
-export function refusal(status: 400 | 401 | 403 | 404 | 409 | 429, message: string): HTTPException {
+export function httpError(
+  status: 400 | 401 | 403 | 404 | 409 | 429,
+  message: string,
+): HTTPException {
   return new HTTPException(status, { message });
 }
 
@@ -11,7 +14,7 @@ export class Input {
 
   constructor(fields: unknown) {
     if (typeof fields !== "object" || fields === null)
-      throw refusal(400, "The request body must be a JSON object.");
+      throw httpError(400, "The request body must be a JSON object.");
     this.#fields = fields as Record<string, unknown>;
   }
 
@@ -22,11 +25,11 @@ export class Input {
 
   textOrNull(name: string): string | null {
     const value = this.#fields[name] ?? null;
-    return value === null || typeof value === "string" ? value : this.#refuse(name, "a text");
+    return value === null || typeof value === "string" ? value : this.#reject(name, "a text");
   }
 
   integer(name: string): number {
-    return this.optionalInteger(name) ?? this.#refuse(name, "a whole number");
+    return this.optionalInteger(name) ?? this.#reject(name, "a whole number");
   }
 
   /** Returns an integer field. Accepts a numeric string, and treats an empty one as missing. */
@@ -34,7 +37,7 @@ export class Input {
     const value = this.#fields[name] ?? "";
     if (value === "") return undefined;
     const number = typeof value === "string" ? Number(value) : value;
-    return Number.isSafeInteger(number) ? (number as number) : this.#refuse(name, "a whole number");
+    return Number.isSafeInteger(number) ? (number as number) : this.#reject(name, "a whole number");
   }
 
   /** Returns a field that must be one of `choices`. Defaults to the first choice. */
@@ -42,7 +45,7 @@ export class Input {
     const value = this.text(name) || choices[0];
     return (
       choices.find((choice) => choice === value) ??
-      this.#refuse(name, `one of ${choices.join(", ")}`)
+      this.#reject(name, `one of ${choices.join(", ")}`)
     );
   }
 
@@ -50,7 +53,7 @@ export class Input {
     const value = this.#fields[name] ?? [];
     return Array.isArray(value)
       ? value.map((each) => new Input(each))
-      : this.#refuse(name, "a list");
+      : this.#reject(name, "a list");
   }
 
   pairs(name: string): [string, string][] {
@@ -65,8 +68,8 @@ export class Input {
     };
   }
 
-  #refuse(name: string, expected: string): never {
-    throw refusal(
+  #reject(name: string, expected: string): never {
+    throw httpError(
       400,
       `${name} is ${JSON.stringify(this.#fields[name] ?? null).slice(0, 80)}, expected ${expected}.`,
     );

@@ -7,7 +7,7 @@ import type { Timer } from "@naru/runtime";
 import type { Context } from "hono";
 import type { Session } from "./api.ts";
 import { Caller } from "./caller.ts";
-import { refusal } from "./input.ts";
+import { httpError } from "./input.ts";
 import type { LoginOptions } from "./login-options.ts";
 
 const SESSION_MS = 12 * HOUR_MS;
@@ -52,7 +52,7 @@ export class Sessions {
     try {
       return caller && { caller, sight: await caller.sight() };
     } catch (error) {
-      if (!isRefusedLogin(error)) throw error;
+      if (!isAuthenticationFailure(error)) throw error;
       // The user was deleted, or the password was changed.
       await this.logOut(c);
       return undefined;
@@ -93,7 +93,7 @@ export class Sessions {
   }): Promise<Caller | undefined> {
     if (user === "" || password === "") return undefined;
     if (this.#loginCount >= LOGINS_AT_ONCE_MAX)
-      throw refusal(429, "Too many logins are in progress. Try again in a moment.");
+      throw httpError(429, "Too many logins are in progress. Try again in a moment.");
     const { runtime, logger } = this.#own.kafka;
     const caller = new Caller(
       new Kafka({
@@ -110,7 +110,7 @@ export class Sessions {
       return caller;
     } catch (error) {
       await caller.kafka.close();
-      if (isRefusedLogin(error)) return undefined;
+      if (isAuthenticationFailure(error)) return undefined;
       throw error;
     } finally {
       this.#loginCount -= 1;
@@ -145,6 +145,6 @@ function basicOf({ req }: Context): { user: string; password: string } | undefin
   return user === undefined ? undefined : { user, password };
 }
 
-function isRefusedLogin(error: unknown): boolean {
+function isAuthenticationFailure(error: unknown): boolean {
   return (error as { code?: string }).code === "SASL_AUTHENTICATION_FAILED";
 }

@@ -2,7 +2,7 @@ import { createContext, type ComponentChildren, type VNode } from "preact";
 import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Pair } from "../../src/api.ts";
 import { t, type Text } from "../language/language.ts";
-import { adjust, setting } from "../route.ts";
+import { setQueryParams, queryParam } from "../route.ts";
 import { Icon } from "./icon.tsx";
 import { Failure, type Children } from "./layout.tsx";
 
@@ -77,14 +77,14 @@ export function SearchBox({ label }: { label: Text }): VNode {
       aria-label={t(label)}
       aria-keyshortcuts="/"
       placeholder={t(label)}
-      value={setting("search")}
-      onInput={({ currentTarget }) => adjust({ search: currentTarget.value })}
+      value={queryParam("search")}
+      onInput={({ currentTarget }) => setQueryParams({ search: currentTarget.value })}
     />
   );
 }
 
 export function isSearched(name: string): boolean {
-  return name.toLowerCase().includes(setting("search").toLowerCase());
+  return name.toLowerCase().includes(queryParam("search").toLowerCase());
 }
 
 interface FormProps extends Children {

@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { t, type Text } from "../language/language.ts";
 import { link, linkWith, place } from "../route.ts";
-import type { Answer } from "../server.ts";
+import type { QueryState } from "../server.ts";
 import { Icon } from "./icon.tsx";
 
 export interface Children {
@@ -100,13 +100,13 @@ export function Failure({ error }: { error: string | undefined }): VNode | null 
 
 /** Renders a query's data once it has loaded, and the error of the last failed request. */
 export function Loaded<Data>({
-  answer,
+  query,
   children,
 }: {
-  answer: Answer<Data>;
+  query: QueryState<Data>;
   children: (data: Data) => ComponentChildren;
 }): VNode {
-  const { data, error } = answer;
+  const { data, error } = query;
   return (
     <>
       <Failure error={error} />

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { count, t, type Text } from "../language/language.ts";
-import { adjust, setting } from "../route.ts";
+import { setQueryParams, queryParam } from "../route.ts";
 
 export const ROWS_AT_FIRST = 100;
 
@@ -30,7 +30,7 @@ export function Table<Row>(props: TableProps<Row>): VNode {
   const { label, columns, rows, keyOf, total = rows.length } = props;
   const [limit, setLimit] = useState(props.rowsAtFirst ?? ROWS_AT_FIRST);
   if (rows.length === 0) return <p class="empty">{t(props.empty ?? "No matches.")}</p>;
-  const sort = columns.find((column) => column.sort === setting("sort"))?.sort;
+  const sort = columns.find((column) => column.sort === queryParam("sort"))?.sort;
   const sorted =
     sort === undefined
       ? rows
@@ -72,13 +72,13 @@ export function Table<Row>(props: TableProps<Row>): VNode {
 }
 
 function Title<Row>({ column: { title, look, sort } }: { column: Column<Row> }): VNode {
-  const isSorted = sort === setting("sort");
+  const isSorted = sort === queryParam("sort");
   return (
     <th scope="col" class={look} aria-sort={isSorted ? "descending" : undefined}>
       {sort === undefined ? (
         t(title)
       ) : (
-        <button onClick={() => adjust({ sort: isSorted ? "" : sort })}>{t(title)}</button>
+        <button onClick={() => setQueryParams({ sort: isSorted ? "" : sort })}>{t(title)}</button>
       )}
     </th>
   );

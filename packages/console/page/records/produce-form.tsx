@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import type { RecordDetail, RecordPlace, Shown } from "../../src/api.ts";
 import { t } from "../language/language.ts";
 import { Field, Form, pairsOf, Select, titled, type FieldOf } from "../parts/forms.tsx";
-import { adjust } from "../route.ts";
+import { setQueryParams } from "../route.ts";
 import { change } from "../server.ts";
 import { PRODUCED } from "./use-search.ts";
 
@@ -24,7 +24,7 @@ export function isEditable({ key, value, headers, headerCount }: RecordDetail): 
 /** Refreshes the record list and opens the record that was just produced. */
 export function showProduced({ partition, offset }: RecordPlace): void {
   document.dispatchEvent(new Event(PRODUCED));
-  adjust({ tab: "", record: `${partition}:${offset}` });
+  setQueryParams({ tab: "", record: `${partition}:${offset}` });
 }
 
 export function ProduceForm({

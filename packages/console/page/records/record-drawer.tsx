@@ -3,8 +3,8 @@ import type { Formats, RecordDetail, RecordPlace, ShownRecord } from "../../src/
 import { count, exactTime, t } from "../language/language.ts";
 import { Action, Dialog, Form } from "../parts/forms.tsx";
 import { CommandLine, Loaded } from "../parts/layout.tsx";
-import { adjust, link } from "../route.ts";
-import { change, useAnswer } from "../server.ts";
+import { setQueryParams, link } from "../route.ts";
+import { change, useQuery } from "../server.ts";
 import { Payload } from "./payload.tsx";
 import { isEditable, ProduceForm, showProduced } from "./produce-form.tsx";
 
@@ -17,14 +17,14 @@ export function TransactionBadge({ transaction }: ShownRecord): VNode | null {
 }
 
 export function RecordDrawer(asked: RecordPlace & Formats): VNode {
-  const answer = useAnswer("record", asked, { once: true });
+  const query = useQuery("record", asked, { once: true });
   return (
     <Dialog
       title={t("Partition {0}, offset {1}", asked.partition, asked.offset)}
       look="drawer"
-      onClose={() => adjust({ record: "" })}
+      onClose={() => setQueryParams({ record: "" })}
     >
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {(record) => (
           <>
             <p class="tools hint">

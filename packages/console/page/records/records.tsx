@@ -3,7 +3,7 @@ import { beginnings, formats, type Shown, type ShownRecord } from "../../src/api
 import { count, t, time } from "../language/language.ts";
 import { Failure } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { chosen, linkWith, setting } from "../route.ts";
+import { chosen, linkWith, queryParam } from "../route.ts";
 import { RecordDrawer, TransactionBadge } from "./record-drawer.tsx";
 import { SearchForm } from "./search-form.tsx";
 import { useSearch, type Searching } from "./use-search.ts";
@@ -68,15 +68,15 @@ export function Records({
   const search = {
     topic,
     ...read,
-    partition: setting("partition"),
+    partition: queryParam("partition"),
     from: chosen("from", beginnings),
-    at: Number(setting("at")),
+    at: Number(queryParam("at")),
     mode: chosen("mode", ["text", "cel"] as const),
-    filter: setting("filter"),
+    filter: queryParam("filter"),
   };
   const searching = useSearch(search);
   const { records, state, rest } = searching;
-  const [partition = 0, offset] = setting("record").split(":").map(Number);
+  const [partition = 0, offset] = queryParam("record").split(":").map(Number);
   const waits = search.from === "live" ? "Waiting for new records…" : "Loading…";
   return (
     <div class="card">
@@ -100,7 +100,7 @@ export function Records({
         </div>
       )}
       {offset !== undefined && (
-        <RecordDrawer key={setting("record")} {...{ topic, partition, offset }} {...read} />
+        <RecordDrawer key={queryParam("record")} {...{ topic, partition, offset }} {...read} />
       )}
     </div>
   );

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Format, Search } from "../../src/api.ts";
 import { t, time, timeMsOf, type Text } from "../language/language.ts";
 import { allOr, Field, fieldsOf, Select, titled } from "../parts/forms.tsx";
-import { adjust } from "../route.ts";
+import { setQueryParams } from "../route.ts";
 
 const beginnings: Record<Search["from"], Text> = {
   newest: "Newest",
@@ -40,7 +40,10 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
     event.preventDefault();
     const field = fieldsOf(event.currentTarget as HTMLFormElement);
     const before = location.hash;
-    adjust({ filter: field("filter"), at: from === "time" ? timeMsOf(field("at")) : field("at") });
+    setQueryParams({
+      filter: field("filter"),
+      at: from === "time" ? timeMsOf(field("at")) : field("at"),
+    });
     if (location.hash === before) onSame();
   };
   const choose = (
@@ -51,7 +54,7 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
     <Select
       {...{ label, name, choices }}
       value={search[name]}
-      onChange={(value) => adjust({ ...resetBy(name, value), [name]: value })}
+      onChange={(value) => setQueryParams({ ...resetBy(name, value), [name]: value })}
     />
   );
   return (

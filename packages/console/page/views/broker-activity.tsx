@@ -3,7 +3,7 @@ import type { RequestRow } from "../../src/api.ts";
 import { count, NONE, size, t } from "../language/language.ts";
 import { Card, Figures } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { useAnswer } from "../server.ts";
+import { useQuery } from "../server.ts";
 
 function milliseconds(ms: number | null): string {
   return ms === null ? NONE : `${ms.toFixed(ms < 10 ? 2 : 0)} ms`;
@@ -33,7 +33,7 @@ const columns: Column<RequestRow>[] = [
 
 /** Shows request rates, latency and disk use, if the broker serves metrics. */
 export function BrokerActivity({ name }: { name: string }): VNode | null {
-  const { data, error } = useAnswer("brokerMetrics", { name });
+  const { data, error } = useQuery("brokerMetrics", { name });
   if (error !== undefined) return <p class="hint">{error}</p>;
   if (data === undefined) return null;
   if (data === null)

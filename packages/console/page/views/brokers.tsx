@@ -4,7 +4,7 @@ import { count, NONE, size, t } from "../language/language.ts";
 import { Figures, Heading, Loaded } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { link } from "../route.ts";
-import { useAnswer } from "../server.ts";
+import { useQuery } from "../server.ts";
 import { BrokerActivity } from "./broker-activity.tsx";
 import { Configs } from "./configs.tsx";
 
@@ -44,11 +44,11 @@ const columns: Column<BrokerRow>[] = [
 ];
 
 export function Brokers(): VNode {
-  const answer = useAnswer("brokers", {});
+  const query = useQuery("brokers", {});
   return (
     <>
       <Heading title={t("Brokers")} />
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {(rows) => (
           <div class="card">
             <Table label="Brokers" columns={columns} rows={rows} keyOf={({ nodeId }) => nodeId} />
@@ -60,7 +60,7 @@ export function Brokers(): VNode {
 }
 
 export function Broker({ name }: { name: string }): VNode {
-  const row = useAnswer("brokers", {}).data?.find(({ nodeId }) => String(nodeId) === name);
+  const row = useQuery("brokers", {}).data?.find(({ nodeId }) => String(nodeId) === name);
   return (
     <>
       <Heading title={t("Broker {0}", name)} above="Brokers">

@@ -5,7 +5,7 @@ import { duration, NONE, size, t, type Text } from "../language/language.ts";
 import { Action, Field, Form, isSearched, MayChange, SearchBox } from "../parts/forms.tsx";
 import { Card, Loaded } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { change, useAnswer } from "../server.ts";
+import { change, useQuery } from "../server.ts";
 
 const sources: Readonly<Record<string, Text>> = {
   topicConfig: "This topic",
@@ -49,7 +49,7 @@ function inWords({ name, value }: ConfigRow): string {
 }
 
 export function Configs(resource: { type: "topic" | "broker"; name: string }): VNode {
-  const answer = useAnswer("configs", resource, { once: resource.type === "broker" });
+  const query = useQuery("configs", resource, { once: resource.type === "broker" });
   const editing: Column<ConfigRow> = {
     title: "Change",
     look: "number",
@@ -58,7 +58,7 @@ export function Configs(resource: { type: "topic" | "broker"; name: string }): V
   const all = useContext(MayChange) && resource.type === "topic" ? [...columns, editing] : columns;
   return (
     <Card title="Configuration" tools={<SearchBox label="Find a key" />}>
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {(rows) => (
           <Table
             label="Configuration"

@@ -14,9 +14,9 @@ import { Action, allOr, Select } from "../parts/forms.tsx";
 import { lagColumns } from "../parts/health.tsx";
 import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { adjust, chosen, link, setting } from "../route.ts";
-import { useAnswer } from "../server.ts";
-import { Verdict } from "./groups.tsx";
+import { setQueryParams, chosen, link, queryParam } from "../route.ts";
+import { useQuery } from "../server.ts";
+import { GroupHealth } from "./groups.tsx";
 import { ResetOffsets } from "./reset-offsets.tsx";
 
 const spansMs = {
@@ -72,8 +72,8 @@ const sharePartitionColumns = partitionColumns.filter(
 );
 
 export function Group({ name }: { name: string }): VNode {
-  const answer = useAnswer("group", { group: name });
-  const { data } = answer;
+  const query = useQuery("group", { group: name });
+  const { data } = query;
   return (
     <>
       <Heading title={name} above="Groups">
@@ -83,11 +83,11 @@ export function Group({ name }: { name: string }): VNode {
           </Action>
         )}
       </Heading>
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {(group) => (
           <>
             <div class="card">
-              <Verdict group={group} />
+              <GroupHealth group={group} />
             </div>
             <Figures
               figures={[
@@ -119,8 +119,8 @@ export function Group({ name }: { name: string }): VNode {
 
 function History({ groupId, topics }: GroupLag): VNode {
   const span = chosen("span", Object.keys(spansMs) as (keyof typeof spansMs)[]);
-  const topic = topics.length === 1 ? topics[0]!.topic : setting("topic");
-  const answer = useAnswer(
+  const topic = topics.length === 1 ? topics[0]!.topic : queryParam("topic");
+  const query = useQuery(
     "history",
     { group: groupId, topic, spanMs: spansMs[span] },
     { once: spansMs[span] > DAY_MS },
@@ -133,7 +133,7 @@ function History({ groupId, topics }: GroupLag): VNode {
           name="topic"
           value={topic}
           choices={allOr(topics.map((each) => each.topic))}
-          onChange={(topic) => adjust({ topic })}
+          onChange={(topic) => setQueryParams({ topic })}
         />
       )}
       <Tabs name="span" label="Time range" look="segments" current={span} choices={spanTitles} />
@@ -141,7 +141,7 @@ function History({ groupId, topics }: GroupLag): VNode {
   );
   return (
     <Card title="History" tools={tools}>
-      <Loaded answer={answer}>{(history) => <Charts history={history} />}</Loaded>
+      <Loaded query={query}>{(history) => <Charts history={history} />}</Loaded>
     </Card>
   );
 }

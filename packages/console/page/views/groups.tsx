@@ -6,17 +6,17 @@ import { isSearched, SearchBox } from "../parts/forms.tsx";
 import { HealthBadge, lagColumns, Sparkline } from "../parts/health.tsx";
 import { Heading, Loaded } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { link, setting } from "../route.ts";
-import { useAnswer } from "../server.ts";
+import { link, queryParam } from "../route.ts";
+import { useQuery } from "../server.ts";
 
 export function Groups(): VNode {
-  const answer = useAnswer("groups", {});
+  const query = useQuery("groups", {});
   return (
     <>
       <Heading title={t("Groups")}>
         <SearchBox label="Find a group" />
       </Heading>
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {(rows) => (
           <div class="card">
             <GroupTable rows={rows.filter(({ groupId }) => isSearched(groupId))} hasReasons />
@@ -72,7 +72,7 @@ export function GroupTable({
       cell: (group) => <Sparkline {...group} />,
     },
   ];
-  const empty = setting("search") === "" ? "No consumer groups yet." : "No matches.";
+  const empty = queryParam("search") === "" ? "No consumer groups yet." : "No matches.";
   return (
     <Table
       label="Groups"
@@ -85,7 +85,13 @@ export function GroupTable({
 }
 
 /** Shows a group's health, when that state began, its cause, and the suggested next step. */
-export function Verdict({ group, isNamed = false }: { group: GroupRow; isNamed?: boolean }): VNode {
+export function GroupHealth({
+  group,
+  isNamed = false,
+}: {
+  group: GroupRow;
+  isNamed?: boolean;
+}): VNode {
   const { health, cause } = group;
   const firstStep = health === "catchingUp" ? undefined : lagWords.firstSteps[cause.kind];
   return (

@@ -6,17 +6,17 @@ import { Icon } from "../parts/icon.tsx";
 import { Card, CommandLine, Figures, Heading, Loaded } from "../parts/layout.tsx";
 import { Table } from "../parts/table.tsx";
 import { link } from "../route.ts";
-import { useAnswer } from "../server.ts";
-import { GroupTable, Verdict } from "./groups.tsx";
+import { useQuery } from "../server.ts";
+import { GroupTable, GroupHealth } from "./groups.tsx";
 import { CreateTopic } from "./topic-actions.tsx";
 import { topicColumns, TopicName } from "./topics.tsx";
 
 export function Overview(): VNode {
-  const answer = useAnswer("overview", {});
+  const query = useQuery("overview", {});
   return (
     <>
       <Heading title={t("Overview")} />
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {(facts) =>
           facts.brokers > 0 &&
           (facts.topics === 0 ? <FirstSteps {...facts} /> : <Cluster {...facts} />)
@@ -26,12 +26,12 @@ export function Overview(): VNode {
   );
 }
 
-function needsPerson({ health, cause }: GroupRow): boolean {
+function needsAttention({ health, cause }: GroupRow): boolean {
   return isTrouble(health) || (health === "unknown" && cause.kind !== "noCommit");
 }
 
 function Cluster(facts: Facts): VNode {
-  const troubled = facts.worstGroups.filter(needsPerson);
+  const troubled = facts.worstGroups.filter(needsAttention);
   const columns = topicColumns.filter(({ sort }) => sort !== "bytes");
   return (
     <>
@@ -43,7 +43,7 @@ function Cluster(facts: Facts): VNode {
       ) : (
         <Card title="Needs attention">
           {troubled.map((group) => (
-            <Verdict key={group.groupId} group={group} isNamed />
+            <GroupHealth key={group.groupId} group={group} isNamed />
           ))}
           {facts.ailingTopics.map((topic) => (
             <div class="verdict">

@@ -5,7 +5,7 @@ import type { PlannedOffset } from "../../src/api.ts";
 import { count, NONE, t, timeMsOf } from "../language/language.ts";
 import { allOr, Field, Form, Select, titled, type FieldOf } from "../parts/forms.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { ask, change } from "../server.ts";
+import { runQuery, change } from "../server.ts";
 
 const targets = {
   earliest: "Earliest offset",
@@ -41,7 +41,7 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
       return change("resetOffsets", { group: group.groupId, offsets: plan }).then(onDone);
     const value = to === "time" ? timeMsOf(field("time")) : Number(field("value"));
     setPlan(
-      await ask("resetPlan", {
+      await runQuery("resetPlan", {
         group: group.groupId,
         topic: field("topic"),
         partition: field("partition"),

@@ -6,8 +6,8 @@ import { SearchBox } from "../parts/forms.tsx";
 import { Card, Copy, Figures, Heading, Loaded } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { indentedTokens } from "../records/payload.tsx";
-import { adjust, link, setting } from "../route.ts";
-import { useAnswer } from "../server.ts";
+import { setQueryParams, link, queryParam } from "../route.ts";
+import { useQuery } from "../server.ts";
 
 const typeNames = { AVRO: "Avro", PROTOBUF: "Protobuf", JSON: "JSON Schema" };
 
@@ -33,13 +33,13 @@ const referenceColumns: readonly Column<SubjectVersion["references"][number]>[] 
 ];
 
 export function Schemas(): VNode {
-  const search = setting("search").toLowerCase();
+  const search = queryParam("search").toLowerCase();
   return (
     <>
       <Heading title={t("Schemas")}>
         <SearchBox label="Find a subject" />
       </Heading>
-      <Loaded answer={useAnswer("subjects", {})}>
+      <Loaded query={useQuery("subjects", {})}>
         {(names) => (
           <div class="card">
             <Table
@@ -57,11 +57,11 @@ export function Schemas(): VNode {
 }
 
 export function Subject({ name }: { name: string }): VNode {
-  const input = { subject: name, version: setting("version"), base: setting("base") };
+  const input = { subject: name, version: queryParam("version"), base: queryParam("base") };
   return (
     <>
       <Heading title={name} above="Schemas" />
-      <Loaded answer={useAnswer("subject", input, { once: true })}>
+      <Loaded query={useQuery("subject", input, { once: true })}>
         {(detail) => <Version {...detail} />}
       </Loaded>
     </>
@@ -82,9 +82,9 @@ function Version({ versions, shown, base, compatibility }: SubjectDetail): VNode
   );
   const tools = (
     <>
-      {select("Version", shown.version, (version) => adjust({ version, base: "" }))}
+      {select("Version", shown.version, (version) => setQueryParams({ version, base: "" }))}
       {versions.length > 1 &&
-        select("Compare with", compared.version, (version) => adjust({ base: version }))}
+        select("Compare with", compared.version, (version) => setQueryParams({ base: version }))}
       <Copy text={shown.schema} />
     </>
   );

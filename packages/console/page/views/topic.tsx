@@ -8,7 +8,7 @@ import { Table, type Column } from "../parts/table.tsx";
 import { ProduceForm } from "../records/produce-form.tsx";
 import { Records } from "../records/records.tsx";
 import { chosen, link } from "../route.ts";
-import { useAnswer } from "../server.ts";
+import { useQuery } from "../server.ts";
 import { Configs } from "./configs.tsx";
 import { GroupLink } from "./groups.tsx";
 import { AddPartitions, DeleteTopic } from "./topic-actions.tsx";
@@ -64,21 +64,21 @@ const partitionColumns: Column<PartitionRow>[] = [
 ];
 
 export function Topic({ name }: { name: string }): VNode {
-  const answer = useAnswer("topic", { topic: name });
+  const query = useQuery("topic", { topic: name });
   const tab = chosen("tab", Object.keys(tabs));
   return (
     <>
       <Heading title={name} above="Topics">
-        {answer.data && (
+        {query.data && (
           <>
-            <DeleteTopic {...answer.data.row} />
+            <DeleteTopic {...query.data.row} />
             <Action title="Produce a record" look="primary">
               {(close) => <ProduceForm topic={name} onDone={close} />}
             </Action>
           </>
         )}
       </Heading>
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {({ row, partitions, readers }) => (
           <>
             <Figures

@@ -5,8 +5,8 @@ import { count, size, t } from "../language/language.ts";
 import { SearchBox } from "../parts/forms.tsx";
 import { Heading, Loaded } from "../parts/layout.tsx";
 import { ROWS_AT_FIRST, Table, type Column } from "../parts/table.tsx";
-import { adjust, link, setting } from "../route.ts";
-import { useAnswer } from "../server.ts";
+import { setQueryParams, link, queryParam } from "../route.ts";
+import { useQuery } from "../server.ts";
 import { CreateTopic } from "./topic-actions.tsx";
 
 export const topicColumns: readonly Column<TopicRow>[] = [
@@ -52,8 +52,8 @@ export function TopicName({ name, leaderless, underReplicated }: TopicRow): VNod
 
 export function Topics(): VNode {
   const [limit, setLimit] = useState(ROWS_AT_FIRST);
-  const [search, internal] = [setting("search"), setting("internal")];
-  const answer = useAnswer("topics", { search, internal, sort: setting("sort"), limit });
+  const [search, internal] = [queryParam("search"), queryParam("internal")];
+  const query = useQuery("topics", { search, internal, sort: queryParam("sort"), limit });
   return (
     <>
       <Heading title={t("Topics")}>
@@ -62,13 +62,13 @@ export function Topics(): VNode {
           <input
             type="checkbox"
             checked={internal !== ""}
-            onChange={() => adjust({ internal: internal === "" ? "yes" : "" })}
+            onChange={() => setQueryParams({ internal: internal === "" ? "yes" : "" })}
           />
           {t("Internal topics")}
         </label>
         <CreateTopic />
       </Heading>
-      <Loaded answer={answer}>
+      <Loaded query={query}>
         {(found) => (
           <div class="card">
             <Table

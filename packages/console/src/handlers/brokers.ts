@@ -1,7 +1,7 @@
 import type { BrokerMetrics, BrokerRow, ConfigRow } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { metricsUrlOf } from "../broker-scraper.ts";
-import { IN_TIME } from "../caller.ts";
+import { CALL_TIMEOUT } from "../caller.ts";
 
 export async function brokers({ view, caller }: HandlerContext): Promise<BrokerRow[]> {
   await caller.disks.update(view.brokers.keys());
@@ -31,7 +31,7 @@ export async function brokerMetrics({
   if (broker === undefined) return null;
   const [config] = await caller.admin.describeConfigs(
     [{ type: "broker", name: String(broker.nodeId) }],
-    IN_TIME,
+    CALL_TIMEOUT,
   );
   const valueOf = (key: string): string => config!.entries.get(key)?.value ?? "";
   const port = Number(valueOf("naru.metrics.port"));
@@ -47,7 +47,7 @@ export async function configs({ input, caller }: HandlerContext): Promise<Config
   const resource = { type: input.choice("type", ["topic", "broker"]), name: input.text("name") };
   const [config] = await caller.admin.describeConfigs([resource], {
     includeDocumentation: true,
-    ...IN_TIME,
+    ...CALL_TIMEOUT,
   });
   return [...config!.entries.values()]
     .sort((a, b) => Number(a.isDefault) - Number(b.isDefault) || (a.name < b.name ? -1 : 1))

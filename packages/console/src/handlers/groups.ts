@@ -2,8 +2,8 @@ import { Admin, clusterBehind, planOffsetReset, type ResetTarget } from "@naru/c
 import { MINUTE_MS, type GroupLag, type LagHistory } from "@naru/monitor/words";
 import type { GroupRow, PlannedOffset } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
-import { IN_TIME } from "../caller.ts";
-import { refusal } from "../input.ts";
+import { CALL_TIMEOUT } from "../caller.ts";
+import { httpError } from "../input.ts";
 
 export function groups({ view }: HandlerContext): GroupRow[] {
   return view.summaries().map(({ topics: _topics, ...row }) => row);
@@ -17,7 +17,7 @@ export function history({ view, input, monitor }: HandlerContext): LagHistory {
   const [groupId, topic] = [input.text("group"), input.text("topic")];
   const { isWhole } = view.viewedGroup(groupId) ?? noGroup(groupId);
   if (topic === "" ? !isWhole : view.topic(topic) === undefined) {
-    throw refusal(
+    throw httpError(
       403,
       "This history includes a topic on which you lack the DESCRIBE permission. Select a topic that you can access.",
     );
@@ -53,23 +53,28 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
   const [partition, value] = [input.optionalInteger("partition"), input.integer("value")];
   const target = { to, offset: value, timestampMs: value, by: value } satisfies ResetTarget;
   const cluster = clusterBehind(kafka);
-  const isShareGroup = (await new Admin(cluster).findShareGroup(groupId, IN_TIME)) !== undefined;
+  const isShareGroup =
+    (await new Admin(cluster).findShareGroup(groupId, CALL_TIMEOUT)) !== undefined;
   const listOffsets = (): Promise<{ topic: string }[]> =>
     isShareGroup
-      ? admin.listShareGroupOffsets(groupId, IN_TIME)
-      : admin.listConsumerGroupOffsets(groupId, IN_TIME);
+      ? admin.listShareGroupOffsets(groupId, CALL_TIMEOUT)
+      : admin.listConsumerGroupOffsets(groupId, CALL_TIMEOUT);
   const scope = topic === "" ? await listOffsets() : [{ topic }];
-  const topics = await admin.describeTopics([...new Set(scope.map((each) => each.topic))], IN_TIME);
+  const topics = await admin.describeTopics(
+    [...new Set(scope.map((each) => each.topic))],
+    CALL_TIMEOUT,
+  );
   const partitions = topics
     .flatMap(({ name, partitions: all }) =>
       all.map((each) => ({ topic: name, partition: each.partition })),
     )
     .filter((each) => each.partition === (partition ?? each.partition));
-  if (partitions.length === 0) throw refusal(404, "The group has no matching partition to reset.");
+  if (partitions.length === 0)
+    throw httpError(404, "The group has no matching partition to reset.");
   const plan = await planOffsetReset(
     cluster,
     { groupId, partitions, target, isShareGroup },
-    IN_TIME,
+    CALL_TIMEOUT,
   );
   return plan.offsets.map(({ startOffset: _startOffset, ...planned }) => planned);
 }
@@ -78,20 +83,20 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
 export async function resetOffsets({ input, caller }: HandlerContext): Promise<null> {
   const groupId = input.text("group");
   const tools = new Admin(clusterBehind(caller.kafka));
-  const shareGroup = await tools.findShareGroup(groupId, IN_TIME);
+  const shareGroup = await tools.findShareGroup(groupId, CALL_TIMEOUT);
   const described =
-    shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], IN_TIME))[0]!;
+    shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], CALL_TIMEOUT))[0]!;
   if (described.members.length > 0)
-    throw refusal(409, `Group ${groupId} has active members. Stop its consumers first.`);
+    throw httpError(409, `Group ${groupId} has active members. Stop its consumers first.`);
   const offsets = input.list("offsets").map((each) => each.place());
   if (shareGroup === undefined)
-    await caller.admin.alterConsumerGroupOffsets(groupId, offsets, IN_TIME);
-  else await tools.resetShareGroup(groupId, offsets, IN_TIME);
+    await caller.admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
+  else await tools.resetShareGroup(groupId, offsets, CALL_TIMEOUT);
   return null;
 }
 
 function noGroup(groupId: string): never {
-  throw refusal(
+  throw httpError(
     404,
     `Group '${groupId}' does not exist, or you lack the DESCRIBE permission on it.`,
   );

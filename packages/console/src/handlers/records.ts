@@ -2,8 +2,8 @@ import type { ProducerRecord } from "@naru/client";
 import { clusterBehind } from "@naru/client/tools";
 import { formats, type Formats, type RecordDetail, type RecordPlace } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
-import { IN_TIME } from "../caller.ts";
-import { refusal, type Input } from "../input.ts";
+import { CALL_TIMEOUT } from "../caller.ts";
+import { httpError, type Input } from "../input.ts";
 import { fetchChunk } from "../records/fetch-chunk.ts";
 import type { Opened } from "../records/record-details.ts";
 
@@ -36,7 +36,7 @@ export function produce(call: HandlerContext): Promise<RecordPlace> {
     if (text === null || !isHex) return text;
     const digits = text.replace(/\s/g, "");
     if (/[^\da-f]/i.test(digits) || digits.length % 2 === 1)
-      throw refusal(400, `The ${name} is not valid hex, expected pairs such as 00 ff.`);
+      throw httpError(400, `The ${name} is not valid hex, expected pairs such as 00 ff.`);
     return Buffer.from(digits, "hex");
   };
   return send(call, {
@@ -56,7 +56,7 @@ export async function produceAgain(call: HandlerContext): Promise<RecordPlace> {
     raw: { key, value, headers },
   } = await open(call);
   if (headers.length < shown.headerCount)
-    throw refusal(
+    throw httpError(
       400,
       `The record has ${shown.headerCount} headers, which is more than the console can copy.`,
     );
@@ -73,7 +73,7 @@ async function open({ input, caller, filterWorkers, signal }: HandlerContext): P
   const place = input.place();
   const range = { partition: place.partition, low: place.offset, high: place.offset + 1 };
   const chunk = await fetchChunk(caller.kafka, { topic: place.topic, range, maxBytes: 1, signal });
-  const order = {
+  const request = {
     ...formatsOf(input),
     topic: place.topic,
     mode: "text",
@@ -81,9 +81,9 @@ async function open({ input, caller, filterWorkers, signal }: HandlerContext): P
     keeps: "whole",
     limit: 1,
   } as const;
-  const { opened, warnings } = await (await filterWorkers()).filter(order, chunk, signal);
+  const { opened, warnings } = await (await filterWorkers()).filter(request, chunk, signal);
   if (opened !== undefined) return opened;
-  throw refusal(
+  throw httpError(
     404,
     warnings[0] ??
       `${place.topic}-${place.partition} has no record at offset ${place.offset}: it may have been deleted.`,
@@ -92,12 +92,12 @@ async function open({ input, caller, filterWorkers, signal }: HandlerContext): P
 
 async function send({ caller }: HandlerContext, sent: ProducerRecord): Promise<RecordPlace> {
   // Validate first, since a producer would auto-create the topic or wait for the partition.
-  const { length } = (await caller.admin.describeTopic(sent.topic, IN_TIME)).partitions;
+  const { length } = (await caller.admin.describeTopic(sent.topic, CALL_TIMEOUT)).partitions;
   if ((sent.partition ?? 0) >= length)
-    throw refusal(400, `The partition is ${sent.partition}, expected 0 to ${length - 1}.`);
+    throw httpError(400, `The partition is ${sent.partition}, expected 0 to ${length - 1}.`);
   await using producer = caller.kafka.producer({
     maxRequestSize: RECORD_BYTES_MAX,
-    maxBlockMs: IN_TIME.timeoutMs,
+    maxBlockMs: CALL_TIMEOUT.timeoutMs,
   });
   const { topic, partition, offset } = await producer.send(sent);
   return { topic, partition, offset };

@@ -1,7 +1,7 @@
 import { subjectPath, type RestClient, type SchemaVersion } from "@naru/schema-registry/tools";
 import type { SubjectDetail, SubjectVersion } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
-import { refusal } from "../input.ts";
+import { httpError } from "../input.ts";
 
 /** Returns the subjects that the caller may see. */
 export async function subjects(call: HandlerContext): Promise<string[]> {
@@ -14,7 +14,7 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
   const rest = restOf(call);
   const name = call.input.text("subject");
   if (!(await visibility(call))(name))
-    throw refusal(403, "Not authorized: this action requires DESCRIBE on the subject's topic.");
+    throw httpError(403, "Not authorized: this action requires DESCRIBE on the subject's topic.");
   const path = `${subjectPath(name)}/versions`;
   const read = async (version: number): Promise<SubjectVersion> => {
     const {
@@ -44,7 +44,10 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
 
 function restOf({ registry }: HandlerContext): RestClient {
   if (registry !== undefined) return registry.rest;
-  throw refusal(404, "No schema registry is configured. Start the console with --schema-registry.");
+  throw httpError(
+    404,
+    "No schema registry is configured. Start the console with --schema-registry.",
+  );
 }
 
 /** The console reads with its own credentials, so a user sees only their topics' subjects. */

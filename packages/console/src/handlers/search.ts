@@ -1,8 +1,8 @@
 import type { OffsetQuery } from "@naru/client";
 import { beginnings, type OffsetRange, type SearchEvent, type ShownRecord } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
-import { IN_TIME } from "../caller.ts";
-import { refusal } from "../input.ts";
+import { CALL_TIMEOUT } from "../caller.ts";
+import { httpError } from "../input.ts";
 import { scan, type Scan } from "../records/scan.ts";
 import { formatsOf } from "./records.ts";
 
@@ -13,7 +13,7 @@ const LIVE_EVERY_MS = 500;
 export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent> {
   const { input, caller, signal } = call;
   const from = input.choice("from", beginnings);
-  const order = {
+  const request = {
     ...formatsOf(input),
     topic: input.text("topic"),
     mode: input.choice("mode", ["text", "cel"]),
@@ -21,8 +21,8 @@ export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent>
     keeps: from === "newest" || from === "live" ? "last" : "first",
     limit: PAGE_RECORDS,
   } as const;
-  const parts = { order, kafka: caller.kafka, filterWorkers: await call.filterWorkers(), signal };
-  parts.filterWorkers.check(order);
+  const parts = { request, kafka: caller.kafka, filterWorkers: await call.filterWorkers(), signal };
+  parts.filterWorkers.check(request);
   const rest = input.list("rest").map((each) => ({
     partition: each.integer("partition"),
     low: each.integer("low"),
@@ -42,15 +42,15 @@ async function rangesOf(
   const topic = input.text("topic");
   const only = input.optionalInteger("partition");
   const at = Math.max(0, input.optionalInteger("at") ?? 0);
-  const all = (await admin.describeTopic(topic, IN_TIME)).partitions.filter(
+  const all = (await admin.describeTopic(topic, CALL_TIMEOUT)).partitions.filter(
     ({ partition }) => partition === (only ?? partition),
   );
-  if (all.length === 0) throw refusal(404, `Topic ${topic} has no partition ${only}.`);
+  if (all.length === 0) throw httpError(404, `Topic ${topic} has no partition ${only}.`);
   const led = all.filter(({ leader }) => leader !== undefined);
   const offsetsAt = (spec: OffsetQuery["spec"]): ReturnType<typeof admin.listOffsets> =>
     admin.listOffsets(
       led.map(({ partition }) => ({ topic, partition, spec })),
-      IN_TIME,
+      CALL_TIMEOUT,
     );
   const lows = await offsetsAt(from === "time" ? { timestamp: at } : "earliest");
   const ranges = (await offsetsAt("latest")).map(({ partition, offset: high }, index) => {

@@ -4,8 +4,8 @@ import { MINUTE_MS } from "@naru/monitor/words";
 import { groupBy } from "@naru/runtime";
 import type { Overview, PartitionRow, TopicDetail, TopicRow } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
-import { IN_TIME } from "../caller.ts";
-import { refusal } from "../input.ts";
+import { CALL_TIMEOUT } from "../caller.ts";
+import { httpError } from "../input.ts";
 import { groups } from "./groups.ts";
 
 type Topic = NonNullable<ReturnType<LagView["topic"]>>;
@@ -58,7 +58,7 @@ export async function topic(call: HandlerContext): Promise<TopicDetail> {
   const name = call.input.text("topic");
   const found = call.view.topic(name);
   if (found === undefined)
-    throw refusal(
+    throw httpError(
       404,
       `Topic '${name}' does not exist, or you lack the DESCRIBE permission on it.`,
     );
@@ -77,14 +77,14 @@ export async function createTopic({ input, caller }: HandlerContext): Promise<nu
     replicationFactor: input.optionalInteger("replicas"),
     configs: Object.fromEntries(input.pairs("configs")),
   };
-  await caller.admin.createTopic(asked, IN_TIME);
+  await caller.admin.createTopic(asked, CALL_TIMEOUT);
   return null;
 }
 
 export async function addPartitions({ input, caller }: HandlerContext): Promise<null> {
   await caller.admin.createPartitions(
     [{ name: changeable(input.text("topic")), totalCount: input.integer("partitions") }],
-    IN_TIME,
+    CALL_TIMEOUT,
   );
   return null;
 }
@@ -94,7 +94,7 @@ export async function configureTopic({ input, caller }: HandlerContext): Promise
   const change = value === null ? { delete: [key] } : { set: { [key]: value } };
   await caller.admin.incrementalAlterConfigs(
     [{ type: "topic", name: input.text("topic"), ...change }],
-    IN_TIME,
+    CALL_TIMEOUT,
   );
   return null;
 }
@@ -102,15 +102,15 @@ export async function configureTopic({ input, caller }: HandlerContext): Promise
 export async function deleteTopic({ input, caller }: HandlerContext): Promise<null> {
   const name = changeable(input.text("topic"));
   if (input.text("typed") !== name)
-    throw refusal(400, `The confirmation does not match the topic name '${name}'.`);
-  await caller.admin.deleteTopic(name, IN_TIME);
+    throw httpError(400, `The confirmation does not match the topic name '${name}'.`);
+  await caller.admin.deleteTopic(name, CALL_TIMEOUT);
   return null;
 }
 
 /** Rejects coordinator topics. Kafka allows these changes, but groups would lose their offsets. */
 function changeable(name: string): string {
   if (isCoordinatorTopic(name))
-    throw refusal(
+    throw httpError(
       403,
       `${name} is an internal topic. The console cannot delete it or add partitions to it.`,
     );

@@ -7,10 +7,10 @@ import {
 } from "@naru/client/tools";
 import { ProtocolError, type RecordBatch } from "@naru/protocol";
 import type { OffsetRange, RecordPlace, ShownRecord } from "../api.ts";
-import { IN_TIME } from "../caller.ts";
+import { CALL_TIMEOUT } from "../caller.ts";
 
 /** Uses a separate connection, so that large fetches do not delay the monitor's requests. */
-const LANE = { lane: "console", ...IN_TIME };
+const LANE = { lane: "console", ...CALL_TIMEOUT };
 
 /** Undecoded record batches that cover a range of offsets. Can be sent to a worker thread. */
 export interface Chunk extends OffsetRange {
@@ -44,13 +44,13 @@ export async function fetchChunk(
     cluster.withRetries(
       `${topic}-${partition}`,
       () => fetchOnce(cluster, { topic, partition, offset: low }, { ...how, maxBytes }),
-      { signal, ...IN_TIME },
+      { signal, ...CALL_TIMEOUT },
     );
   const stable = await ask({ isCommitted: true });
   if (stable.error === "OFFSET_OUT_OF_RANGE") {
     // Retention has deleted the offset, or the log was truncated.
     const { offset } = (
-      await kafka.admin().listOffsets([{ topic, partition, spec: "earliest" }], IN_TIME)
+      await kafka.admin().listOffsets([{ topic, partition, spec: "earliest" }], CALL_TIMEOUT)
     )[0]!;
     return {
       ...range,

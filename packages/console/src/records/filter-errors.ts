@@ -25,11 +25,11 @@ function errorsOf(expression: string): string[] {
   const { error, type } = celEnvironment.check(expression);
   const inner = error === undefined ? [] : conditionsOf(expression).flatMap(errorsOf);
   if (inner.length > 0) return inner;
-  const faults =
+  const errors =
     error?.name === "ParseError"
       ? []
       : unknownNames(celEnvironment.parse(expression).ast, known.variable);
-  if (faults.length > 0) return faults;
+  if (errors.length > 0) return errors;
   if (error !== undefined) return [`Column ${(error.range?.start ?? 0) + 1}: ${error.summary}.`];
   return ["bool", "dyn"].includes(type!)
     ? []
@@ -41,25 +41,27 @@ function errorsOf(expression: string): string[] {
 /** Returns the operands of the outermost `&&` and `||`, padded to keep their columns. */
 function conditionsOf(expression: string, { isBare = false } = {}): string[] {
   const part = (from: number, to: number): string => expression.slice(from, to).padStart(to);
-  const signs = outerSigns(expression);
+  const tokens = outerTokens(expression);
   // `?` has lower precedence than `&&` and `||`, so a conditional cannot be split at them.
-  if (signs.some(([sign]) => sign === "?")) return [];
-  const cuts = signs.filter(([sign]) => sign === "&&" || sign === "||").map(({ index }) => index);
+  if (tokens.some(([token]) => token === "?")) return [];
+  const cuts = tokens
+    .filter(([token]) => token === "&&" || token === "||")
+    .map(({ index }) => index);
   if (cuts.length > 0)
     return [...cuts, expression.length].map((to, at) => part(at === 0 ? 0 : cuts[at - 1]! + 2, to));
-  const isInBrackets = !isBare && signs.length === 2 && /^\s*\(.*\)\s*$/s.test(expression);
+  const isInBrackets = !isBare && tokens.length === 2 && /^\s*\(.*\)\s*$/s.test(expression);
   return isInBrackets
-    ? conditionsOf(part(signs[0]!.index + 1, signs[1]!.index), { isBare: true })
+    ? conditionsOf(part(tokens[0]!.index + 1, tokens[1]!.index), { isBare: true })
     : [];
 }
 
 /** Returns the tokens outside all brackets. */
-function outerSigns(expression: string): RegExpExecArray[] {
+function outerTokens(expression: string): RegExpExecArray[] {
   let depth = 0;
-  return [...expression.matchAll(TOKEN)].filter(([sign]) => {
-    if (")]}".includes(sign)) depth -= 1;
+  return [...expression.matchAll(TOKEN)].filter(([token]) => {
+    if (")]}".includes(token)) depth -= 1;
     const isOuter = depth === 0;
-    if ("([{".includes(sign)) depth += 1;
+    if ("([{".includes(token)) depth += 1;
     return isOuter;
   });
 }
@@ -72,10 +74,10 @@ function unknownNames(node: ASTNode, variables: readonly string[]): string[] {
   // The first argument of a macro declares a local variable.
   const bound = node.op === "rcall" && macros.includes(node.args[0]) ? node.args[2][0] : undefined;
   const inner = bound?.op === "id" ? [...variables, bound.args] : variables;
-  return [...children.flatMap((child) => unknownNames(child, inner)), ...ownFaults(node)];
+  return [...children.flatMap((child) => unknownNames(child, inner)), ...nodeErrors(node)];
 }
 
-function ownFaults(node: ASTNode): string[] {
+function nodeErrors(node: ASTNode): string[] {
   if (node.op === "call") return unknown("function", node.args[0], node.start);
   if (node.op === "rcall") return unknown("function", node.args[0], node.args[1].end + 1);
   const isField = node.op === "." && node.args[0].args === "record";

@@ -1,6 +1,6 @@
 import type { Runtime, Timer, Workers } from "@naru/runtime";
 import type { SchemaLookups } from "@naru/schema-registry/tools";
-import { refusal } from "../input.ts";
+import { httpError } from "../input.ts";
 import { filterErrors } from "./filter-errors.ts";
 import type { Chunk } from "./fetch-chunk.ts";
 import { TopicSchemas, type Schemas } from "./topic-schemas.ts";
@@ -29,18 +29,18 @@ export class FilterWorkers {
 
   /** Throws an HTTP error that lists all errors in the filter expression. */
   check({ mode, filter }: FilterRequest): void {
-    const faults = mode === "cel" && filter !== "" ? filterErrors(filter) : [];
-    if (faults.length > 0) throw refusal(400, faults.join("\n"));
+    const errors = mode === "cel" && filter !== "" ? filterErrors(filter) : [];
+    if (errors.length > 0) throw httpError(400, errors.join("\n"));
   }
 
-  async filter(order: FilterRequest, chunk: Chunk, signal: AbortSignal): Promise<FilterResult> {
+  async filter(request: FilterRequest, chunk: Chunk, signal: AbortSignal): Promise<FilterResult> {
     const first = await this.#run(
-      { order, chunk, schemas: this.#registry?.usedIn(order.topic) },
+      { request, chunk, schemas: this.#registry?.usedIn(request.topic) },
       signal,
     );
     if (this.#registry === undefined || first.missingSchemaIds.length === 0) return first;
-    await this.#registry.load(order.topic, first.missingSchemaIds);
-    return this.#run({ order, chunk, schemas: this.#registry.usedIn(order.topic) }, signal);
+    await this.#registry.load(request.topic, first.missingSchemaIds);
+    return this.#run({ request, chunk, schemas: this.#registry.usedIn(request.topic) }, signal);
   }
 
   async close(): Promise<void> {
@@ -51,7 +51,7 @@ export class FilterWorkers {
   }
 
   async #run(
-    input: { order: FilterRequest; chunk: Chunk; schemas: Schemas | undefined },
+    input: { request: FilterRequest; chunk: Chunk; schemas: Schemas | undefined },
     signal: AbortSignal,
   ): Promise<FilterResult> {
     const { clock, workers } = this.#runtime;
@@ -65,7 +65,7 @@ export class FilterWorkers {
       return await this.#threads.run(filterJob, input, [], AbortSignal.any([signal, late.signal]));
     } catch (error) {
       if (!late.signal.aborted) throw error;
-      throw refusal(
+      throw httpError(
         400,
         "The search was cancelled because filtering one fetch took more than " +
           `${CHUNK_MS_MAX / 1_000} s. Try a simpler expression.`,

@@ -32,12 +32,12 @@ export interface FilterResult {
 }
 
 /** Finds the matching records of a chunk. `schemas` is undefined without a registry. */
-export async function sift({
-  order,
+export async function filterChunk({
+  request,
   chunk,
   schemas,
 }: {
-  order: FilterRequest;
+  request: FilterRequest;
   chunk: Chunk;
   schemas: Schemas | undefined;
 }): Promise<FilterResult> {
@@ -45,8 +45,8 @@ export async function sift({
   const warn = (warning: string): void => {
     if (warnings.size < WARNINGS_MAX) warnings.add(warning);
   };
-  const decoder = new RecordDecoder(order, schemas && (await schemaDecoders(schemas)));
-  const matches = filterOf(order, decoder, warn);
+  const decoder = new RecordDecoder(request, schemas && (await schemaDecoders(schemas)));
+  const matches = filterOf(request, decoder, warn);
   const kept: RawRecord[] = [];
   let firstMs: number | undefined;
   let lastMs: number | undefined;
@@ -54,12 +54,12 @@ export async function sift({
     firstMs ??= record.timestampMs;
     lastMs = record.timestampMs;
     if (!matches(record)) continue;
-    if (kept.push(record) > order.limit) kept.shift();
-    if (kept.length === order.limit && order.keeps !== "last") break;
+    if (kept.push(record) > request.limit) kept.shift();
+    if (kept.length === request.limit && request.keeps !== "last") break;
   }
   const records = kept.map((record) => shownRecord(record, decoder));
   const opened =
-    order.keeps === "whole" && kept.length > 0 ? openedRecord(kept[0]!, decoder) : undefined;
+    request.keeps === "whole" && kept.length > 0 ? openedRecord(kept[0]!, decoder) : undefined;
   return {
     records,
     opened,
@@ -107,6 +107,6 @@ function* recordsOf(
 
 export const filterJob = {
   moduleUrl: jobUrl("./filter.job.ts", import.meta.url),
-  exportName: "sift",
-  run: sift,
+  exportName: "filterChunk",
+  run: filterChunk,
 };

@@ -30,21 +30,21 @@ export interface RawRecord extends Omit<ShownRecord, "key" | "value"> {
 /** Decodes the keys and values of one topic to text. Errors are returned in the result. */
 export class RecordDecoder {
   readonly missingSchemaIds = new Set<SchemaId>();
-  readonly #order: Formats & { readonly topic: string };
+  readonly #request: Formats & { readonly topic: string };
   readonly #schemas: ReadonlyMap<SchemaId, SchemaDecoder> | undefined;
 
   constructor(
-    order: Formats & { readonly topic: string },
+    request: Formats & { readonly topic: string },
     schemas: ReadonlyMap<SchemaId, SchemaDecoder> | undefined,
   ) {
-    this.#order = order;
+    this.#request = request;
     this.#schemas = schemas;
   }
 
   decode(record: RawRecord, part: "key" | "value"): Decoded | null {
     const bytes = record[part];
     if (bytes === null) return null;
-    const format = part === "key" ? this.#order.keyFormat : this.#order.valueFormat;
+    const format = part === "key" ? this.#request.keyFormat : this.#request.valueFormat;
     try {
       if (format === "registry") return this.#bySchema(bufferOf(bytes), schemaHeader(record, part));
       return (
@@ -58,7 +58,7 @@ export class RecordDecoder {
 
   #recognized(record: RawRecord, part: "key" | "value"): Decoded | undefined {
     const internal =
-      record.key && internalTopics.get(this.#order.topic)?.(record.key, record.value);
+      record.key && internalTopics.get(this.#request.topic)?.(record.key, record.value);
     if (internal)
       return {
         format: "kafka",

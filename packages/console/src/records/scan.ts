@@ -14,7 +14,7 @@ export interface Scan {
   readonly kafka: Kafka;
   readonly filterWorkers: FilterWorkers;
   /** The filter request. With `keeps: "last"`, the scan runs from newest to oldest. */
-  readonly order: FilterRequest;
+  readonly request: FilterRequest;
   readonly signal: AbortSignal;
 }
 
@@ -32,7 +32,7 @@ export async function* scan(
   const inOrder = (): PartitionScan[] =>
     all.filter(({ rest }) => rest.low < rest.high).sort((a, b) => a.rank - b.rank);
   const total = unread();
-  let wanted = parts.order.limit;
+  let wanted = parts.request.limit;
   for (let open = inOrder(); open.length > 0 && wanted > 0;) {
     parts.signal.throwIfAborted();
     const reading = open.filter(({ found }) => found.length === 0).slice(0, PARTITIONS_AT_ONCE);
@@ -66,8 +66,8 @@ class PartitionScan {
   constructor(parts: Scan, range: OffsetRange) {
     this.#parts = parts;
     this.#unread = range;
-    this.#isBackwards = parts.order.keeps === "last";
-    this.#windowOffsets = parts.order.limit;
+    this.#isBackwards = parts.request.keeps === "last";
+    this.#windowOffsets = parts.request.limit;
   }
 
   get unreadCount(): number {
@@ -105,11 +105,11 @@ class PartitionScan {
     const warnings: string[] = [];
     let fetchCount = 0;
     for (let low = from; low < this.#unread.high; fetchCount += 1) {
-      const sifted = await this.#filter({ ...this.#unread, low });
-      if (low === from) this.#reachedMs = sifted.firstMs;
-      this.found = [...sifted.records.reverse(), ...this.found].slice(0, this.#parts.order.limit);
-      warnings.push(...sifted.warnings);
-      low = sifted.high;
+      const result = await this.#filter({ ...this.#unread, low });
+      if (low === from) this.#reachedMs = result.firstMs;
+      this.found = [...result.records.reverse(), ...this.found].slice(0, this.#parts.request.limit);
+      warnings.push(...result.warnings);
+      low = result.high;
     }
     if (fetchCount < WINDOW_FETCHES) this.#windowOffsets *= 4;
     this.#unread = { ...this.#unread, high: this.#isFull ? this.found.at(-1)!.offset : from };
@@ -118,20 +118,20 @@ class PartitionScan {
 
   /** Whether the match limit was reached, in which case the scanned range may have more matches. */
   get #isFull(): boolean {
-    return this.found.length === this.#parts.order.limit;
+    return this.found.length === this.#parts.request.limit;
   }
 
   async #filter(
     range: OffsetRange,
   ): Promise<Awaited<ReturnType<FilterWorkers["filter"]>> & { high: number }> {
-    const { kafka, filterWorkers, order, signal } = this.#parts;
+    const { kafka, filterWorkers, request, signal } = this.#parts;
     const chunk = await fetchChunk(kafka, {
-      topic: order.topic,
+      topic: request.topic,
       range,
       maxBytes: this.#fetchBytes,
       signal,
     });
     if (chunk.high < range.high) this.#fetchBytes = FETCH_BYTES_MAX;
-    return { ...(await filterWorkers.filter(order, chunk, signal)), high: chunk.high };
+    return { ...(await filterWorkers.filter(request, chunk, signal)), high: chunk.high };
   }
 }
