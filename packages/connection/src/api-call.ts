@@ -1,13 +1,13 @@
 import { apis, type ApiDefinition, type Reader, type Writer } from "@naru/protocol";
 
-/** One API as a client calls it: its definition, and the codecs of its request and response. */
+/** The definition of an API, with its request encoder and response decoder. */
 export interface ApiCall<RequestDraft, Response> {
   readonly api: ApiDefinition;
   encode(writer: Writer, request: RequestDraft, version: number): void;
   decode(reader: Reader, version: number): Response;
 }
 
-/** Names an API's two codecs once, so that a call is checked as a whole. */
+/** Pairs an API with its codecs, so that the request and response are type-checked together. */
 export function apiCall<RequestDraft, Response>(
   api: ApiDefinition,
   encode: (writer: Writer, request: RequestDraft, version: number) => void,

@@ -41,11 +41,11 @@ export interface ConnectionOptions {
    * Authenticates, and re-authenticates before the session expires (SASL_PLAINTEXT or SASL_SSL).
    */
   readonly sasl?: SaslOptions | CustomLogin | undefined;
-  /** Limit of a whole authentication. Default: `connectTimeoutMs` plus `requestTimeoutMs`. */
+  /** Maximum time to authenticate. Default: `connectTimeoutMs` plus `requestTimeoutMs`. */
   readonly loginTimeoutMs?: number | undefined;
   /** How long before expiry a session is renewed. Default: after 85% to 95% of its lifetime. */
   readonly renewLoginBeforeMs?: number | undefined;
-  /** Requests beyond this number wait until earlier ones are answered. Default: no limit. */
+  /** Maximum number of requests in flight. Further requests are queued. Default: no limit. */
   readonly maxInFlightRequests?: number | undefined;
   readonly watch?: RequestWatch | undefined;
   /** Called when a request timeout has closed the connection. */
@@ -55,15 +55,15 @@ export interface ConnectionOptions {
 interface RequestOptions {
   readonly version?: number;
   readonly timeoutMs?: number;
-  /** Resolves when it was sent. Only a Produce with acks=0: its caller must not use the value. */
+  /** For a Produce with acks=0. The request resolves to undefined once it is written. */
   readonly isUnanswered?: boolean;
-  /** Whether the request is a part of the login, for which all other requests wait. */
+  /** Whether the request is part of the SASL exchange, which blocks all other requests. */
   readonly isLogin?: boolean;
-  /** When a request that has passed the queue was made, in milliseconds since 1970. */
+  /** When the request entered the queue, in milliseconds since the epoch. */
   readonly queuedAtMs?: number;
 }
 
-/** A session is renewed after 85 to 95 % of its life, as by Java's client (KIP-368). */
+/** As in the Java client, a session is renewed after 85% to 95% of its lifetime (KIP-368). */
 const RENEWAL = { earliest: 0.85, spread: 0.1 };
 
 /** Published on `node:diagnostics_channel` when a request succeeds or fails. */
@@ -81,16 +81,16 @@ const requests = diagnosticsChannel<RequestMessage>("naru:connection:request");
 interface Waiting {
   readonly name: string;
   readonly headerVersion: 0 | 1;
-  /** Kept only for a watch. */
+  /** Set only if a `RequestWatch` is configured. */
   readonly sent: SentRequest | undefined;
   timer: Timer;
-  /** Of a request without a response: the operating system has it. */
+  /** For a request without a response. Called when the socket's write buffer has drained. */
   readonly onSent: (() => void) | undefined;
   onResponse(reader: Reader): void;
   fail(error: Error): void;
 }
 
-/** Of all connections: a request is written in one go, and an idle connection holds no buffer. */
+/** Shared by all connections, so idle ones hold no buffer. Requests are encoded synchronously. */
 const writer = new Writer();
 
 /**
@@ -106,15 +106,15 @@ export class BrokerConnection implements Receiver {
   readonly #queue: RequestQueue | undefined;
   #connection: Connection | undefined;
   #correlationId = 0;
-  /** Requests that wait for the end of a login; undefined when none is under way. */
+  /** Requests held until authentication completes. Undefined if none is in progress. */
   #held: Uint8Array[][] | undefined;
-  /** Ends a login with its connection, also while it waits for a token. */
+  /** Aborts authentication when the connection closes, even while it waits for a token. */
   #endLogin: ((error: Error) => void) | undefined;
-  /** Whether the broker has answered a request that needs a login, where one is required. */
+  /** Whether the broker has responded to any request other than ApiVersions. */
   #isServed = false;
   #hasAuthenticated = false;
   #renewAtMs = Number.POSITIVE_INFINITY;
-  /** Until then the broker reads nothing more: this client is over its quota (KIP-219). */
+  /** The broker mutes this connection until then, because a quota was exceeded (KIP-219). */
   #throttledUntilMs = Number.NEGATIVE_INFINITY;
   #error: Error | undefined;
   /** The versions that the broker supports. Empty until the ApiVersions response arrives. */
@@ -130,7 +130,7 @@ export class BrokerConnection implements Receiver {
     );
   }
 
-  /** Connects; rejects with a ConnectionError, or with the reason of a signal that aborts first. */
+  /** Opens a connection. Rejects with a ConnectionError, or with the signal's reason if aborted. */
   static async connect(
     address: BrokerAddress,
     options: ConnectionOptions,
@@ -262,8 +262,8 @@ export class BrokerConnection implements Receiver {
   }
 
   /**
-   * A failed re-authentication proves nothing about the credentials: a broker also rejects a valid
-   * one whose principal has changed. The authentication on the next connection decides.
+   * Makes a failed re-authentication retriable, because a broker also rejects valid credentials
+   * whose principal has changed. Invalid credentials then fail on the next connection.
    */
   #authenticationError(cause: unknown): Error {
     if (!this.#hasAuthenticated && !isConnectionError(cause)) return this.#named(cause);
@@ -292,7 +292,7 @@ export class BrokerConnection implements Receiver {
     };
   }
 
-  /** Tells tracers that listen how long a request took, and whether it failed. */
+  /** Publishes the request's duration and error on the diagnostics channel. */
   #tell(response: Promise<unknown>, api: string, version: number): void {
     const { clock } = this.#options.runtime;
     const beganMs = clock.monotonicMs();
@@ -336,7 +336,7 @@ export class BrokerConnection implements Receiver {
     this.#fail(brokenBy(error, this.#name, why));
   }
 
-  /** Kafka closes the connection of a client that should have logged in, without a response. */
+  /** Describes the disconnect. Kafka disconnects an unauthenticated client without a response. */
   #whyEnded(): string {
     const [first] = this.#waiting.values();
     if (first === undefined || this.#isServed || this.#options.sasl !== undefined) {
@@ -352,7 +352,7 @@ export class BrokerConnection implements Receiver {
     return `${this.address.host}:${this.address.port}`;
   }
 
-  /** Adds the broker's address to an error that has a code of Kafka's. */
+  /** Adds the broker's address to a `ProtocolError`. */
   #named(error: unknown): Error {
     if (isProtocolError(error)) {
       return new ProtocolError(error.code, `${this.#name}: ${error.message}`, {
@@ -389,7 +389,7 @@ export class BrokerConnection implements Receiver {
 
   #onResponse(frame: Uint8Array): void {
     const reader = new Reader(frame);
-    // The correlation id comes first in every header version; it says which version follows.
+    // The correlation id is first in every header version. Its request gives the actual version.
     const correlationId = decodeResponseHeader(new Reader(frame), 0).correlationId;
     const waiting = this.#waiting.get(correlationId);
     if (waiting === undefined) {
@@ -414,7 +414,10 @@ export class BrokerConnection implements Receiver {
     this.#throttledUntilMs = Math.max(this.#throttledUntilMs, untilMs);
   }
 
-  /** Gives the connection up, unless the broker was throttling: its time to answer begins then. */
+  /**
+   * Closes the connection. If the broker is throttling, the timeout counts from the end of the
+   * throttle instead.
+   */
   #late(correlationId: number, timeoutMs: number): void {
     const waiting = this.#waiting.get(correlationId);
     if (waiting === undefined) return;
@@ -461,7 +464,7 @@ export class BrokerConnection implements Receiver {
   }
 }
 
-/** A failed TLS handshake is an error of its own, because a retry would not help. */
+/** Wraps a connection failure. A TLS failure gets its own class, because it is not retriable. */
 function brokenBy(cause: unknown, broker: string, what: string): ConnectionError | TlsError {
   const isTls = isError(cause) && "code" in cause && cause.code === "TLS";
   return new (isTls ? TlsError : ConnectionError)(`${broker}: ${what}`, { cause, broker });

@@ -1,11 +1,11 @@
 /**
- * One fetch session (KIP-227): the broker remembers which partitions are read from where, so that a
- * request names only those that changed.
+ * An incremental fetch session (KIP-227). The broker caches the fetch position of each partition,
+ * so a request lists only the partitions that changed.
  *
- *   epoch 0    a full request: names all partitions, and asks for a session
- *   epoch 1..  changes against what the broker remembers; a response leaves out what has no news
+ *   epoch 0    full request: lists all partitions and creates a session
+ *   epoch 1..  incremental request: lists changes, and the response omits unchanged partitions
  *
- * After any error the next request is a full one.
+ * After any error, the next request is a full request.
  */
 import type {
   FetchRequestDraft,
@@ -13,7 +13,7 @@ import type {
   FetchResponse,
 } from "@naru/protocol/messages/fetch";
 
-/** A partition as a request asks for it. */
+/** A partition and its fetch position. */
 export interface FetchedFrom {
   readonly topic: string;
   readonly topicId: string;
@@ -30,10 +30,10 @@ const EPOCH_MAX = 2_147_483_647;
 export class FetchSession {
   #sessionId = 0;
   #epoch = 0;
-  /** What the broker remembers, by `topicId partition`. */
+  /** The partitions in the broker's session cache, keyed by `topicId partition`. */
   #remembered = new Map<string, FetchedFrom>();
 
-  /** The next request of this session. */
+  /** Returns the session fields and partitions of the next fetch request. */
   next(partitions: readonly FetchedFrom[]): SessionPart {
     const wanted = new Map(partitions.map((each) => [keyOf(each), each]));
     const before = this.#remembered;

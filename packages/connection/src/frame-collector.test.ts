@@ -13,9 +13,9 @@ function framed(...texts: string[]): Uint8Array {
   );
 }
 
-// Goal: frames come out whole, however the bytes are cut.
-// Method: every size of piece, some written in place as a network does.
-test("frames are cut out of a stream that comes in pieces of any size", () => {
+// Goal: frames are reassembled wherever the stream is split.
+// Method: try every chunk size, and write chunks in place where possible, as a socket does.
+test("frames are reassembled from chunks of any size", () => {
   const bytes = framed("first", "", "a longer one than before", "x");
   for (let size = 1; size <= bytes.length; size += 1) {
     const seen: string[] = [];
@@ -35,7 +35,7 @@ test("frames are cut out of a stream that comes in pieces of any size", () => {
   }
 });
 
-test("an impossible size is refused before memory is allocated", () => {
+test("an invalid frame size is rejected before memory is allocated", () => {
   const frames = new FrameCollector(() => {});
   assert.throws(
     () => frames.add(Buffer.from("HTTP/1.1 400")),
@@ -45,7 +45,7 @@ test("an impossible size is refused before memory is allocated", () => {
   assert.throws(() => negative.add(Buffer.from([255, 255, 255, 255])), RangeError);
 });
 
-test("a large response gets memory only as its bytes come", () => {
+test("the buffer of a large response grows only as its bytes arrive", () => {
   const seen: string[] = [];
   const frames = new FrameCollector((frame) => seen.push(Buffer.from(frame).toString()), 4);
   const text = "0123456789";

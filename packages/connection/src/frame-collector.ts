@@ -1,17 +1,17 @@
 import { NetworkError } from "@naru/runtime";
 
-/** The largest response. Kafka's clients accept 2 GiB; this one half of that. */
+/** Maximum response size. The Java client accepts 2 GiB. */
 const FRAME_BYTES_MAX = 1 << 30;
 const SIZE_BYTES = 4;
 /**
- * A larger response gets this much memory at first, and more as its bytes arrive: a wrong size from
- * a peer that is no broker must not cost a gigabyte.
+ * Maximum initial allocation for a response. The buffer grows as bytes arrive, so that a bogus size
+ * from a peer that is not a broker cannot allocate a gigabyte.
  */
 const TRUSTED_BYTES_MAX = 64 * 1024 * 1024;
 
 /**
- * Cuts a byte stream into frames: int32 size, then as many bytes. Each frame gets memory of its
- * own: what is decoded from it (records above all) are views that outlive the next read.
+ * Splits a byte stream into frames that are prefixed with an int32 size. Each frame has its own
+ * buffer, because decoded values such as records are views that outlive the next read.
  */
 export class FrameCollector {
   readonly #onFrame: (frame: Uint8Array) => void;
@@ -19,10 +19,10 @@ export class FrameCollector {
   readonly #size = new Uint8Array(SIZE_BYTES);
   #sizeBytes = 0;
   #hasBegun = false;
-  /** The unfinished frame, or, of a large one, the part that has memory. */
+  /** The buffer of the incomplete frame. For a large frame, it may be shorter than the frame. */
   #frame: Uint8Array | undefined;
   #frameBytes = 0;
-  /** The size of the frame. */
+  /** The frame's size prefix. */
   #announcedBytes = 0;
 
   constructor(onFrame: (frame: Uint8Array) => void, trustedBytesMax = TRUSTED_BYTES_MAX) {
@@ -30,14 +30,12 @@ export class FrameCollector {
     this.#trustedBytesMax = trustedBytesMax;
   }
 
-  /** The free part of the unfinished frame, into which the network can write. */
+  /** The unfilled part of the frame's buffer, which the socket can read into directly. */
   get free(): Uint8Array | undefined {
     return this.#frame?.subarray(this.#frameBytes);
   }
 
-  /**
-   * Takes received bytes, which are in `free` already or elsewhere. Throws on an impossible size.
-   */
+  /** Adds received bytes, which may already be in `free`. Throws if a frame size is invalid. */
   add(bytes: Uint8Array): void {
     let at = 0;
     while (at < bytes.length) {
@@ -97,8 +95,8 @@ export class FrameCollector {
 }
 
 /**
- * The first bytes of a TLS alert (type 21, version 3.x), which a server with TLS sends to a client
- * without. As a size they would be 352 MB, which no first response has.
+ * Detects a TLS alert (type 21, version 3.x), which a TLS server sends to a plaintext client. Read
+ * as a size, it would be 352 MB, which is too large for a first response.
  */
 function isTlsAlert(size: number): boolean {
   return size >>> 16 === 0x1503;

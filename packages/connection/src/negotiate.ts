@@ -19,14 +19,16 @@ const VERSION = 4;
 export const apiVersionsCall = apiCall(
   { ...apis.ApiVersions, maxStableVersion: VERSION },
   encodeApiVersionsRequest,
-  // A broker that does not know our version answers in the format of version 0.
+  // A broker that does not support the request's version responds with version 0.
   (reader, version): ApiVersionsResponse => {
     const isOld = version > 0 && reader.peekInt16("errorCode") === codeOf("UNSUPPORTED_VERSION");
     return isOld ? decodeRefusal(reader) : decodeApiVersionsResponse(reader, version);
   },
 );
 
-/** librdkafka's mock broker sends a malformed list. It counts as empty, so version 0 is next. */
+/**
+ * Treats the malformed API list of librdkafka's mock broker as empty, so the retry uses version 0.
+ */
 function decodeRefusal(reader: Reader): ApiVersionsResponse {
   try {
     return decodeApiVersionsResponse(reader, 0);
@@ -50,7 +52,9 @@ export async function negotiate(connection: BrokerConnection): Promise<ApiVersio
   return response;
 }
 
-/** Connections share a table as long as it is the same: a process with many groups has hundreds. */
+/**
+ * Connections share identical version tables, because a process may have hundreds of connections.
+ */
 let lastVersions: BrokerVersions = new Map();
 
 function versionsOf({ apiKeys }: ApiVersionsResponse): BrokerVersions {

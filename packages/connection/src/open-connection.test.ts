@@ -28,9 +28,9 @@ async function world() {
   return { sim, listener, open };
 }
 
-test("ApiVersions is asked again in version 0 when its refusal cannot be read", async () => {
+test("ApiVersions is retried with version 0 if the UNSUPPORTED_VERSION response is malformed", async () => {
   const { listener, open } = await world();
-  // As librdkafka's mock broker sends it: the count of APIs has one byte, not four.
+  // The response of librdkafka's mock broker, whose API count has one byte instead of four.
   listener.versionsRefusal = Buffer.from("00230100120000000200000000", "hex");
   assert.ok((await open()).versions?.has(apis.Metadata.key));
 });
@@ -43,7 +43,7 @@ test("a malformed or failed ApiVersions response is retriable", async () => {
   }
 });
 
-test("a request without a response is done when it is sent, not while the broker reads nothing", async () => {
+test("a request without a response resolves only after the socket has drained", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const accepted: Connection[] = [];
   const silent = { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
@@ -71,7 +71,7 @@ test("a request without a response is done when it is sent, not while the broker
   connection.close();
 });
 
-test("a connection without a login is told that one may be missing", async () => {
+test("the error for a disconnect without a response suggests SASL or TLS", async () => {
   const { sim, listener, open } = await world();
   listener.needsLogin = true;
   const connection = await open();
@@ -82,7 +82,7 @@ test("a connection without a login is told that one may be missing", async () =>
   });
 });
 
-test("a connection outlives a throttle that is longer than request.timeout.ms", async () => {
+test("a connection stays open during a throttle that is longer than request.timeout.ms", async () => {
   const { sim, listener, open } = await world();
   const connection = await open();
   listener.throttleTimeMs = 30_000;
@@ -93,15 +93,15 @@ test("a connection outlives a throttle that is longer than request.timeout.ms", 
   assert.equal(connection.isOpen, true);
 });
 
-describe("a connection that logs in", () => {
-  test("logs in before any other request", async () => {
+describe("a connection with SASL", () => {
+  test("authenticates before it sends any request other than ApiVersions", async () => {
     const { sim, listener, open } = await world();
     const connection = await open(alice);
     await sim.run(connection.request(metadataCall, { topics: [] }));
     assert.deepEqual(listener.asked, ["ApiVersions", ...aliceLogsIn, "Metadata"]);
   });
 
-  test("logs in again before its session ends, while other requests wait", async () => {
+  test("re-authenticates before its session expires, and holds other requests meanwhile", async () => {
     const { sim, listener, open } = await world();
     listener.judge = () => ({ sessionLifetimeMs: 10_000 });
     const connection = await open(alice);
@@ -114,7 +114,7 @@ describe("a connection that logs in", () => {
     assert.deepEqual(listener.asked, [...aliceLogsIn, "Metadata", "Metadata", "Metadata"]);
   });
 
-  test("fails without a retry when its login is refused, and shows no password", async () => {
+  test("fails permanently if its credentials are rejected, and does not expose the password", async () => {
     const { sim, listener, open } = await world();
     const refusal = {
       errorCode: codeOf("SASL_AUTHENTICATION_FAILED"),
@@ -130,7 +130,7 @@ describe("a connection that logs in", () => {
     };
     await assert.rejects(open(alice), expected);
     await sim.run(sim.clock.after(9_600));
-    // A failed re-authentication is retriable: the next connection decides.
+    // A failed re-authentication is retriable, because the next connection authenticates again.
     await assert.rejects(sim.run(connection.request(metadataCall, { topics: [] })), {
       retriable: true,
       message: /^broker:9092: re-authentication failed: .*Invalid username or password/,
@@ -139,14 +139,14 @@ describe("a connection that logs in", () => {
     assert.doesNotMatch(JSON.stringify(connection), /hunter2/);
   });
 
-  test("gets the broker's mechanisms in the error, or that it accepts no login", async () => {
+  test("reports that the listener does not use SASL", async () => {
     const { listener, open } = await world();
     listener.mechanisms = [];
     await assert.rejects(open(alice), { code: "ILLEGAL_SASL_STATE", message: /does not use SASL/ });
   });
 });
 
-test("incomplete credentials are refused without asking the broker", async () => {
+test("invalid credentials are rejected before the SASL handshake", async () => {
   const { listener, open } = await world();
   const cases: [object, RegExp][] = [
     [{ ...alice, password: undefined }, /sasl\.password is undefined.*environment variable set\?/],
@@ -160,18 +160,18 @@ test("incomplete credentials are refused without asking the broker", async () =>
   assert.deepEqual(new Set(listener.asked), new Set(["ApiVersions"]));
 });
 
-describe("a login by token", () => {
+describe("OAUTHBEARER authentication", () => {
   const token = async (): Promise<object> => ({ value: "abc.def", extensions: { pool: "p-1" } });
   const login = { mechanism: "OAUTHBEARER", token } as SaslOptions;
   const first = String.raw`SaslAuthenticate "n,,\u0001auth=Bearer abc.def\u0001pool=p-1\u0001\u0001"`;
 
-  test("carries the token and its extensions", async () => {
+  test("sends the token and its extensions", async () => {
     const { listener, open } = await world();
     await open(login);
     assert.deepEqual(listener.asked.slice(2), [first]);
   });
 
-  test("that is refused has the broker's reason", async () => {
+  test("reports the broker's reason for rejecting a token", async () => {
     const { listener, open } = await world();
     listener.judge = (message) =>
       message.length > 1
@@ -184,7 +184,7 @@ describe("a login by token", () => {
     assert.deepEqual(listener.asked.slice(2), [first, String.raw`SaslAuthenticate "\u0001"`]);
   });
 
-  test("can be retried when the token provider failed", async () => {
+  test("is retriable if the token provider fails", async () => {
     const { open } = await world();
     const away = (): Promise<never> => Promise.reject(new Error("503"));
     await assert.rejects(open({ mechanism: "OAUTHBEARER", token: away }), {
@@ -193,7 +193,7 @@ describe("a login by token", () => {
     });
   });
 
-  test("can be retried when the token provider hangs or returns no token", async () => {
+  test("is retriable if the token provider hangs or returns no token", async () => {
     const { open } = await world();
     for (const result of [new Promise(() => {}), undefined, { error: "unavailable" }]) {
       const sasl = { mechanism: "OAUTHBEARER", token: async () => result } as SaslOptions;
@@ -201,7 +201,7 @@ describe("a login by token", () => {
     }
   });
 
-  test("can be retried when a cached token has expired, but not when a new one is rejected", async () => {
+  test("is retriable if a cached token has expired, but not if a new token is rejected", async () => {
     const { listener, open } = await world();
     let value = "first";
     const sasl = { mechanism: "OAUTHBEARER", token: async () => ({ value }) } as const;
@@ -212,7 +212,7 @@ describe("a login by token", () => {
     await assert.rejects(open(sasl), { retriable: false });
   });
 
-  test("can be retried after a rejection that does not concern the credentials", async () => {
+  test("is retriable after a rejection that is unrelated to the credentials", async () => {
     const { listener, open } = await world();
     for (const [error, errorMessage, retriable] of [
       ["SASL_AUTHENTICATION_FAILED", "[7d0a]: Too many connects", true],
@@ -228,7 +228,7 @@ describe("a login by token", () => {
     }
   });
 
-  test("ends with its connection while the token provider hangs", async () => {
+  test("is aborted if the connection closes while the token provider hangs", async () => {
     const { sim, open } = await world();
     const token = (): Promise<never> => new Promise(() => {});
     const ending = new AbortController();
@@ -237,7 +237,7 @@ describe("a login by token", () => {
     await assert.rejects(opening, { message: /closed by the client/ });
   });
 
-  test("with an invalid token is refused without showing it", async () => {
+  test("rejects a malformed token without including it in the error", async () => {
     const { open } = await world();
     const bad = async (): Promise<{ value: string }> => ({ value: "se cret" });
     const message = "broker:9092: OAUTHBEARER: the token is empty or contains invalid characters.";

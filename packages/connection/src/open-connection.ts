@@ -32,7 +32,7 @@ export async function openConnection(
   }
 }
 
-/** A malformed response or an error code is retriable: a proxy or a broker may be starting. */
+/** Negotiates API versions. Failures are retriable, because a proxy or broker may be starting. */
 async function learnVersions(connection: BrokerConnection): Promise<void> {
   const broker = `${connection.address.host}:${connection.address.port}`;
   const failure = (reason: string, cause?: Error): Error =>

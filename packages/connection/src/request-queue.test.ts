@@ -21,7 +21,7 @@ async function open(given: Partial<ConnectionOptions>) {
   return { sim, listener, ask: () => connection.request(metadataCall, { topics: [] }) };
 }
 
-test("requests beyond maxInFlightRequests wait in their order, and the watch is told", async () => {
+test("requests beyond maxInFlightRequests are queued in order and reported to the RequestWatch", async () => {
   const told: string[] = [];
   const { sim, ask } = await open({
     maxInFlightRequests: 1,
@@ -38,7 +38,7 @@ test("requests beyond maxInFlightRequests wait in their order, and the watch is 
   );
 });
 
-test("a custom login is renewed renewLoginBeforeMs before its end, also past a full queue", async () => {
+test("a custom mechanism re-authenticates renewLoginBeforeMs before expiry, bypassing a full queue", async () => {
   const { sim, listener, ask } = await open({
     maxInFlightRequests: 1,
     renewLoginBeforeMs: 40_000,
@@ -54,7 +54,7 @@ test("a custom login is renewed renewLoginBeforeMs before its end, also past a f
   assert.equal(logins(), 2);
 });
 
-test("a login that hangs fails after loginTimeoutMs", async () => {
+test("authentication that hangs fails after loginTimeoutMs", async () => {
   const sasl = { mechanism: "OWN", converse: () => new Promise<void>(() => {}) };
   await assert.rejects(open({ sasl, loginTimeoutMs: 500 }), /did not complete within 500 ms/);
 });

@@ -9,7 +9,7 @@ export interface SentRequest {
   readonly apiVersion: number;
   readonly correlationId: number;
   readonly createdAtMs: number;
-  /** Later than `createdAtMs` when it waited behind `maxInFlightRequests`. */
+  /** Later than `createdAtMs` if the request was queued because of `maxInFlightRequests`. */
   readonly sentAtMs: number;
 }
 
@@ -18,11 +18,11 @@ export interface RequestWatch {
   /** `responseBytes` is 0 for a Produce with acks=0. */
   answered(request: SentRequest, responseBytes: number): void;
   timedOut(request: SentRequest): void;
-  /** The number of requests that wait behind `maxInFlightRequests` has changed. */
+  /** Called when the number of requests queued because of `maxInFlightRequests` changes. */
   queueChanged(broker: string, queuedCount: number): void;
 }
 
-/** Limits the requests in flight on one connection. The others wait in their order. */
+/** Limits the requests in flight on one connection, and queues the rest in order. */
 export class RequestQueue {
   readonly #queued = new Fifo<() => void>();
   readonly #onChange: (queuedCount: number) => void;

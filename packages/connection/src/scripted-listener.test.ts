@@ -1,4 +1,4 @@
-// What the tests of this package share: a broker on a simulated network with scripted responses.
+// Shared test fixture: a broker with scripted responses on a simulated network.
 import {
   apiByKey,
   apis,
@@ -24,18 +24,18 @@ import { FrameCollector } from "./frame-collector.ts";
 
 const served = [apis.ApiVersions, apis.Metadata, apis.SaslHandshake, apis.SaslAuthenticate];
 
-/** Serves Metadata to clients that have logged in. */
+/** A listener that supports ApiVersions, SASL and Metadata. */
 export class ScriptedListener {
-  /** Every request in order: its API, and the message of a login's step. */
+  /** The API name of each request in order, with the payload for SaslAuthenticate. */
   readonly asked: string[] = [];
-  /** Ends a connection that asks for metadata, as Kafka does when a login is missing. */
+  /** Closes the connection on a Metadata request, as Kafka does for an unauthenticated client. */
   needsLogin = false;
-  /** Told with metadata; then nothing more is read for as long, as Kafka does (KIP-219). */
+  /** Sent in Metadata responses. The connection is then muted for this long (KIP-219). */
   throttleTimeMs = 0;
   /** The body of the response to any ApiVersions above version 0. */
   versionsRefusal: Uint8Array | undefined;
   mechanisms = ["PLAIN", "OAUTHBEARER"];
-  /** Answers one step of a login. An empty response ends the login with success. */
+  /** Returns the fields of a SaslAuthenticate response. An empty object means success. */
   judge: (message: string) => Partial<SaslAuthenticateResponseDraft> = () => ({});
 
   readonly #sim: SimulatedRuntime;

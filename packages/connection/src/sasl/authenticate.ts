@@ -31,7 +31,7 @@ const PERMANENT_ERRORS: ReadonlySet<ErrorName> = new Set([
   "UNSUPPORTED_SASL_MECHANISM",
   "ILLEGAL_SASL_STATE",
 ]);
-/** Amazon MSK reports its connection rate limit, and keys about to expire, as failed logins. */
+/** Amazon MSK reports its connection rate limit and expiring keys as authentication failures. */
 const TRANSIENT_REASONS = /Too many connects|Session too short/;
 
 /** Sends one request of the SASL exchange. */

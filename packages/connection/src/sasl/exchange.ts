@@ -15,7 +15,7 @@ export function textOf(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }
 
-/** The error of a login that a retry cannot help, until the configuration has changed. */
+/** Creates a non-retriable authentication error. */
 export function loginError(message: string): ProtocolError {
   return new ProtocolError("SASL_AUTHENTICATION_FAILED", message);
 }

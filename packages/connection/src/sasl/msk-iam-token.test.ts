@@ -16,8 +16,8 @@ async function urlOf(given: MskIamOptions["credentials"]): Promise<URL> {
   return new URL(Buffer.from(value, "base64url").toString());
 }
 
-// The signatures are those of Amazon's own signer for the same moment and credentials.
-test("a token for Amazon MSK is signed as Amazon's signer does", async () => {
+// The expected signatures come from Amazon's signer, with the same time and credentials.
+test("an Amazon MSK token has the same signature as one from Amazon's signer", async () => {
   const url = await urlOf(credentials);
   assert.equal(url.host, "kafka.eu-west-1.amazonaws.com");
   assert.equal(url.searchParams.get("Action"), "kafka-cluster:Connect");
@@ -27,7 +27,7 @@ test("a token for Amazon MSK is signed as Amazon's signer does", async () => {
   );
 });
 
-test("temporary credentials, asked for at each login, sign their session, too", async () => {
+test("the signature covers the session token of temporary credentials", async () => {
   const url = await urlOf(async () => ({ ...credentials, sessionToken: "SESSION/TOKEN+=" }));
   assert.equal(
     url.searchParams.get("X-Amz-Signature"),

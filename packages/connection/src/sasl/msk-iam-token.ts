@@ -1,6 +1,6 @@
 /**
- * Tokens for Amazon MSK with IAM: a presigned request (AWS signature version 4), which the broker
- * sends on to find out who asks. Nothing is fetched here.
+ * Tokens for Amazon MSK IAM authentication. A token is a presigned request (AWS Signature Version
+ * 4), which the broker forwards to AWS to identify the client. This module makes no requests.
  */
 import type { Crypto, Runtime } from "@naru/runtime";
 import { bytesOf } from "./exchange.ts";
@@ -44,7 +44,7 @@ function presignedUrl(
 ): string {
   const host = `kafka.${region}.amazonaws.com`;
   // 20260102T030405Z
-  // oxlint-disable-next-line no-restricted-globals -- writes a time that the runtime gave
+  // oxlint-disable-next-line no-restricted-globals -- only formats a time from the runtime
   const time = new Date(nowMs).toISOString().replace(/[-:]|\.\d+/g, "");
   const day = time.slice(0, 8);
   const scope = `${day}/${region}/${SERVICE}/aws4_request`;
@@ -65,19 +65,19 @@ function presignedUrl(
     (key, text) => crypto.hmac("sha256", key, bytesOf(text)),
     bytesOf(`AWS4${secretAccessKey}`),
   );
-  // Amazon wants to see the client's name, which is no part of what is signed.
+  // Amazon expects a User-Agent, which is not signed.
   const unsigned = queryOf({ "X-Amz-Signature": toHex(signature), "User-Agent": USER_AGENT });
   return `https://${host}/?${query}&${unsigned}`;
 }
 
-/** The names are in the order in which they are signed: that of their bytes. */
+/** Builds a query string. Signing requires the caller to pass the names in byte order. */
 function queryOf(parameters: Readonly<Record<string, string>>): string {
   return Object.entries(parameters)
     .map(([name, value]) => `${name}=${encode(value)}`)
     .join("&");
 }
 
-/** As `encodeURIComponent`, which leaves these five alone. */
+/** Like `encodeURIComponent`, but also escapes `!'()*`. */
 function encode(text: string): string {
   return encodeURIComponent(text).replace(
     /[!'()*]/g,

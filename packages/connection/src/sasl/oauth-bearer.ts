@@ -34,8 +34,8 @@ export async function oauthBearerLogin(
 }
 
 /**
- * RFC 7628. A rejected token gets a response without an error code and with a JSON text. The client
- * sends one more byte, and the response to that has the error.
+ * Sends the token (RFC 7628). If it is invalid, the broker responds with JSON and no error code.
+ * The client acknowledges with one byte, and the next response has the error code.
  */
 async function present(token: OAuthToken, exchange: Exchange): Promise<void> {
   const refusal = await exchange(firstMessage(token));
@@ -45,7 +45,7 @@ async function present(token: OAuthToken, exchange: Exchange): Promise<void> {
   throw loginError(`OAUTHBEARER: the broker rejected the token: ${reason}`);
 }
 
-/** A failure of the token provider is retriable. */
+/** Calls the token provider. Its failures are retriable. */
 async function tokenOf(login: TokenLogin, runtime: Runtime, broker: Broker): Promise<OAuthToken> {
   try {
     const token: Partial<OAuthToken> | undefined = await login.token(runtime, broker);

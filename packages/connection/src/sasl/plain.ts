@@ -1,7 +1,7 @@
 import { bytesOf, loginError, type Exchange } from "./exchange.ts";
 import type { PasswordLogin } from "./sasl-options.ts";
 
-/** RFC 4616: name and password as they are. */
+/** Authenticates with SASL/PLAIN (RFC 4616), which sends the password in clear text. */
 export async function plainLogin(
   { username, password }: PasswordLogin,
   exchange: Exchange,

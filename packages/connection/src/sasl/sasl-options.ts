@@ -28,7 +28,7 @@ export interface OAuthToken {
 
 /** A custom SASL mechanism that the caller implements. */
 export interface CustomLogin {
-  /** Its name in SaslHandshake. */
+  /** The mechanism name to send in SaslHandshake. */
   readonly mechanism: string;
   /** Called after the handshake for each authentication. A rejection fails the authentication. */
   converse(

@@ -14,7 +14,7 @@ const user = { mechanism: "SCRAM-SHA-256", username: "user", password: "pencil" 
 
 const random = { bytes: () => new Uint8Array(Buffer.from(nonce, "base64")) };
 
-/** The client's messages to a server with these responses. */
+/** Returns the messages that the client sends, given these server responses. */
 async function talk(responses: readonly string[], login = user): Promise<string[]> {
   const sent: string[] = [];
   await scramLogin(login, { crypto, random }, async (message) => {
@@ -24,15 +24,15 @@ async function talk(responses: readonly string[], login = user): Promise<string[
   return sent;
 }
 
-describe("a login by SCRAM", () => {
-  test("sends what the standard's example sends", async () => {
+describe("SCRAM authentication", () => {
+  test("sends the messages of the example in RFC 7677", async () => {
     assert.deepEqual(await talk([challenge, signature]), [
       `n,,n=user,r=${nonce}`,
       `c=biws,r=${serverNonce},p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=`,
     ]);
   });
 
-  test("escapes the characters of a name that separate fields", async () => {
+  test("escapes commas and equals signs in the username", async () => {
     const sent: string[] = [];
     const login = { ...user, username: "a=b,c" };
     const ended = scramLogin(login, { crypto, random }, async (message) => {
@@ -43,7 +43,7 @@ describe("a login by SCRAM", () => {
     assert.match(sent[0] ?? "", /^n,,n=a=3Db=2Cc,r=/);
   });
 
-  test("fails when the server does not know the password, or asks for too few iterations", async () => {
+  test("fails if the server's signature, iteration count or nonce is invalid", async () => {
     const cases: [string[], RegExp][] = [
       [[challenge, "v=AAAA"], /did not prove that it knows the password/],
       [[challenge.replace("4096", "4095")], /requested 4095 iterations, expected 4096 to/],

@@ -1,5 +1,5 @@
 /**
- * SCRAM (RFC 5802, RFC 7677) without channel binding: proves that both sides know the password
+ * SCRAM (RFC 5802, RFC 7677) without channel binding. Both sides prove that they know the password
  * without sending it.
  *
  *   client  n,,n=user,r=NONCE
@@ -7,7 +7,7 @@
  *   client  c=biws,r=NONCE+MORE,p=PROOF
  *   server  v=SIGNATURE                         or e=ERROR
  *
- * Without TLS, someone who listens can guess weak passwords from these messages.
+ * Without TLS, an eavesdropper can brute-force a weak password from these messages.
  */
 import type { Crypto, DigestName, Random } from "@naru/runtime";
 import { bytesOf, loginError, textOf, type Exchange } from "./exchange.ts";
@@ -15,7 +15,7 @@ import type { PasswordLogin } from "./sasl-options.ts";
 
 /** Kafka's minimum. Fewer iterations make a password easy to guess from the messages. */
 const ITERATIONS_MIN = 4_096;
-/** Kafka keeps at most 16,384. A server may not keep this client busy for longer than a second. */
+/** Limits the hashing that a server can demand to about a second. Kafka's maximum is 16,384. */
 const ITERATIONS_MAX = 1_000_000;
 const NONCE_BYTES = 24;
 /** "n,,": no channel binding. */

@@ -64,7 +64,7 @@ async function requestToken(endpoint: TokenEndpoint, nowMs: number): Promise<Exp
   };
 }
 
-/** The error of `JSON.parse` is dropped, because it quotes the text. */
+/** Parses a JSON object. Drops the parse error, because it would quote the token. */
 function fieldsOf(json: string): Readonly<Record<string, unknown>> {
   try {
     return { ...(JSON.parse(json) as object) };

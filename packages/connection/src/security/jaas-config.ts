@@ -1,6 +1,6 @@
 /** The login module of a `sasl.jaas.config`: `CLASS FLAG name="value" ... ;`. */
 export interface LoginModule {
-  /** Its Java class, with the package. */
+  /** The fully qualified Java class name. */
   readonly className: string;
   readonly options: ReadonlyMap<string, string>;
 }
@@ -13,7 +13,7 @@ const OPTION = new RegExp(
 );
 const controlEscapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
 
-/** Common mistakes before the options, and after the last valid option. The first match counts. */
+/** Common mistakes before the options, and after the last valid option. The first match wins. */
 const moduleMistakes: readonly (readonly [RegExp, string])[] = [
   [/^\s*$/, "the value is not set"],
   [/^\s*["']/, "the whole value is in quotes. Remove them"],
@@ -38,7 +38,7 @@ const optionMistakes: readonly (readonly [RegExp, string])[] = [
   [/^/, 'an option is not written as name="value". Quote values, and escape quotes inside them'],
 ];
 
-/** Reads one module. A problem names the mistake and never quotes the text, which has secrets. */
+/** Parses one login module. A `problem` never quotes the text, because it contains secrets. */
 export function readJaasConfig(text: string): LoginModule | { readonly problem: string } {
   const [begin = "", className] = MODULE.exec(text) ?? [];
   if (className === undefined) return mistakeIn(text, moduleMistakes);
@@ -47,7 +47,7 @@ export function readJaasConfig(text: string): LoginModule | { readonly problem: 
   for (const [option, name = "", ...values] of text.slice(end).matchAll(OPTION)) {
     const [double, single, bare = ""] = values;
     const quoted = double ?? single;
-    // A name with other characters is quoted: "user_ann@example.com".
+    // A name with special characters is quoted, as in "user_ann@example.com".
     const key = name.startsWith('"') ? unescape(name.slice(1, -1)) : name;
     options.set(key, quoted === undefined ? bare : unescape(quoted));
     end += option.length;
@@ -56,7 +56,7 @@ export function readJaasConfig(text: string): LoginModule | { readonly problem: 
   return /^;\s*$/.test(rest) ? { className, options } : mistakeIn(rest, optionMistakes);
 }
 
-/** Reads one module. Returns undefined if the text is malformed. */
+/** Parses one login module. Returns undefined if the text is malformed. */
 export function parseJaasConfig(text: string): LoginModule | undefined {
   const module = readJaasConfig(text);
   return "problem" in module ? undefined : module;

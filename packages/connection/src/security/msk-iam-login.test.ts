@@ -16,7 +16,7 @@ function login(
   return mskIamLogin(new Map(Object.entries(options)), () => {}, setup);
 }
 
-/** The access key and the region that a token is signed with. */
+/** Returns the access key and the region that a token is signed with. */
 async function signer({ token }: TokenLogin, host: string): Promise<string> {
   const url = Buffer.from(
     (await token(runtime, { host, port: 9098 })).value,

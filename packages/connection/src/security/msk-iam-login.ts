@@ -8,7 +8,9 @@ import { invalidSetting } from "./security-configs.ts";
 
 const SDK = "@aws-sdk/credential-providers";
 const REFRESH_BEFORE_EXPIRY_MS = 300_000;
-/** `b-1.x.c2.kafka.eu-west-1.amazonaws.com`, and the same for Serverless and for China. */
+/**
+ * Captures the region of `b-1.x.c2.kafka.eu-west-1.amazonaws.com`, also for Serverless and China.
+ */
 const MSK_HOST = /\.([a-z]{2,4}(?:-[a-z]+)+-\d+)\.(?:amazonaws\.com(?:\.cn)?|(?:api|on)\.aws)\.?$/i;
 
 /** The JAAS options of Amazon's library aws-msk-iam-auth. */
@@ -32,7 +34,7 @@ const ignoredOptions = [
 type JaasOptions = ReadonlyMap<string, string>;
 type Provider = () => Promise<AwsCredentials & { readonly expiration?: { getTime(): number } }>;
 
-/** The functions of the AWS SDK that are used. */
+/** The subset of the AWS SDK that this module uses. */
 export type AwsSdk = Readonly<
   Record<
     "fromNodeProviderChain" | "fromIni" | "fromTemporaryCredentials",
@@ -40,7 +42,7 @@ export type AwsSdk = Readonly<
   >
 >;
 
-/** The SDK, if it is installed, and the environment. */
+/** Access to the optional AWS SDK and to environment variables. */
 export interface AwsSetup {
   readonly loadSdk: () => AwsSdk | undefined;
   readonly variable: (name: string) => string | undefined;
@@ -73,7 +75,7 @@ export function mskIamLogin(
   };
 }
 
-/** A misspelled option would silently select another identity. */
+/** Rejects unknown options, because a misspelled one would silently select another identity. */
 function checkOptions(options: JaasOptions, warn: (note: string) => void): void {
   for (const name of options.keys()) {
     if (ignoredOptions.includes(name)) warn(`sasl.jaas.config: the option ${name} is ignored.`);
@@ -122,7 +124,7 @@ function providerOf(options: JaasOptions, { loadSdk, variable }: AwsSetup): Prov
       clientConfig: options.has("awsStsRegion") ? { region: options.get("awsStsRegion") } : {},
     });
   }
-  // Java falls back to other credentials if the profile fails, and so to another identity.
+  // Unlike Java, do not fall back to other credentials (another identity) if the profile fails.
   return profile === undefined ? sdk.fromNodeProviderChain({}) : sdk.fromIni({ profile });
 }
 

@@ -1,6 +1,6 @@
 import type { ConfigTable } from "@naru/config";
 
-/** Keys of OAUTHBEARER, with which Java clients fetch tokens. */
+/** The `sasl.oauthbearer.*` settings, with which Java clients fetch tokens. */
 export const oauthConfigs = {
   "sasl.oauthbearer.jwt.retriever.class": {
     type: "class",

@@ -19,7 +19,7 @@ function login(url: string, options: string): TokenLogin {
   return securityOptions(settings, readWholeFile).sasl as TokenLogin;
 }
 
-test("tokens from the endpoint are shared, refreshed, and kept through an outage", async (t) => {
+test("tokens from the endpoint are shared, refreshed, and used until expiry if a refresh fails", async (t) => {
   const requests: string[] = [];
   let status = 200;
   const server = createServer((request, response) => {

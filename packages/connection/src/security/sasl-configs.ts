@@ -1,6 +1,6 @@
 import type { ConfigTable } from "@naru/config";
 
-/** Keys of SASL for clients. */
+/** The SASL settings of clients. */
 export const saslConfigs = {
   "sasl.mechanism": {
     type: "string",

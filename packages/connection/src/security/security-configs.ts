@@ -3,7 +3,7 @@ import { oauthConfigs } from "./oauth-configs.ts";
 import { saslConfigs } from "./sasl-configs.ts";
 import { tlsConfigs } from "./tls-configs.ts";
 
-/** Kafka's keys of TLS and SASL, the same for producers, consumers and admin clients. */
+/** The TLS and SASL settings that producers, consumers and admin clients share. */
 export const securityConfigs = { ...tlsConfigs, ...saslConfigs, ...oauthConfigs } as const;
 
 /** The security settings with their defaults. */

@@ -25,12 +25,12 @@ function read(text: string): SecurityOptions {
 const jaas = (name: string, options: string): string =>
   `sasl.jaas.config=org.apache.kafka.common.security.${name}LoginModule required ${options};`;
 
-describe("the settings of a Java client", () => {
-  test("without security.protocol have neither TLS nor a login", () => {
+describe("Java client security settings", () => {
+  test("enable neither TLS nor SASL without security.protocol", () => {
     assert.deepEqual(read("ssl.truststore.location=/ca.pem"), { tls: undefined, sasl: undefined });
   });
 
-  test("for Confluent Cloud have well-known authorities and a password", () => {
+  test("for Confluent Cloud use the default CAs and PLAIN credentials", () => {
     const { tls, sasl } = read(
       `security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n${jaas("plain.Plain", "username='KEY'   password='a\\\\\\\\b;\"c'")}`,
     );
@@ -39,7 +39,7 @@ describe("the settings of a Java client", () => {
     assert.equal(tls?.checksServerName, true);
   });
 
-  test("name files, whatever their type is called", () => {
+  test("load stores in the detected format, regardless of the configured type", () => {
     const lines = [
       "security.protocol=ssl",
       "ssl.truststore.location=/ca.pem",
@@ -59,7 +59,7 @@ describe("the settings of a Java client", () => {
     });
   });
 
-  test("that are not served are refused together, each with an alternative", () => {
+  test("that are unsupported are reported together, each with an alternative", () => {
     const stores = "ssl.truststore.location=/client.p12\nssl.keystore.location=/client.jks";
     assert.throws(() => read(`security.protocol=SASL_SSL\n${stores}`), {
       message: [
@@ -79,7 +79,7 @@ describe("the settings of a Java client", () => {
     });
   });
 
-  test("show no password when the login module is wrong", () => {
+  test("do not expose the password when the login module is invalid", () => {
     const text = `security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-256\n${jaas("scram.Scram", 'user="alice" password="hunter2"')}`;
     assert.throws(
       () => read(text),
@@ -92,7 +92,7 @@ describe("the settings of a Java client", () => {
   });
 });
 
-test("a login module ends with a semicolon, and its values may be quoted or not", () => {
+test("a login module requires a final semicolon, and accepts quoted and unquoted values", () => {
   const module = parseJaasConfig('a.B required x="1 \\"2\\"" y=z empty="";');
   assert.equal(module?.className, "a.B");
   assert.deepEqual(
@@ -116,7 +116,7 @@ test("PEM is read from continued lines and from UTF-16, and other text is reject
   assert.throws(() => ca(`certificates=${pem.slice(0, 27)}`), /no complete PEM block/);
 });
 
-test("a JAAS error names the mistake and shows no password", () => {
+test("a JAAS error describes the mistake and does not expose the password", () => {
   for (const [text, cause] of [
     ['a.B required password="hunter2"', /semicolon is missing/],
     ["a.B required password=“hunter2”;", /typographic quotes/],

@@ -15,15 +15,15 @@ const names = new Set(Object.keys(securityConfigs).map(camelCase));
 
 type SecurityConfigOptions = ConfigOptions<typeof securityConfigs>;
 
-/** The security options of a connection; undefined means off. */
+/** The security options of a connection. Undefined disables TLS or SASL. */
 export interface SecurityOptions {
   readonly tls: TlsOptions | undefined;
   readonly sasl: SaslOptions | undefined;
 }
 
 /**
- * Turns the settings of a Java client into the options of a connection. Other settings among them
- * are ignored. Throws a ConfigError that names all errors, unreadable files included.
+ * Converts the security settings of a Java client to connection options, and ignores other
+ * settings. Throws a ConfigError that lists all errors, including unreadable files.
  */
 export function securityOptions(
   options: SecurityConfigOptions,

@@ -44,78 +44,91 @@ function trusted(sslTruststoreLocation: string, sslTruststorePassword?: string):
   return subjectsIn(read({ sslTruststoreLocation, ...password }).ca).sort();
 }
 
-describe("stores of keytool", { skip: spawnSync("keytool", ["-help"]).status !== 0 }, () => {
-  before(() => {
-    const generate = "-genkeypair -keyalg EC";
-    keytool("keys.jks", `${generate} -alias ca -dname CN=ca -ext bc:c -keypass ${PASSWORD}`);
-    keytool("keys.jks", "-exportcert -alias ca -file ca.crt");
-    keytool(
-      "keys.jks",
-      `${generate} -alias leaf -dname CN=leaf -signer ca -keypass ${KEY_PASSWORD}`,
-    );
-    keytool("keys.jks", "-delete -alias ca");
-    for (const store of ["trust.jks", "trust.p12"]) keytool(store, "-importcert -file ca.crt");
-    const source = `-srckeystore keys.jks -srcstorepass ${PASSWORD} -srckeypass ${KEY_PASSWORD}`;
-    keytool("keys.p12", `-importkeystore ${source} -srcalias leaf -destkeypass ${PASSWORD}`);
-  });
+describe(
+  "stores created by keytool",
+  { skip: spawnSync("keytool", ["-help"]).status !== 0 },
+  () => {
+    before(() => {
+      const generate = "-genkeypair -keyalg EC";
+      keytool("keys.jks", `${generate} -alias ca -dname CN=ca -ext bc:c -keypass ${PASSWORD}`);
+      keytool("keys.jks", "-exportcert -alias ca -file ca.crt");
+      keytool(
+        "keys.jks",
+        `${generate} -alias leaf -dname CN=leaf -signer ca -keypass ${KEY_PASSWORD}`,
+      );
+      keytool("keys.jks", "-delete -alias ca");
+      for (const store of ["trust.jks", "trust.p12"]) keytool(store, "-importcert -file ca.crt");
+      const source = `-srckeystore keys.jks -srcstorepass ${PASSWORD} -srckeypass ${KEY_PASSWORD}`;
+      keytool("keys.p12", `-importkeystore ${source} -srcalias leaf -destkeypass ${PASSWORD}`);
+    });
 
-  test("a JKS key store yields the key and its chain, and no trusted certificate", () => {
-    const { key, cert, ca } = read(keyStore);
-    assert.deepEqual([subjectsIn(cert), ca], [["CN=leaf", "CN=ca"], undefined]);
-    assert.ok(new X509Certificate(String(cert)).checkPrivateKey(createPrivateKey(String(key))));
-  });
-
-  test("the store password opens a key without its own password, of any algorithm", () => {
-    for (const algorithm of ["RSASSA-PSS", "Ed25519"]) {
-      const store = `${algorithm}.jks`;
-      keytool(store, `-genkeypair -keyalg ${algorithm} -dname CN=a -keypass ${PASSWORD}`);
-      const { key, cert } = read({ sslKeystoreLocation: store, sslKeystorePassword: PASSWORD });
+    test("a JKS key store yields the key and its chain, and no trusted certificate", () => {
+      const { key, cert, ca } = read(keyStore);
+      assert.deepEqual([subjectsIn(cert), ca], [["CN=leaf", "CN=ca"], undefined]);
       assert.ok(new X509Certificate(String(cert)).checkPrivateKey(createPrivateKey(String(key))));
-    }
-  });
+    });
 
-  test("a trust store yields its certificates, and JKS needs no password", () => {
-    assert.deepEqual(trusted("trust.p12", PASSWORD), ["CN=ca"]);
-    assert.deepEqual(trusted("trust.jks", PASSWORD), ["CN=ca"]);
-    assert.deepEqual(trusted("trust.jks"), ["CN=ca"]);
-  });
-
-  test("the issuers of a key in a trust store are not trusted", () => {
-    for (const store of ["keys.jks", "keys.p12"])
-      assert.deepEqual(trusted(store, PASSWORD), ["CN=leaf"]);
-  });
-
-  test("an error names the wrong or missing password", () => {
-    for (const store of ["trust.jks", "trust.p12"])
-      assert.throws(() => trusted(store, "wrong"), /store password is wrong.*truststore\.password/);
-    assert.throws(() => trusted("trust.p12"), /ssl\.truststore\.password/);
-    assert.throws(() => read({ ...keyStore, sslKeystorePassword: "x" }), /store password is wrong/);
-    assert.throws(() => read({ ...keyStore, sslKeyPassword: "x" }), /key password is wrong/);
-    assert.throws(() => read({ ...keyStore, sslKeystoreLocation: "trust.jks" }), /no private key/);
-  });
-
-  test("an empty trust store does not fall back to the well-known authorities", () => {
-    fs.copyFileSync(`${directory}/trust.jks`, `${directory}/empty.jks`);
-    keytool("empty.jks", "-delete -alias mykey");
-    assert.throws(() => trusted("empty.jks", PASSWORD), /no trusted certificate/);
-  });
-
-  test("every changed or truncated JKS store is rejected as a configuration error", () => {
-    const original = fileOf("keys.jks");
-    const position = fc.integer({ min: 2, max: original.length - 1 });
-    const change = fc.tuple(position, fc.integer({ min: 1, max: 255 }), fc.boolean());
-    const property = fc.property(change, ([at, mask, isCut]) => {
-      const bytes = Buffer.from(original.subarray(0, isCut ? at : undefined));
-      if (!isCut) bytes[at]! ^= mask;
-      assert.throws(() => read(keyStore, () => bytes), { code: "INVALID_CONFIG" });
-      // Without the digest check, the damage reaches the key and the certificates.
-      const { sslKeystorePassword: _, ...unchecked } = keyStore;
-      try {
-        assert.equal(String(read(unchecked, () => bytes).key), String(read(keyStore).key));
-      } catch (error) {
-        assert.equal((error as { code?: string }).code, "INVALID_CONFIG");
+    test("keys of other algorithms are decrypted with the store password if no key password is set", () => {
+      for (const algorithm of ["RSASSA-PSS", "Ed25519"]) {
+        const store = `${algorithm}.jks`;
+        keytool(store, `-genkeypair -keyalg ${algorithm} -dname CN=a -keypass ${PASSWORD}`);
+        const { key, cert } = read({ sslKeystoreLocation: store, sslKeystorePassword: PASSWORD });
+        assert.ok(new X509Certificate(String(cert)).checkPrivateKey(createPrivateKey(String(key))));
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 1000 });
-  });
-});
+
+    test("a trust store yields its certificates, and JKS needs no password", () => {
+      assert.deepEqual(trusted("trust.p12", PASSWORD), ["CN=ca"]);
+      assert.deepEqual(trusted("trust.jks", PASSWORD), ["CN=ca"]);
+      assert.deepEqual(trusted("trust.jks"), ["CN=ca"]);
+    });
+
+    test("the issuers of a key in a trust store are not trusted", () => {
+      for (const store of ["keys.jks", "keys.p12"])
+        assert.deepEqual(trusted(store, PASSWORD), ["CN=leaf"]);
+    });
+
+    test("an error names the wrong or missing password", () => {
+      for (const store of ["trust.jks", "trust.p12"])
+        assert.throws(
+          () => trusted(store, "wrong"),
+          /store password is wrong.*truststore\.password/,
+        );
+      assert.throws(() => trusted("trust.p12"), /ssl\.truststore\.password/);
+      assert.throws(
+        () => read({ ...keyStore, sslKeystorePassword: "x" }),
+        /store password is wrong/,
+      );
+      assert.throws(() => read({ ...keyStore, sslKeyPassword: "x" }), /key password is wrong/);
+      assert.throws(
+        () => read({ ...keyStore, sslKeystoreLocation: "trust.jks" }),
+        /no private key/,
+      );
+    });
+
+    test("an empty trust store does not fall back to the default CAs", () => {
+      fs.copyFileSync(`${directory}/trust.jks`, `${directory}/empty.jks`);
+      keytool("empty.jks", "-delete -alias mykey");
+      assert.throws(() => trusted("empty.jks", PASSWORD), /no trusted certificate/);
+    });
+
+    test("a corrupted or truncated JKS store is always rejected as a configuration error", () => {
+      const original = fileOf("keys.jks");
+      const position = fc.integer({ min: 2, max: original.length - 1 });
+      const change = fc.tuple(position, fc.integer({ min: 1, max: 255 }), fc.boolean());
+      const property = fc.property(change, ([at, mask, isCut]) => {
+        const bytes = Buffer.from(original.subarray(0, isCut ? at : undefined));
+        if (!isCut) bytes[at]! ^= mask;
+        assert.throws(() => read(keyStore, () => bytes), { code: "INVALID_CONFIG" });
+        // Without a store password the digest is not checked, so the parser sees the corruption.
+        const { sslKeystorePassword: _, ...unchecked } = keyStore;
+        try {
+          assert.equal(String(read(unchecked, () => bytes).key), String(read(keyStore).key));
+        } catch (error) {
+          assert.equal((error as { code?: string }).code, "INVALID_CONFIG");
+        }
+      });
+      fc.assert(property, { seed: 1, numRuns: 1000 });
+    });
+  },
+);

@@ -3,7 +3,7 @@ import { messageOf, type TlsOptions } from "@naru/runtime";
 import { readJksCertificates, readJksKey, readPkcs12Certificates } from "@naru/runtime/node";
 import { normalizePem } from "./pem.ts";
 
-/** Reads a whole file; throws when it cannot. */
+/** Reads a whole file. Throws if the file cannot be read. */
 export type ReadFile = (path: string) => Uint8Array;
 
 /** The `ssl.keystore.*` settings of a client or a broker, and `ssl.key.password`. */
@@ -40,7 +40,7 @@ export class StoreReader {
     this.#problems = problems;
   }
 
-  /** Returns the trusted certificates and this side's identity, from values or from files. */
+  /** Returns the trusted CAs and the local certificate and key, from inline values or files. */
   read(keys: KeyStore, trust: TrustStore): Identity & { readonly ca: string | undefined } {
     this.checkTypes({ keystore: keys.type, truststore: trust.type });
     const ca =
@@ -56,7 +56,7 @@ export class StoreReader {
     };
   }
 
-  /** Refuses kinds of store that are no file of these formats, such as PKCS11. */
+  /** Rejects unsupported store types, such as PKCS11. */
   checkTypes(types: { readonly keystore: string; readonly truststore: string }): void {
     for (const [store, type] of Object.entries(types)) {
       if (!/^(PEM|PKCS12|JKS)$/i.test(type))
@@ -78,7 +78,7 @@ export class StoreReader {
     return withPemBytes(this.#keyStore({ location, password, keyPassword }));
   }
 
-  /** Authorities in PEM; undefined stands for the well-known ones. */
+  /** Returns the trusted CAs as PEM. Undefined selects the default CAs. */
   #trustStore({
     location: path,
     password = null,
@@ -92,7 +92,7 @@ export class StoreReader {
       if (format === "jceks") throw new Error("the JCEKS format is not supported");
       const read = format === "jks" ? readJksCertificates : readPkcs12Certificates;
       const certificates = read(bytes, password);
-      // An empty result would make Node trust the well-known authorities.
+      // An empty result would make Node trust its default CAs.
       if (certificates.length === 0) throw new Error("the store has no trusted certificate");
       return certificates.join("");
     } catch (error) {
@@ -104,7 +104,7 @@ export class StoreReader {
     }
   }
 
-  /** This side's certificate and key. */
+  /** Returns the local certificate and private key. */
   #keyStore({
     location: path,
     password,
@@ -168,7 +168,7 @@ export class StoreReader {
   }
 }
 
-/** Public options hold the PEM of a file as bytes, and the PEM of a value as a string. */
+/** Converts PEM to bytes. Public options hold a PEM file as bytes, and inline PEM as a string. */
 export function pemBytes(pem: TlsOptions["key"]): Uint8Array | undefined {
   return pem === undefined ? undefined : Buffer.from(pem);
 }
@@ -182,6 +182,6 @@ export function withPemBytes<Options extends Identity>(options: Options): Option
 function formatOf(bytes: Uint8Array): Format {
   if (bytes[0] === 0xfe && bytes[1] === 0xed) return "jks";
   if (bytes[0] === 0xce && bytes[1] === 0xce) return "jceks";
-  // An ASN.1 sequence, which no text begins with but for the digit 0.
+  // PKCS#12 starts with an ASN.1 SEQUENCE tag. That is also "0", so check the length byte too.
   return bytes[0] === 0x30 && (bytes[1] ?? 0) >= 0x80 ? "pkcs12" : "pem";
 }

@@ -1,6 +1,6 @@
 import type { ConfigTable } from "@naru/config";
 
-/** Keys of TLS for clients. */
+/** The TLS settings of clients. */
 export const tlsConfigs = {
   "security.protocol": {
     type: "string",
