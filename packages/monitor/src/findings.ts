@@ -1,4 +1,4 @@
-// What the monitor finds, as plain data. It survives JSON: a figure that is not known is null.
+// The monitor's results, as JSON-serializable data. An unknown value is null.
 
 /** Health states of a partition or group, from least to most healthy. See docs/guides/lag.md. */
 export const healths = [
@@ -159,7 +159,7 @@ export interface MonitorStatus {
   readonly isUp: boolean;
   /** Time of the last successful poll, in epoch milliseconds. Null before the first one. */
   readonly updatedMs: number | null;
-  /** Duration of that poll. */
+  /** Duration of the last successful poll. */
   readonly lookMs: number;
   /** The connection error, if no broker is responding. */
   readonly failure: string | null;

@@ -5,7 +5,7 @@ import { LagView } from "./lag-view.ts";
 import { KEEPING_UP, ModelledGroup } from "./modelled-group.test.ts";
 import { ClusterState } from "./state/cluster-state.ts";
 
-/** A stalled group that reads `orders`, and has also been assigned `payroll`. */
+/** Returns a view of a stalled group that consumes `orders` and is also assigned `payroll`. */
 function viewOf(type: string, topics: string[]): LagView {
   const model = new ModelledGroup({ retentionMs: Infinity });
   model.live(1, KEEPING_UP);
@@ -22,7 +22,7 @@ function viewOf(type: string, topics: string[]): LagView {
   });
 }
 
-test("members of a consumer-protocol group are hidden from a user who may not describe all its topics", () => {
+test("a consumer-protocol group's members are hidden from a user who cannot describe all its topics", () => {
   const shown = (view: LagView): string =>
     JSON.stringify([
       view.group("billing"),

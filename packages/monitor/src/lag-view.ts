@@ -35,7 +35,7 @@ export class LagView {
     this.#sight = sight;
   }
 
-  /** null until a broker has reported it. */
+  /** Null until a broker has reported the cluster id. */
   get clusterId(): string | null {
     return this.#watched.clusterId;
   }
@@ -97,13 +97,13 @@ export class LagView {
   #summaryOf(group: GroupState): GroupSummary | undefined {
     if (group.summary === undefined || this.#sight === undefined) return group.summary;
     if (!this.#sight.groups.has(group.groupId)) return undefined;
-    // Sums and the reason would tell of hidden topics.
+    // Recompute the summary, because its totals and reason would reveal hidden topics.
     const summary = this.#isWhole(group)
       ? group.summary
       : { ...summarize(group, this.#positionsOf(group), this.#lookedMs), lostRecords: 0 };
     const visible = this.#seesMembers(group) ? summary : { ...summary, memberCount: 0 };
     if (visible.cause.kind !== "openTransaction") return visible;
-    // A transactional id has rights of its own.
+    // Transactional ids have their own ACLs.
     const cause = { ...visible.cause, owner: null };
     return { ...visible, cause, reason: reasonText({ ...visible, cause }) };
   }
@@ -112,7 +112,7 @@ export class LagView {
     return summary!.topics.every(({ topic }) => this.#sees(topic));
   }
 
-  /** Kafka describes a group of the newer protocols only to a user who may describe its topics. */
+  /** Kafka describes a non-classic group only to users who may describe all of its topics. */
   #seesMembers(group: GroupState): boolean {
     return group.type === "classic" || group.type === "" || this.#isWhole(group);
   }

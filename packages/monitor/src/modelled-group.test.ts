@@ -1,5 +1,5 @@
-// What the tests of rules and alerts share: one group whose traffic is known by the second, watched
-// without a broker. A day takes a few milliseconds.
+// Shared fixture for the rule and alert tests. It models one group's traffic second by second,
+// without a broker. A simulated day takes a few milliseconds.
 import { AlertRules, type Alert } from "./alerts/alert-rules.ts";
 import type { GroupSummary, Health } from "./findings.ts";
 import { evaluateGroup } from "./rules/evaluate-group.ts";
@@ -16,13 +16,13 @@ const START_MS = 1_800_000_000_000;
 const PACE = { intervalMs: 10_000, lateAfterMs: 60_000, stepMs: 60_000 };
 
 export interface Traffic {
-  /** Records a second, for all partitions alike or for each. */
+  /** Records produced per second, as one rate for every partition or as a rate per partition. */
   readonly in: number | readonly number[];
-  /** How many a second the group can do. */
+  /** Maximum records that the group can process per second. */
   readonly out: number | readonly number[];
-  /** Default: 5; Infinity for a group that does not commit. */
+  /** Default: 5. Use Infinity for a group that does not commit. */
   readonly commitEverySeconds?: number;
-  /** Default: one for each partition. */
+  /** Default: one per partition. */
   readonly members?: number;
   readonly metadata?: (second: number) => string;
 }
@@ -72,12 +72,12 @@ export class ModelledGroup {
     return START_MS + this.#second * 1_000;
   }
 
-  /** `began behind`, for each alert so far. */
+  /** The alerts so far, each in the form `began behind`. */
   get told(): string[] {
     return this.alerts.map(({ change, summary }) => `${change} ${summary?.health}`);
   }
 
-  /** Lives so long, and returns what the last look found. */
+  /** Simulates traffic for `minutes`, and returns the summary of the last poll. */
   live(minutes: number, traffic: Traffic): GroupSummary {
     const { commitEverySeconds = 5, members = this.#truths.length } = traffic;
     const rateOf = (rates: Traffic["in"], index: number): number =>
@@ -88,7 +88,7 @@ export class ModelledGroup {
       for (const [index, truth] of this.#truths.entries()) {
         truth.end += rateOf(traffic.in, index);
         truth.done = Math.min(truth.end, truth.done + rateOf(traffic.out, index));
-        // Commits do not come at the moment of a look.
+        // The two-second offset keeps commits from coinciding with polls.
         if ((this.#second + 2) % commitEverySeconds === 0)
           this.#commit(index, traffic.metadata?.(this.#second) ?? "");
       }

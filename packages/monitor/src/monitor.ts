@@ -21,7 +21,7 @@ export interface MonitorParts {
   readonly cluster: Cluster;
   readonly settings: MonitorSettings;
   readonly receivers: readonly Receiver[];
-  /** The heap size from which the default group limit follows. Default: unlimited. */
+  /** The heap size from which the default group limit is derived. Default: unlimited. */
   readonly heapBytes?: number;
   /** `clusterId` is null until a broker has reported it. */
   readonly openHistory: (clusterId: string | null) => History | undefined;
@@ -115,7 +115,7 @@ export class Monitor implements AsyncDisposable {
 
   /** Polls immediately, including topics and members. Resolves when the poll completes. */
   async refresh(): Promise<void> {
-    // A look that has begun may have missed what the caller has just changed.
+    // A poll in progress may have missed the caller's latest change.
     if (this.#pause === undefined) await this.nextLook();
     this.#collector.surveyNext();
     this.#pause?.abort();
@@ -217,7 +217,7 @@ export class Monitor implements AsyncDisposable {
 
   #failed(error: unknown): void {
     if (this.#closing.signal.aborted) return;
-    // "None of these brokers answered" has the reason in its cause.
+    // If no bootstrap broker responded, the actual reason is in the error's cause.
     const cause = isError(error) ? error.cause : undefined;
     const failure = messageOf(isConnectionError(cause) ? cause : error);
     if (this.#status.failure === null)

@@ -1,4 +1,4 @@
-// The monitor over HTTP. It is an entry of its own, so that `naru lag` loads no web framework.
+// The monitor's HTTP server. A separate entry point, so that `naru lag` loads no web framework.
 export { isHttpUrl } from "./monitor-options.ts";
 export { bearerOf, isSameSecret } from "./node/guards.ts";
 export { httpRequest } from "./node/http-request.ts";

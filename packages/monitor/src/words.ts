@@ -1,4 +1,5 @@
-// Findings in words. The console's page imports this file, so it needs nothing of Node.
+// Formats the monitor's results as text. Runs in the console's browser page, so it must not use
+// Node APIs.
 import type {
   Cause,
   CauseFacts,

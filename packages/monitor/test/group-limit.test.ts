@@ -54,7 +54,7 @@ test("excluded groups are not monitored, and do not count against the limit", ()
     assert.deepEqual([idsOf(monitor), warningsOf(monitor)], [["old1", "old11"], []]);
   }));
 
-test("a warning precedes the limit, and a skipped group is monitored when there is room", () =>
+test("a warning precedes the limit, and a skipped group is monitored once capacity is free", () =>
   withSimulatedFixture(async (stage) => {
     await abandon(stage, 4);
     await using monitor = await start(stage, { maxGroups: 5 });
@@ -86,7 +86,7 @@ for (const [partitionCount, groupCount] of [
   [1, 20],
   [10, 7],
 ])
-  test(`one heap fits ${groupCount} groups of ${partitionCount} partitions, from the first poll`, () =>
+  test(`a fixed heap size admits ${groupCount} groups of ${partitionCount} partitions, from the first poll`, () =>
     withSimulatedFixture(async (stage) => {
       await abandon(stage, 20, partitionCount);
       await using monitor = await start(stage, {}, { heapBytes: 100_000 });
@@ -96,7 +96,7 @@ for (const [partitionCount, groupCount] of [
       assert.deepEqual(idsOf(monitor), first);
     }));
 
-test("a history with more groups than the limit loads, and a skipped alert does not resolve", () =>
+test("a history with more groups than the limit loads, and a skipped group's alert does not resolve", () =>
   withSimulatedFixture(async (stage, { clock }) => {
     await abandon(stage, 5);
     const history = Object.assign(new HistoryFile(IN_MEMORY, { intervalMs: MINUTE_MS }), {

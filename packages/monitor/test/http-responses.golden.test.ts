@@ -1,6 +1,6 @@
-// Goal: each path of Burrow's interface and `/metrics` answer as in testdata/http-responses.txt.
-// Method: a small cluster in simulated time. Times and the host are masked; UPDATE_GOLDEN=1
-// rewrites.
+// Goal: the responses of Burrow's API and `/metrics` match testdata/http-responses.txt.
+// Method: a small cluster in simulated time. Times and the host are masked. Set UPDATE_GOLDEN=1 to
+// rewrite the file.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { test } from "node:test";
@@ -44,7 +44,7 @@ function masked(text: string): string {
     .trim();
 }
 
-test("each path has its golden answer, and DELETE forgets a group only until its next commit", () =>
+test("each path returns its golden response, and DELETE hides a group until its next commit", () =>
   withSimulatedFixture(async (stage) => {
     await stage.create(2);
     await stage.write(9);
@@ -68,7 +68,7 @@ test("each path has its golden answer, and DELETE forgets a group only until its
     await stage.until(({ lag }) => lag === 4);
   }));
 
-test("a token guards all but the probes, and read-only forbids Burrow's DELETE", () =>
+test("a token is required except for health probes, and read-only mode rejects DELETE", () =>
   withSimulatedFixture(async (stage) => {
     await stage.create();
     await stage.commit(0);
@@ -90,7 +90,7 @@ test("a token guards all but the probes, and read-only forbids Burrow's DELETE",
     }
   }));
 
-test("a browser gets a page for an unknown path, and Burrow's clients get Burrow's error", () =>
+test("an unknown path returns an HTML page to browsers, and Burrow's JSON error to other clients", () =>
   withSimulatedFixture(async (stage) => {
     await stage.create();
     await stage.commit(0);

@@ -3,10 +3,10 @@ import type { Admin, ConsumerKeyOptions, Kafka, Producer } from "@naru/client";
 import { startMonitor, type GroupLag, type Monitor, type MonitorOptions } from "@naru/monitor";
 import { monitorApp } from "@naru/monitor/server";
 
-/** More than any scenario needs, also on a busy machine. */
+/** More polls than any scenario needs, even on a busy machine. */
 const LOOKS_MAX = 200;
 
-/** A topic and a group of one name, on any broker and in any kind of time. */
+/** A topic and a group with the same name. Works with any broker, in real or virtual time. */
 export class LagFixture implements AsyncDisposable {
   readonly kafka: Kafka;
   readonly name: string;
@@ -15,7 +15,7 @@ export class LagFixture implements AsyncDisposable {
   readonly #options: MonitorOptions;
   #monitor: Monitor | undefined;
 
-  /** The stage closes the client. */
+  /** The fixture closes `kafka` when it is disposed. */
   constructor(kafka: Kafka, name: string, options: MonitorOptions = {}) {
     this.kafka = kafka;
     this.name = name;
@@ -32,7 +32,7 @@ export class LagFixture implements AsyncDisposable {
     await this.admin.createTopic({ name: this.name, numPartitions, configs });
   }
 
-  /** Starts the monitor; returns the group at its first look. */
+  /** Starts the monitor, and returns the first result for the group. */
   async watch(): Promise<GroupLag> {
     this.#monitor = await startMonitor(this.kafka, this.#options);
     return this.until(() => true);
@@ -55,7 +55,7 @@ export class LagFixture implements AsyncDisposable {
       try {
         return await this.admin.alterConsumerGroupOffsets(groupId, offsets);
       } catch (error) {
-        // Apache Kafka's broker learns of a new topic a moment after its controller has answered.
+        // In Apache Kafka, a broker sees a new topic shortly after the controller has responded.
         if (tries === LOOKS_MAX || !String(error).includes("UNKNOWN_TOPIC_OR_PARTITION"))
           throw error;
         await this.kafka.runtime.clock.after(100);
@@ -63,7 +63,7 @@ export class LagFixture implements AsyncDisposable {
     }
   }
 
-  /** A member that holds its partitions and commits nothing. */
+  /** Adds a member that is assigned partitions but never commits. */
   async join(
     options: ConsumerKeyOptions = {},
     topic = this.name,
@@ -78,7 +78,7 @@ export class LagFixture implements AsyncDisposable {
     return consumer;
   }
 
-  /** The group at the first look at which it is so. */
+  /** Polls until the group satisfies a condition, and returns the group. */
   async until(holds: (group: GroupLag) => boolean): Promise<GroupLag> {
     for (let looks = 0; looks < LOOKS_MAX; looks += 1) {
       const group = this.monitor.group(this.name);

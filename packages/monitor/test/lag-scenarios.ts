@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { DAY_MS, HOUR_MS } from "@naru/monitor/words";
 import type { LagFixture } from "./lag-fixture.ts";
 
-/** Ten commits, each with a look before it that has seen five records more. */
+/** Commits ten times. Before each commit, writes five records and waits for a poll to see them. */
 async function commitInSteps(stage: LagFixture, offsetAt: (step: number) => number): Promise<void> {
   await stage.create();
   await stage.commit(0);
@@ -54,8 +54,8 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     (step) => 5 * step - (step % 3),
   ),
   "Burrow's status of a group that slows down is WARN": burrowScenario("WARN", (step) => 3 * step),
-  "Burrow's status of a group that commits one offset is STALL": burrowScenario("STALL", () => 2),
-  "Burrow's status of a group that goes back is REWIND": burrowScenario("REWIND", (step) =>
+  "Burrow's status of a group that repeats one offset is STALL": burrowScenario("STALL", () => 2),
+  "Burrow's status of a group that rewinds is REWIND": burrowScenario("REWIND", (step) =>
     step < 8 ? 5 * step : step,
   ),
 
@@ -66,19 +66,19 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     assert.equal(await stage.burrowStatus(), "STOP");
   },
 
-  "a classic group's members are named, and a partition without a commit does not count":
+  "a classic group's members are listed, and a partition without a commit adds no lag":
     membersScenario("classic"),
-  "a consumer group's members are named, and a partition without a commit does not count":
+  "a consumer group's members are listed, and a partition without a commit adds no lag":
     membersScenario("consumer"),
 
-  async "a group without a commit has no known lag"(stage) {
+  async "a group without a commit has unknown lag"(stage) {
     await stage.create();
     await stage.join();
     const { health, lag, waitingMs, cause } = await stage.watch();
     assert.deepEqual([health, lag, waitingMs, cause.kind], ["unknown", null, null, "noCommit"]);
   },
 
-  async "the first look knows the age of old records, also in large batches"(stage) {
+  async "the first poll finds the age of old records, even in large batches"(stage) {
     await stage.create(3);
     for (const partition of [0, 1, 2]) {
       await stage.write(2, { partition, ageMs: DAY_MS });
@@ -94,14 +94,14 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     assert.equal(recordsPerSecond, null);
   },
 
-  async "a producer's clock that runs ahead gives no negative waiting time"(stage) {
+  async "a timestamp in the future does not cause a negative waiting time"(stage) {
     await stage.create();
     await stage.write(1, { ageMs: -HOUR_MS / 2 });
     await stage.commit(0);
     assert.ok((await stage.watch()).waitingMs! >= 0);
   },
 
-  async "a transaction's marker is lag, and nothing unread, also when it is deleted"(stage) {
+  async "a transaction marker counts as lag but not as unread, and deleting it is no loss"(stage) {
     await stage.create();
     await stage.kafka
       .producer({ transactionalId: stage.name })
@@ -117,7 +117,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     assert.equal((await stage.watch()).health, "ok");
   },
 
-  async "an open transaction that holds up readers is named with its owner"(stage) {
+  async "an open transaction that blocks consumers is reported with its owner"(stage) {
     await stage.create();
     await stage.commit(0);
     await stage.join();
@@ -138,7 +138,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     });
   },
 
-  async "records of an aborted transaction are lag, and nothing unread"(stage) {
+  async "records of an aborted transaction count as lag but not as unread"(stage) {
     await stage.create();
     await stage.commit(0);
     const open = await stage.kafka.producer({ transactionalId: stage.name }).beginTransaction();
@@ -151,7 +151,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     assert.equal((await stage.until(({ lag }) => lag === 3)).unread, 1);
   },
 
-  async "offsets of an aborted transaction are no commit"(stage) {
+  async "offsets of an aborted transaction do not count as a commit"(stage) {
     await stage.create();
     await stage.write(9);
     const producer = stage.kafka.producer({ transactionalId: stage.name });
@@ -178,7 +178,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     );
   },
 
-  async "records that are deleted unread are lost"(stage) {
+  async "records that are deleted before they are consumed count as lost"(stage) {
     await stage.create();
     await stage.write(10);
     await stage.commit(2);
@@ -188,7 +188,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     assert.deepEqual([lostRecords, lag, unread], [5, 8, 3]);
   },
 
-  async "a topic's retention brings a loss into sight"(stage) {
+  async "data loss is forecast from a topic's retention"(stage) {
     await stage.create(1, { "retention.ms": String(5 * HOUR_MS) });
     await stage.write(10, { ageMs: 2 * HOUR_MS });
     await stage.commit(2);
@@ -197,7 +197,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     assert.equal(Math.round(firstLossInMs! / HOUR_MS), 3);
   },
 
-  async "a topic that is made anew is named, and its lag is never negative"(stage) {
+  async "a recreated topic is reported, and its lag is never negative"(stage) {
     await stage.create(3);
     await stage.commit(0, { partition: 2 });
     await stage.write(10);
@@ -215,7 +215,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     );
   },
 
-  async "rebalance after rebalance is the reason, and stands in the history"(stage) {
+  async "repeated rebalances are reported as the cause, and recorded in the history"(stage) {
     await stage.create();
     await stage.commit(0);
     await stage.watch();
@@ -226,7 +226,9 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     assert.ok(points.reduce((sum, { rebalances }) => sum + rebalances, 0) >= 5);
   },
 
-  async "new partitions are found, and series go with their member, topic and group"(stage) {
+  async "new partitions are found, and series are removed with their member, topic or group"(
+    stage,
+  ) {
     const isExported = async (text: string): Promise<boolean> =>
       (await (await stage.request("/metrics")).text()).includes(`"${text}"`);
     await stage.create();
@@ -245,7 +247,7 @@ export const lagScenarios: Readonly<Record<string, (stage: LagFixture) => Promis
     while (await isExported(stage.name)) await stage.monitor.nextLook();
   },
 
-  async "the notes of naru dlt are no group"(stage) {
+  async "the bookkeeping groups of naru dlt are not monitored"(stage) {
     await stage.create();
     await stage.commit(0, { groupId: `${stage.name}.dlt.redrive` });
     await stage.commit(0);

@@ -12,7 +12,7 @@ import { withSimulatedFixture } from "./simulated-fixture.ts";
 for (const [name, scenario] of Object.entries(lagScenarios))
   test(name, () => withSimulatedFixture(scenario));
 
-test("a monitor creates no topic and no group", () =>
+test("a monitor does not create topics or groups", () =>
   withSimulatedFixture(async ({ kafka, admin }) => {
     await using monitor = await startMonitor(kafka);
     await monitor.nextLook();
@@ -26,7 +26,7 @@ test("a monitor creates no topic and no group", () =>
     );
   }));
 
-test("at first sight a group without members is down or abandoned by the age of its records", () =>
+test("on the first poll, record age determines whether an empty group is down or abandoned", () =>
   withSimulatedFixture(async (stage, { clock }) => {
     await stage.create();
     await stage.write(1, { ageMs: 4 * DAY_MS });
@@ -41,7 +41,7 @@ test("at first sight a group without members is down or abandoned by the age of 
     );
   }));
 
-test("a topic that the members no longer read is abandoned", () =>
+test("a topic that the members no longer consume is abandoned", () =>
   withSimulatedFixture(async (stage) => {
     await stage.create();
     await stage.write(5);
@@ -56,7 +56,7 @@ test("a topic that the members no longer read is abandoned", () =>
     assert.deepEqual([group.health, group.lag, group.unread, group.waitingMs], ["ok", 4, 0, 0]);
   }));
 
-test("more old partitions than one look fetches have a lower bound first, and their age later", () =>
+test("partitions beyond one poll's fetch limit report a lower bound first, and their exact age later", () =>
   withSimulatedFixture(async (stage) => {
     await stage.create(70);
     await Promise.all(
@@ -75,7 +75,7 @@ test("more old partitions than one look fetches have a lower bound first, and th
     await stage.until(({ isWaitingLonger }) => !isWaitingLonger);
   }));
 
-test("the partitions of a broker that hangs are unknown, and without brokers the last findings stay", async () => {
+test("a hung broker's partitions are unknown, and the last results remain when all brokers are down", async () => {
   await using cluster = await startCluster({ time: "virtual", seed: 3 });
   await cluster.createTopic("orders", { replicasAssignments: [[1], [2]] });
   const kafka = new Kafka({
@@ -100,7 +100,7 @@ test("the partitions of a broker that hangs are unknown, and without brokers the
   });
 });
 
-test("lag that compaction has emptied is nothing unread", () =>
+test("offsets that compaction removed count as lag, but not as unread", () =>
   withSimulatedFixture(async (stage, { clock }) => {
     await stage.create(1, { "cleanup.policy": "compact", "max.compaction.lag.ms": "1000" });
     for (const value of ["old", "new"])
@@ -108,12 +108,12 @@ test("lag that compaction has emptied is nothing unread", () =>
     await stage.commit(0);
     assert.equal((await stage.watch()).unread, 2);
     await clock.after(MINUTE_MS);
-    // Only a segment that is closed is cleaned.
+    // Roll the segment, because only closed segments are compacted.
     await stage.kafka.producer().send({ topic: "orders", key: "other", value: "b" });
     await stage.until(({ lag, unread }) => lag === 3 && unread === 2);
   }));
 
-test("a new topic is found within a minute, also with a long interval", () =>
+test("a new topic is found within a minute, even with a long polling interval", () =>
   withSimulatedFixture(async (stage) => {
     await using monitor = await startMonitor(stage.kafka, { intervalMs: MINUTE_MS });
     await stage.create();
@@ -121,7 +121,7 @@ test("a new topic is found within a minute, also with a long interval", () =>
     assert.notEqual(monitor.view().topic("orders"), undefined);
   }));
 
-test("a group that has read all of a quiet topic stays ok, and its deleted offsets go", () =>
+test("a caught-up group on an idle topic stays ok, and its deleted offsets are dropped", () =>
   withSimulatedFixture(async (stage, { clock }) => {
     await stage.create();
     await stage.write(3);

@@ -2,7 +2,7 @@ import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { LagFixture } from "./lag-fixture.ts";
 
-/** Runs a program beside a broker in simulated time, with a stage named `orders`. */
+/** Runs a test against a broker in simulated time, with a fixture named `orders`. */
 export async function withSimulatedFixture(
   program: (stage: LagFixture, sim: SimulatedRuntime) => Promise<void>,
 ): Promise<void> {

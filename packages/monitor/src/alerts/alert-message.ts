@@ -5,12 +5,12 @@ import type { MonitorSettings } from "../monitor-options.ts";
 import { countText, durationText, english, waitingText } from "../words.ts";
 import type { Alert } from "./alert-rules.ts";
 
-/** Slack cuts a text at 40,000 characters, and nobody reads so many. */
+/** Maximum alerts per Slack message. Slack truncates messages at 40,000 characters. */
 const SLACK_ALERTS_MAX = 20;
-/** Go's zero time, by which Alertmanager says that an alert has not ended. */
+/** Go's zero time, which Alertmanager uses as the end time of a firing alert. */
 const NO_END = "0001-01-01T00:00:00Z";
 
-/** One alert in the words that every receiver gets. */
+/** The text of one alert, in a form that is common to all receivers. */
 export interface AlertText {
   readonly alertname: string;
   readonly groupId: string | null;
@@ -18,7 +18,7 @@ export interface AlertText {
   readonly sinceMs: number;
   readonly title: string;
   readonly why: string;
-  /** Empty when there is nothing to do. */
+  /** The suggested next step. Empty if no action is needed. */
   readonly firstStep: string;
   readonly health: string;
 }
@@ -32,7 +32,7 @@ export interface AlertMessage extends Pick<MonitorSettings, "clusterName" | "pub
   readonly unchanged?: readonly AlertText[];
 }
 
-/** Words for an alert. `failure` is why the cluster does not answer. */
+/** Returns the text of an alert. `failure` is the reason why the cluster is unreachable. */
 export function alertText(
   { change, groupId, sinceMs, summary }: Alert,
   failure: string | null,
@@ -78,7 +78,7 @@ function groupText(
   };
 }
 
-/** The body for an incoming webhook of Slack. */
+/** Returns the body for a Slack incoming webhook. */
 export function slackBody(message: AlertMessage): object {
   const { alerts, clusterName, nowMs } = message;
   const paragraphs = alerts.slice(0, SLACK_ALERTS_MAX).map((alert) => {
@@ -111,13 +111,13 @@ export function restoredAlertText(groupId: string | null, sinceMs: number): Aler
 }
 
 /**
- * Returns the body that Prometheus Alertmanager posts to a webhook, version 4. As there, it lists
- * every firing alert of the cluster, and its status is `resolved` only when none is left.
+ * Returns a body in Prometheus Alertmanager's webhook format, version 4. As in Alertmanager, it
+ * lists every firing alert of the cluster, and its status is `resolved` only if none is firing.
  */
 export function webhookBody(message: AlertMessage): object {
   const groupLabels = { cluster_name: message.clusterName };
   const alerts = [...message.alerts, ...(message.unchanged ?? [])].map((alert) => {
-    // Labels are an alert's identity: the health, which changes, is an annotation.
+    // Labels identify an alert. The health state changes, so it is an annotation.
     const labels = {
       alertname: alert.alertname,
       ...groupLabels,
@@ -156,7 +156,7 @@ function linkOf({ groupId }: AlertText, { publicUrl }: AlertMessage): string {
   return `${publicUrl.replace(/\/$/, "")}/${groupId === null ? "" : `#/groups/${encodeURIComponent(groupId)}`}`;
 }
 
-/** A group may be named `<!channel>`, or contain a line feed. */
+/** Escapes text for Slack. A group id can be `<!channel>` or contain a line feed. */
 function forSlack(text: string): string {
   return escapeControls(text)
     .replaceAll("&", "&amp;")
@@ -170,7 +170,7 @@ function commonTo(all: readonly Readonly<Record<string, string>>[]): Record<stri
   );
 }
 
-/** Sixteen hex digits, like Alertmanager's. */
+/** Returns a fingerprint of 16 hex digits, like Alertmanager's. */
 function fingerprintOf(text: string): string {
   const half = (salt: string): string =>
     (murmur2(new TextEncoder().encode(salt + text)) >>> 0).toString(16).padStart(8, "0");
@@ -178,6 +178,6 @@ function fingerprintOf(text: string): string {
 }
 
 function isoTime(ms: number): string {
-  // oxlint-disable-next-line no-restricted-globals -- writes a time that was told, and reads no clock
+  // oxlint-disable-next-line no-restricted-globals -- only formats a given time
   return new Date(ms).toISOString();
 }

@@ -5,7 +5,7 @@ import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
 import { HOUR_MS } from "../time-units.ts";
 import { AlertRules } from "./alert-rules.ts";
 
-test("a group that falls behind brings one alert, and one message when it is ok again", () => {
+test("a group that falls behind raises one alert, which resolves when the group recovers", () => {
   const model = new ModelledGroup();
   model.live(60, { in: 120, out: 90 });
   model.live(60, { in: 120, out: 180 });
@@ -16,7 +16,7 @@ test("a group that falls behind brings one alert, and one message when it is ok 
   );
 });
 
-test("a crash is told after seven minutes, whatever the retention, and reminded of once", () => {
+test("a crash raises an alert after seven minutes regardless of retention, and one reminder", () => {
   const model = new ModelledGroup();
   const brief = new ModelledGroup({ retentionMs: HOUR_MS });
   for (const each of [model, brief]) each.live(70, KEEPING_UP);
@@ -29,7 +29,7 @@ test("a crash is told after seven minutes, whatever the retention, and reminded 
   );
 });
 
-test("trouble that gets worse is told again, and lost records at once", () => {
+test("a worse health state escalates the alert, and lost records escalate it immediately", () => {
   const model = new ModelledGroup();
   model.live(20, { in: 120, out: 90 });
   model.live(10, { in: 120, out: 0 });
@@ -38,7 +38,7 @@ test("trouble that gets worse is told again, and lost records at once", () => {
   assert.deepEqual(model.told, ["began behind", "worse stalled", "worse losing"]);
 });
 
-test("deployments and hourly peaks wake nobody", () => {
+test("deployments and hourly peaks raise no alert", () => {
   const model = new ModelledGroup();
   for (const minutes of [1.5, 4]) {
     model.live(65, KEEPING_UP);
@@ -50,7 +50,7 @@ test("deployments and hourly peaks wake nobody", () => {
   assert.deepEqual(model.told, []);
 });
 
-test("a nightly job and a group that was never seen alive are down, and wake nobody", () => {
+test("a nightly job and a group that was never seen active are down, but raise no alert", () => {
   const model = new ModelledGroup();
   assert.equal(model.live(120, GONE).health, "down");
   for (let night = 0; night < 2; night += 1) {
@@ -60,7 +60,7 @@ test("a nightly job and a group that was never seen alive are down, and wake nob
   assert.deepEqual(model.told, []);
 });
 
-/** Looks every 10 s for half an hour; returns `second: change group, ...` for each message. */
+/** Polls every 10 s for 30 minutes. Returns `second: change group, ...` for each message. */
 function messagesOf(healthsAt: (second: number) => Record<string, Health> | undefined): string[] {
   const summary = new ModelledGroup().live(1, KEEPING_UP);
   const rules = new AlertRules();
@@ -77,7 +77,7 @@ function messagesOf(healthsAt: (second: number) => Record<string, Health> | unde
   });
 }
 
-test("alerts that begin in the same minute come together", () => {
+test("alerts that are due within a minute are sent in one message", () => {
   const messages = messagesOf((second) => ({
     a: "stalled",
     b: second < 50 ? "ok" : "stalled",
@@ -86,7 +86,7 @@ test("alerts that begin in the same minute come together", () => {
   assert.deepEqual(messages, ["300: began a, began b", "500: began c"]);
 });
 
-test("a silent cluster is told after two minutes, and no lag alert begins or ends meanwhile", () => {
+test("an unreachable cluster raises an alert after two minutes, and suspends lag alerts", () => {
   const messages = messagesOf((second) =>
     second >= 400 && second < 1_000 ? undefined : { a: "stalled", b: "behind" },
   );
@@ -98,19 +98,19 @@ test("a silent cluster is told after two minutes, and no lag alert begins or end
   ]);
 });
 
-test("an alert outlasts a time of unknown lag, and ends with its group", () => {
+test("an alert keeps firing while the lag is unknown, and resolves when its group is deleted", () => {
   const messages = messagesOf((second) =>
     second < 900 ? { a: second < 400 ? "stalled" : "unknown" } : {},
   );
   assert.deepEqual(messages, ["300: began a", "900: over a"]);
 });
 
-test("a look that fails now and then does not put off an alert", () => {
+test("an occasional failed poll does not delay an alert", () => {
   const messages = messagesOf((second) => (second % 240 === 200 ? undefined : { a: "stalled" }));
   assert.deepEqual(messages, ["300: began a"]);
 });
 
-test("trouble that gets worse before its alert is told no later for that", () => {
+test("a health state that worsens does not delay the first alert", () => {
   const messages = messagesOf((second) => ({ a: second < 540 ? "behind" : "losing" }));
   assert.deepEqual(messages, ["600: began a"]);
 });

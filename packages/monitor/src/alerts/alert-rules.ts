@@ -1,17 +1,18 @@
 /**
- * When somebody is told. An alert is a health that lasts:
+ * Decides when to send alerts. An alert fires when an unhealthy state persists:
  *
- *   (nothing told) ── lasts ──> began ── a worse one lasts ──> worse
- *                                 │ ── four hours ──> reminder, once
- *                                 └── ok again, abandoned or deleted ──> over
+ *   (no alert) ── persists ──> began ── a worse state persists ──> worse
+ *                                │ ── four hours ──> reminder, once
+ *                                └── ok again, abandoned or deleted ──> over
  *
- * Only what a look has just found begins or ends an alert: never old data, and never `unknown`.
+ * Only the result of the latest poll starts or resolves an alert. Stale data and `unknown` never
+ * do.
  */
 import { healths, isTrouble, type GroupSummary } from "../findings.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { isLongLived, type Life } from "../state/group-state.ts";
 
-/** How long a health, or a worse one, must last. */
+/** How long a health state, or a worse one, must persist before an alert fires. */
 const lastsMs = {
   losing: 10 * MINUTE_MS,
   down: 5 * MINUTE_MS,
@@ -21,27 +22,27 @@ const lastsMs = {
 type Trouble = keyof typeof lastsMs;
 const SILENCE_LASTS_MS = 2 * MINUTE_MS;
 const REMINDER_AFTER_MS = 4 * HOUR_MS;
-/** Alerts that are due within this time come in one message, and messages are so far apart. */
+/** Alerts that are due within this time are batched. Also the minimum time between messages. */
 const TOGETHER_MS = MINUTE_MS;
-/** Records that are gone rank before every health. */
+/** Lost records rank as more severe than any health state. */
 const LOST_RANK = -1;
 
 export interface Alert {
   readonly change: "began" | "worse" | "reminder" | "over";
-  /** null for the cluster itself, which does not answer. */
+  /** Null for an alert about an unreachable cluster. */
   readonly groupId: string | null;
-  /** When the trouble began. */
+  /** When the problem began. */
   readonly sinceMs: number;
-  /** undefined for the cluster, and for a group that is gone. */
+  /** Undefined for a cluster alert, and for a group that no longer exists. */
   readonly summary: GroupSummary | undefined;
 }
 
-/** An alert that is not over. It survives JSON, so that a restart repeats nothing. */
+/** An unresolved alert. It is stored as JSON, so that it is not sent again after a restart. */
 export interface Told {
   readonly sinceMs: number;
-  /** Of the worst health that was told; lower is worse. */
+  /** The rank of the worst health state that was reported. Lower is worse. */
   readonly rank: number;
-  /** When to remind; null once that is done. */
+  /** When to send the reminder. Null once it is sent. */
   readonly remindMs: number | null;
 }
 
@@ -50,7 +51,7 @@ export interface AlertedGroup {
   readonly life: Life | undefined;
 }
 
-/** The groups that a look found, and whether they are all; undefined when no broker answered. */
+/** The groups that a poll found, and whether the list is complete. Undefined if the poll failed. */
 export type Sighting =
   | {
       readonly groups: readonly AlertedGroup[];
@@ -67,13 +68,15 @@ interface Candidate extends Alert {
 
 export class AlertRules {
   readonly told = new Map<string | null, Told>();
-  /** By group: since when it has had each health or a worse one. */
+  /**
+   * For each group and health state, since when the group has been in that state or a worse one.
+   */
   #since = new Map<string, Partial<Record<Trouble, number>>>();
   #silentSinceMs: number | undefined;
   #quietUntilMs = 0;
   #lossQuietUntilMs = 0;
 
-  /** The alerts to send now, in one message. */
+  /** Returns the alerts to send now, as one message. */
   review(sighting: Sighting, nowMs: number): Alert[] {
     const candidates = [...this.#ofCluster(sighting, nowMs), ...this.#ofGroups(sighting, nowMs)];
     const isLoss = candidates.some(
@@ -110,7 +113,7 @@ export class AlertRules {
 
   #ofGroups(sighting: Sighting, nowMs: number): Candidate[] {
     if (sighting === undefined) {
-      // One failed look must not start the wait anew, or a flaky network hides all trouble.
+      // One failed poll must not reset the timers, or a flaky network would suppress all alerts.
       if (nowMs - this.#silentSinceMs! >= SILENCE_LASTS_MS) this.#since.clear();
       return [];
     }
@@ -146,9 +149,9 @@ export class AlertRules {
     const subject = { groupId, summary, sinceMs: since["behind"]! };
     if (summary.cause.kind === "recordsLost")
       return this.#lasting({ ...subject, rank: LOST_RANK, dueMs: nowMs });
-    // A standstill is not told later because it also threatens a loss.
+    // A stalled or down group keeps its shorter delay when it is also at risk of losing records.
     const waitMs = standsStill(summary, life) ? lastsMs.stalled : lastsMs[health];
-    // A worse health has a wait of its own, which must not put off the first alert.
+    // A worse health state has its own delay, which must not postpone the first alert.
     const latestMs = this.told.has(groupId) ? Infinity : subject.sinceMs + lastsMs.behind;
     return this.#lasting({ ...subject, rank, dueMs: Math.min(since[health]! + waitMs, latestMs) });
   }

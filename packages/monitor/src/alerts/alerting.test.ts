@@ -9,7 +9,7 @@ import { ClusterState } from "../state/cluster-state.ts";
 import { slackBody, webhookBody, type AlertMessage } from "./alert-message.ts";
 import { Alerting, type Receiver } from "./alerting.ts";
 
-/** A receiver that fails so many times first. */
+/** Returns a receiver whose first `failures` sends fail. */
 function inbox(failures = 0): Receiver & { messages: AlertMessage[] } {
   const messages: AlertMessage[] = [];
   let left = failures;
@@ -21,7 +21,7 @@ function inbox(failures = 0): Receiver & { messages: AlertMessage[] } {
   };
 }
 
-/** One run of a monitor: ten minutes beside a group that is stalled. */
+/** Simulates one monitor run of ten minutes with a stalled group. */
 async function run(
   receivers: Receiver[],
   options: MonitorOptions = {},
@@ -49,7 +49,7 @@ async function run(
   });
 }
 
-test("a failing receiver is tried again, and holds up no other", async () => {
+test("a failing receiver is retried, and does not block other receivers", async () => {
   const receivers = [inbox(Infinity), inbox(3), inbox()];
   await run(receivers);
   assert.deepEqual(
@@ -58,7 +58,7 @@ test("a failing receiver is tried again, and holds up no other", async () => {
   );
 });
 
-test("a restart repeats nothing that has arrived, and sends what has not", async () => {
+test("after a restart, undelivered alerts are sent and delivered alerts are not repeated", async () => {
   const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
   const receivers = [inbox(Infinity), inbox(), inbox()];
   for (const receiver of receivers) await run([receiver], {}, history);
@@ -68,14 +68,14 @@ test("a restart repeats nothing that has arrived, and sends what has not", async
   );
 });
 
-test("a muted group wakes nobody, and only * is special in a pattern", async () => {
+test("a muted group raises no alert, and only * is special in a pattern", async () => {
   const [muted, other] = [inbox(), inbox()];
   await run([muted], { mute: ["bill*"] });
   await run([other], { mute: ["bill", "bill.*", "("] });
   assert.deepEqual([muted.messages.length, other.messages.length], [0, 1]);
 });
 
-test("a message tells which group, since when, why, what to do first, and where to look", async () => {
+test("a Slack message has the group, start time, reason, next step and link, and escapes markup", async () => {
   const receiver = inbox();
   await run([receiver], { publicUrl: "https://lag.example/" });
   const message = receiver.messages[0]!;
@@ -93,7 +93,7 @@ test("a message tells which group, since when, why, what to do first, and where 
   assert.doesNotMatch(JSON.stringify(slackBody(hostile)), /<!channel/);
 });
 
-test("a restart remembers the pace of a group that commits seldom", () => {
+test("the commit interval of a group that rarely commits is restored after a restart", () => {
   const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
   const toldInOneRun = (): string[] => {
     const model = new ModelledGroup();

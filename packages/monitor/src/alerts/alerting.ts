@@ -14,22 +14,19 @@ import {
 } from "./alert-message.ts";
 import { AlertRules, type Told } from "./alert-rules.ts";
 
-/**
- * A message that fails is tried for about an hour, so that one that is refused does not block the
- * next for ever.
- */
+/** Retries for about an hour, so that a rejected message does not block later ones forever. */
 const RETRY = { initialMs: SECOND_MS, maxMs: 5 * MINUTE_MS, tries: 20 };
 const WAITING_MESSAGES_MAX = 100;
 const CLOSE_MS_MAX = 2 * SECOND_MS;
 
-/** Somebody who is told of alerts. */
+/** A destination for alerts. */
 export interface Receiver {
-  /** For the log: it holds no secret. */
+  /** Used in log messages, so it must not contain secrets. */
   readonly name: string;
   send(message: AlertMessage, signal: AbortSignal): Promise<void>;
 }
 
-/** A group's last life, with the longest of its partitions' usual gaps between commits. */
+/** A group's last active period, with the longest typical commit interval of its partitions. */
 type KeptLife = Life & { readonly usualGapMs: number };
 
 interface AlertingParts {
@@ -39,7 +36,7 @@ interface AlertingParts {
   readonly logger: Logger;
 }
 
-/** Sends what the rules decide: in order, to each receiver by itself, again while it fails. */
+/** Sends alerts in order, with retries and a separate queue for each receiver. */
 export class Alerting {
   readonly #parts: AlertingParts;
   readonly #rules = new AlertRules();
@@ -47,7 +44,7 @@ export class Alerting {
   readonly #queues: readonly { readonly receiver: Receiver; tail: Promise<void>; length: number }[];
   readonly #closing = new AbortController();
   #history: History | undefined;
-  /** Of an earlier run, until their groups are monitored. */
+  /** Active periods from an earlier run, kept until their groups are monitored. */
   #lives = new Map<string, KeptLife>();
   /** The last text sent for each alert that is not resolved. */
   #firing = new Map<string | null, AlertText>();
@@ -65,7 +62,7 @@ export class Alerting {
     }));
   }
 
-  /** Goes on from what an earlier run has left in this history, and leaves its own there. */
+  /** Restores the alert state of an earlier run from a history, and stores future state there. */
   keepIn(history: History | undefined): void {
     this.#history = history;
     this.#lives = new Map(JSON.parse(history?.kept("lives") ?? "[]") as [string, KeptLife][]);
@@ -73,7 +70,10 @@ export class Alerting {
     for (const [groupId, each] of told) this.#rules.told.set(groupId, each);
   }
 
-  /** A group that an earlier run saw alive can be down in this one, and keeps its pace. */
+  /**
+   * Restores each group's active period and commit interval from an earlier run, so that a group
+   * that stopped before the restart can still raise a `down` alert.
+   */
   restoreLives({ groups, skipped, isListed }: ClusterState): void {
     for (const [groupId, { usualGapMs, ...life }] of this.#lives) {
       const waiting = skipped.get(groupId);
@@ -86,7 +86,7 @@ export class Alerting {
     }
   }
 
-  /** Is called after each look, and waits for no receiver. */
+  /** Evaluates the alert rules after a poll. Does not wait for receivers. */
   review(watched: ClusterState, { isUp, failure }: MonitorStatus): void {
     const { clock, settings } = this.#parts;
     const nowMs = clock.nowMs();
@@ -120,10 +120,7 @@ export class Alerting {
     this.#send({ clusterName, publicUrl, nowMs, alerts: changed, unchanged });
   }
 
-  /**
-   * Gives messages that are on their way a moment. Those that reach nobody come again after a
-   * restart.
-   */
+  /** Waits briefly for pending messages. Undelivered alerts are sent again after a restart. */
   async close(): Promise<void> {
     const timer = this.#parts.clock.schedule(CLOSE_MS_MAX, () => this.#closing.abort());
     await Promise.all(this.#queues.map(({ tail }) => tail));

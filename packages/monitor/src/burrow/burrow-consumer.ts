@@ -1,5 +1,5 @@
-// A group in the shapes of Burrow's HTTP interface, version 3. Names with hyphens and with
-// underscores are mixed as Burrow mixes them.
+// Converts a group to the response formats of Burrow's HTTP API, version 3. The mix of hyphens and
+// underscores in field names is Burrow's.
 import { groupBy } from "@naru/runtime";
 import { WINDOW_COMMITS, type Position, type WindowCommit } from "../state/position.ts";
 import { groupStatus, partitionStatus } from "./burrow-status.ts";
@@ -13,7 +13,7 @@ interface BurrowPartition {
   readonly holder: { readonly owner: string; readonly client_id: string };
 }
 
-/** Burrow has every partition of a topic in which the group has any. */
+/** Like Burrow, returns all partitions of each topic in which the group has a position. */
 function partitionsOf(positions: readonly Position[]): BurrowPartition[] {
   const byLog = new Map(positions.map((position) => [position.log, position]));
   const logs = [...new Set(positions.map(({ log }) => log.topic))].flatMap((topic) => topic.logs);
@@ -37,7 +37,7 @@ function partitionsOf(positions: readonly Position[]): BurrowPartition[] {
   });
 }
 
-/** `topics` of `/v3/kafka/C/consumer/G`. */
+/** Returns the `topics` field of `/v3/kafka/C/consumer/G`. */
 export function consumerDetail(positions: readonly Position[]): object {
   const topics = groupBy(partitionsOf(positions), ({ topic }) => topic);
   const detailOf = ({ commits, holder, currentLag }: BurrowPartition): object => ({
@@ -51,7 +51,10 @@ export function consumerDetail(positions: readonly Position[]): object {
   return Object.fromEntries(Array.from(topics, ([topic, own]) => [topic, own.map(detailOf)]));
 }
 
-/** `status` of `/status`, and with `showsAll` of `/lag`, but for the names of cluster and group. */
+/**
+ * Returns the `status` field of `/status`, or of `/lag` with `showsAll`. The caller adds the
+ * cluster and group names.
+ */
 export function consumerStatus(
   positions: readonly Position[] | undefined,
   { nowMs, showsAll }: { nowMs: number; showsAll: boolean },

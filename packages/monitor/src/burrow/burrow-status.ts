@@ -1,13 +1,13 @@
 import type { WindowCommit } from "../state/position.ts";
 
-/** Burrow's statuses, each worse than the one before. */
+/** Burrow's statuses, in order of increasing severity. */
 export const burrowStatuses = ["NOTFOUND", "OK", "WARN", "ERR", "STOP", "STALL", "REWIND"] as const;
 export type BurrowStatus = (typeof burrowStatuses)[number];
 
 export interface BurrowCase {
   /** Oldest first. */
   readonly commits: readonly Omit<WindowCommit, "observedAt">[];
-  /** The last end offsets. */
+  /** The most recent end offsets. */
   readonly ends: readonly number[];
   readonly currentLag: number;
   readonly nowMs: number;
@@ -15,7 +15,7 @@ export interface BurrowCase {
   readonly allowedLag?: number;
 }
 
-/** A partition's status by Burrow's rules, in their order, with their weaknesses. */
+/** Returns a partition's status by Burrow's rules, including their order and known weaknesses. */
 export function partitionStatus(facts: BurrowCase): BurrowStatus {
   const { commits, currentLag, allowedLag = 0 } = facts;
   if (commits.length === 0 || currentLag <= allowedLag) return "OK";
@@ -28,23 +28,25 @@ export function partitionStatus(facts: BurrowCase): BurrowStatus {
   return firstFall(lags) < 0 ? "WARN" : "OK";
 }
 
-/** The worst status of a group's partitions, but ERR at most. */
+/** Returns the worst status of a group's partitions, capped at ERR. */
 export function groupStatus(statuses: readonly BurrowStatus[]): BurrowStatus {
   if (statuses.every((status) => status === "OK")) return "OK";
   return statuses.every((status) => status === "OK" || status === "WARN") ? "WARN" : "ERR";
 }
 
-/** Silent for longer than its window lasts, and not at an end that the log had lately. */
+/**
+ * Whether the last commit is older than the window's duration, and below all recent end offsets.
+ */
 function hasStopped({ commits, ends, nowMs }: BurrowCase): boolean {
   const last = commits.at(-1)!;
-  // Burrow's clock has whole seconds.
+  // Burrow's clock has a resolution of one second.
   const silentMs = Math.floor(nowMs / 1_000) * 1_000 - last.timestamp;
   return (
     silentMs > last.timestamp - commits[0]!.timestamp && ends.every((end) => end > last.offset)
   );
 }
 
-/** Only the first step back counts, and only until the group has come as far again. */
+/** Only the first rewind counts, and only until the group reaches its earlier offset again. */
 function isRewound(offsets: readonly number[]): boolean {
   const at = firstFall(offsets);
   return at > 0 && offsets.slice(at).every((offset) => offset < offsets[at - 1]!);

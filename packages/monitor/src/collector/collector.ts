@@ -20,7 +20,7 @@ import { readRecordSizes, readTopicLimits } from "./topic-limits.ts";
 /** Members, topics and configurations are fetched every minute or sixth poll, and on a change. */
 const POLLS_PER_SURVEY_MAX = 6;
 const FETCHES_PER_LOOK = 8;
-/** `naru lag --once` has no second poll. */
+/** A higher limit for the first poll, because `naru lag --once` has no second one. */
 const FETCHES_AT_FIRST_POLL = 64;
 const MARKERS_LIKELY = 2;
 const DENIALS_MAX = 20;
@@ -28,7 +28,7 @@ const markedAgesMs = [STANDSTILL_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AF
 
 interface CollectorParts extends Omit<PollParts, "onDenied">, GroupLimits {
   readonly isIncluded: (groupId: string) => boolean;
-  /** Additional ages for which the collector must determine whether a record is that old. */
+  /** Extra age thresholds, for which the collector determines whether a record is older. */
   readonly agesMs: readonly number[];
 }
 
@@ -36,7 +36,7 @@ interface CollectorParts extends Omit<PollParts, "onDenied">, GroupLimits {
 export class Collector {
   readonly #parts: CollectorParts;
   readonly #commitLog = new CommitLog();
-  // What was refused, or asked for, since the last survey: brokers log each refusal.
+  // Cleared only at each full refresh, because brokers log every denied request.
   readonly #denials = new Set<string>();
   readonly #unreadable = new Set<string>();
   readonly #configured = new Set<TopicState>();
@@ -77,13 +77,13 @@ export class Collector {
     const looksPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#parts.intervalMs));
     const isSurvey =
       this.#isSurveyDue || this.#lookCount % Math.min(looksPerMinute, POLLS_PER_SURVEY_MAX) === 0;
-    // If this look fails, the next begins with the metadata.
+    // If this poll fails, the next one starts with a metadata refresh.
     this.#isSurveyDue = true;
     await (isSurvey ? this.#survey(poll) : this.#glance(poll));
     this.#isSurveyDue = false;
     this.#groupLimit = await selectGroups(poll, this.#parts);
     poll.isMetadataStale = false;
-    // Commits are read from an end on, and Burrow's lag of a commit needs one, too.
+    // Reading `__consumer_offsets` and computing Burrow's per-commit lag both need an end offset.
     if (watched.logs.some(({ ends, view }) => ends.sinceMs === undefined && view.leaderId >= 0))
       await readEndOffsets(poll);
     if (isSurvey || !this.#commitLog.isDenied) await this.#commitLog.follow(poll);
@@ -146,16 +146,16 @@ async function readMetadata(poll: Poll): Promise<void> {
     await poll.worked(Infinity);
     watched.update(view, poll.moment.nowMs);
   } catch (error) {
-    // The broker that was asked may hang while the others that are known answer.
+    // One broker may hang while the others respond, so continue with the cached metadata.
     if (watched.brokers.size === 0) throw error;
   }
 }
 
 interface Doubts {
-  /** The topics that a group reads. */
+  /** The topics that at least one group consumes. */
   readonly topics: Set<TopicState>;
   readonly unmarked: Map<PartitionState, number>;
-  /** Positions that were never first come first, so that none starves. The worst groups follow. */
+  /** Positions that were never probed come first, so that none starves. Then the worst groups. */
   readonly unprobed: Position[];
   readonly standing: Position[];
 }
@@ -200,7 +200,10 @@ function addDoubts(
   if ((stands || isLonger) && isUnprobed(position, nowMs)) doubts.unprobed.push(position);
 }
 
-/** A small lag is probed immediately, and any other lag before it counts as late. */
+/**
+ * Whether the lag may be only transaction markers. A small lag is probed immediately, and any other
+ * lag before it counts as late.
+ */
 function mayBeMarkers(unread: number, lateness: number): boolean {
   return unread <= MARKERS_LIKELY || lateness > 0.5;
 }

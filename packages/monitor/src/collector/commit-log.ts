@@ -18,7 +18,7 @@ const BACK_MS = 10 * MINUTE_MS;
 const BACKLOG_RECORDS_MAX = 500_000;
 const FETCH_BYTES = 262_144;
 const FETCHES_PER_LOOK_MAX = 256;
-/** Offset commits are 0 and 1, generations of classic groups 2, epochs of consumer groups 3. */
+/** Record types: 0 and 1 are offset commits, 2 is classic and 3 is consumer group metadata. */
 const LAST_TYPE_READ = 3;
 
 interface Cursor {
@@ -99,7 +99,7 @@ export class CommitLog {
     }
   }
 
-  /** Returns whether the partition has more records. */
+  /** Replays fetched batches. Returns whether the partition has more records. */
   async #take(poll: Poll, log: PartitionState, fetched: FetchedBatches): Promise<boolean> {
     if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") this.isDenied = true;
     if (fetched.error === "OFFSET_OUT_OF_RANGE") this.#cursors.delete(log);
@@ -111,7 +111,7 @@ export class CommitLog {
       await poll.worked(batch.count);
     }
     const hasMore = cursor.offset < fetched.lastStableOffset;
-    // A transaction that was open at the last look already hides the commits after it.
+    // A transaction that has been open since the last poll hides the commits that follow it.
     cursor.isCurrent = !hasMore && cursor.offset >= (log.endOffset ?? 0);
     return hasMore;
   }
@@ -130,7 +130,7 @@ function replayBatch(poll: Poll, batch: RecordBatch): void {
       });
     }
   } catch (error) {
-    // A newer broker's records cost the times of some commits; OffsetFetch still tells the offsets.
+    // A newer record format only loses commit times. OffsetFetch still returns the offsets.
     poll.cluster.logger.debug(`${OFFSETS_TOPIC}: skipped a batch. ${messageOf(error)}`);
   }
 }

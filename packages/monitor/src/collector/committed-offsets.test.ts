@@ -8,8 +8,8 @@ import { GroupState } from "../state/group-state.ts";
 import { readCommittedOffsets } from "./committed-offsets.ts";
 import { Poll } from "./poll.ts";
 
-// Our own broker refuses such a commit, so the coordinator is scripted.
-test("a group with an offset beyond 2^53 hides no other group, and its broker is not away", async () => {
+// Naru's broker rejects such a commit, so the coordinator is scripted.
+test("an offset above 2^53 does not hide other groups or mark the broker as unreachable", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   const requestNode = async (
     _: number,

@@ -12,7 +12,7 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
     const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
     const response = await poll.ask(nodeId, offsetFetchCall, { groups });
     if (response === undefined && own.length > 1 && !poll.isAway(nodeId)) {
-      // An offset beyond 2^53, which anybody may commit, makes the whole response unreadable.
+      // Any client can commit an offset above 2^53, which makes the whole response undecodable.
       for (const group of own) await read(nodeId, [group]);
       return;
     }
@@ -46,7 +46,7 @@ function take(
       if (log === undefined) poll.isMetadataStale = true;
       if (log === undefined || offset < 0) continue;
       const position = group.positionIn(log);
-      // The partition is new to the group, so it is not known yet who holds it.
+      // The partition is new to the group, so its owner must be fetched.
       if (position.offset === null && position.member === null) group.hasChanged = true;
       position.seen({ offset, metadata: metadata ?? "", timeMs: moment.nowMs }, pace);
       positions.push(position);

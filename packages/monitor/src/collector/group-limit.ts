@@ -3,7 +3,7 @@
  *
  * A group's memory depends on its partitions, so the default limit is in estimated bytes. Near the
  * limit, a new group's offsets are counted before any state is created for it. Each poll takes
- * groups in the order of `priorityOf` until the limit is reached, and skips the rest. Among equals,
+ * groups in the order of `priorityOf` until the limit is reached, and skips the rest. On a tie,
  * monitored groups come first, so that the selection is stable.
  *
  * The listing itself is not limited, because ListGroups has no paging.
@@ -19,13 +19,15 @@ import { countText } from "../words.ts";
 import { byCoordinator } from "./group-listing.ts";
 import type { Poll } from "./poll.ts";
 
-/** The rest is for topics, responses, exporters and garbage. */
+/**
+ * The fraction of the heap for groups. The rest is for topics, responses, exporters and garbage.
+ */
 const HEAP_SHARE = 0.65;
 const WARNING_SHARE = 0.8;
 const RECENT_MS = 10 * MINUTE_MS;
 const GROUPS_PER_ROUND = 200;
 
-/** `maxGroups` replaces the limit that follows from the heap size. */
+/** `maxGroups` overrides the limit that is derived from the heap size. */
 export interface GroupLimits {
   readonly maxGroups?: number | undefined;
   readonly heapBytes: number;
@@ -63,7 +65,10 @@ export async function selectGroups(
   };
 }
 
-/** Some clients commit without members. A long-lived group without members may need an alert. */
+/**
+ * Returns a priority, where 0 is the highest. Groups without members are ranked too, because some
+ * clients commit without joining, and a long-lived group that has stopped may need an alert.
+ */
 function priorityOf(group: Candidate, nowMs: number): number {
   if (hasMembersIn(group.state)) return 0;
   if (group.life === undefined) return 3;
@@ -71,7 +76,7 @@ function priorityOf(group: Candidate, nowMs: number): number {
   return isLongLived(group.life) ? 2 : 3;
 }
 
-/** Returns how many of the first candidates fit. */
+/** Returns how many candidates fit in `maxBytes`, taken in order. */
 async function fitInHeap(
   poll: Poll,
   candidates: readonly Candidate[],
@@ -79,7 +84,7 @@ async function fitInHeap(
 ): Promise<{ count: number; usedShare: number }> {
   const { topics, logs } = poll.watched;
   const largestBytes = groupBytes({ topicCount: topics.size, partitionCount: logs.length });
-  // However long the listing is, it must not displace the groups that have members.
+  // Capped, so that a very long listing cannot displace the groups that have members.
   let usedBytes = Math.min(candidates.length * sizeBytes.listing, 0.9 * maxBytes);
   const mayNotFit = usedBytes + candidates.length * largestBytes > WARNING_SHARE * maxBytes;
   for (const [index, group] of candidates.entries()) {
@@ -91,7 +96,7 @@ async function fitInHeap(
   return { count: candidates.length, usedShare: usedBytes / maxBytes };
 }
 
-/** Estimates the size of new groups. Those of an unavailable coordinator wait for the next poll. */
+/** Estimates the size of new groups. Defers a group whose coordinator is unavailable. */
 async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<void> {
   const unmeasured = candidates.filter(
     (group): group is SkippedGroup =>

@@ -3,9 +3,11 @@ import { OFFSETS_TOPIC, type ClusterState, type SkippedGroup } from "../state/cl
 import { GroupState } from "../state/group-state.ts";
 import type { Poll } from "./poll.ts";
 
-/** Other groups have no offsets, such as Kafka Connect workers and schema registries. */
+/**
+ * Protocol types with offsets. Kafka Connect workers and schema registries, for example, have none.
+ */
 const readingProtocols = new Set(["consumer", "streams", "share", ""]);
-/** A group whose coordinator moves can be missing from one listing. */
+/** A group can be missing from one listing while its coordinator moves. */
 const MISSED_COUNT_MAX = 1;
 
 /** Splits groups into requests by coordinator. */
@@ -47,7 +49,7 @@ export async function listGroups(
 
 function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: number): void {
   const { groupId, groupState } = listed;
-  // `naru dlt` notes in such a group which dead letters are settled.
+  // `naru dlt` uses these groups only to track which dead letters are handled.
   if (!readingProtocols.has(listed.protocolType) || groupId.endsWith("dlt.redrive")) return;
   const type = listed.groupType.toLowerCase();
   const listing = { coordinatorId: nodeId, state: groupState, type, missedCount: 0 };
@@ -61,7 +63,7 @@ function dropMissing(poll: Poll, groups: Map<string, GroupState | SkippedGroup>)
   const { isListed } = poll.watched;
   for (const group of groups.values()) {
     if (group.coordinatorId !== undefined) continue;
-    // A new broker may have it.
+    // The group may have moved to a new broker.
     poll.isMetadataStale = true;
     if (isListed) group.missedCount += 1;
     if (group.missedCount > MISSED_COUNT_MAX) groups.delete(group.groupId);

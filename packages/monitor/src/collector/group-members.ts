@@ -67,7 +67,9 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
   );
 }
 
-/** Clients write the assignment bytes. Invalid bytes count as an unknown assignment. */
+/**
+ * Decodes the members' assignments. Clients write these bytes, so invalid ones count as unknown.
+ */
 function readableMembersOf(group: Parameters<typeof classicMembersOf>[0]): GroupMember[] {
   try {
     return classicMembersOf(group);
@@ -81,8 +83,7 @@ function assign(poll: Poll, group: GroupState, described: readonly AssignedMembe
   const before = new Map(group.members.map((member) => [member.memberId, member]));
   const isSame =
     described.length === before.size && described.every(({ memberId }) => before.has(memberId));
-  // `__consumer_offsets` tells of every rebalance; without it, other members show that there was
-  // one.
+  // Without access to `__consumer_offsets`, infer a rebalance from a change of members.
   if (!isSame && group.followedSinceMs === undefined && group.summary !== undefined)
     group.rebalanced(poll.moment.nowMs);
   for (const position of group.positions.values()) position.member = null;

@@ -80,7 +80,7 @@ export async function markAges(
     const timeMs = Math.max(0, poll.moment.nowMs - ageMs - 1);
     const older: PartitionState[] = [];
     await listOffsets(poll, logs, { timestamp: timeMs }, (log, found) => {
-      // -1: no record is newer.
+      // -1 means that no record is newer than the timestamp.
       const offset = found < 0 ? (log.endOffset ?? 0) : found;
       log.marks.push({ timeMs, offset });
       if (oldest.get(log)! < offset) older.push(log);

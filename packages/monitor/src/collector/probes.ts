@@ -10,7 +10,7 @@ import type { Poll } from "./poll.ts";
 const PARTITION_BYTES = 1_024;
 const PARTITIONS_PER_FETCH = 200;
 const COMPACTED_AGAIN_MS = 300_000;
-/** A record of an open transaction is probed again, because it may still be aborted. */
+/** Polls until a record in an open transaction is probed again, because it may be aborted. */
 const UNSTABLE_RETRY_POLLS = 3;
 
 /** Returns whether no Fetch has found the position's oldest unconsumed record yet. */
@@ -40,8 +40,8 @@ export async function probe(
 }
 
 /**
- * Sends each broker at most `fetchCount` requests, each of which reads at most one whole batch.
- * `unstable` are the positions that an open transaction hides from `read_committed`.
+ * Sends each broker at most `fetchCount` requests, each of which reads at most one large batch.
+ * Returns as `unstable` the positions that an open transaction hides from `read_committed`.
  */
 async function fetchAt(
   poll: Poll,
@@ -83,7 +83,7 @@ async function fetchAt(
         const isRead = poll.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
         if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") denied.add(fetched.topic);
         const left = isRead ? takeStable(waiting.get(log)!, fetched, logs[0]!) : [];
-        // To the back, so that all get their turn.
+        // Move the partition to the back of the queue, so that none starves.
         waiting.delete(log);
         if (left.length > 0) waiting.set(log, left);
       }
@@ -92,7 +92,10 @@ async function fetchAt(
   return { denied, unstable };
 }
 
-/** Applies the result to all positions at the first one's offset. Returns the remaining ones. */
+/**
+ * Applies the result to all positions that share the first position's offset. Returns the positions
+ * that still need a probe.
+ */
 function take(
   positions: Position[],
   fetched: FetchedBatches,
@@ -106,7 +109,8 @@ function take(
   const { log } = positions[0]!;
   const offset = oldestUnreadOffset(positions[0]!);
   if (fetched.batches.length === 0) {
-    // A large batch comes only for the first partition; a gap at the end only from compaction.
+    // Only a request's first partition can return an oversized batch. If that one is empty too,
+    // compaction has left a gap at the end of the log.
     if (!isFirst) return positions;
     if (!log.topic.limits.compacts || !isCommitted) return [];
   }
@@ -115,7 +119,7 @@ function take(
   const found = { ...firstRecord(log, offset, fetched), goodUntilMs };
   for (const position of positions) {
     if (oldestUnreadOffset(position) !== offset) continue;
-    // It goes on from markers that are known, unless records were deleted between.
+    // Extend the known range of markers, unless records were deleted in between.
     const from = position.nextRecordOffset === offset ? position.offset! : log.startOffset;
     const shareFrom = position.shareFinishedOffset;
     position.probe = {
@@ -134,7 +138,7 @@ function firstRecord(
   const batch = batches.find((each) => !each.isControl && each.count > 0 && !aborted.has(each));
   if (batch === undefined)
     return { recordOffset: batches.at(-1)?.nextOffset ?? lastStableOffset, timestampMs: undefined };
-  // Managed clusters do not tell the size of a log.
+  // A fallback, because managed clusters do not report log sizes.
   log.bytesPerRecord ??= batch.lengthBytes / batch.count;
   return {
     recordOffset: Math.max(offset, batch.baseOffset),

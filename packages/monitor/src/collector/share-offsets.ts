@@ -71,8 +71,9 @@ function offsetOf(
 }
 
 /**
- * The start offset may belong to a record that was finished long ago. It is used once the group was
- * seen to progress, or when enough finished records follow it to fill a lock window.
+ * Returns the offset below which all records are finished. The start offset may belong to a record
+ * that was finished long ago. It is therefore used only after the group has made progress, or when
+ * enough finished records follow it to fill a lock window.
  */
 function finishedOffsetOf(
   { offset: previous, shareFinishedOffset: known }: Position,

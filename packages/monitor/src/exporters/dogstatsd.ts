@@ -15,7 +15,7 @@ import {
   type Source,
 } from "./series.ts";
 
-/** Datadog's advice for UDP: it passes an Ethernet whole. */
+/** Datadog's recommended UDP payload size, which fits in an Ethernet frame. */
 const DATAGRAM_BYTES_MAX = 1_432;
 
 function lagFamilies<Thing>(
@@ -37,8 +37,8 @@ function partitionTags({ group, found }: GroupPartition): Labels {
 }
 
 /**
- * Names and tags of Datadog's check `kafka_consumer`. It has no sums, so less detail means fewer
- * tags.
+ * The metric names and tags of Datadog's `kafka_consumer` check. The check has no sum metrics, so a
+ * lower detail level uses the same names with fewer tags.
  */
 const byDetail: Readonly<Record<Detail, readonly Family[]>> = {
   partition: [
@@ -62,14 +62,14 @@ const byDetail: Readonly<Record<Detail, readonly Family[]>> = {
   ),
 };
 
-/** The last look as datagrams of DogStatsD. */
+/** Yields the results of the last poll as DogStatsD datagrams. */
 export function* dogStatsdDatagrams(view: LagView, detail: Detail): Generator<string> {
   const cluster = view.clusterId === null ? {} : { kafka_cluster_id: view.clusterId };
   let lines: string[] = [];
   let bytes = 0;
   for (const family of byDetail[detail]) {
     for (const [labels, value] of family.samples(view)) {
-      // The format cannot escape its separators, and Datadog keeps 200 characters of a tag.
+      // The format cannot escape its separators, and Datadog truncates tags at 200 characters.
       const tags = Object.entries({ ...labels, ...cluster }).map(([key, tag]) =>
         `${key}:${tag}`.replace(/[|,#\s\p{Cc}]/gu, "_").slice(0, 200),
       );

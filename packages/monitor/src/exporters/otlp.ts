@@ -15,10 +15,10 @@ import {
   type Labels,
 } from "./series.ts";
 
-/** About half a megabyte. */
+/** Limits a request to about 500 KB. */
 const POINTS_PER_REQUEST = 2_000;
 
-/** Names and attributes of the OpenTelemetry collector's receiver `kafkametrics`. */
+/** The metric names and attributes of the OpenTelemetry Collector's `kafkametrics` receiver. */
 const all = [
   ...families(wholeCluster, () => ({}), {
     "kafka.brokers": ["Brokers in the cluster.", (view) => view.brokers.size],
@@ -53,14 +53,13 @@ const all = [
 ];
 
 /**
- * The receiver has no lag of a whole group; without this, the least detail would have no lag at
- * all.
+ * `kafkametrics` has no per-group lag. Without this, the `group` detail level would have no lag.
  */
 const groupLag = families(eachGroup, ({ groupId }) => ({ group: groupId }), {
   "kafka.consumer_group.lag_sum": ["Lag of a group.", ({ lag }) => lag],
 });
 
-/** The last look as bodies of `ExportMetricsServiceRequest`, in OTLP's JSON. */
+/** Yields the results of the last poll as `ExportMetricsServiceRequest` bodies in OTLP JSON. */
 export function* otlpRequests(
   view: LagView,
   nowMs: number,
@@ -86,7 +85,7 @@ export function* otlpRequests(
     for (const [labels, value] of family.samples(view)) {
       if (metrics.at(-1)?.name !== family.name)
         metrics.push({ name: family.name, description: family.help, gauge: { dataPoints: [] } });
-      // Protobuf's JSON has 64-bit integers as text.
+      // Protobuf's JSON mapping encodes 64-bit integers as strings.
       metrics.at(-1)!.gauge.dataPoints.push({
         attributes: attributesOf(labels),
         timeUnixNano: `${nowMs}000000`,

@@ -1,5 +1,5 @@
-// The series of `/metrics`. Names and labels of the two best known exporters are theirs exactly, so
-// that their dashboards and alert rules work unchanged.
+// The metric families of `/metrics`. Names and labels match kafka_exporter and kafka-lag-exporter
+// exactly, so that their dashboards and alert rules work unchanged.
 import { healths, type PartitionLag } from "../findings.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import {
@@ -19,7 +19,7 @@ import {
   type Source,
 } from "./series.ts";
 
-/** kafka_exporter's value for a partition without a commit, in a topic that has one elsewhere. */
+/** kafka_exporter's value for a partition without a commit, if others in its topic have one. */
 const NO_COMMIT = -1;
 
 function uncommittedLogs({ positions }: GroupTopic): PartitionState[] {
@@ -53,7 +53,7 @@ const withUncommitted: Source<{
   },
 };
 
-/** danielqsj's kafka_exporter: Grafana dashboard 7589. */
+/** The metrics of danielqsj/kafka_exporter, as used by Grafana dashboard 7589. */
 export const kafkaExporterFamilies: readonly Family[] = [
   ...families(wholeCluster, () => ({}), {
     kafka_brokers: ["Brokers in the cluster.", (view) => view.brokers.size],
@@ -125,7 +125,7 @@ export const kafkaExporterFamilies: readonly Family[] = [
 
 const NOBODY = { host: "unknown", memberId: "unknown", clientId: "unknown" };
 
-/** kafka-lag-exporter's, then ours. All have the label `cluster_name` as well. */
+/** The metrics of kafka-lag-exporter, then Naru's own. All have a `cluster_name` label. */
 export const namedClusterFamilies: readonly Family[] = [
   ...families(eachLog, logLabels, {
     kafka_partition_latest_offset: ["High watermark.", ({ endOffset }) => endOffset],

@@ -4,13 +4,13 @@ import type { MonitorSettings } from "../monitor-options.ts";
 import { kafkaExporterFamilies, namedClusterFamilies } from "./prometheus-families.ts";
 import { families, seconds, upTo, wholeCluster, type Family, type Labels } from "./series.ts";
 
-/** Made in about a millisecond, and small enough for the young generation of the heap. */
+/** A chunk takes about a millisecond to build, and fits in the heap's young generation. */
 const CHUNK_CHARACTERS = 100_000;
 const SPECIAL = /["\\\n]/;
 
 /**
- * `/metrics` in Prometheus' text format, a piece at a time: a large cluster's is 80 MB. While no
- * broker answers it has no lag, for an old value that looks new is worse than none.
+ * Yields `/metrics` in the Prometheus text format, in chunks, because it can reach 80 MB. Omits lag
+ * while the cluster is unreachable, because stale values would look current.
  */
 export function* prometheusText(
   view: LagView,
@@ -53,7 +53,7 @@ function* familyText(family: Family, view: LagView, firstLabel: string): Generat
   if (text !== "") yield text;
 }
 
-/** Prometheus keeps the ending `_sum`, which two names of kafka_exporter have, from gauges. */
+/** Prometheus reserves the `_sum` suffix, so kafka_exporter's two `_sum` metrics are untyped. */
 function typeOf(name: string): string {
   return name.endsWith("_total") ? "counter" : name.endsWith("_sum") ? "untyped" : "gauge";
 }

@@ -1,4 +1,5 @@
-// What the exporters share: a family of series is a name, a source of things, and a value for each.
+// Shared by the exporters. A metric family has a name, a source of items, and a value for each
+// item.
 import { groupBy } from "@naru/runtime";
 import type { GroupSummary, PartitionLag, TopicLag } from "../findings.ts";
 import type { LagView } from "../lag-view.ts";
@@ -15,18 +16,18 @@ export interface Family {
   samples(view: LagView): Iterable<readonly [Labels, number]>;
 }
 
-/** Things of one kind, and how fine they are. */
+/** Lists the items to export, such as topics or partitions, and has their detail level. */
 export interface Source<Thing> {
   readonly detail: Detail;
   things(view: LagView): Iterable<Thing>;
 }
 
-/** By name: the help text, and the value of a thing. null leaves its series out. */
+/** The help text and value function of each metric. A null value omits the series. */
 type Values<Thing> = Readonly<
   Record<string, readonly [help: string, valueOf: (thing: Thing) => number | null]>
 >;
 
-/** Families that have the same things and labels. */
+/** Creates metric families that share a source and labels. */
 export function families<Thing>(
   source: Source<Thing>,
   labelsOf: (thing: Thing) => Labels,
@@ -47,7 +48,7 @@ export function families<Thing>(
 
 const fineness = { group: 0, topic: 1, partition: 2 } as const;
 
-/** Those that are no finer than `detail`. */
+/** Returns the families whose detail level is no finer than `detail`. */
 export function upTo(detail: Detail, all: readonly Family[]): Family[] {
   return all.filter((family) => fineness[family.detail] <= fineness[detail]);
 }
@@ -56,7 +57,7 @@ export function seconds(ms: number | null): number | null {
   return ms === null ? null : ms / 1_000;
 }
 
-/** Null for a partition whose leader did not answer: the last one that was told is old. */
+/** Returns the log start offset, or null if it is stale because the leader did not respond. */
 export function startOffsetOf(log: PartitionState): number | null {
   return log.endOffset === null ? null : log.startOffset;
 }
@@ -79,7 +80,7 @@ export function logLabels({ topic, view }: PartitionState): Labels {
 export interface GroupTopic {
   readonly group: string;
   readonly found: TopicLag;
-  /** Those with a commit. */
+  /** The positions that have a committed offset. */
   readonly positions: readonly Position[];
 }
 

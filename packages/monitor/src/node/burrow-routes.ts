@@ -4,12 +4,12 @@ import { consumerDetail, consumerStatus } from "../burrow/burrow-consumer.ts";
 import type { LagView, Sight } from "../lag-view.ts";
 import type { Monitor } from "../monitor.ts";
 
-/** What a request has once its caller is admitted. */
+/** The context variables of an authenticated request. */
 export interface Admitted {
   Variables: { sight: Sight | undefined };
 }
 
-/** Burrow's answer to a path that it does not have. */
+/** Returns Burrow's response for an unknown path. */
 export function unknownPath(c: Context): Response {
   return c.text('{"error":true,"message":"invalid request type","result":{}}\n', 404);
 }
@@ -26,7 +26,7 @@ const lookUps: Readonly<Record<string, [what: string, missing: string, fieldsOf:
   "/kafka/:cluster/consumer/:name": ["consumer detail", "cluster or consumer", detail],
 };
 
-/** Burrow's HTTP interface below `/v3`, with its messages and oddities. */
+/** Creates the routes of Burrow's HTTP API under `/v3`, with Burrow's messages and quirks. */
 export function burrowRoutes(
   monitor: Monitor,
   { readOnly }: { readonly readOnly: boolean },
@@ -51,7 +51,7 @@ export function burrowRoutes(
     app.get(`/kafka/:cluster/consumer/:group/${kind}`, (c) => {
       const { cluster, group } = c.req.param();
       const positions = viewOf(c)?.viewedGroup(group)?.positions;
-      // By the time of the look: commits since then are not read yet, and their absence is no stop.
+      // Use the poll's start time. Later commits are not read yet, which must not count as STOP.
       const status = consumerStatus(positions, {
         nowMs: (monitor.status.updatedMs ?? 0) - monitor.status.lookMs,
         showsAll: kind === "lag",
@@ -67,7 +67,7 @@ export function burrowRoutes(
     "DELETE",
     ["/kafka/:cluster/consumer/:group", "/kafka/:cluster/consumer/:group/topic/:topic"],
     (c) => {
-      // Forgetting silences alerts for everybody, and Kafka has no right that stands for it.
+      // Forgetting a group silences its alerts for all users, and no Kafka ACL covers that.
       if (readOnly || c.get("sight") !== undefined)
         return answer(c, { error: true, message: "changes are forbidden" }, 403);
       if (viewOf(c) !== undefined) monitor.forget(c.req.param("group"), c.req.param("topic"));
@@ -89,7 +89,7 @@ function topicOffsets(view: LagView, name: string): object | undefined {
   return topic && { offsets: topic.logs.map(({ ends }) => ends.recent.at(-1) ?? 0) };
 }
 
-/** Of one topic, or with an empty name all. */
+/** Lists the groups that consume a topic, or all groups if `name` is empty. */
 function consumers(view: LagView, name: string): object {
   const reading = view
     .summaries()

@@ -2,7 +2,9 @@ import { createHash, timingSafeEqual } from "node:crypto";
 import { isIP } from "node:net";
 import type { Context, MiddlewareHandler } from "hono";
 
-/** A page of another origin cannot send it without asking first, and is never given leave. */
+/**
+ * CSRF protection: a cross-origin request with this header needs a preflight, which never succeeds.
+ */
 const OWN_HEADER = "x-naru-console";
 
 const safetyHeaders = Object.entries({
@@ -16,13 +18,13 @@ const safetyHeaders = Object.entries({
   "cache-control": "no-store",
 });
 
-/** Keeps out web pages of others, which reach loopback through their visitor's browser. */
+/** Sets security headers and blocks other websites, which can reach loopback through a browser. */
 export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
   const published = publicUrl === undefined ? undefined : new URL(publicUrl);
   return async (c, next) => {
     for (const [name, value] of safetyHeaders) c.header(name, value);
-    // DNS rebinding: an attacker's name can be made to point here, but it stays the attacker's
-    // name.
+    // Prevents DNS rebinding: an attacker's name can resolve to this server, but the Host header
+    // still contains that name.
     const name = (c.req.header("host") ?? "").replace(/:\d+$/, "").toLowerCase();
     if (
       name !== "localhost" &&
@@ -46,7 +48,7 @@ export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
 
 function isOwnRequest({ req }: Context, published: URL | undefined): boolean {
   const origin = req.header("origin");
-  // Burrow's clients send neither header; a browser always sends its origin with a DELETE.
+  // Burrow clients send neither header. A browser always sends Origin with a DELETE.
   if (origin === undefined) return req.method === "DELETE" && req.path.startsWith("/v3/");
   return (
     req.header(OWN_HEADER) !== undefined &&
@@ -54,13 +56,13 @@ function isOwnRequest({ req }: Context, published: URL | undefined): boolean {
   );
 }
 
-/** Compares in a time that tells nothing of the secret. */
+/** Compares a value with a secret in constant time. */
 export function isSameSecret(given: string, secret: string): boolean {
   const digestOf = (text: string): Buffer => createHash("sha256").update(text).digest();
   return timingSafeEqual(digestOf(given), digestOf(secret));
 }
 
-/** The token of `Authorization: Bearer`; empty without one. */
+/** Returns the token of the `Authorization: Bearer` header, or an empty string. */
 export function bearerOf({ req }: Context): string {
   return /^Bearer +(.+)$/i.exec(req.header("authorization") ?? "")?.[1] ?? "";
 }

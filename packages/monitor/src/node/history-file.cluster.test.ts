@@ -30,7 +30,7 @@ function trim(history: HistoryFile, nowMs: number): void {
   while (history.trim(nowMs));
 }
 
-test("coarser points keep the highest lag and the mean rates, and each tier has its time", () => {
+test("coarser points keep the maximum lag and the mean rates, and each tier has its own retention", () => {
   const history = new HistoryFile(IN_MEMORY, LIMITS);
   const peak = { lag: 900, waitingMs: 800, rebalances: 2 };
   for (let ms = 0; ms < 3 * HOUR_MS; ms += 10_000)
@@ -78,7 +78,7 @@ test("history in memory is limited to 32 MB", () => {
   assert.ok(kept.length > 20 && kept.length <= 32, `${kept.length} MB`);
 });
 
-test("a second monitor on a file only reads, and writes once the first has ended", () => {
+test("a second monitor opens a file read-only, and writes after the first has closed it", () => {
   const [first, second] = [open("shared"), open("shared")];
   first.add(0, [ROW]);
   second.add(10_000, [{ ...ROW, lag: 6 }]);
@@ -90,7 +90,7 @@ test("a second monitor on a file only reads, and writes once the first has ended
   second.close();
 });
 
-test("a damaged file is put aside, whether its head or a later page is damaged", () => {
+test("a corrupt file is renamed, whether its header or a later page is corrupt", () => {
   for (const position of [0, 4_096]) {
     const file = path.join(folder, `damaged-${position}`);
     new HistoryFile(file, LIMITS).close();
@@ -106,7 +106,7 @@ test("a damaged file is put aside, whether its head or a later page is damaged",
   }
 });
 
-test("history is in memory where its file cannot be written, or would lie in a data folder", () => {
+test("history falls back to memory if its file is not writable or is in a data directory", () => {
   fs.mkdirSync(path.join(folder, "data"));
   for (const name of ["data/meta.properties", "plain"])
     fs.writeFileSync(path.join(folder, name), "");
@@ -117,7 +117,7 @@ test("history is in memory where its file cannot be written, or would lie in a d
   assert.deepEqual(fs.readdirSync(path.join(folder, "data")), ["meta.properties"]);
 });
 
-test("names of groups that are gone do not crowd out the points of those that live", () => {
+test("the names of deleted groups do not displace the points of active groups", () => {
   const history = new HistoryFile(IN_MEMORY, { ...LIMITS, bytesMax: 100_000 });
   for (let hour = 0; hour < 300; hour += 1) {
     history.add(hour * HOUR_MS, [ROW, { ...ROW, groupId: String(hour).padEnd(500) }]);

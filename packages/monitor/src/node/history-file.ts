@@ -12,8 +12,9 @@ const MEMORY_BYTES_MAX = 32_000_000;
 const sqliteCodes = { busy: [5], damaged: [11, 26] };
 
 /**
- * History in a file, whatever is wrong with the file: a damaged one is put aside, one that cannot
- * be written gives way to memory, and one that another monitor writes is only read until that ends.
+ * Stores history in an SQLite file, and tolerates file errors. A corrupt file is renamed. An
+ * unwritable file is replaced by in-memory storage. A file that another monitor is writing is
+ * read-only until that monitor exits.
  */
 export class HistoryFile implements History {
   readonly #file: string;
@@ -21,7 +22,7 @@ export class HistoryFile implements History {
   readonly #sqlite = loadSqlite();
   readonly #notices = new Map<Notice["kind"], string>();
   #tables: HistoryTables | undefined;
-  /** An exclusive transaction on a file beside ours: the system ends it with the process. */
+  /** An exclusive transaction on a `.lock` file. The OS releases it when the process exits. */
   #lock: DatabaseSync | undefined;
 
   constructor(file: string, limits: Pick<HistoryLimits, "intervalMs"> & Partial<HistoryLimits>) {
@@ -41,7 +42,7 @@ export class HistoryFile implements History {
   }
 
   trim(nowMs: number): boolean {
-    // The other monitor may have ended.
+    // The other monitor may have exited.
     if (this.#isShared) this.#open();
     return this.#asWriter((tables) => tables.trim(nowMs)) ?? false;
   }
@@ -55,7 +56,9 @@ export class HistoryFile implements History {
     );
   }
 
-  /** The notes in a shared file are the other monitor's, which has other receivers. */
+  /**
+   * Ignores values in a shared file. They belong to the other monitor, which has other receivers.
+   */
   kept(name: string): string | undefined {
     return this.#asWriter((tables) => tables.kept(name));
   }
@@ -97,7 +100,7 @@ export class HistoryFile implements History {
       if (isDamaged && !this.#isShared) this.#putAside();
       this.#tables = this.#tablesIn(this.#file);
     } catch (error) {
-      // The other monitor may not have made the tables yet.
+      // The other monitor may not have created the tables yet.
       if (this.#isShared) return;
       if (hasCode(error, "damaged") && !isDamaged) return this.#open({ isDamaged: true });
       this.#notices.set("historyInMemory", `${this.#file} cannot be used (${messageOf(error)}).`);
@@ -128,8 +131,8 @@ export class HistoryFile implements History {
   #tablesIn(file: string): HistoryTables {
     const database = new this.#sqlite!.DatabaseSync(file, { readOnly: this.#isShared });
     try {
-      // With a write-ahead log a power cut loses the last looks at most, and no commit waits for
-      // the disk.
+      // In WAL mode, commits do not wait for the disk, and a power failure loses only the latest
+      // polls.
       if (!this.#isShared)
         database.exec(`PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; ${schema}`);
       const bytesMax = Math.min(
@@ -144,7 +147,7 @@ export class HistoryFile implements History {
   }
 }
 
-/** Apache Kafka does not start on a data folder that has a folder of somebody else's in it. */
+/** Apache Kafka fails to start if its log directory contains an unrelated directory. */
 function isInDataFolder(folder: string): boolean {
   const parent = path.dirname(folder);
   return (
@@ -154,11 +157,11 @@ function isInDataFolder(folder: string): boolean {
 }
 
 function hasCode(error: unknown, kind: keyof typeof sqliteCodes): boolean {
-  // The low byte is the primary code.
+  // The low byte is SQLite's primary result code.
   return sqliteCodes[kind].includes(((error as { errcode?: number }).errcode ?? 0) & 0xff);
 }
 
-/** Node 22 warns that the module is experimental, which is nothing that a user can act on. */
+/** Loads `node:sqlite` and suppresses Node 22's experimental warning, which users cannot act on. */
 function loadSqlite(): typeof import("node:sqlite") | undefined {
   const emitWarning = Object.getOwnPropertyDescriptor(process, "emitWarning")!;
   process.emitWarning = () => {};

@@ -1,12 +1,12 @@
 /**
- * History in SQLite.
+ * The SQLite schema and queries of the lag history.
  *
  *   series (id, group_id, topic, last_time)   topic is empty for the whole group
- *   points (tier, time, series, figures ...)  each look is merged into one point of every tier
- *   notes  (name, text)                       which alerts were sent, which groups were alive
+ *   points (tier, time, series, figures ...)  each poll is merged into one point of every tier
+ *   notes  (name, text)                       sent alerts, and the active periods of groups
  *
- * Points are ordered by time before series. So a look appends and trimming drops whole pages,
- * however many groups there are; reading one series takes one look-up for each point.
+ * Points are ordered by time, then by series. A poll therefore appends, and trimming frees whole
+ * pages, regardless of the number of groups. Reading one series takes one lookup per point.
  */
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import type { HistoryPoint, LagHistory } from "../findings.ts";
@@ -18,9 +18,11 @@ const tiers = [
   { stepMs: 5 * MINUTE_MS, keptMs: 7 * DAY_MS },
   { stepMs: HOUR_MS, keptMs: 366 * DAY_MS },
 ] as const;
-/** When the file is full, a tier keeps so many steps as long as a coarser one has more. */
+/** When the file is full, a tier keeps this many steps while any other tier has more. */
 const SPARED_STEPS = 30;
-/** The rest is for the write-ahead log and for the next look. */
+/**
+ * The fraction of the size limit to fill. The rest is for the write-ahead log and the next poll.
+ */
 const FILLED_SHARE_MAX = 0.9;
 
 export const schema = `
@@ -62,11 +64,13 @@ const queries = {
 
 export interface HistoryLimits {
   readonly bytesMax: number;
-  /** A monitor that looks more often than every 10 s keeps each look, down to one a second. */
+  /**
+   * The polling interval. It is also the resolution of the finest tier, but at least one second.
+   */
   readonly intervalMs: number;
 }
 
-/** The tables of an open database. Its methods throw what SQLite throws. */
+/** The tables of an open database. Methods propagate SQLite errors. */
 export class HistoryTables {
   readonly database: DatabaseSync;
   readonly #statements: Readonly<Record<keyof typeof queries, StatementSync>>;
@@ -85,7 +89,7 @@ export class HistoryTables {
 
   add(timeMs: number, rows: readonly HistoryRow[]): void {
     const { findCurrentSeries, renewSeries, merge } = this.#statements;
-    // The end of the hour, so that a series is written once an hour and not at each look.
+    // Rounded up to the hour, so that a series row is updated hourly instead of at each poll.
     const lastMs = Math.ceil(timeMs / HOUR_MS) * HOUR_MS;
     this.database.exec("BEGIN");
     try {
@@ -112,8 +116,8 @@ export class HistoryTables {
   }
 
   /**
-   * Drops one step that is too old, or of a full file the finest and oldest; returns whether it
-   * did.
+   * Deletes one expired step. If there is none and the file is full, deletes the oldest step of the
+   * finest tier. Returns whether a step was deleted.
    */
   trim(nowMs: number): boolean {
     const { usedBytes, drop, dropSeries } = this.#statements;
@@ -134,7 +138,7 @@ export class HistoryTables {
   read(groupId: string, { topic = "", spanMs }: HistoryQuery, nowMs: number): LagHistory {
     const fromMs = nowMs - spanMs;
     const oldest = this.#oldestMs();
-    // The finest tier that goes back far enough, or as far as every coarser one does.
+    // Use the finest tier that covers the range, or reaches as far back as all coarser tiers.
     const tier = oldest.findIndex(
       (timeMs, own) =>
         timeMs <= fromMs ||
@@ -160,13 +164,13 @@ export class HistoryTables {
     this.#statements.keep.run(name, text);
   }
 
-  /** By tier; Infinity for one without points. */
+  /** Returns the time of each tier's oldest point, or Infinity for an empty tier. */
   #oldestMs(): number[] {
     return tiers.map((_, tier) => numberOf(this.#statements.oldest, tier) ?? Infinity);
   }
 }
 
-/** The first column of the first row. */
+/** Runs a statement, and returns the first column of the first row. */
 function numberOf(statement: StatementSync, ...values: (string | number)[]): number | undefined {
   return (Object.values(statement.get(...values) ?? {})[0] ?? undefined) as number | undefined;
 }

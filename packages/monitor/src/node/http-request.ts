@@ -5,15 +5,15 @@ const ANSWER_MS_MAX = 10_000;
 const ANSWER_BYTES_MAX = 4 * 1_048_576;
 
 export interface HttpRequest {
-  /** `user:password@` in it is sent as a basic login. */
+  /** Any `user:password@` in the URL is sent with Basic authentication. */
   readonly url: string;
-  /** Is posted as JSON; without it the request is a GET. */
+  /** Sent as JSON in a POST request. Without a body, the request is a GET. */
   readonly body?: object;
   readonly clock: Clock;
   readonly signal?: AbortSignal;
 }
 
-/** The text of a successful answer. No error quotes the URL, whose path or login is a secret. */
+/** Returns the body of a successful response. Errors omit the URL, which can contain secrets. */
 export async function httpRequest({ url, body, clock, signal }: HttpRequest): Promise<string> {
   const late = new AbortController();
   const timer = clock.schedule(ANSWER_MS_MAX, () =>
@@ -68,7 +68,7 @@ async function textOf({ body }: Response): Promise<string> {
   return Buffer.concat(chunks).toString();
 }
 
-/** `fetch` says "fetch failed", and has the reason in its cause. */
+/** Returns the underlying reason, because the message of a `fetch` error is only "fetch failed". */
 function reasonOf(error: unknown): string {
   const cause = isError(error) && isError(error.cause) ? error.cause : error;
   return messageOf(cause) || String((cause as { code?: string }).code);

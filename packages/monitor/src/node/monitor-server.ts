@@ -113,7 +113,7 @@ export function monitorApp(
     token === undefined || isSameSecret(bearerOf(c), token) ? { sight: undefined } : undefined;
   const app = new Hono<Admitted>({ strict: false });
   app.use(browserGuard(monitor.settings.publicUrl));
-  // Probes of Kubernetes and of load balancers bring no token.
+  // Kubernetes probes and load balancer health checks send no token.
   app.get("/burrow/admin", (c) => c.text("GOOD"));
   app.get("/burrow/admin/ready", (c) =>
     monitor.status.isUp ? c.text("READY") : c.text("STARTING", 503),

@@ -55,7 +55,7 @@ export function metricsPusher(
 
 async function toDatadog({ view, settings, clock, signal }: Push): Promise<void> {
   const { host, port } = addressOf(settings.datadog!)!;
-  // Each time anew, for an agent in a container moves. It listens on IPv4 unless told otherwise.
+  // Resolve on every push, as a container's address can change. Agents default to IPv4.
   const { address, family } = await lookup(host, { order: "ipv4first" });
   await using socket = createSocket(family === 6 ? "udp6" : "udp4");
   const refused = new AbortController();

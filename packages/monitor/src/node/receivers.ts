@@ -8,7 +8,7 @@ import { httpRequest } from "./http-request.ts";
 
 const PROGRAM_MS_MAX = 30_000;
 
-/** The receiver that a checked text such as `slack:URL` names. */
+/** Creates the receiver for a validated specification, such as `slack:URL`. */
 export function openReceiver(text: string, clock: Clock): Receiver {
   const { kind, target } = receiverOf(text)!;
   if (kind === "exec")
@@ -24,7 +24,7 @@ export function openReceiver(text: string, clock: Clock): Receiver {
   };
 }
 
-/** No shell is between: names of groups reach the program as data only. */
+/** Runs a program without a shell, so that group ids reach it only as data on stdin. */
 async function runProgram(program: string, input: object, signal: AbortSignal): Promise<void> {
   const child = spawn(program, {
     stdio: ["pipe", "ignore", "inherit"],
@@ -32,7 +32,7 @@ async function runProgram(program: string, input: object, signal: AbortSignal): 
     killSignal: "SIGKILL",
     signal,
   });
-  // A program may end without reading; its exit code tells how it went.
+  // A program may exit without reading stdin. Only its exit code matters.
   child.stdin.on("error", () => {});
   child.stdin.end(`${JSON.stringify(input)}\n`);
   const [code, ending] = await once(child, "exit").catch((error: unknown) => {
@@ -44,9 +44,7 @@ async function runProgram(program: string, input: object, signal: AbortSignal): 
     );
 }
 
-/**
- * Sends one trial alert to each receiver of `options.alert`. `failure` is null where it arrived.
- */
+/** Sends a test alert to each receiver in `options.alert`. `failure` is null on success. */
 export function sendTestAlert(
   options: MonitorOptions,
   clock: Clock,

@@ -26,9 +26,9 @@ export function historyFileOf(
       fs.writeFileSync(note, id);
     }
   } catch {
-    // No note yet, or a folder that cannot be written, of which the history itself will tell.
+    // No id is stored yet, or the directory is not writable, which `HistoryFile` reports.
   }
-  // The id comes from a broker, and must not lead out of the folder.
+  // The id comes from a broker, so sanitize it to prevent path traversal.
   return id === null ? undefined : path.join(folder, `lag-${id.replace(/[^\w-]/g, "_")}.sqlite`);
 }
 

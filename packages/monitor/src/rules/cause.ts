@@ -7,23 +7,23 @@ import { isLeftOver, lostRecordsOf, patienceMs } from "./health.ts";
 
 const REBALANCES_WITHIN_MS = 10 * MINUTE_MS;
 const REBALANCES_MANY = 5;
-/** A hot partition gets so many times what the others of its topic get on average. */
+/** A hot partition receives more than this multiple of the other partitions' average rate. */
 const HOT_FACTOR = 3;
-/** A slow member commits less than this share of what the others do. */
+/** A slow member commits at less than this fraction of the other members' rate. */
 const SLOW_SHARE = 0.8;
 const RECREATED_TOLD_MS = HOUR_MS;
 
 interface Case {
   readonly group: GroupState;
   readonly figures: LagFigures;
-  /** Those that count for the group's health. */
+  /** The positions that determine the group's health. */
   readonly positions: readonly Position[];
   readonly nowMs: number;
 }
 
 type Rule = (facts: Case, worst: Position) => Cause | undefined;
 
-/** Why a group has its health: the first of the rules for that health that applies. */
+/** Returns the cause of a group's health state, from the first matching rule for that state. */
 export function causeOf(facts: Case): Cause {
   const { group, positions, figures } = facts;
   if (!group.isAnswered) return { kind: "noAnswer", partition: null };
@@ -47,7 +47,7 @@ const noMembers: Rule = ({ group, figures, nowMs }, worst) =>
     ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
     : undefined;
 
-/** A group that has just stopped is still within the limits of `ok`, but it does not keep up. */
+/** Detects a group that has just stopped. It is still `ok`, but it is not keeping up. */
 const justStopped: Rule = ({ group, figures, positions, nowMs }) =>
   !group.hasMembers &&
   (figures.unread ?? 0) > 0 &&
@@ -138,7 +138,7 @@ const unanswered: Rule = (_, { log }) => {
 
 const noCommit: Rule = () => ({ kind: "noCommit" });
 
-/** Under KIP-966 the high watermark then stands still, and the lag looks like 0. */
+/** Below `min.insync.replicas`, the high watermark stops (KIP-966), so the lag appears to be 0. */
 const fewInSync: Rule = ({ positions }) => {
   for (const { log } of positions) {
     const inSync = log.view.isr.length;
@@ -189,7 +189,10 @@ const rules = {
   abandoned: [otherTopics, noMembers],
 } as const satisfies Record<string, readonly Rule[]>;
 
-/** A longer pause is the reason. Without any speed, more members are never the advice. */
+/**
+ * Returns the longest pause that is not reported as the cause. It is shorter at a commit rate of
+ * zero, where the advice to add members would be wrong.
+ */
 function pauseMsMax(position: Position): number {
   return patienceMs(position, position.found.recordsPerSecond?.out === 0 ? 0 : MINUTE_MS);
 }

@@ -13,9 +13,9 @@ function assertNear(found: number | null, expected: number, tolerance: number): 
 
 for (const isFollowed of [true, false]) {
   for (const commitEverySeconds of [1, 5, 60, 300]) {
-    const how = `a commit every ${commitEverySeconds} s, ${isFollowed ? "with" : "without"} their times`;
+    const how = `a commit every ${commitEverySeconds} s, ${isFollowed ? "with" : "without"} commit times`;
 
-    test(`waiting time, trend and forecasts are right with ${how}`, () => {
+    test(`waiting time, trend and forecasts are accurate with ${how}`, () => {
       const model = new ModelledGroup({ isFollowed, retentionMs: 4 * HOUR_MS });
       const behind = model.live(80, { in: 120, out: 90, commitEverySeconds });
       assert.equal(behind.health, "behind");
@@ -32,7 +32,7 @@ for (const isFollowed of [true, false]) {
       assertNear(better.caughtUpInMs, 95 * MINUTE_MS, 9.5 * MINUTE_MS);
     });
 
-    test(`a group that keeps up is ok and brings no alert with ${how}`, () => {
+    test(`a group that keeps up is ok and raises no alert with ${how}`, () => {
       for (const members of [0, 1]) {
         const model = new ModelledGroup({ isFollowed });
         model.live(16, { ...KEEPING_UP, commitEverySeconds, members });
@@ -44,7 +44,7 @@ for (const isFollowed of [true, false]) {
   }
 }
 
-test("one good commit in ten does not hide an hour of growth", () => {
+test("one good commit in ten does not hide an hour of growing lag", () => {
   const model = new ModelledGroup();
   for (let round = 0; round < 6; round += 1) {
     model.live(9, { in: 100, out: 70, commitEverySeconds: 60 });
@@ -53,14 +53,14 @@ test("one good commit in ten does not hide an hour of growth", () => {
   assert.deepEqual([[...model.healths], model.told], [["ok", "behind"], ["began behind"]]);
 });
 
-test("a record after hours of silence has waited since it came", () => {
+test("the waiting time of a record after hours without traffic counts from its arrival", () => {
   const model = new ModelledGroup();
   model.live(180, { in: 0, out: 0 });
   model.live(1 / 6, { in: 1, out: 0 });
   assertNear(model.live(120, { in: 0, out: 0 }).waitingMs, 2 * HOUR_MS + 9_000, 10_000);
 });
 
-test("a stalled group's reason tells whether it commits, where that can be seen", () => {
+test("a stalled group's reason states whether it is committing, if commits are observable", () => {
   const reasonOf = (isFollowed: boolean, commitEverySeconds: number): string => {
     const model = new ModelledGroup({ isFollowed, retentionMs: Infinity });
     model.live(2, KEEPING_UP);
@@ -77,7 +77,7 @@ test("a stalled group's reason tells whether it commits, where that can be seen"
   assert.equal(reasonOf(false, 5), "c0 (10.0.0.1) is assigned to it.");
 });
 
-test("a commit that changes only its metadata is a move", () => {
+test("a commit that changes only its metadata counts as progress", () => {
   for (const isFollowed of [true, false]) {
     assert.equal(
       new ModelledGroup({ isFollowed }).live(5, { in: 100, out: 0, metadata: String }).health,
@@ -86,7 +86,7 @@ test("a commit that changes only its metadata is a move", () => {
   }
 });
 
-test("rare records do not make a group count as one that commits seldom", () => {
+test("infrequent records do not inflate a group's typical commit interval", () => {
   const model = new ModelledGroup({ isFollowed: false });
   model.live(125, { in: 1 / 1_800, out: 1 });
   assert.equal(model.live(30, { in: 1 / 1_800, out: 0 }).health, "stalled");
@@ -115,7 +115,7 @@ test("the reason names a hot partition, a slow member, idle members and too few 
   );
 });
 
-test("retention.bytes brings a loss into sight, and a compacted topic loses nothing", () => {
+test("retention.bytes is used to forecast data loss, and a compacted topic has no forecast", () => {
   const model = new ModelledGroup({ retentionBytes: 12_600_000 });
   model.topic.logs[0]!.bytesPerRecord = 100;
   const found = model.live(10, { in: 120, out: 90 });
@@ -134,7 +134,7 @@ test("lost records are counted once", () => {
   }
 });
 
-test("a group that is down for three days is abandoned, also while it loses records", () => {
+test("a group that is down for three days is abandoned, even while it is losing records", () => {
   const model = new ModelledGroup();
   model.live(1, KEEPING_UP);
   model.live(1, GONE);
@@ -150,20 +150,20 @@ test("a group that is down for three days is abandoned, also while it loses reco
   assert.deepEqual([healthAfter(2.9), healthAfter(3)], ["losing", "abandoned"]);
 });
 
-test("work that was done before the first look does not count as speed", () => {
+test("progress made before the first poll does not count towards the commit rate", () => {
   const model = new ModelledGroup({ isFollowed: false });
   model.live(1 / 6, { in: 3_000, out: 2_700, commitEverySeconds: 12 });
   const { recordsPerSecond } = model.live(15, { in: 100, out: 90, commitEverySeconds: 300 });
   assertNear(recordsPerSecond!.out, 90, 1);
 });
 
-test("two good minutes after long growth are no recovery yet", () => {
+test("two good minutes after a long growth in lag do not count as catching up", () => {
   const model = new ModelledGroup();
   model.live(20, { in: 100, out: 70, commitEverySeconds: 60 });
   assert.equal(model.live(2, { in: 100, out: 130, commitEverySeconds: 60 }).health, "behind");
 });
 
-test("a group without members whose records wait is not said to keep up", () => {
+test("a group without members that has unconsumed records is not reported as keeping up", () => {
   const model = new ModelledGroup();
   assert.equal(model.live(5, KEEPING_UP).reason, "The group is keeping up.");
   const stopped = model.live(0.5, GONE);

@@ -45,7 +45,7 @@ function noteLife(
 ): void {
   if (group.isAnswered && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
   for (const position of positions) {
-    // The runs of a nightly job are no single life, however regular they are.
+    // The one-hour cap keeps the runs of a nightly job from merging into one active period.
     if (position.committedMs > 0)
       group.wasAlive(position.committedMs, Math.min(HOUR_MS, patienceMs(position)));
   }

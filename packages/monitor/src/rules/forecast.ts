@@ -2,9 +2,11 @@ import type { LagFigures } from "../findings.ts";
 import { DAY_MS } from "../time-units.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 
-/** Rates that differ by less than this share are equal: looks and commits jitter. */
+/**
+ * Rates that differ by less than this fraction count as equal, because polls and commits jitter.
+ */
 const RATE_NOISE = 0.01;
-/** Ten minutes of rates say nothing of a time further away. */
+/** The forecast horizon. Rates measured over ten minutes are meaningless beyond it. */
 const HORIZON_MS = 365 * DAY_MS;
 
 type Rates = NonNullable<LagFigures["recordsPerSecond"]>;
@@ -15,7 +17,7 @@ interface Backlog {
   readonly rates: Rates;
 }
 
-/** When nothing is unread any more; null unless more is committed than arrives. */
+/** Returns the time until the lag reaches zero, or null if the lag is not shrinking. */
 export function caughtUpInMs(unread: number, rates: Rates | null): number | null {
   if (unread === 0) return 0;
   if (rates === null || rates.out <= rates.in * (1 + RATE_NOISE)) return null;
@@ -23,7 +25,8 @@ export function caughtUpInMs(unread: number, rates: Rates | null): number | null
 }
 
 /**
- * When retention may first delete an unread record. Kafka deletes whole segments, so often later.
+ * Returns the time until retention can first delete an unconsumed record. Kafka deletes whole
+ * segments, so the actual loss is often later.
  */
 export function firstLossInMs(backlog: Backlog, log: PartitionState): number | null {
   const { deletes, retentionMs, retentionBytes } = log.topic.limits;
@@ -34,8 +37,9 @@ export function firstLossInMs(backlog: Backlog, log: PartitionState): number | n
 }
 
 /**
- * The waiting time goes from what it is now to `backlogMs`, which the newest record will have
- * waited when its turn comes. From there on it grows by 1 - out / in each millisecond.
+ * Returns the time until the waiting time reaches `retentionMs`. The waiting time first moves to
+ * `backlogMs`, which is how long the newest record will wait. It then grows by 1 - out / in per
+ * millisecond.
  */
 function tooOldInMs({ unread, waitingMs, rates }: Backlog, retentionMs: number): number {
   if (waitingMs >= retentionMs) return 0;

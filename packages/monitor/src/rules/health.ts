@@ -12,17 +12,20 @@ export const ABANDONED_AFTER_MS = 3 * DAY_MS;
 const LOSING_WITHIN_MS = 6 * HOUR_MS;
 const STANDING = { in: 0, out: 0 };
 
-/** A limit, or three of its usual gaps for a group that commits seldom. */
+/** Returns `limitMs`, or three typical commit intervals if that is longer. */
 export function patienceMs(position: Position, limitMs = STANDSTILL_AFTER_MS): number {
   return Math.max(limitMs, 3 * position.usualGapMs);
 }
 
-/** How many unread records are gone. Compaction moves a log's start, too, and loses nothing. */
+/**
+ * Returns the number of records deleted before they were consumed. Compaction also advances the log
+ * start offset, but is not a loss.
+ */
 export function lostRecordsOf({ log, nextRecordOffset }: Position): number {
   return log.topic.limits.deletes ? Math.max(0, log.startOffset - nextRecordOffset) : 0;
 }
 
-/** Whether the group's members read other partitions now, and nobody commits for this one. */
+/** Whether the partition is no longer assigned to any member, and receives no commits. */
 export function isLeftOver(position: Position, group: GroupState, nowMs: number): boolean {
   return (
     group.isAssigned &&
@@ -31,12 +34,12 @@ export function isLeftOver(position: Position, group: GroupState, nowMs: number)
   );
 }
 
-/** Whether the group has no members and has not committed for longer than is usual. */
+/** Whether the group has no members and has been inactive for longer than usual. */
 export function isSilent(position: Position, group: GroupState, nowMs: number): boolean {
   return !group.hasMembers && nowMs - (group.life?.untilMs ?? 0) > patienceMs(position);
 }
 
-/** Lag, waiting time, trend, forecast and health of one group in one partition. */
+/** Computes a group's lag, waiting time, trend, forecast and health for one partition. */
 export function judgePosition(
   position: Position,
   group: GroupState,
@@ -85,7 +88,7 @@ function paceOf(
   return found.caughtUpInMs === null ? "behind" : "catchingUp";
 }
 
-/** Flink has no members: it is stalled, and not down, as long as it commits. */
+/** A group without members, such as a Flink job, is stalled rather than down while it commits. */
 function standstillOf(position: Position, group: GroupState, nowMs: number): Health {
   return group.hasMembers || nowMs - position.committedMs <= patienceMs(position)
     ? "stalled"

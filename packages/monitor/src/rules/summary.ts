@@ -6,7 +6,7 @@ import { reasonText } from "../words.ts";
 import { causeOf } from "./cause.ts";
 import { caughtUpInMs } from "./forecast.ts";
 
-/** A group by what was found at these of its positions. It has no `recentLags` yet. */
+/** Summarizes the results of a group's positions. The caller fills in `recentLags`. */
 export function summarize(
   group: GroupState,
   positions: readonly Position[],
@@ -33,13 +33,13 @@ export function summarize(
   };
 }
 
-/** Partitions without a commit and abandoned ones count only where there are no others. */
+/** Excludes partitions that have no commit or are abandoned, unless no others remain. */
 function counting(group: GroupState, positions: readonly Position[]): readonly Position[] {
   const committed = positions.filter(({ found }) => found.committedOffset !== null);
   if (committed.length === 0) return positions;
   const abandoned = committed.filter(({ found }) => found.health === "abandoned");
   if (abandoned.length === 0) return committed;
-  // One partition shows that a group without members has long been gone, also from the quiet ones.
+  // Without members, one abandoned partition shows that the idle ones are abandoned too.
   if (!group.hasMembers || abandoned.length === committed.length) return abandoned;
   return committed.filter(({ found }) => found.health !== "abandoned");
 }
@@ -53,7 +53,7 @@ function figuresOf(group: GroupState, positions: readonly Position[]): LagFigure
   const out = fold(counted, (each) => each.recordsPerSecond?.out ?? 0, add) ?? 0;
   const recordsPerSecond = arriving === null ? null : { in: arriving, out };
   const waitingMs = fold(counted, (each) => each.waitingMs, Math.max);
-  // The group has caught up when the last of its late partitions has.
+  // The group has caught up when its slowest late partition has.
   const late = counted.filter(({ health }) => health !== "ok");
   const lastMs =
     fold(late, (each) => each.caughtUpInMs ?? Infinity, Math.max) ??
@@ -70,7 +70,7 @@ function figuresOf(group: GroupState, positions: readonly Position[]): LagFigure
   };
 }
 
-/** Joins the figures that are known; null when none is. */
+/** Reduces the non-null values. Returns null if there are none. */
 function fold(
   all: readonly LagFigures[],
   figureOf: (each: LagFigures) => number | null,

@@ -16,7 +16,7 @@ export function timeLag(position: Position, nowMs: number): { ms: number; isLong
   if (offset >= (log.endOffset ?? 0)) return { ms: 0, isLonger: false };
   const arrivalMs = log.ends.arrivalMs(offset);
   if (arrivalMs !== undefined) return { ms: ageMs(arrivalMs, nowMs), isLonger: false };
-  // It was there at the first observation, whatever its producer's clock said.
+  // The record existed at the first observation, even if its timestamp is later.
   const seenMs = log.ends.sinceMs ?? nowMs;
   const timestampMs = probe?.recordOffset === offset ? (probe.timestampMs ?? -1) : -1;
   if (timestampMs >= 0) return { ms: ageMs(Math.min(timestampMs, seenMs), nowMs), isLonger: false };
@@ -24,7 +24,7 @@ export function timeLag(position: Position, nowMs: number): { ms: number; isLong
 }
 
 function markedMs({ log, probe }: Position, offset: number): number | undefined {
-  // Marks come from timestamps: records without any would look older than all of them.
+  // Age marks come from timestamp lookups, so they do not apply to records without a timestamp.
   if (probe?.timestampMs === -1) return undefined;
   return log.marks.findLast((mark) => offset < mark.offset)?.timeMs;
 }

@@ -2,14 +2,16 @@ import type { LagFigures } from "../findings.ts";
 import { OFFSET, TIME, TREND_STEPS, type Position } from "../state/position.ts";
 import { trendStepMs, type EvaluationContext } from "./evaluation-context.ts";
 
-/** Lag that has fallen in so many steps in a row has turned: the time before no longer counts. */
+/**
+ * After the lag falls for this many consecutive steps, earlier steps are excluded from the trend.
+ */
 const TURNING_STEPS = 3;
 
 /**
- * Records a second that arrive and that are committed; null until there were two looks.
+ * Returns the produce and commit rates in records per second, or null before the second poll.
  *
- * Both are measured over the same span, which goes from one commit to another. So the saw-tooth
- * that lag has between commits is no trend, however seldom or often the group commits.
+ * Both rates are measured over the same span, from one commit to another. The sawtooth of the lag
+ * between commits therefore does not affect the trend, whatever the commit interval.
  */
 export function ratesOf(
   position: Position,
@@ -34,13 +36,13 @@ export function ratesOf(
   };
 }
 
-/** The move since which the lag has only fallen, if that is long enough ago to trust. */
+/** Returns the row since which the lag has only fallen, if it has fallen for enough steps. */
 function turningPoint({ moves, log }: Position, oldest: number): number | undefined {
   const lagAt = (row: number): number => log.ends.at(moves.at(row, TIME)) - moves.at(row, OFFSET);
-  // The newest step may be seconds short, and tells nothing by itself.
+  // Ignore the last step, which may cover only a few seconds.
   const last = moves.length - 2;
   let row = last;
   while (row > oldest && lagAt(row - 1) > lagAt(row)) row -= 1;
-  // The turn itself lies somewhere within the first of these steps.
+  // The lag peaked somewhere within the first of these steps, so skip that step.
   return last - row >= TURNING_STEPS && row > oldest ? row + 1 : undefined;
 }

@@ -36,7 +36,7 @@ export class ClusterState {
 
   /** Applies the metadata of all topics. */
   update(view: ClusterView, nowMs: number): void {
-    // Another cluster answers at the same address, as after the restart of a broker in memory.
+    // A different cluster is at the same address, for example after an in-memory broker restarted.
     if (view.clusterId !== this.clusterId) {
       for (const known of [this.topics, this.groups, this.skipped, this.#deleted]) known.clear();
     }

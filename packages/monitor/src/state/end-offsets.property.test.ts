@@ -3,10 +3,10 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { EndOffsets } from "./end-offsets.ts";
 
-// Goal: thinning never moves an arrival by more than its tolerance.
-// Method: runs of silence, of steady and of uneven traffic; every offset that is still observed
-// must have arrived between the two looks around it.
-test("a record's arrival stays within the tolerance however many observations are dropped", () => {
+// Goal: downsampling never shifts an arrival time by more than the tolerance.
+// Method: generate idle, steady and uneven traffic. Every offset in the retained range must have an
+// arrival time between the two polls around it.
+test("arrival times stay within the tolerance, however many observations are dropped", () => {
   const run = fc.record({
     looks: fc.integer({ min: 1, max: 40 }),
     rate: fc.constantFrom(0, 1, 90, 100, 5_000),
@@ -27,7 +27,7 @@ test("a record's arrival stays within the tolerance however many observations ar
         const afterMs = ends.arrivalMs(offset)! - look * 10_000;
         assert.ok(
           afterMs >= -5_000 && afterMs <= 15_000,
-          `offset ${offset}: ${afterMs} ms after its look`,
+          `offset ${offset}: ${afterMs} ms after its poll`,
         );
       }
     }),

@@ -12,8 +12,9 @@ const RECENT_ROWS = 10;
 /**
  * The observed end offsets of a partition over time. Nothing is extrapolated.
  *
- * A full table drops the row that its neighbours predict best, so steady traffic and silence take
- * two rows however long they last. If every row matters, the oldest is dropped.
+ * A full table drops the row that is best interpolated from its neighbours, so a steady or idle
+ * period takes two rows however long it lasts. If no row is within the tolerance, the oldest is
+ * dropped.
  */
 export class EndOffsets {
   readonly #rows = new Rows(SHAPE);
@@ -31,7 +32,7 @@ export class EndOffsets {
 
   add({ timeMs, offset }: { timeMs: number; offset: number }, toleranceMs: number): void {
     const rows = this.#rows;
-    // The log was truncated, or the clock set back.
+    // The log was truncated, or the clock was set back.
     while (rows.length > 0 && (rows.at(-1, OFFSET) > offset || rows.at(-1, TIME) >= timeMs))
       rows.remove(-1);
     if (rows.length === ROWS_MAX) this.#thin(toleranceMs);

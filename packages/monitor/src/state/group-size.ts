@@ -1,16 +1,16 @@
 import type { GroupState } from "./group-state.ts";
 
-/** The heap that the monitor's state needs, as measured on 64-bit V8. */
+/** Heap bytes per object of the monitor's state, as measured on 64-bit V8. */
 export const sizeBytes = {
   group: 1_400,
   groupTopic: 400,
   position: 600,
   member: 300,
-  /** Each listed group, even a skipped one. */
+  /** Per listed group, even a skipped one. */
   listing: 400,
 } as const;
 
-/** Estimates the heap of a group that reads so many topics and partitions. */
+/** Estimates the heap usage of a group from its number of topics and partitions. */
 export function groupBytes({
   topicCount,
   partitionCount,
@@ -21,7 +21,9 @@ export function groupBytes({
   return sizeBytes.group + topicCount * sizeBytes.groupTopic + partitionCount * sizeBytes.position;
 }
 
-/** Estimates the heap of a monitored group. Until its offsets are read, its reservation counts. */
+/**
+ * Estimates a monitored group's heap usage. It is at least `reservedBytes` until offsets are read.
+ */
 export function monitoredBytes(group: GroupState): number {
   const counts = {
     topicCount: group.summary?.topics.length ?? 0,

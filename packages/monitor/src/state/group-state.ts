@@ -13,12 +13,12 @@ export interface Life {
   readonly untilMs: number;
 }
 
-/** Returns whether a group was active for an hour. A shorter life is that of a one-off job. */
+/** Returns whether a group was active for at least an hour, which rules out one-off jobs. */
 export function isLongLived({ fromMs, untilMs }: Life): boolean {
   return untilMs - fromMs >= HOUR_MS;
 }
 
-/** Adds activity to a life. Within `pauseMs` of the previous activity, the period continues. */
+/** Extends an active period, or starts a new one if the pause was too long. */
 export function extendLife(life: Life | undefined, timeMs: number, pauseMs = 0): Life {
   if (life !== undefined && timeMs <= life.untilMs) return life;
   const continues = life !== undefined && timeMs - life.untilMs <= Math.max(pauseMs, PAUSE_MS_MAX);
@@ -51,7 +51,7 @@ export class GroupState {
   followedSinceMs: number | undefined;
   /** The number of consecutive complete listings that lacked the group. */
   missedCount = 0;
-  /** Its generation or epoch in `__consumer_offsets`. */
+  /** The group's generation or epoch, from `__consumer_offsets`. */
   epoch: number | undefined;
   /** The times of the last rebalances. */
   readonly rebalancesMs: number[] = [];
@@ -62,7 +62,7 @@ export class GroupState {
   lostRecords = 0;
   /** The heap that the group was expected to need when it was selected for monitoring. */
   reservedBytes = 0;
-  /** The result of the last poll. undefined before the first, and while the group is forgotten. */
+  /** The result of the last poll. Undefined before the first, and while the group is forgotten. */
   summary: GroupSummary | undefined;
 
   constructor(groupId: string, nowMs: number) {

@@ -3,20 +3,20 @@ import { SECOND_MS } from "../time-units.ts";
 import { Rows } from "./rows.ts";
 import type { PartitionState } from "./topic-state.ts";
 
-/** Columns of `moves`, and the first two of the commits. */
+/** Column indexes of `moves`. The commit table starts with the same two columns. */
 export const TIME = 0;
 export const OFFSET = 1;
 const LAG = 2;
 const OBSERVED = 3;
 
-/** Burrow's `intervals`. */
+/** The number of commits in Burrow's evaluation window (its `intervals` setting). */
 export const WINDOW_COMMITS = 10;
 /** The number of steps that a trend covers. */
 export const TREND_STEPS = 10;
 const MOVES = { columns: 2, capacity: TREND_STEPS + 2 };
 const COMMITS = { columns: 4, capacity: WINDOW_COMMITS };
 
-/** A commit with the names that Burrow gives its fields. */
+/** A commit, with Burrow's field names. */
 export interface WindowCommit {
   readonly offset: number;
   readonly timestamp: number;
@@ -31,7 +31,7 @@ export interface Commit {
   readonly timeMs: number;
 }
 
-/** What a Fetch found at an offset. */
+/** The result of a Fetch for the first record at or after an offset. */
 export interface Probe {
   readonly offset: number;
   /** The log has no record from `offset` up to this offset, exclusive. */
@@ -64,7 +64,7 @@ export class Position {
   offset: number | null = null;
   /** The start offset of a share group at the last poll. */
   shareStartOffset: number | undefined;
-  /** A share group has finished all records below this offset. undefined until that is known. */
+  /** A share group has finished all records below this offset. Undefined until that is known. */
   shareFinishedOffset: number | undefined;
   /** The assigned member. In a share group, one of them. */
   member: Member | null = null;
@@ -74,7 +74,7 @@ export class Position {
   committedMs = 0;
   /** The time of the last poll that found no lag. */
   caughtUpMs = 0;
-  /** Lost records below this offset are counted already. */
+  /** Lost records below this offset have already been counted. */
   lostBelow = 0;
   probe: Probe | undefined;
   /** Set by Burrow's DELETE endpoint, until the next commit. */
@@ -151,7 +151,7 @@ export class Position {
     if (isMove) this.movedMs = timeMs;
     // Commits in quick succession count as one.
     if (timeMs - this.#gapFromMs >= SECOND_MS) {
-      // A client that commits only after records is not slow because its topic is quiet.
+      // Exclude time without lag, because some clients commit only after receiving records.
       const fromMs = Math.max(this.#gapFromMs, isMove ? this.caughtUpMs : 0);
       if (this.#gapFromMs > 0) this.#addGap(Math.max(0, timeMs - fromMs));
       this.#gapFromMs = timeMs;
@@ -181,7 +181,7 @@ export class Position {
       this.#addMove({ offset, timeMs }, look.stepMs);
       this.#presumeMarker(offset);
     } else {
-      // The commit's own time is more exact than the look's, unless the broker's clock is off.
+      // Prefer the commit's timestamp to the poll's, but bound it in case of broker clock skew.
       this.movedMs = this.#differs(now) ? timeMs : Math.max(this.movedMs, timeMs - look.intervalMs);
       this.#addMove({ offset, timeMs: this.movedMs }, look.stepMs);
     }
@@ -189,8 +189,8 @@ export class Position {
   }
 
   /**
-   * An empty log that starts one offset after the commit has most likely lost only a marker to
-   * retention, before the monitor started. That must not raise an alert at each startup.
+   * Assumes that retention deleted only a transaction marker if an empty log starts one offset
+   * after the commit. Otherwise, every monitor startup would raise a data loss alert.
    */
   #presumeMarker(offset: number): void {
     const { startOffset, endOffset } = this.log;
@@ -198,7 +198,7 @@ export class Position {
     this.probe = { offset, recordOffset: startOffset, timestampMs: undefined };
   }
 
-  /** Stores a poll's result in the existing objects, since old-generation garbage is freed late. */
+  /** Stores a poll's result in place, because old-generation garbage is collected late. */
   judged(figures: LagFigures): void {
     const { found } = this;
     const [kept, rates] = [found.recordsPerSecond, figures.recordsPerSecond];
@@ -233,13 +233,13 @@ export class Position {
 
   #addMove({ offset, timeMs }: Omit<Commit, "metadata">, stepMs: number): void {
     const { moves } = this;
-    // After a reset to an earlier offset the old moves say nothing of the rate.
+    // After a reset to an earlier offset, the old rows are useless for the rate.
     if (moves.length > 0 && (offset < moves.at(-1, OFFSET) || timeMs <= moves.at(-1, TIME)))
       moves.length = 0;
-    // The first row has the time of a look and not of a commit, so it goes once two moves follow.
+    // The first row has a poll time instead of a commit time. Drop it once two rows follow.
     this.#moveCount += 1;
     if (this.#moveCount === 3 && moves.length === 2) moves.remove(0);
-    // Looks come a little early or late, so nearly a step is one.
+    // Polls jitter, so 95% of a step counts as a full step.
     if (moves.length > 1 && moves.at(-1, TIME) - moves.at(-2, TIME) < 0.95 * stepMs)
       moves.remove(-1);
     moves.push(timeMs, offset);

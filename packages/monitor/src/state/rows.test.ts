@@ -8,12 +8,12 @@ function after(values: readonly number[]): number[] {
   return Array.from({ length: rows.length }, (_, row) => rows.at(row, 1));
 }
 
-test("rows stay exact while their numbers grow past 32 bits, and up to 2^53", () => {
+test("values stay exact beyond 32 bits and up to 2^53", () => {
   assert.deepEqual(after([1, 1e9 + 1, 2e9 + 1, 3e9 + 1]), [1e9 + 1, 2e9 + 1, 3e9 + 1]);
   assert.deepEqual(after([2 ** 53 - 9, 2 ** 53 - 1]), [2 ** 53 - 9, 2 ** 53 - 1]);
 });
 
-test("rows that are too far from the newest are dropped, and never wrapped around", () => {
+test("rows that are too far from the newest are dropped instead of overflowing", () => {
   assert.deepEqual(after([1, 2e9, 4e9]), [2e9, 4e9]);
   assert.deepEqual(after([9e9, 0]), [0]);
 });

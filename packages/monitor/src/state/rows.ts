@@ -1,6 +1,6 @@
 /** 64 KiB. A slab is freed together with its last table. */
 const SLAB_NUMBERS = 16_384;
-/** An origin is a multiple of this, so that 32 bits reach every safe integer. */
+/** Origins are multiples of this, so that a 32-bit origin can cover every safe integer. */
 const ORIGIN_UNIT = 2 ** 24;
 interface Shape {
   readonly columns: number;
@@ -30,7 +30,7 @@ export class Rows {
   readonly #slab: Slab;
   readonly #start: number;
 
-  /** Tables share a slab when they are given the same object. */
+  /** Tables that are given the same `shape` object share a slab. */
   constructor(shape: Shape) {
     const { columns, capacity } = shape;
     const count = columns * (capacity + 1);
@@ -44,12 +44,12 @@ export class Rows {
     slab.usedCount += count;
   }
 
-  /** A negative row counts from the end. The row must exist. */
+  /** Returns a cell. A negative row counts from the end. The row must exist. */
   at(row: number, column: number): number {
     return this.#origin(column) + this.#slab.numbers[this.#place(row) + column]!;
   }
 
-  /** The value must be near the others of its column. */
+  /** Sets a cell. The value must be within 2^31 of its column's origin. */
   set(row: number, column: number, value: number): void {
     this.#slab.numbers[this.#place(row) + column] = value - this.#origin(column);
   }

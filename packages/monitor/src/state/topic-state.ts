@@ -25,7 +25,7 @@ export interface TopicState {
   readonly topicId: string;
   /** When the topic was seen to replace a topic of the same name. */
   readonly recreatedMs: number | undefined;
-  /** By partition. */
+  /** Indexed by partition number. */
   readonly logs: PartitionState[];
   limits: TopicLimits;
 }
@@ -38,9 +38,11 @@ export class PartitionState {
   startOffset = 0;
   /** The high watermark, or null if the leader did not return it in the last poll. */
   endOffset: number | null = null;
-  /** Bounds for unobserved records, newest first: all records below `offset` precede `timeMs`. */
+  /**
+   * Age bounds for unobserved records, newest first. All records below `offset` precede `timeMs`.
+   */
   readonly marks: { readonly timeMs: number; readonly offset: number }[] = [];
-  /** The average size on disk. */
+  /** The average record size on disk. */
   bytesPerRecord: number | undefined;
   /** The first open transaction, if it blocks a group. */
   openTransaction: { readonly offset: number; readonly owner: string | null } | undefined;
@@ -50,7 +52,7 @@ export class PartitionState {
     this.view = view;
   }
 
-  /** `orders-3` */
+  /** The topic and partition, as in `orders-3`. */
   get name(): string {
     return `${this.topic.name}-${this.view.index}`;
   }
