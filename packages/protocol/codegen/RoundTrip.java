@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
 /**
  * Reads lines of "message version hex", decodes each with Kafka's own class, encodes it again, and
- * prints a line for each whose bytes differ. Ends with "checked N".
+ * prints a line for each whose bytes differ. The last line is "checked N".
  *
  * java -cp 'LIBS/*' RoundTrip.java LIBS
  */

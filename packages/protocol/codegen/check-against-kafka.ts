@@ -1,10 +1,10 @@
 /**
- * Compares our schemas with Kafka's own definitions.
+ * Compares Naru's schemas with Kafka's message definitions.
  *
  *   node check-against-kafka.ts DIR...
  *
- * DIR holds Kafka's JSON definitions, at any depth, or the jars that contain them. Ends with 1 when
- * anything differs.
+ * DIR contains Kafka's JSON definitions at any depth, or the jars that contain them. Exits with 1
+ * if anything differs.
  */
 import * as fs from "node:fs";
 import * as path from "node:path";
@@ -13,7 +13,9 @@ import { compareMessages } from "./compare-with-kafka.ts";
 import { loadSchemas } from "./load.ts";
 import { readZipTexts } from "./zip.ts";
 
-/** Every difference between our schemas and these definitions (file name to text). */
+/**
+ * Returns the differences between the schemas and Kafka's definitions, given as text by file name.
+ */
 export function compareWithKafka(jsonTexts: ReadonlyMap<string, string>): string[] {
   return compareMessages(
     loadSchemas().flatMap((file) => file.messages),
@@ -21,17 +23,17 @@ export function compareWithKafka(jsonTexts: ReadonlyMap<string, string>): string
   );
 }
 
-/** The definitions below a folder: JSON files, and those inside jars. */
+/** Reads the definitions in a directory tree, from JSON files and from jars. */
 export function readKafkaDefinitions(folder: string): Map<string, string> {
   const texts = new Map<string, string>();
   for (const entry of fs.readdirSync(folder, { recursive: true, encoding: "utf8" }).toSorted()) {
     const file = path.join(folder, entry);
     if (file.endsWith(".json")) texts.set(entry, fs.readFileSync(file, "utf8"));
-    // Kafka Streams' own schema stays inside its clients' opaque bytes; no broker reads it.
+    // Kafka Streams' schema only describes bytes that are opaque to the broker.
     if (!file.endsWith(".jar") || path.basename(file).startsWith("kafka-streams")) continue;
     const inside = readZipTexts(fs.readFileSync(file), (name) => name.endsWith(".json"));
     for (const [name, text] of inside) {
-      // Jars hold other JSON, too; a definition names its valid versions.
+      // Jars contain other JSON files too. Only definitions have `validVersions`.
       if (text.includes('"validVersions"')) texts.set(`${entry}!${name}`, text);
     }
   }

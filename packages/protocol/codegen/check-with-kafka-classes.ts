@@ -1,9 +1,9 @@
 /**
- * Has Kafka's own classes decode and encode again what we write: random messages of every version.
+ * Round-trips random messages of every version, as encoded by Naru, through Kafka's Java classes.
  *
  *   node --conditions=@naru/source check-with-kafka-classes.ts LIBS [MESSAGES_PER_VERSION]
  *
- * LIBS holds Kafka's jars. Needs Java 17. Ends with 1 when any byte differs.
+ * LIBS contains Kafka's jars. Requires Java 17. Exits with 1 if any byte differs.
  */
 import { spawnSync } from "node:child_process";
 import * as path from "node:path";
@@ -22,7 +22,7 @@ export interface KafkaClassesOptions {
   readonly seed: number;
 }
 
-/** A sentence for each message that Kafka refuses or writes otherwise, and how many were tried. */
+/** Describes each message that Kafka rejects or encodes differently, and counts those checked. */
 export function checkWithKafkaClasses(options: KafkaClassesOptions): {
   differences: string[];
   checked: number;

@@ -48,11 +48,11 @@ function compare(json: object): string[] {
   return compareMessages(ours, new Map([["PingRequest.json", text]]));
 }
 
-test("the same facts differ in nothing", () => {
+test("equivalent definitions have no differences", () => {
   assert.deepEqual(compare(kafka), []);
 });
 
-test("every kind of fact is compared", () => {
+test("every message attribute is compared", () => {
   const changes: readonly [object, string][] = [
     [{ type: "response" }, "PingRequest: kind: ours is request, Kafka's is response."],
     [{ apiKey: 98 }, "PingRequest: key: ours is 99, Kafka's is 98."],
@@ -69,7 +69,7 @@ test("every kind of fact is compared", () => {
   }
 });
 
-test("every kind of fact about a field is compared", () => {
+test("every field attribute is compared", () => {
   const changes: readonly object[] = [
     { type: "int32" },
     { versions: "2+" },
@@ -90,7 +90,7 @@ test("every kind of fact about a field is compared", () => {
   }
 });
 
-test("a missing message and a missing field are told", () => {
+test("a missing message and a missing field are reported", () => {
   const [name, rack] = kafka.fields;
   assert.deepEqual(compare({ ...kafka, fields: [name, rack] }), [
     "PingRequest: fields: ours is name,rack,nodes, Kafka's is name,rack.",

@@ -1,4 +1,4 @@
-/** Compares our schemas with Kafka's JSON definitions, field by field. */
+/** Compares Naru's schemas with Kafka's JSON definitions, field by field. */
 import {
   INT64_MAX,
   parseVersions,
@@ -40,14 +40,14 @@ interface KafkaMessage extends KafkaStruct {
   readonly commonStructs?: readonly KafkaStruct[];
 }
 
-/** Kafka's JSON with `//` comments on lines of their own, as its build reads it. */
+/** Parses a Kafka definition, which is JSON with `//` comment lines. */
 export function parseKafkaJson(text: string): KafkaMessage {
   return JSON.parse(text.replace(/^\s*\/\/.*$/gm, "")) as KafkaMessage;
 }
 
 /**
- * Every difference between `ours` and Kafka's definitions (file name to text), one sentence each;
- * none when they say the same. Documentation is not compared.
+ * Returns one sentence per difference between `ours` and Kafka's definitions, which are given as
+ * text by file name. Documentation is not compared.
  */
 export function compareMessages(
   ours: readonly Message[],
@@ -117,7 +117,7 @@ function compareField(our: Field, theirs: KafkaField, compare: Compare): void {
   const nullable = parseVersions(theirs.nullableVersions ?? "none");
   compare("nullable", show(our.nullable), show(nullable));
   compare("tag", our.tag, theirs.tag);
-  // Our notation has no tagged versions apart: a field is tagged wherever it is.
+  // Naru's schemas have no separate tagged versions. A tagged field is tagged in all its versions.
   if (our.tag !== undefined) {
     const tagged = parseVersions(theirs.taggedVersions ?? "none");
     compare("tagged versions", show(our.versions), show(tagged));
@@ -147,11 +147,11 @@ function showDefault(value: DefaultValue | undefined): string {
 
 function kafkaDefault(field: KafkaField): string {
   const value = field.default;
-  // JSON's null is no default to Kafka's generator: only the string "null" is.
+  // Kafka's generator treats JSON null as no default. Only the string "null" is a null default.
   if (value === undefined || value === null) return "the type's";
   if (value === "null") return "null";
   if (field.type === "string") return JSON.stringify(value);
-  // Hexadecimal is written out, but digits that no double holds stay as they are.
+  // Convert hexadecimal to decimal. Keep decimal text as is, because it may not fit in a double.
   const text = String(value);
   return text.startsWith("0x") ? String(Number(text)) : text;
 }

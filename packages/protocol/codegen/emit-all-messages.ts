@@ -1,4 +1,4 @@
-/** `all-messages.ts`: for tests and tools; it loads everything. */
+/** Generates `all-messages.ts`, which imports every message for tests and tools. */
 import { banner, livingMessages } from "./emit-file.ts";
 import { linesOf } from "./record-entries.ts";
 import type { Message, SchemaFile } from "./schema.ts";
@@ -12,7 +12,7 @@ export function emitAllMessages(files: readonly SchemaFile[]): string {
 import type { Writer } from "../writer.ts";
 ${linesOf(living, ({ file, messages }) => importFunctions(file, messages))}
 
-/** One message's functions, for those who choose it at run time. */
+/** The codec of one message, for selecting it at run time. */
 export interface MessageCodec {
   readonly name: string;
   readonly minVersion: number;
@@ -21,7 +21,7 @@ export interface MessageCodec {
   decode(reader: Reader, version: number): object;
 }
 
-/** Every message. It loads them all: for tests and tools only. */
+/** The codecs of all messages. Only for tests and tools, because it loads every one. */
 export const allMessages: readonly MessageCodec[] = [
 ${linesOf(all, codecRow)}
 ];

@@ -1,8 +1,8 @@
-/** The table of APIs. */
+/** Generates the table of APIs. */
 import { banner } from "./emit-file.ts";
 import { isEmpty, type Message, type SchemaFile } from "./schema.ts";
 
-/** `apis.ts`: every API that has a version, by name, and the keys of those that were removed. */
+/** Generates `apis.ts`, with the current APIs by name and the keys of removed APIs. */
 export function emitApis(files: readonly SchemaFile[]): string {
   const requests = files
     .flatMap((file) => file.messages)
@@ -12,7 +12,7 @@ export function emitApis(files: readonly SchemaFile[]): string {
   const removed = requests.filter((request) => isEmpty(request.versions));
   return `${banner("schema/api")}import type { ApiDefinition } from "../api-definition.ts";
 
-/** Every API of Kafka 4.3.1 by name, in the order of their keys. */
+/** All Kafka APIs by name, in key order. */
 export const apis = {
 ${living.map(emitApi).join("\n")}
 } as const satisfies Record<string, ApiDefinition>;
@@ -32,7 +32,7 @@ const byKey: ReadonlyMap<number, ApiDefinition> = new Map(
   Object.values(apis).map((api) => [api.key, api]),
 );
 
-/** The API with this key, or undefined if Kafka 4.3.1 has none. */
+/** Returns the API with this key, or undefined if there is none. */
 export function apiByKey(key: number): ApiDefinition | undefined {
   return byKey.get(key);
 }

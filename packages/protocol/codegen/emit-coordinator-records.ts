@@ -1,4 +1,4 @@
-/** `group-records.ts` and its like: pairs of key and value, by the type that begins the key. */
+/** Generates coordinator record codecs, such as `group-records.ts`. The key has the record type. */
 import { banner } from "./emit-file.ts";
 import { entriesOf, importMessages, linesOf } from "./record-entries.ts";
 import type { Message, SchemaFile } from "./schema.ts";
@@ -41,7 +41,7 @@ ${linesOf(
     `| { type: "${pair.name}"; typeId: ${pair.key.key}; key: ${pair.name}Key; version: number | null; value: ${pair.name}Value | null }`,
 )};
 
-/** What encode${name}Record takes; a decoded record is one. Without a value it is a tombstone. */
+/** The input of encode${name}Record, such as a decoded record. A null value is a tombstone. */
 export type ${name}RecordDraft =
 ${linesOf(
   pairs,
@@ -52,7 +52,7 @@ ${linesOf(
 /** The name of a type of ${group} record. */
 export type ${name}RecordType = ${name}Record["type"];
 
-/** Each type's number, and the versions of its value that we read. */
+/** The id of each record type, and the supported versions of its value. */
 export const ${group}RecordTypes = {
 ${linesOf(pairs, typeRow)}
 } as const;
@@ -76,12 +76,12 @@ function emitDecoder(pairs: readonly Pair[], group: string, name: string): strin
         value: values === null ? null : decode${pair.name}Value(values, version!),
       };`,
   );
-  return `/** The type's number that a key begins with. */
+  return `/** Returns the record type id at the start of a key. */
 export function ${group}RecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Throws DecodeError, too, on a type or version that we do not know: see ${group}RecordTypeId. */
+/** Decodes a record. Throws DecodeError for an unknown type or version. See ${group}RecordTypeId. */
 export function decode${name}Record(key: Uint8Array, value: Uint8Array | null): ${name}Record {
   const keys = new Reader(key);
   const typeId = keys.int16("type");
@@ -107,7 +107,7 @@ function emitEncoder(pairs: readonly Pair[], group: string, name: string): strin
     (pair) =>
       `case "${pair.name}":\nencode${pair.name}Value(writer, draft.value, version);\nbreak;`,
   );
-  return `/** The record's key and value; the value begins with its version. */
+  return `/** Encodes a record's key and value. The value starts with its version. */
 export function encode${name}Record(
   draft: ${name}RecordDraft,
   writer: Writer = new Writer(512),

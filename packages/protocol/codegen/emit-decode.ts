@@ -1,4 +1,4 @@
-/** Decoders: one function for each struct, and one for each struct that stands in arrays. */
+/** Generates decoders: one function per struct, and one per array of structs. */
 import { fieldType } from "./emit-types.ts";
 import { int64Method } from "./emit-encode.ts";
 import {
@@ -15,7 +15,7 @@ import {
 } from "./plan.ts";
 import { covers, intersect, type Field, type Versions } from "./schema.ts";
 
-const DECODE_DOC = "/** Throws DecodeError on bytes that are no such message. */";
+const DECODE_DOC = "/** Decodes the message. Throws DecodeError if the bytes are invalid. */";
 
 export function emitDecode(plan: PlannedStruct): string {
   const { message, range } = plan;
@@ -44,7 +44,7 @@ export function emitDecode(plan: PlannedStruct): string {
   return `${exported}function ${signature}: ${plan.typeName} {\n${all}\n}\n`;
 }
 
-/** The loop over an array of structs. It is made in its size: push reserves room for seventeen. */
+/** Generates an array decoder. It preallocates, because V8 reserves 17 slots on the first push. */
 export function emitDecodeArray(plan: PlannedStruct): string {
   const type = plan.typeName;
   return `function decode${type}Array(reader: Reader, version: number, count: number): ${type}[] {
@@ -72,7 +72,7 @@ function decodeUntagged(field: Field, plan: PlannedStruct): string {
   return `const ${localName(field)}${type} = ${condition} ? ${group(read)} : ${fallback};`;
 }
 
-/** Where inference from the default alone could be wrong. */
+/** Whether the variable needs a type annotation, because its default would infer the wrong type. */
 function needsType(field: Field): boolean {
   return field.array;
 }
@@ -81,7 +81,7 @@ function group(text: string): string {
   return text.includes(" ? ") ? `(${text})` : text;
 }
 
-/** An expression that reads the field in the versions of `range`. */
+/** Returns an expression that reads the field in the versions of `range`. */
 function readValue(field: Field, plan: PlannedStruct, range: Versions): string {
   if (!isNullable(field, range)) return readCall(field, plan, false);
   const nullable = readCall(field, plan, true);

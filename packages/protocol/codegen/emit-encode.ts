@@ -1,4 +1,4 @@
-/** Encoders: one function for each struct, straight through its fields. */
+/** Generates encoders: one function per struct, which writes the fields in order. */
 import {
   both,
   defaultExpression,
@@ -36,12 +36,12 @@ export function emitEncode(plan: PlannedStruct): string {
     /\bversion\b/.test(text) ? "version: number" : "_version: number",
   ];
   const doc = plan.isTop
-    ? `/** A field that \`version\` lacks is left out; one that is set and may not be ignored is an error. */\nexport `
+    ? `/** Encodes the message. Throws if a non-ignorable field is set but absent in \`version\`. */\nexport `
     : "";
   return `${doc}function encode${plan.typeName}(${parameters.join(", ")}): void {\n${text}\n}\n`;
 }
 
-/** The field's value: what the draft says, or the default. */
+/** Returns an expression for the draft's value of a field, with its default as the fallback. */
 function valueOf(field: Field, plan: PlannedStruct): string {
   const value = `draft.${field.name}`;
   if (!isOptional(field, plan)) return value;
@@ -78,12 +78,12 @@ function unwrap(text: string): string {
   return text.startsWith("(") && text.endsWith(")") ? text.slice(1, -1) : text;
 }
 
-/** Whether the value is used once only, by one call of the writer. */
+/** Whether the field is a single primitive, which one writer call encodes. */
 function isSimple(field: Field): boolean {
   return !field.array && "primitive" in field.type;
 }
 
-/** Statements that write `value` in the versions of `range`. */
+/** Returns statements that write `value` in the versions of `range`. */
 function encodeValue(field: Field, plan: PlannedStruct, range: Versions, value: string): string {
   const nullIn = versionIn(field.nullable, range);
   if (!isNullable(field, range)) return encodePresent(field, plan, value);
@@ -110,8 +110,8 @@ function encodeValue(field: Field, plan: PlannedStruct, range: Versions, value: 
 }
 
 /**
- * What stands before a struct that may be null: a byte, 1 or -1, among the fields; but an unsigned
- * varint, 1 or 0, in a tagged field.
+ * Returns the statement that writes the presence marker of a nullable struct. The marker is an int8
+ * (1 or -1) in a regular field, and an unsigned varint (1 or 0) in a tagged field.
  */
 function presence(field: Field, present: boolean): string {
   if (field.tag !== undefined) return `writer.uvarint(${present ? 1 : 0});`;
@@ -152,7 +152,7 @@ function writeCall(field: Field, plan: PlannedStruct, value: string, nullable: b
   }
 }
 
-/** The method for an int64, of Reader and Writer alike. */
+/** Returns the name of the Reader and Writer method for an int64 field. */
 export function int64Method(field: Field): "int64" | "int64Bits" | "int64OrMax" {
   if (field.opaque) return "int64Bits";
   return typeof field.default === "symbol" ? "int64OrMax" : "int64";
@@ -181,17 +181,17 @@ function encodeTags(plan: PlannedStruct): string {
   return [...before, `if (flexible) {\n${section}\n}${otherwise}`].join("\n");
 }
 
-/** The variable that says whether a tagged field is written. */
+/** Returns the name of the variable that holds whether a tagged field is written. */
 function flagName(field: Field): string {
   return `has${field.name[0]!.toUpperCase()}${field.name.slice(1)}`;
 }
 
-/** The value of a tagged field, and whether it is written: when it is not the default. */
+/** Declares a tagged field's value, and a flag for whether it differs from the default. */
 function declareTag(field: Field, plan: PlannedStruct): string[] {
   const name = localName(field);
   const mayBeUndefined = !field.array && "struct" in field.type && field.default !== null;
   const notDefault = isNotDefaultExpression(name, field, plan);
-  // A struct's default is not made only to find that it is not written.
+  // Avoid allocating a default struct that would not be written anyway.
   const set = mayBeUndefined ? `${name} !== undefined && ${notDefault}` : notDefault;
   const value = mayBeUndefined ? `draft.${field.name}` : unwrap(valueOf(field, plan));
   const lines = [

@@ -1,4 +1,4 @@
-/** A whole generated file: the messages of one schema file. */
+/** Generates the TypeScript file for one schema file. */
 import { emitDecode, emitDecodeArray, emitDecodeNullableArray } from "./emit-decode.ts";
 import { emitEncode } from "./emit-encode.ts";
 import {
@@ -11,7 +11,7 @@ import {
 import { planMessage, type PlannedStruct } from "./plan.ts";
 import { isEmpty, type Message, type SchemaFile } from "./schema.ts";
 
-/** Where each name that generated code uses comes from. */
+/** The source module of each name that generated code imports. */
 const sources: readonly (readonly [file: string, names: readonly string[], types: boolean])[] = [
   ["empty-bytes", ["EMPTY_BYTES"], false],
   ["messages-errors", ["checkVersion", "nullField", "unsupportedField"], false],
@@ -32,17 +32,17 @@ const sources: readonly (readonly [file: string, names: readonly string[], types
   ["writer", ["RecordsDraft", "Writer"], true],
 ];
 
-/** The first line of every generated file. */
+/** Returns the first line of a generated file. */
 export function banner(from: string): string {
   return `// Generated from ${from} by \`npm run gen\`: change that file, not this one.\n`;
 }
 
-/** The messages that have a version at all; removed APIs have none. */
+/** Returns the messages that have at least one version, which excludes removed APIs. */
 export function livingMessages(file: SchemaFile): Message[] {
   return file.messages.filter((message) => !isEmpty(message.versions));
 }
 
-/** The TypeScript of one schema file, not yet formatted. */
+/** Returns the unformatted TypeScript for one schema file. */
 export function emitFile(file: SchemaFile): string {
   const body = livingMessages(file).map(emitMessage).join("\n");
   return `${banner(`schema/${file.group}/${file.name}.schema`)}${emitImports(body)}\n${body}`;
@@ -68,7 +68,7 @@ function emitMessage(message: Message): string {
   return withHelpers(parts, plans).join("\n");
 }
 
-/** Adds the helpers that the parts, or helpers already added, call. */
+/** Adds the helper functions that the parts call, directly or indirectly. */
 function withHelpers(parts: readonly string[], plans: readonly PlannedStruct[]): string[] {
   const defaults = needsDefault(plans);
   const all = [...parts];

@@ -1,4 +1,4 @@
-/** `metadata-records.ts`: every record of `__cluster_metadata`, by type. */
+/** Generates `metadata-records.ts`, with the codecs of all `__cluster_metadata` records. */
 import { banner } from "./emit-file.ts";
 import { entriesOf, importMessages, linesOf, type Entry } from "./record-entries.ts";
 import type { SchemaFile } from "./schema.ts";
@@ -19,18 +19,18 @@ import { Reader } from "../reader.ts";
 import { Writer } from "../writer.ts";
 ${linesOf(entries, ({ file, message }) => importMessages(file, [message]))}
 
-/** A record of \`__cluster_metadata\`, with its type's name to switch on. */
+/** A record of \`__cluster_metadata\`, discriminated by \`type\`. */
 export type MetadataRecord =
 ${linesOf(entries, ({ message: { name, key } }) => `| { type: "${name}"; apiKey: ${key}; version: number; record: ${name} }`)};
 
-/** What encodeMetadataRecord takes; a decoded record is one. */
+/** The input of encodeMetadataRecord, such as a decoded record. */
 export type MetadataRecordDraft =
 ${linesOf(entries, ({ message: { name } }) => `| { type: "${name}"; version: number; record: ${name}Draft }`)};
 
 /** The name of a type of metadata record. */
 export type MetadataRecordType = MetadataRecord["type"];
 
-/** Each type's number, and the versions that we read. */
+/** The id and the supported versions of each record type. */
 export const metadataRecordTypes = {
 ${linesOf(entries, typeRow)}
 } as const;
@@ -48,7 +48,7 @@ function emitDecoder(entries: readonly Entry[]): string {
     ({ message: { name, key } }) =>
       `case ${key}:\nreturn { type: "${name}", apiKey, version, record: decode${name}(reader, version) };`,
   );
-  return `/** Throws DecodeError on an unknown type or version, too, and on bytes left over. */
+  return `/** Decodes a record. Throws DecodeError for an unknown type or version, or trailing bytes. */
 export function decodeMetadataRecord(bytes: Uint8Array): MetadataRecord {
   const reader = new Reader(bytes);
   const { apiKey, version } = readMetadataRecordFrame(reader);
@@ -75,7 +75,7 @@ function emitEncoder(entries: readonly Entry[]): string {
     ({ message: { name } }) =>
       `case "${name}":\nencode${name}(writer, draft.record, draft.version);\nbreak;`,
   );
-  return `/** The record's value: frame version, type, version, body. */
+  return `/** Encodes a record's value as frame version, type, version and body. */
 export function encodeMetadataRecord(
   draft: MetadataRecordDraft,
   writer: Writer = new Writer(512),

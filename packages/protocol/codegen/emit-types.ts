@@ -1,4 +1,4 @@
-/** Interfaces: what a decoder returns, and the draft that an encoder takes. */
+/** Generates interfaces: the type that a decoder returns, and the draft that an encoder accepts. */
 import {
   defaultExpression,
   hasExactProducerId,
@@ -11,7 +11,7 @@ import {
 } from "./plan.ts";
 import { covers, intersect, type Field, type Versions } from "./schema.ts";
 
-/** The interface that the decoder returns. */
+/** Generates the interface that the decoder returns. */
 export function emitInterface(plan: PlannedStruct): string {
   const lines = plan.fields.map((field) => {
     const doc = fieldDoc(field, plan);
@@ -25,7 +25,7 @@ export function emitInterface(plan: PlannedStruct): string {
   return declare(plan, plan.typeName, messageDoc(plan), lines);
 }
 
-/** The interface that the encoder takes: what has a default may be left out. */
+/** Generates the encoder's input interface, in which fields with a default are optional. */
 export function emitDraft(plan: PlannedStruct): string {
   const lines = plan.fields.map((field) => {
     const type = fieldType(field, plan, "Draft");
@@ -35,7 +35,7 @@ export function emitDraft(plan: PlannedStruct): string {
   if (plan.keepsTags) {
     lines.push("unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;");
   }
-  const doc = `What \`encode${plan.message.name}\` takes${plan.isTop ? "" : ", in part"}.`;
+  const doc = `${plan.isTop ? "The" : "Part of the"} input of \`encode${plan.message.name}\`.`;
   return declare(plan, `${plan.typeName}Draft`, doc, lines);
 }
 
@@ -91,7 +91,7 @@ function versionsDoc(versions: Versions, range: Versions): string {
   return `Versions ${versions.low} to ${versions.high}.`;
 }
 
-/** The TypeScript type of a field; structs take `suffix`, and a draft's arrays are readonly. */
+/** Returns a field's TypeScript type. Struct names get `suffix`, and draft arrays are readonly. */
 export function fieldType(field: Field, plan: PlannedStruct, suffix: "" | "Draft"): string {
   let type = elementType(field, plan, suffix);
   if (field.array) type = suffix === "" ? `${type}[]` : `readonly ${type}[]`;
@@ -117,14 +117,14 @@ function elementType(field: Field, plan: PlannedStruct, suffix: "" | "Draft"): s
   }
 }
 
-/** A struct in which every field has its default. */
+/** Generates a function that returns a struct with all fields set to their defaults. */
 export function emitDefault(plan: PlannedStruct): string {
   const lines = plan.fields.map((field) => `${field.name}: ${defaultExpression(field, plan)},`);
   if (plan.keepsTags) lines.push("unknownTaggedFields: NO_UNKNOWN_TAGS,");
   return `function default${plan.typeName}(): ${plan.typeName} {\nreturn {\n${lines.join("\n")}\n};\n}\n`;
 }
 
-/** Whether every field of a struct has its default: then a tagged one is not written. */
+/** Generates a check for an all-default struct, which is omitted if it is a tagged field. */
 export function emitIsDefault(plan: PlannedStruct): string {
   const conditions = plan.fields.map((field) => {
     const value = `draft.${field.name}`;
@@ -136,7 +136,9 @@ export function emitIsDefault(plan: PlannedStruct): string {
   return `function isDefault${plan.typeName}(draft: ${plan.typeName}Draft): boolean {\nreturn ${conditions.join(" && ")};\n}\n`;
 }
 
-/** Structs that stand alone in a field, so that they may be missing: they need a default. */
+/**
+ * Returns the structs that need a default, because they are used in an optional non-array field.
+ */
 export function needsDefault(plans: readonly PlannedStruct[]): Set<string> {
   const names = new Set<string>();
   const visit = (plan: PlannedStruct, all: boolean): void => {

@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { formattedSources, generatedFolder } from "./generate.ts";
 
-test("the checked-in files are what `npm run gen` writes", () => {
+test("the checked-in files match the output of `npm run gen`", () => {
   const sources = formattedSources();
   assert.deepEqual(fs.readdirSync(generatedFolder).toSorted(), [...sources.keys()].toSorted());
   for (const [file, text] of sources) {

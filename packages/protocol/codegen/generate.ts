@@ -1,4 +1,4 @@
-/** Makes `src/generated` from `src/schema`. */
+/** Generates `src/generated` from `src/schema`. */
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as os from "node:os";
@@ -14,7 +14,7 @@ import type { SchemaFile } from "./schema.ts";
 
 export const generatedFolder = path.join(import.meta.dirname, "../src/generated");
 
-/** Every generated file by name, not yet formatted. */
+/** Returns the unformatted text of every generated file, by file name. */
 export function generateSources(files: readonly SchemaFile[]): Map<string, string> {
   const sources = new Map<string, string>();
   for (const file of files) {
@@ -32,10 +32,10 @@ export function generateSources(files: readonly SchemaFile[]): Map<string, strin
   return sources;
 }
 
-/** The generated files as they are to be checked in. */
+/** Returns the formatted text of every generated file, by file name. */
 export function formattedSources(): Map<string, string> {
   const sources = generateSources(loadSchemas());
-  // oxfmt passes over folders named "generated" (their owner is the generator), so format apart.
+  // oxfmt ignores directories named "generated", so format the files in a temporary directory.
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-gen-"));
   try {
     for (const [file, text] of sources) fs.writeFileSync(path.join(folder, file), text);

@@ -6,7 +6,7 @@ import type { SchemaFile } from "./schema.ts";
 
 const schemaFolder = path.join(import.meta.dirname, "../src/schema");
 
-/** All schema files, in the order of their folders and names. */
+/** Loads all schema files, sorted by directory and name. */
 export function loadSchemas(folder: string = schemaFolder): SchemaFile[] {
   const files: SchemaFile[] = [];
   for (const group of fs.readdirSync(folder).toSorted()) {

@@ -1,4 +1,4 @@
-/** Values of messages for tests, made from the schemas: random ones, and the emptiest ones. */
+/** Builds random and minimal messages from the schemas, for tests. */
 import fc from "fast-check";
 
 import { INT64_MAX_SENTINEL } from "../src/field-limits.ts";
@@ -48,7 +48,7 @@ const primitiveArbitraries: Readonly<Record<string, fc.Arbitrary<unknown>>> = {
 
 const int64Bits = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n });
 
-/** Any message of this version, in the shape that the decoder returns. */
+/** Returns an arbitrary for messages of this version, in their decoded form. */
 export function messageArbitrary(message: Message, version: number): fc.Arbitrary<Values> {
   return structArbitrary(message, message, version);
 }
@@ -76,7 +76,7 @@ function fieldArbitrary(message: Message, field: Field, version: number): fc.Arb
   const element = elementArbitrary(message, field, version);
   const value = field.array ? fc.array(element, { maxLength: 2 }) : element;
   const fallback = fc.constant(fieldDefault(message, field));
-  // A default of null is no value in a version that takes none.
+  // A null default is not a valid value in a version where the field is not nullable.
   const choices = field.default === null ? [value] : [value, fallback];
   if (contains(field.nullable, version)) choices.push(fc.constant(null));
   return fc.oneof(...choices);
@@ -90,7 +90,7 @@ function elementArbitrary(message: Message, field: Field, version: number): fc.A
   return primitiveArbitraries[field.type.primitive]!;
 }
 
-/** The draft that leaves out all it may, and the message that must be decoded from it. */
+/** Returns a draft without any optional field, and the message that it must decode to. */
 export function emptiestMessage(
   message: Message,
   version: number,
@@ -115,12 +115,12 @@ export function emptiestMessage(
   return { draft, decoded };
 }
 
-/** Fields of at least one version that Kafka 4.3.1 has. */
+/** Returns the fields that exist in at least one version of the message. */
 export function livingFields(message: Message, struct: Struct): Field[] {
   return struct.fields.filter((field) => !isEmpty(intersect(field.versions, message.versions)));
 }
 
-/** A value that is not the field's default, for versions that may lack it. */
+/** Returns a non-default value, for testing versions that lack the field. */
 export function otherValue(message: Message, field: Field): unknown {
   if (field.array) return "struct" in field.type ? [{}] : [otherPrimitive(field)];
   if (!("struct" in field.type)) return otherPrimitive(field);
@@ -149,7 +149,7 @@ function hasUnknownTags(message: Message): boolean {
   return keepsUnknownTags(message) && !isEmpty(intersect(message.flexible, message.versions));
 }
 
-/** What the decoder gives for a field that the version lacks. */
+/** Returns the value that the decoder uses for a field that the version lacks. */
 export function fieldDefault(message: Message, field: Field): unknown {
   if (field.default === null) return null;
   if (typeof field.default === "symbol") return INT64_MAX_SENTINEL;
@@ -185,7 +185,7 @@ function emptyValue(message: Message, field: Field): unknown {
   }
 }
 
-/** For comparisons: Buffers and Uint8Arrays of the same bytes are the same. */
+/** Normalizes a value so that a Buffer and a Uint8Array with the same bytes compare equal. */
 export function plain(value: unknown): unknown {
   if (value instanceof Uint8Array) return `bytes ${Buffer.from(value).toString("hex")}`;
   if (Array.isArray(value)) return value.map(plain);

@@ -1,5 +1,5 @@
 /**
- * Reads the schema notation: a message is a header line and its fields, one a line.
+ * Parses schema files. A message is a header line followed by one line per field.
  *
  *   # What the message is for.
  *   request FetchRequest key 1 versions 4-18 flexible 12+ listeners broker,controller
@@ -10,12 +10,15 @@
  *     struct Shared 3+
  *       name     string
  *
- * A field is: name, type, "= default", versions, flags. Versions that are left out are those of the
- * struct around it ("0+" at the top). "?" makes a field nullable in all its versions, the flag
- * "nullable 7+" in some. A struct's fields stand below the field that has its type; structs used in
- * several places stand at the end. "= max" is Long.MAX_VALUE, used as a sentinel. The flag "opaque"
- * keeps an int64 as 64 bits, "clamped" reads one beyond 2^53 as the nearest safe integer, "classic"
- * writes a string without compact length.
+ * A field has a name, a type, an optional "= default", versions and flags.
+ *
+ * - Omitted versions are inherited from the enclosing struct, or are "0+" at the top level.
+ * - "?" makes a field nullable in all its versions, and the flag "nullable 7+" in some.
+ * - A struct's fields are indented below the field of that type. Shared structs come at the end.
+ * - "= max" is Long.MAX_VALUE, used as a sentinel.
+ * - "opaque" keeps all 64 bits of an int64, as a bigint.
+ * - "clamped" decodes an int64 beyond 2^53 as the nearest safe integer.
+ * - "classic" writes a string with a non-compact length.
  */
 import {
   INT64_MAX,
@@ -43,7 +46,7 @@ interface Line {
 const ALL: Versions = { low: 0, high: Infinity };
 const entities = ["transactionalId", "producerId", "groupId", "topicName", "brokerId"];
 
-/** Reads all messages of one schema file; `where` names it in errors. */
+/** Parses all messages of one schema file. `where` is the file name for errors. */
 export function parseSchema(text: string, where: string): Message[] {
   const lines = text.split("\n").map((line, index) => toLine(line, index + 1));
   const messages: Message[] = [];
@@ -99,7 +102,7 @@ function parseMessage(header: Line, body: readonly Line[], doc: readonly string[
   };
 }
 
-/** The lines without comments: a comment becomes the doc of the line below it. */
+/** Removes comment lines, and attaches each comment to the next line as its documentation. */
 function withDocs(body: readonly Line[]): Line[] {
   const lines: Line[] = [];
   let doc: string[] = [];
@@ -112,7 +115,7 @@ function withDocs(body: readonly Line[]): Line[] {
   return lines;
 }
 
-/** Words in pairs, but for "unstable", which stands alone. */
+/** Parses name-value pairs. "unstable" is the only attribute without a value. */
 function parseAttributes(words: readonly string[]): Map<string, string> {
   const attributes = new Map<string, string>();
   for (let at = 0; at < words.length; at += 1) {
@@ -154,7 +157,7 @@ class FieldReader {
     this.#structs = structs;
   }
 
-  /** The fields at `depth`; lines below one of them belong to its struct. */
+  /** Parses the fields at `depth`. Lines indented below a field define its struct. */
   fields(lines: readonly Line[], depth: number, inherited: Versions): Field[] {
     const fields: Field[] = [];
     for (let at = 0; at < lines.length;) {
@@ -168,7 +171,7 @@ class FieldReader {
         if (!("struct" in field.type)) throw new Error(`line ${line.number}: no struct type.`);
         const name = field.type.struct;
         if (this.#structs.has(name)) throw new Error(`line ${line.number}: second ${name}.`);
-        // Set before its fields are read, so that structs keep the order of the file.
+        // Register the struct before its nested structs, to preserve the order of the file.
         this.#structs.set(name, { name, versions: field.versions, fields: [] });
         const inner = this.fields(lines.slice(at + 1, end), depth + 1, field.versions);
         this.#structs.set(name, { name, versions: field.versions, fields: inner });

@@ -1,4 +1,4 @@
-/** What the emitters ask about a message: ranges, names, and conditions on the version. */
+/** Derives what the emitters need from a message: version ranges, names and version conditions. */
 import {
   INT64_MAX,
   contains,
@@ -18,7 +18,7 @@ export interface PlannedStruct {
   readonly message: Message;
   readonly struct: Struct;
   readonly isTop: boolean;
-  /** The TypeScript name: the message's own, or the message's and the struct's together. */
+  /** The TypeScript name. A struct's name is prefixed with the message's name. */
   readonly typeName: string;
   readonly range: Versions;
   /** "true", "false", or "flexible" when it depends on the version. */
@@ -29,7 +29,7 @@ export interface PlannedStruct {
   readonly untagged: readonly Field[];
 }
 
-/** The message and its structs, the message last, so that each stands after what it uses. */
+/** Plans the message, followed by each struct that it uses. */
 export function planMessage(message: Message): PlannedStruct[] {
   const ranges = new Map<string, Versions>();
   const visit = (struct: Struct, range: Versions): void => {
@@ -75,12 +75,14 @@ function union(a: Versions, b: Versions): Versions {
   return { low: Math.min(a.low, b.low), high: Math.max(a.high, b.high) };
 }
 
-/** How errors name a field: alone in the message, below its struct's name elsewhere. */
+/** Returns a field's name for error messages, qualified by its struct if it is nested. */
 export function fieldPath(plan: PlannedStruct, field: Field): string {
   return plan.isTop ? field.name : `${plan.struct.name}.${field.name}`;
 }
 
-/** A TypeScript condition that holds when `version` (within `range`) is in `versions`. */
+/**
+ * Returns a TypeScript condition that holds if `version`, known to be in `range`, is in `versions`.
+ */
 export function versionIn(versions: Versions, range: Versions): string {
   const low = versions.low <= range.low ? undefined : versions.low;
   const high = versions.high >= range.high ? undefined : versions.high;
@@ -91,7 +93,7 @@ export function versionIn(versions: Versions, range: Versions): string {
   return `version >= ${low} && version <= ${high}`;
 }
 
-/** The opposite of versionIn. */
+/** Returns the negation of `versionIn`. */
 export function versionNotIn(versions: Versions, range: Versions): string {
   const low = versions.low <= range.low ? undefined : versions.low;
   const high = versions.high >= range.high ? undefined : versions.high;
@@ -111,17 +113,17 @@ export function isNullable(field: Field, range: Versions): boolean {
   return !isEmpty(intersect(intersect(field.nullable, field.versions), range));
 }
 
-/** Whether a draft may leave the field out. */
+/** Whether a draft may omit the field. */
 export function isOptional(field: Field, plan: PlannedStruct): boolean {
   return (
     field.default !== undefined || field.tag !== undefined || !covers(field.versions, plan.range)
   );
 }
 
-/** Names that generated functions use themselves. */
+/** Identifiers that generated functions reserve for their own variables. */
 const taken = new Set(["version", "reader", "writer", "draft", "flexible", "tag", "tags", "end"]);
 
-/** The local variable for a field. */
+/** Returns the name of the local variable for a field. */
 export function localName(field: Field): string {
   return taken.has(field.name) ? `${field.name}Value` : field.name;
 }
@@ -131,7 +133,7 @@ export function structTypeName(plan: PlannedStruct, field: Field): string {
   return plan.message.name + field.type.struct;
 }
 
-/** The value of a field that is not there, as TypeScript. */
+/** Returns a TypeScript expression for the field's default value. */
 export function defaultExpression(field: Field, plan: PlannedStruct): string {
   if (field.default === null) return "null";
   if (field.array) return "[]";
@@ -153,7 +155,7 @@ const emptyPrimitives: { readonly [type in Primitive]?: string } = {
   records: "EMPTY_BYTES",
 };
 
-/** Whether `value` is the field's default, as a TypeScript condition. */
+/** Returns a TypeScript condition that holds if `value` is the field's default. */
 export function isDefaultExpression(value: string, field: Field, plan: PlannedStruct): string {
   const fallback = defaultExpression(field, plan);
   const notNull = isNullable(field, plan.range) ? `${value} !== null && ` : "";
@@ -187,7 +189,7 @@ const fixedBytes: Readonly<Record<string, number>> = {
   uuid: 16,
 };
 
-/** The fewest bytes that one element of an array takes, as a number or a choice by version. */
+/** Returns an expression for the minimum encoded size of an array element, by version. */
 export function elementBytesExpression(field: Field, plan: PlannedStruct): string {
   const range = intersect(field.versions, plan.range);
   const steps: { from: number; bytes: number }[] = [];

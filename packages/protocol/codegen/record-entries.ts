@@ -7,7 +7,7 @@ export interface Entry {
   readonly message: Message;
 }
 
-/** The messages of one folder of schemas, by key. */
+/** Returns the messages of one schema directory, sorted by key. */
 export function entriesOf(files: readonly SchemaFile[], group: string): Entry[] {
   return files
     .filter((file) => file.group === group)
@@ -15,7 +15,7 @@ export function entriesOf(files: readonly SchemaFile[], group: string): Entry[] 
     .toSorted((a, b) => a.message.key! - b.message.key!);
 }
 
-/** Imports functions and types of these messages. */
+/** Returns the import statement for the codecs and types of these messages. */
 export function importMessages(file: string, messages: readonly Message[]): string {
   const names = messages.flatMap(({ name }) => [
     `decode${name}`,
@@ -26,7 +26,7 @@ export function importMessages(file: string, messages: readonly Message[]): stri
   return `import { ${names.join(", ")} } from "./${file}.ts";`;
 }
 
-/** One line for each item. */
+/** Formats each item as one line. */
 export function linesOf<T>(items: readonly T[], line: (item: T) => string): string {
   return items.map(line).join("\n");
 }

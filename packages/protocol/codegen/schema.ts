@@ -4,10 +4,10 @@ export interface Versions {
   readonly high: number;
 }
 
-/** Versions of something that no version has. */
+/** The empty version range. */
 export const NO_VERSIONS: Versions = { low: 0, high: -1 };
 
-/** Reads "none", "3", "3+" or "3-5". */
+/** Parses "none", "3", "3+" or "3-5". */
 export function parseVersions(text: string): Versions {
   if (text === "none") return NO_VERSIONS;
   const match = /^(\d+)(\+|-(\d+))?$/.exec(text);
@@ -60,20 +60,20 @@ export interface Field {
   readonly array: boolean;
   readonly versions: Versions;
   readonly nullable: Versions;
-  /** Undefined when the schema names none: the type's own default applies. */
+  /** Undefined if the schema has no default, in which case the type's default applies. */
   readonly default: DefaultValue | undefined;
   readonly tag: number | undefined;
-  /** A version that lacks the field drops it silently when it is set; else that is an error. */
+  /** Whether a set value is silently dropped in versions without the field, instead of an error. */
   readonly ignorable: boolean;
-  /** Kafka keeps the array that holds this field's struct in a map under it; no effect on bytes. */
+  /** Whether Kafka's Java classes index the enclosing array by this field. Not encoded. */
   readonly mapKey: boolean;
   /** Written without compact lengths even in flexible versions. */
   readonly classic: boolean;
-  /** What the value names, such as topicName; no effect on bytes. */
+  /** Kafka's entity type, such as topicName. Does not affect the encoding. */
   readonly entity: string | undefined;
-  /** 64 bits that are no number: kept as bigint. */
+  /** Whether the int64 is a bit pattern rather than a quantity. It is decoded as a bigint. */
   readonly opaque: boolean;
-  /** An int64 that is only compared and never kept: beyond 2^53 it is the nearest safe integer. */
+  /** Whether an int64 beyond 2^53 is clamped. Only for values that are compared and not stored. */
   readonly clamped: boolean;
   readonly doc: string | undefined;
 }
@@ -108,21 +108,21 @@ export interface Message extends Struct {
   readonly latestVersionUnstable: boolean;
   readonly listeners: readonly string[];
   readonly structs: ReadonlyMap<string, Struct>;
-  /** Structs used in more than one place. They stand apart in the schema file. */
+  /** Structs used in more than one place, which the schema file declares separately. */
   readonly shared: ReadonlySet<string>;
   readonly doc: readonly string[];
 }
 
 /** One schema file: an API's request and response, a record's key and value, or one message. */
 export interface SchemaFile {
-  /** The folder: api, metadata, group, ... */
+  /** The schema directory, such as api, metadata or group. */
   readonly group: string;
-  /** The file name without its ending, such as "fetch". */
+  /** The file name without its extension, such as "fetch". */
   readonly name: string;
   readonly messages: readonly Message[];
 }
 
-/** Whether tagged fields that we do not know are kept, to be written again byte for byte. */
+/** Whether unknown tagged fields are preserved, so that they can be re-encoded unchanged. */
 export function keepsUnknownTags(message: Message): boolean {
   return !["request", "response", "header"].includes(message.kind);
 }

@@ -1,5 +1,5 @@
 /**
- * Reads files out of a zip archive (a jar is one), by its central directory at the end:
+ * Reads files from a zip archive or a jar, using the central directory at its end:
  *
  *   [file header, name, data]...  [directory entry: sizes, offset, name]...  [end: count, offset]
  */
@@ -10,7 +10,7 @@ const ENTRY_SIGNATURE = 0x02014b50;
 const STORED = 0;
 const DEFLATED = 8;
 
-/** The text of every file whose name `wanted` accepts. */
+/** Returns the text of every file whose name satisfies `wanted`. */
 export function readZipTexts(
   archive: Buffer,
   wanted: (name: string) => boolean,

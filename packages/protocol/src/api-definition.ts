@@ -1,24 +1,24 @@
-/** One API: its key, its versions, and where Kafka serves it. */
+/** An API's key, its versions, and the listeners on which Kafka supports it. */
 export interface ApiDefinition {
   readonly name: string;
   readonly key: number;
   readonly minVersion: number;
   readonly maxVersion: number;
-  /** The newest version that may be advertised: lower than maxVersion while that is unstable. */
+  /** The highest version to advertise. Lower than `maxVersion` if that version is unstable. */
   readonly maxStableVersion: number;
-  /** The first version with compact lengths and tagged fields (KIP-482); Infinity for none. */
+  /** The first version with compact lengths and tagged fields (KIP-482), or Infinity if none. */
   readonly flexibleFrom: number;
   readonly listeners: readonly ("broker" | "controller")[];
 }
 
-/** The version of the header before a request: 2 adds tagged fields, 1 is the classic one. */
+/** Returns the request header version: 2 for flexible versions, and 1 otherwise. */
 export function requestHeaderVersion(api: ApiDefinition, version: number): 1 | 2 {
   return version >= api.flexibleFrom ? 2 : 1;
 }
 
 /**
- * The version of the header before a response. ApiVersions keeps 0 for ever: a client reads it
- * before it knows which versions the broker speaks.
+ * Returns the response header version. It is always 0 for ApiVersions, because a client reads that
+ * response before it knows which versions the broker supports.
  */
 export function responseHeaderVersion(api: ApiDefinition, version: number): 0 | 1 {
   return version >= api.flexibleFrom && api.key !== 18 ? 1 : 0;

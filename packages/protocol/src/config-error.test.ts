@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ConfigError, wrongValue } from "./config-error.ts";
 
-test("a configuration error names all wrong keys at once", () => {
+test("a ConfigError lists all invalid keys at once", () => {
   const error = new ConfigError([
     { key: "port", problem: "`port` is 'x', expected a number.", source: "--set" },
     wrongValue({ key: "node.id", value: "-1", rule: "a number of at least 0" }),

@@ -1,15 +1,15 @@
 import { NaruError, type NaruErrorOptions } from "./error-classes.ts";
 
-/** One wrong setting: its key, its source, and the problem. */
+/** An invalid setting, with its key, its source and the problem. */
 export interface ConfigProblem {
   readonly key: string;
-  /** A sentence that names the value found and the rule. */
+  /** A sentence with the actual value and the rule that it violates. */
   readonly problem: string;
-  /** Where the value came from: a file with its line, an environment variable, a flag, the code. */
+  /** The source of the value, such as a file and line, an environment variable, a flag or code. */
   readonly source?: string;
 }
 
-/** Thrown for wrong settings. It names all of them. */
+/** Thrown for an invalid configuration. Lists all invalid settings. */
 export class ConfigError extends NaruError {
   override readonly name = "ConfigError";
   readonly problems: readonly ConfigProblem[];
@@ -20,7 +20,7 @@ export class ConfigError extends NaruError {
   }
 }
 
-/** The problem of a key whose value breaks a rule. */
+/** Creates the problem for a value that violates a rule. */
 export function wrongValue(wrong: { key: string; value: string; rule: string }): ConfigProblem {
   const { key, value, rule } = wrong;
   return { key, problem: `${key} is '${value}', expected ${rule}.` };

@@ -20,7 +20,7 @@ import { Writer } from "./writer.ts";
 const key = { group: "g", topic: "t", partition: 1 };
 const value = { offset: 5, metadata: "", commitTimestamp: 7 };
 
-test("a key begins with its type, a value with its version", () => {
+test("a key starts with its record type, and a value starts with its version", () => {
   const found = encodeGroupRecord({
     type: "OffsetCommit",
     key,
@@ -67,7 +67,7 @@ test("an unknown type or version is a DecodeError", () => {
   });
 });
 
-test("a transaction's tagged fields are written from version 1 on", () => {
+test("a transaction's tagged fields are written in version 1, and rejected in version 0", () => {
   const draft = {
     type: "TransactionLog",
     key: { transactionalId: "x" },
@@ -92,8 +92,8 @@ test("a transaction's tagged fields are written from version 1 on", () => {
   );
 });
 
-// These bytes are Kafka's. In a tagged field a struct that is null is an unsigned varint of 0.
-test("a member without classic metadata is told from one with empty metadata", () => {
+// The bytes come from Kafka. In a tagged field, a null struct is an unsigned varint of 0.
+test("null classic member metadata is distinguished from default metadata", () => {
   const hex = "0269027202630268010278ffffffff027301000100";
   const found = decodeConsumerGroupMemberMetadataValue(new Reader(Buffer.from(hex, "hex")), 0);
   assert.equal(found.classicMemberMetadata, null);

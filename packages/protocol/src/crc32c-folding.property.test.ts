@@ -1,5 +1,5 @@
-// Goal: folding gives what the tables give, for any bytes, length and seed, whatever it summed
-// before.
+// Goal: folding matches the table-based CRC for any bytes, length and seed, regardless of earlier
+// calls.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -16,7 +16,7 @@ function noise(length: number, seed: number): Uint8Array {
   return new Uint8Array(length).map(() => (state = Math.imul(state, 1_664_525) + 12_345) >>> 24);
 }
 
-test("every length around the shortest folded input and the end of a piece has the tables' CRC", () => {
+test("folding matches the table-based CRC for lengths around the minimum and the chunk size", () => {
   const bytes = noise(34_000, 1);
   for (const [from, to] of [
     [0, 1_500],
@@ -29,7 +29,7 @@ test("every length around the shortest folded input and the end of a piece has t
   }
 });
 
-test("any bytes with any seed have the tables' CRC, and stay as they were", () => {
+test("folding matches the table-based CRC for any bytes and seed, and does not modify its input", () => {
   fc.assert(
     fc.property(fc.nat(150_000), uint32, uint32, (length, content, seed) => {
       const bytes = noise(length, content);

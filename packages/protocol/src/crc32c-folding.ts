@@ -1,36 +1,36 @@
 /**
- * CRC-32C of long input by exclusive or alone, 16 bytes at a time in WebAssembly. It serves the
- * bench rows of produced batches and of the client: five times as fast as the tables.
+ * Computes the CRC-32C of long input with XOR only, 16 bytes at a time in WebAssembly. It is five
+ * times as fast as the table-based CRC, which matters in the produce and client benchmarks.
  *
  * A CRC is the remainder of a division, so adding a multiple of its polynomial to the input does
  * not change it. x^209 + x^144 + x^54 + x^39 + x^14 + 1 is such a multiple, also with x^16 in place
- * of x, where one step is two bytes. So a byte may be replaced by 0 when it is added to the five
- * bytes that lie DISTANCES behind it. Done from front to back, this leaves zeros and a short rest
- * with the same CRC, which the tables compute.
+ * of x, where one step is two bytes. A byte can therefore be replaced by 0 if it is XORed into the
+ * five bytes at DISTANCES after it. Applied from front to back, this leaves zeros and a short
+ * remainder with the same CRC. The table-based CRC then processes the remainder.
  *
  *   0         FRONT_AT   INPUT_AT
  *   ┌─────────┬──────────┬───────┬───────────────────────┬─────────┐
- *   │ the rest│ zeros    │ zeros │ folded part           │ its end │
+ *   │remainder│ zeros    │ zeros │ folded part           │ tail    │
  *   └─────────┴──────────┴───────┴───────────────────────┴─────────┘
- *                         up to a multiple of 16          REST_BYTES
+ *                         pads to a multiple of 16        REST_BYTES
  */
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
 import { loadXorBlocks } from "./xor-blocks.ts";
 
 const DISTANCES = [144, 54, 39, 14, 0].map((exponent) => 2 * (209 - exponent));
 const BLOCK_BYTES = 16;
-/** The largest distance, in whole blocks. */
+/** The largest distance, rounded up to whole blocks. */
 const REST_BYTES = 432;
 const FRONT_AT = REST_BYTES;
 const INPUT_AT = FRONT_AT + REST_BYTES;
-/** Longer input goes in pieces, which stay in the processor's first cache. */
+/** Longer input is processed in chunks of this size, which fit in the L1 cache. */
 const PIECE_BYTES = 32_768;
-/** The tables are as fast for less. */
+/** Below this size, the table-based CRC is just as fast. */
 const FOLDED_BYTES_MIN = 640;
-/** The seed with which the tables begin at 0, so that zeros in front change nothing. */
+/** The seed that makes the initial CRC register 0, so that leading zeros have no effect. */
 const ZERO_SEED = 0xffff_ffff;
 
-/** As `crc32c`; undefined where WebAssembly or its SIMD instructions are missing. */
+/** Returns a `crc32c` implementation, or undefined if WebAssembly SIMD is unavailable. */
 export function loadFoldingCrc32c(): typeof crc32cInJavaScript | undefined {
   const loaded = loadXorBlocks(DISTANCES.map((distance) => REST_BYTES - distance));
   if (loaded === undefined) return undefined;
@@ -43,10 +43,10 @@ export function loadFoldingCrc32c(): typeof crc32cInJavaScript | undefined {
     const foldedEnd = start + bytes.length - REST_BYTES;
     for (let at = INPUT_AT; at < start; at += 1) memory[at] = 0;
     memory.set(bytes, start);
-    // A CRC that begins with some value equals one that has it added to its first four bytes.
+    // Starting from a seed is equivalent to XORing it into the first four bytes.
     for (let at = 0; at < 4; at += 1) memory[start + at]! ^= ~seed >>> (8 * at);
     xorBlocks(FRONT_AT, INPUT_AT, foldedEnd);
-    // The end gets the bytes before it, and passes nothing on.
+    // Fold the preceding bytes into the tail. The tail's own bytes are not folded further.
     memory.copyWithin(0, foldedEnd, foldedEnd + REST_BYTES);
     memory.fill(0, foldedEnd, foldedEnd + REST_BYTES);
     xorBlocks(foldedEnd - REST_BYTES, 0, REST_BYTES);

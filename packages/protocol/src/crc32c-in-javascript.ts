@@ -1,6 +1,6 @@
 /**
- * CRC-32C in plain JavaScript, for short input and where WebAssembly is missing: "slicing by 16",
- * that is 16 table look-ups that do not wait for each other instead of 16 that do.
+ * Table-based CRC-32C in plain JavaScript, for short input and platforms without WebAssembly. Uses
+ * slicing-by-16, which does 16 independent table lookups instead of 16 dependent ones.
  *
  * tables[k][b] is the CRC of byte b followed by k zero bytes.
  */
@@ -12,14 +12,14 @@ const TABLE_ENTRIES = 256;
 
 const tables = makeTables();
 
-/** As `crc32c`: `seed` is the CRC of the bytes before. */
+/** Like `crc32c`. `seed` is the CRC of the preceding bytes. */
 export function crc32cInJavaScript(bytes: Uint8Array, seed = 0): number {
   const t = tables;
   const end = bytes.length;
   const slicedEnd = end - (end % SLICES);
   let crc = ~seed;
   let at = 0;
-  // Entry b of table k stands at k * 256 + b: one array keeps the bounds checks cheap.
+  // Entry b of table k is at k * 256 + b. A single array keeps the bounds checks cheap.
   for (; at < slicedEnd; at += SLICES) {
     crc =
       t[3840 + (bytes[at]! ^ (crc & 0xff))]! ^

@@ -17,10 +17,10 @@ const kafkaCrcs: readonly (readonly [string, number])[] = [
 ];
 
 for (const [name, compute] of [
-  ["the implementation at work", crc32c],
+  ["the default implementation", crc32c],
   ["the JavaScript implementation", crc32cInJavaScript],
 ] as const) {
-  test(`${name} computes what Kafka computes`, () => {
+  test(`${name} matches Kafka's CRC`, () => {
     for (const [text, expected] of kafkaCrcs) {
       assert.equal(compute(new TextEncoder().encode(text)), expected, text);
     }
@@ -36,7 +36,7 @@ for (const [name, compute] of [
   });
 }
 
-/** A module of its own: other tests of this process have summed their bytes with the usual one. */
+/** Imports a fresh copy of the module, because other tests have already used the shared one. */
 async function unusedCrc32c(name: string): Promise<typeof crc32c> {
   const { href } = new URL(`./crc32c.ts?${name}`, import.meta.url);
   const module: { crc32c: typeof crc32c } = await import(href);
@@ -60,7 +60,7 @@ test("WebAssembly is loaded once, after 64 KiB", async (t) => {
   );
 });
 
-test("the tables do all the work where WebAssembly cannot be loaded", async (t) => {
+test("the table-based CRC is used if WebAssembly cannot be loaded", async (t) => {
   const unused = await unusedCrc32c("refused");
   t.mock.method(WebAssembly, "Instance", function refuse() {
     throw new RangeError("WebAssembly.Instance(): Out of memory");

@@ -2,8 +2,8 @@ import { loadFoldingCrc32c } from "./crc32c-folding.ts";
 import { crc32cInJavaScript } from "./crc32c-in-javascript.ts";
 
 /**
- * So many bytes are summed by the tables before WebAssembly is loaded. That takes memory and as
- * long as summing them, and a broker in a test or a short command seldom has more.
+ * Bytes to checksum in JavaScript before loading WebAssembly. Loading costs memory and takes as
+ * long as checksumming this much, which a test broker or a short command rarely exceeds.
  */
 const BEFORE_FOLDING_BYTES = 65_536;
 
@@ -16,8 +16,8 @@ let sum: typeof crc32c = (bytes, seed) => {
 };
 
 /**
- * CRC-32C (Castagnoli) of the bytes. `seed` is the CRC of the bytes before them, so that a CRC can
- * be continued over chunks.
+ * Returns the CRC-32C (Castagnoli) of the bytes. To continue a CRC across chunks, pass the CRC of
+ * the preceding bytes as `seed`.
  */
 export function crc32c(bytes: Uint8Array, seed?: number): number {
   return sum(bytes, seed);

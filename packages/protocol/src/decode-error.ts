@@ -1,13 +1,13 @@
 import { isErrorNamed } from "@naru/runtime";
 
-/** Bytes that are not what the protocol says: the peer or the file is at fault, not the caller. */
+/** Thrown for bytes from a peer or a file that do not conform to the protocol. */
 export class DecodeError extends Error {
   override readonly name = "DecodeError";
   readonly code = "DECODE_FAILED";
   readonly retriable = false;
 }
 
-/** Whether it says that bytes could not be decoded, whichever copy of the package made it. */
+/** Returns whether an error is a `DecodeError`, from any copy of this package. */
 export function isDecodeError(error: unknown): error is DecodeError {
   return isErrorNamed(error, "DecodeError");
 }

@@ -1,11 +1,11 @@
 /**
- * The errors that Naru throws to its users. Match on `code`, never on `instanceof`: two copies of a
- * package may meet in one process.
+ * The errors that Naru throws to its users. Match on `code`, never with `instanceof`, because a
+ * process may load two copies of a package.
  */
 import { isErrorNamed } from "@naru/runtime";
 import { errors, type ErrorName } from "./errors.ts";
 
-/** Where an error happened, as far as that applies. An error takes the rest from its cause. */
+/** Where an error occurred. Fields that are not set are inherited from the error's cause. */
 export interface ErrorPlace {
   readonly topic?: string | undefined;
   readonly partition?: number | undefined;
@@ -13,11 +13,11 @@ export interface ErrorPlace {
   readonly broker?: string | undefined;
 }
 
-/** The fields of every error of Naru, beside its message. */
+/** The options that all Naru errors accept. */
 export interface NaruErrorOptions extends ErrorPlace {
   /** The error that led to this one. */
   readonly cause?: unknown;
-  /** What an operator can do about it. */
+  /** A suggested fix for the operator. */
   readonly hint?: string;
 }
 
@@ -26,20 +26,20 @@ interface NaruErrorTraits {
   readonly retriable: boolean;
 }
 
-/** What the public error classes have in common; not thrown itself. */
+/** The base class of Naru's public errors. */
 export abstract class NaruError extends Error {
-  /** The string to match on. */
+  /** The error code. Match on this instead of the class or the message. */
   readonly code: string;
   /** Whether the same call may succeed later. */
   readonly retriable: boolean;
-  /** The transaction must be aborted; the producer lives on. */
+  /** Whether the transaction must be aborted. The producer remains usable. */
   readonly abortable: boolean = false;
-  /** The producer or consumer cannot be used any more. */
+  /** Whether the producer or consumer is permanently unusable. */
   readonly fatal: boolean = false;
   readonly hint: string | undefined;
   declare readonly topic?: string;
   declare readonly partition?: number;
-  /** `host:port` of the broker that refused, or could not be reached. */
+  /** `host:port` of the broker that returned the error or was unreachable. */
   declare readonly broker?: string;
 
   protected constructor(message: string, traits: NaruErrorTraits, options: NaruErrorOptions = {}) {
@@ -54,15 +54,15 @@ export abstract class NaruError extends Error {
   }
 }
 
-/** How a transaction goes on after an error (KIP-691, KIP-1050). */
+/** Options that classify an error for transaction handling (KIP-691, KIP-1050). */
 export interface ProtocolErrorOptions extends NaruErrorOptions {
-  /** The transaction must be aborted; the producer lives on. */
+  /** Whether the transaction must be aborted. The producer remains usable. */
   readonly abortable?: boolean;
-  /** The producer or consumer cannot be used any more. */
+  /** Whether the producer or consumer is permanently unusable. */
   readonly fatal?: boolean;
 }
 
-/** A server answered with an error: `code` is its name in the table of wire errors. */
+/** An error that a server returned. `code` is the name of the Kafka protocol error. */
 export class ProtocolError extends NaruError {
   override readonly name = "ProtocolError";
   declare readonly code: ErrorName;
@@ -80,7 +80,7 @@ export class ProtocolError extends NaruError {
   }
 }
 
-/** A connection could not be made, or broke. */
+/** A connection could not be established, or was lost. */
 export class ConnectionError extends NaruError {
   override readonly name = "ConnectionError";
   constructor(message: string, options?: NaruErrorOptions) {
@@ -88,7 +88,10 @@ export class ConnectionError extends NaruError {
   }
 }
 
-/** TLS failed, and no retry helps: an untrusted certificate, another name, no TLS on that port. */
+/**
+ * A non-retriable TLS failure, such as an untrusted certificate, a host name mismatch or a
+ * plaintext port.
+ */
 export class TlsError extends NaruError {
   override readonly name = "TlsError";
   constructor(message: string, options?: NaruErrorOptions) {
@@ -104,7 +107,7 @@ export class TimeoutError extends NaruError {
   }
 }
 
-/** Bytes of a log, snapshot or index are not what was written. */
+/** A log, snapshot or index is corrupt. */
 export class CorruptLogError extends NaruError {
   override readonly name = "CorruptLogError";
   constructor(message: string, options?: NaruErrorOptions) {
@@ -112,7 +115,7 @@ export class CorruptLogError extends NaruError {
   }
 }
 
-/** A call on something that was closed. */
+/** An operation was attempted on a closed client or resource. */
 export class ClosedError extends NaruError {
   override readonly name = "ClosedError";
   constructor(message: string, options?: NaruErrorOptions) {
@@ -120,12 +123,12 @@ export class ClosedError extends NaruError {
   }
 }
 
-/** Whether a server answered with this error, whichever copy of the package made it. */
+/** Returns whether an error is a `ProtocolError`, from any copy of this package. */
 export function isProtocolError(error: unknown): error is ProtocolError {
   return isErrorNamed(error, "ProtocolError");
 }
 
-/** Whether a connection failed, whichever copy of the package made the error. */
+/** Returns whether an error is a `ConnectionError`, from any copy of this package. */
 export function isConnectionError(error: unknown): error is ConnectionError {
   return isErrorNamed(error, "ConnectionError");
 }

@@ -1,8 +1,8 @@
-/** One row of the table of wire errors. */
+/** The definition of a protocol error. */
 export interface ErrorDefinition {
-  /** The number on the wire. */
+  /** The numeric code on the wire. */
   readonly code: number;
-  /** Whether the same request may succeed later, as Kafka's own clients see it. */
+  /** Whether the same request may succeed later, as classified by Kafka's clients. */
   readonly retriable: boolean;
   readonly description: string;
 }

@@ -1,6 +1,6 @@
 import type { ErrorDefinition } from "./errors-definition.ts";
 
-/** Errors about brokers, controllers, configuration and security, and those of no subject. */
+/** Errors about brokers, controllers, configuration and security, and general errors. */
 export const clusterErrors = {
   UNKNOWN_SERVER_ERROR: {
     code: -1,

@@ -1,6 +1,6 @@
 import { errors } from "./errors.ts";
 
-/** The text of `docs/reference/errors.md`: every wire error, in the order of their numbers. */
+/** Generates `docs/reference/errors.md`, which lists every protocol error by code. */
 export function errorsPage(): string {
   const rows = Object.entries(errors)
     .toSorted(([, a], [, b]) => a.code - b.code)

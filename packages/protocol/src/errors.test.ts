@@ -11,7 +11,7 @@ const kafkaRetriable = [
   100, 103, 106, 122, 123, 133,
 ];
 
-test("the table has every code of Kafka 4.4.0 once, -1 to 136", () => {
+test("the table has each Kafka 4.4.0 error code from -1 to 136 exactly once", () => {
   const codes = Object.values(errors).map(({ code }) => code as number);
   assert.deepEqual(
     codes.toSorted((a, b) => a - b),
@@ -19,7 +19,7 @@ test("the table has every code of Kafka 4.4.0 once, -1 to 136", () => {
   );
 });
 
-test("retriable errors are those that Kafka's clients retry", () => {
+test("the retriable errors match those of Kafka's clients", () => {
   const retriable = Object.values(errors).filter((error) => error.retriable);
   assert.deepEqual(
     retriable.map(({ code }) => code as number).toSorted((a, b) => a - b),
@@ -29,7 +29,7 @@ test("retriable errors are those that Kafka's clients retry", () => {
   assert.equal(isRetriable("INVALID_RECORD"), false);
 });
 
-test("names and codes lead to each other, and a code of the future is unknown", () => {
+test("names and codes round-trip, and an unknown code maps to UNKNOWN_SERVER_ERROR", () => {
   for (const name of Object.keys(errors) as (keyof typeof errors)[]) {
     assert.equal(errorByCode(codeOf(name)), name);
   }
@@ -45,7 +45,7 @@ test("the reference page has a row for each error", () => {
   }
 });
 
-test("a protocol error knows from the table whether it may be retried", () => {
+test("a ProtocolError takes its retriable flag from the error table", () => {
   const cause = new Error("below");
   const error = new ProtocolError("NOT_COORDINATOR", null, { cause, hint: "look elsewhere" });
   assert.equal(error.code, "NOT_COORDINATOR");

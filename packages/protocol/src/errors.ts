@@ -6,7 +6,7 @@ import { transactionErrors } from "./errors-of-transactions.ts";
 
 export type { ErrorDefinition } from "./errors-definition.ts";
 
-/** Every error that can cross the wire. `docs/reference/errors.md` is written from this table. */
+/** All protocol errors. `docs/reference/errors.md` is generated from this table. */
 export const errors = {
   ...clusterErrors,
   ...partitionErrors,
@@ -14,27 +14,27 @@ export const errors = {
   ...transactionErrors,
 } as const satisfies Record<string, ErrorDefinition>;
 
-/** The name of a wire error, as Kafka spells it. */
+/** The name of a protocol error, as in Kafka. */
 export type ErrorName = keyof typeof errors;
 
-/** An error with the message that Kafka sends with it; null where it sends none. */
+/** A protocol error with its message, which is null if Kafka sends none. */
 export interface ApiError {
   readonly error: ErrorName;
   readonly message: string | null;
 }
-/** The number of a wire error. */
+/** The numeric code of a protocol error. */
 export type ErrorCode = (typeof errors)[ErrorName]["code"];
 
 const namesByCode = new Map<number, ErrorName>(
   (Object.keys(errors) as ErrorName[]).map((name) => [errors[name].code, name]),
 );
 
-/** The number of an error. */
+/** Returns the numeric code for an error name. */
 export function codeOf(name: ErrorName): ErrorCode {
   return errors[name].code;
 }
 
-/** The error of a number. A number from a newer server than we know is UNKNOWN_SERVER_ERROR. */
+/** Returns the name for an error code, or UNKNOWN_SERVER_ERROR if the code is unknown. */
 export function errorByCode(code: number): ErrorName {
   return namesByCode.get(code) ?? "UNKNOWN_SERVER_ERROR";
 }

@@ -1,9 +1,9 @@
-// The orders are those that Kafka's tools printed these names in.
+// The expected orders come from the output of Kafka's tools.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stringKeyOrder } from "./java-map-order.ts";
 
-test("topics stand in the order of Java's HashMap, which grows", () => {
+test("topics are ordered as in Java's HashMap, including after a resize", () => {
   assert.deepEqual(stringKeyOrder(["orders", "payments", "alpha"]), [
     "payments",
     "alpha",

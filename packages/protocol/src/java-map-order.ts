@@ -1,9 +1,9 @@
 import { javaStringHash } from "./javahash.ts";
 
 /**
- * The order in which a `java.util.HashMap` gives its keys back: a function of their hashes alone.
- * Kafka's tools print in it, and its assignors decide by it. `capacity` is what the map was made
- * with.
+ * Sorts items in the iteration order of a `java.util.HashMap`, which depends on their hashes.
+ * Kafka's tools print in this order, and its assignors depend on it. `capacity` is the map's
+ * initial capacity.
  */
 export function hashMapOrder<Item>(
   items: readonly Item[],
@@ -13,18 +13,18 @@ export function hashMapOrder<Item>(
   let buckets = tableSizeFor(capacity);
   while (items.length > buckets * LOAD_FACTOR) buckets *= 2;
   const bucketOf = (item: Item): number => spread(hashOf(item)) & (buckets - 1);
-  // What shares a bucket stays as it was put in.
+  // The sort is stable, so items in the same bucket keep their insertion order.
   return items.toSorted((a, b) => bucketOf(a) - bucketOf(b));
 }
 
-/** The same for strings that are keys. */
+/** Sorts strings in the iteration order of a `java.util.HashMap` that has them as keys. */
 export function stringKeyOrder(keys: readonly string[]): string[] {
   return hashMapOrder(keys, javaStringHash);
 }
 
 const LOAD_FACTOR = 0.75;
 
-/** The next power of two. */
+/** Rounds up to a power of two. */
 function tableSizeFor(capacity: number): number {
   let size = 1;
   while (size < capacity) size *= 2;

@@ -19,7 +19,7 @@ const javaHashes: readonly (readonly [string, number, number, number, number])[]
   ["console-consumer-1234", 836395459, 896972154, 6, 9],
 ];
 
-test("hashes and the partitions they choose agree with Java's", () => {
+test("hashes and the resulting partitions match Java's", () => {
   for (const [text, hashCode, murmur, keyPartition, groupPartition] of javaHashes) {
     const key = new TextEncoder().encode(text);
     assert.equal(javaStringHash(text), hashCode, text);
@@ -29,13 +29,13 @@ test("hashes and the partitions they choose agree with Java's", () => {
   }
 });
 
-test("murmur2 agrees with Kafka's on bytes above 127", () => {
+test("murmur2 matches Kafka's for bytes above 127", () => {
   const bytes = Uint8Array.from({ length: 256 }, (_, index) => index);
   assert.equal(murmur2(bytes.subarray(0, 255)), 1542706800);
   assert.equal(murmur2(bytes), -1948347274);
 });
 
-test("the hash without a positive counterpart goes to partition 0", () => {
+test("a hash of -2^31 maps to partition 0", () => {
   // "polygenelubricants" is the well-known word whose hash is -2^31.
   assert.equal(javaStringHash("polygenelubricants"), -0x8000_0000);
   assert.equal(coordinatorPartition("polygenelubricants", 50), 0);

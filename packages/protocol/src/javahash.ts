@@ -1,9 +1,9 @@
 /**
- * Kafka's two hashes: Java's hash of a group id selects its coordinator, murmur2 of a record's key
- * its partition. Both must be the same as in Java.
+ * Kafka's two hash functions. Java's string hash of a group id selects the coordinator, and murmur2
+ * of a record's key selects the partition. Both must match Java exactly.
  */
 
-/** Java's `String.hashCode`: over UTF-16 code units, as a signed 32-bit number. */
+/** Computes Java's `String.hashCode`, a signed 32-bit hash of the UTF-16 code units. */
 export function javaStringHash(text: string): number {
   let hash = 0;
   for (let index = 0; index < text.length; index += 1) {
@@ -12,17 +12,17 @@ export function javaStringHash(text: string): number {
   return hash;
 }
 
-/** The partition of an internal topic that a group or transactional id belongs to. */
+/** Returns the internal topic partition for a group id or a transactional id. */
 export function coordinatorPartition(id: string, partitionCount: number): number {
   const hash = javaStringHash(id);
-  // -2^31 has no positive counterpart in 32 bits: Kafka takes 0 for it.
+  // The absolute value of -2^31 does not fit in an int32, so Kafka uses 0.
   return hash === -0x8000_0000 ? 0 : Math.abs(hash) % partitionCount;
 }
 
 const MURMUR2_SEED = 0x9747_b28c;
 const MURMUR2_MULTIPLIER = 0x5bd1_e995;
 
-/** MurmurHash2 with Kafka's seed, as a signed 32-bit number, of the first `length` bytes. */
+/** Returns the signed 32-bit MurmurHash2 of the first `length` bytes, with Kafka's seed. */
 export function murmur2(bytes: Uint8Array, length: number = bytes.length): number {
   const m = MURMUR2_MULTIPLIER;
   const wordsEnd = length & ~3;
@@ -41,7 +41,7 @@ export function murmur2(bytes: Uint8Array, length: number = bytes.length): numbe
   return hash ^ (hash >>> 15);
 }
 
-/** The partition of a record with this key, as Kafka's default partitioner chooses it. */
+/** Returns the partition that Kafka's default partitioner chooses for a key. */
 export function partitionForKey(key: Uint8Array, partitionCount: number): number {
   return (murmur2(key) & 0x7fff_ffff) % partitionCount;
 }

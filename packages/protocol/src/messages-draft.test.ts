@@ -1,6 +1,6 @@
-// Goal: the rule of drafts, as types. What has a default in the schema, is tagged, or is not in all
-// versions may be left out; the rest is required. Method: the compiler; a wrong expectation fails
-// `npm run check`.
+// Goal: a draft field is optional only if it has a default, is tagged, or is absent in some
+// versions.
+// Method: type-level assertions, which fail in `npm run check`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -11,12 +11,12 @@ import type { PartitionRecord, PartitionRecordDraft } from "./generated/partitio
 
 type Assignable<From, To> = From extends To ? true : false;
 
-/** Names of the fields that may be left out. */
+/** The names of the optional fields. */
 type Optional<T> = { [K in keyof T]-?: object extends Pick<T, K> ? K : never }[keyof T];
 
 type Same<A, B> = [A, B] extends [B, A] ? true : false;
 
-test("a decoded message is a draft", () => {
+test("a decoded message is assignable to its draft type", () => {
   const fetch: Assignable<FetchRequest, FetchRequestDraft> = true;
   const metadata: Assignable<MetadataResponse, MetadataResponseDraft> = true;
   const partition: Assignable<PartitionRecord, PartitionRecordDraft> = true;
@@ -24,7 +24,7 @@ test("a decoded message is a draft", () => {
   assert.ok(fetch && metadata && partition && record);
 });
 
-test("what has a default, is tagged or is not in all versions may be left out", () => {
+test("a draft field is optional if it has a default, is tagged or is absent in some versions", () => {
   type Required = Exclude<keyof FetchRequestDraft, Optional<FetchRequestDraft>>;
   const required: Same<Required, "maxWaitMs" | "minBytes" | "topics"> = true;
   const tagged: Same<

@@ -1,6 +1,6 @@
 import { ProtocolError } from "./error-classes.ts";
 
-/** Thrown by an encoder when a version has no field for a value that is set, as in Java. */
+/** Creates the encoder's error for a field that is set but absent in this version, as in Java. */
 export function unsupportedField(message: string, field: string, version: number): ProtocolError {
   return new ProtocolError(
     "UNSUPPORTED_VERSION",
@@ -8,12 +8,12 @@ export function unsupportedField(message: string, field: string, version: number
   );
 }
 
-/** Thrown by an encoder for a null that the version does not allow. */
+/** Creates the encoder's error for a null in a version where the field is not nullable. */
 export function nullField(message: string, field: string, version: number): TypeError {
   return new TypeError(`${message} v${version}: ${field}: found null, expected a value.`);
 }
 
-/** Refuses a version that the message does not have. */
+/** Throws if the message does not have this version. */
 export function checkVersion(message: string, version: number, low: number, high: number): void {
   if (version >= low && version <= high && Number.isInteger(version)) return;
   throw new TypeError(`${message}: found version ${version}, expected ${low} to ${high}.`);

@@ -1,6 +1,6 @@
-// Goal: every message, in every version, comes back from its bytes as it went in.
-// Method: values are made from the schemas, not from the generated code that is tested; fast-check
-// shrinks a failure and prints its seed.
+// Goal: every message round-trips through its encoder and decoder in every version.
+// Method: generate values from the schemas, independently of the generated code under test.
+// fast-check shrinks a failure and prints its seed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -51,11 +51,11 @@ function checkEach(
   }
 }
 
-test("all 737 pairs of message and version are tried", () => {
+test("all 737 combinations of message and version are covered", () => {
   assert.equal(pairs.length, 737);
 });
 
-test("every message comes back as it was written, to the last byte", () => {
+test("every message round-trips to an equal value and identical bytes", () => {
   checkEach(RUNS_PER_VERSION, (message, version, value) => {
     const written = encode(message, value, version);
     const reader = new Reader(written);
@@ -67,7 +67,7 @@ test("every message comes back as it was written, to the last byte", () => {
   });
 });
 
-test("every truncation of a message is a DecodeError", () => {
+test("a truncated message always throws a DecodeError", () => {
   checkEach(1, (message, version, value) => {
     const written = encode(message, value, version);
     const step = Math.max(1, Math.floor(written.length / 40));
@@ -81,7 +81,7 @@ test("every truncation of a message is a DecodeError", () => {
   });
 });
 
-test("a message with any byte changed is decoded or refused, and nothing else", () => {
+test("a message with a changed byte either decodes or throws a DecodeError", () => {
   checkEach(1, (message, version, value) => {
     const written = Uint8Array.from(encode(message, value, version));
     const step = Math.max(1, Math.floor(written.length / 20));
@@ -106,7 +106,7 @@ test("unknown tagged fields of requests and responses are skipped", () => {
     if (!contains(message.flexible, version)) continue;
     const [value] = fc.sample(messageArbitrary(message, version), { numRuns: 1, seed: version });
     const written = encode(message, withoutTags(message, value!), version);
-    // The last byte counts the tagged fields of the message itself: none.
+    // The last byte is the message's own tagged field count, which is 0.
     assert.equal(written.at(-1), 0);
     const more = Buffer.concat([written.subarray(0, -1), Buffer.from("02630201026400", "hex")]);
     const reader = new Reader(more);
@@ -116,7 +116,7 @@ test("unknown tagged fields of requests and responses are skipped", () => {
   }
 });
 
-/** The same message with its own tagged fields at their defaults. */
+/** Returns the message with its top-level tagged fields reset to their defaults. */
 function withoutTags(message: Message, value: object): object {
   const tagged = message.fields.filter((field) => field.tag !== undefined);
   const rest = Object.entries(value).filter(

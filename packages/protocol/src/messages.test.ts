@@ -41,7 +41,7 @@ function forEachVersion(check: (message: Message, version: number) => void): voi
   }
 }
 
-test("what a draft leaves out is decoded as its default", () => {
+test("a field omitted from a draft decodes as its default", () => {
   forEachVersion((message, version) => {
     const codec = codecs.get(message.name)!;
     const { draft, decoded } = emptiestMessage(message, version);
@@ -51,7 +51,7 @@ test("what a draft leaves out is decoded as its default", () => {
   });
 });
 
-test("a field that is set, not ignorable and not in the version is an error that names it", () => {
+test("setting a non-ignorable field that the version lacks throws an error with the field name", () => {
   let tried = 0;
   forEachVersion((message, version) => {
     for (const field of livingFields(message, message)) {
@@ -69,7 +69,7 @@ test("a field that is set, not ignorable and not in the version is an error that
   assert.ok(tried > 100, `tried ${tried}`);
 });
 
-test("an ignorable field that the version lacks is left out", () => {
+test("an ignorable field that the version lacks is omitted", () => {
   forEachVersion((message, version) => {
     const { draft } = emptiestMessage(message, version);
     const codec = codecs.get(message.name)!;
@@ -83,7 +83,7 @@ test("an ignorable field that the version lacks is left out", () => {
   });
 });
 
-test("null is an error where the version takes none", () => {
+test("null throws in a version where the field is not nullable", () => {
   assert.throws(() => encodeMetadataRequest(new Writer(), { topics: null }, 0), {
     name: "TypeError",
     message: "MetadataRequest v0: topics: found null, expected a value.",
@@ -95,7 +95,7 @@ test("null is an error where the version takes none", () => {
   );
 });
 
-test("a version that a message does not have is an error both ways", () => {
+test("an unknown version throws in both the encoder and the decoder", () => {
   assert.throws(() => encodeMetadataRequest(new Writer(), { topics: [] }, 14), {
     message: "MetadataRequest: found version 14, expected 0 to 13.",
   });
@@ -104,7 +104,7 @@ test("a version that a message does not have is an error both ways", () => {
   });
 });
 
-test("ApiVersions 3 with its header is these bytes", () => {
+test("an ApiVersions v3 request with its header encodes to the expected bytes", () => {
   const hex = hexOf((writer) => {
     const header = {
       requestApiKey: 18,
@@ -123,7 +123,7 @@ test("ApiVersions 3 with its header is these bytes", () => {
   );
 });
 
-test("Metadata 12 is these bytes", () => {
+test("a Metadata v12 response encodes to the expected bytes", () => {
   const hex = hexOf((writer) => {
     encodeMetadataResponse(
       writer,
@@ -159,7 +159,7 @@ test("Metadata 12 is these bytes", () => {
   assert.equal(hex, whole.replaceAll(" ", ""));
 });
 
-test("Fetch's high watermark 9223372036854775807 means none, and keeps its eight bytes", () => {
+test("a Fetch high watermark of Long.MAX_VALUE decodes as INT64_MAX_SENTINEL", () => {
   const draft = {
     maxWaitMs: 0,
     minBytes: 0,
@@ -181,7 +181,7 @@ test("Fetch's high watermark 9223372036854775807 means none, and keeps its eight
   });
 });
 
-test("unknown tagged fields of a record are kept, and written among the known in order", () => {
+test("a record's unknown tagged fields are preserved, and written in tag order with the known ones", () => {
   const draft = {
     partitionId: 0,
     topicId: "AAAAAAAAAAAAAAAAAAAABw",
@@ -193,7 +193,7 @@ test("unknown tagged fields of a record are kept, and written among the known in
     leaderEpoch: 0,
     partitionEpoch: 0,
     directories: [],
-    // Version 1 does not know the tags 1 and 2 that version 2 has, nor 9.
+    // Version 1 defines neither tag 9 nor version 2's tags 1 and 2.
     unknownTaggedFields: [
       { tag: 1, data: Uint8Array.of(2, 0, 0, 0, 5) },
       { tag: 9, data: Uint8Array.of(7) },
@@ -221,8 +221,8 @@ test("unknown tagged fields of a record are kept, and written among the known in
   );
 });
 
-test("a count that the rest of the message cannot hold is refused before anything is made", () => {
-  // Metadata 1: 2^31-1 topics announced, no byte follows.
+test("an array count that exceeds the remaining bytes is rejected before allocation", () => {
+  // Metadata v1 with a count of 2^31-1 topics and no further bytes.
   const huge = Buffer.from("7fffffff", "hex");
   const decode = codecs.get("MetadataRequest")!;
   assert.throws(() => decode.decode(new Reader(huge), 1), {
@@ -232,7 +232,7 @@ test("a count that the rest of the message cannot hold is refused before anythin
   });
 });
 
-test("elements are counted over the whole message", () => {
+test("elementsMax limits the array elements of a message", () => {
   const topics = [{ name: "a" }, { name: "b" }, { name: "c" }];
   const bytes = bytesOf((writer) => encodeMetadataRequest(writer, { topics }, 1));
   const decode = codecs.get("MetadataRequest")!;
@@ -240,7 +240,7 @@ test("elements are counted over the whole message", () => {
   assert.throws(() => decode.decode(new Reader(bytes, { elementsMax: 2 }), 1), DecodeError);
 });
 
-test("a time or an offset that a request only asks about is clamped beyond 2^53", () => {
+test("lookup timestamps and offsets in requests are clamped beyond 2^53", () => {
   const mark = 0x01_0203_0405_0607;
   const ends = [
     [2n ** 63n - 1n, Number.MAX_SAFE_INTEGER],

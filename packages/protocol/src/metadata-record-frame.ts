@@ -1,5 +1,5 @@
 /**
- * The frame before a record of `__cluster_metadata`, inside the record's value:
+ * The framing of a `__cluster_metadata` record's value:
  *
  *   uvarint frame version (1) | uvarint type | uvarint version | body
  */
@@ -8,7 +8,7 @@ import type { Writer } from "./writer.ts";
 
 const FRAME_VERSION = 1;
 
-/** Type and version of a metadata record; what follows is its body. */
+/** Reads a metadata record's type and version, and leaves the reader at its body. */
 export function readMetadataRecordFrame(reader: Reader): { apiKey: number; version: number } {
   const frame = reader.uvarint("frame version");
   if (frame !== FRAME_VERSION) {
@@ -17,7 +17,7 @@ export function readMetadataRecordFrame(reader: Reader): { apiKey: number; versi
   return { apiKey: reader.uvarint("type"), version: reader.uvarint("version") };
 }
 
-/** Type and version of a metadata record whose body may be unknown to us. */
+/** Returns a metadata record's type and version without decoding its body, which may be unknown. */
 export function peekMetadataRecord(bytes: Uint8Array): { apiKey: number; version: number } {
   return readMetadataRecordFrame(new Reader(bytes));
 }

@@ -10,14 +10,14 @@ import { peekMetadataRecord } from "./metadata-record-frame.ts";
 
 const feature = { name: "metadata.version", featureLevel: 25 };
 
-test("a metadata record is frame version, type, version and body", () => {
+test("a metadata record encodes as frame version, type, version and body", () => {
   const bytes = encodeMetadataRecord({ type: "FeatureLevelRecord", version: 0, record: feature });
   const hex = "01 0c 00 116d657461646174612e76657273696f6e 0019 00".replaceAll(" ", "");
   assert.equal(Buffer.from(bytes).toString("hex"), hex);
   assert.deepEqual(peekMetadataRecord(bytes), { apiKey: 12, version: 0 });
 });
 
-test("a decoded record tells its type, and encodes to the same bytes", () => {
+test("a decoded record has its type, and encodes to the same bytes", () => {
   const bytes = encodeMetadataRecord({ type: "FeatureLevelRecord", version: 0, record: feature });
   const decoded = decodeMetadataRecord(bytes);
   assert.ok(decoded.type === "FeatureLevelRecord");
@@ -26,7 +26,7 @@ test("a decoded record tells its type, and encodes to the same bytes", () => {
   assert.deepEqual(encodeMetadataRecord(decoded), bytes);
 });
 
-test("bytes after the record, another frame, an unknown type or version are errors", () => {
+test("trailing bytes and an unknown frame version, type or version are errors", () => {
   const bytes = encodeMetadataRecord({ type: "NoOpRecord", version: 0, record: {} });
   assert.throws(() => decodeMetadataRecord(Buffer.concat([bytes, Uint8Array.of(0)])), {
     message: "NoOpRecord v0: end: found 1 bytes after the record, expected none.",

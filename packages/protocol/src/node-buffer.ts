@@ -1,10 +1,12 @@
-/** The parts of Node's Buffer that its types leave out: they need no look-up of an encoding. */
+/**
+ * Buffer methods that Node's types omit. They are faster, because they skip the encoding lookup.
+ */
 export interface FastBuffer extends Buffer {
   utf8Slice(start: number, end: number): string;
   utf8Write(text: string, offset: number, length: number): number;
 }
 
-/** The same bytes as a Buffer, without a copy. */
+/** Wraps bytes in a Buffer without copying them. */
 export function asBuffer(bytes: Uint8Array): FastBuffer {
   const buffer = Buffer.isBuffer(bytes)
     ? bytes

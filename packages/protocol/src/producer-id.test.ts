@@ -11,7 +11,7 @@ import { RecordBatchBuilder } from "./records/record-batch-builder.ts";
 import { RecordBatch } from "./records/record-batch.ts";
 import { Writer } from "./writer.ts";
 
-test("any int64 producer id survives a response and a record batch", () => {
+test("any int64 producer id round-trips through a response and a record batch", () => {
   const edges = [2n ** 53n - 1n, 2n ** 53n, -(2n ** 53n), 2n ** 63n - 1n, -1n, 0n];
   const ids = fc.oneof(fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n), fc.constantFrom(...edges));
   const property = fc.property(ids, (producerId) => {

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { putUuid } from "./put-uuid.ts";
 
-test("a UUID is written as Buffer writes it, and refused where Buffer finds no sixteen bytes", () => {
+test("putUuid writes the same bytes as Buffer, and rejects text that does not decode to 16 bytes", () => {
   const uuids = fc.uint8Array({ minLength: 16, maxLength: 16 });
   const character = fc.constantFrom("A", "z", "_", "+", "/", "=", " ", "é", "Ł", "", "AA");
   fc.assert(

@@ -1,4 +1,6 @@
-/** Arrays of primitives: `count` comes from Reader.count or Reader.nullableCount. */
+/**
+ * Readers for arrays of primitives. `count` comes from `Reader.count` or `Reader.nullableCount`.
+ */
 import type { Reader } from "./reader.ts";
 
 export function readInt8Array(reader: Reader, field: string, count: number): number[] {

@@ -28,7 +28,7 @@ test("integers are big-endian and signed", () => {
   assert.equal(reader.remaining, 0);
 });
 
-test("an int64 within 2^53 is exact; beyond it is an error, and never rounded", () => {
+test("an int64 within 2^53 is exact, and a larger one throws instead of being rounded", () => {
   assert.equal(readerOf("001fffffffffffff").int64("x"), Number.MAX_SAFE_INTEGER);
   assert.equal(readerOf("ffe0000000000001").int64("x"), Number.MIN_SAFE_INTEGER);
   for (const hex of ["0020000000000000", "ffe0000000000000", "7fffffffffffffff"]) {
@@ -36,14 +36,14 @@ test("an int64 within 2^53 is exact; beyond it is an error, and never rounded", 
   }
 });
 
-test("Long.MAX_VALUE is the sentinel where a field has one, and greater than any number", () => {
+test("int64OrMax decodes Long.MAX_VALUE as a sentinel that exceeds every safe integer", () => {
   assert.equal(readerOf("7fffffffffffffff").int64OrMax("x"), INT64_MAX_SENTINEL);
   assert.ok(INT64_MAX_SENTINEL > Number.MAX_SAFE_INTEGER);
   assert.throws(() => readerOf("7ffffffffffffffe").int64OrMax("x"), DecodeError);
   assert.equal(readerOf("7fffffffffffffff").int64Bits("x"), 2n ** 63n - 1n);
 });
 
-test("a varint of more than 32 bits, or without an end, is an error", () => {
+test("a varint that exceeds 32 bits or is truncated is an error", () => {
   assert.equal(readerOf("ffffffff0f").uvarint("x"), 4294967295);
   assert.equal(readerOf("8000").uvarint("x"), 0);
   assert.throws(() => readerOf("ffffffff10").uvarint("x"), /more than 32 bits/);
@@ -51,7 +51,7 @@ test("a varint of more than 32 bits, or without an end, is an error", () => {
   assert.throws(() => readerOf("8080").uvarint("x"), /found 0 bytes/);
 });
 
-test("strings: null, classic and compact lengths, UTF-8", () => {
+test("strings decode as UTF-8 with classic and compact lengths, including null", () => {
   assert.equal(readerOf("0002 c3a9").string("x", false), "é");
   assert.equal(readerOf("03 c3a9").string("x", true), "é");
   assert.equal(readerOf("ffff").nullableString("x", false), null);
@@ -64,7 +64,7 @@ test("invalid UTF-8 is replaced, as Java does", () => {
   assert.equal(readerOf("0003 61ff62").string("x", false), "a\ufffdb");
 });
 
-test("a string of more than 32767 bytes is refused although it is all there", () => {
+test("a string of more than 32767 bytes is rejected even if it is complete", () => {
   const text = "a".repeat(32_768);
   const bytes = Buffer.concat([uvarints(text.length + 1), Buffer.from(text)]);
   assert.throws(() => new Reader(bytes).string("x", true), /expected at most 32767/);
@@ -77,20 +77,20 @@ test("bytes are views, not copies", () => {
   assert.deepEqual([...found], [0x11, 0xbb]);
 });
 
-test("bytes longer than what is left are refused", () => {
+test("a bytes length that exceeds the remaining input is rejected", () => {
   assert.throws(() => readerOf("7fffffff 00").bytes("x", false), {
     message: "message: x: found 1 bytes after byte 4, expected 2147483647.",
   });
   assert.throws(() => readerOf("ffffffff0f 00").nullableBytes("x", true), DecodeError);
 });
 
-test("a negative length is null, and an error where null may not be", () => {
+test("a negative length is null, or an error if the field is not nullable", () => {
   assert.equal(readerOf("fffffffe").nullableBytes("x", false), null);
   assert.equal(readerOf("fffffffe").nullableCount("x", false, 1), -1);
   assert.throws(() => readerOf("fffffffe").count("x", false, 1), /found null/);
 });
 
-test("the elements of all arrays together have a budget", () => {
+test("the total number of array elements is limited", () => {
   const bytes = Buffer.alloc(ELEMENTS_MAX + 100);
   bytes.writeInt32BE(ELEMENTS_MAX, 0);
   const reader = new Reader(bytes);
@@ -99,7 +99,7 @@ test("the elements of all arrays together have a budget", () => {
   assert.equal(reader.nullableCount("x", false, 1), 0);
 });
 
-test("tagged fields beyond the known ones have a budget, over all structs of a message", () => {
+test("the number of unknown tagged fields is limited across all structs of a message", () => {
   const count = TAGGED_FIELDS_MAX / 2 + 2;
   const one = Buffer.concat([uvarints(count), Buffer.alloc(count * 2)]);
   const reader = new Reader(Buffer.concat([one, one]));
@@ -107,11 +107,11 @@ test("tagged fields beyond the known ones have a budget, over all structs of a m
   assert.throws(() => reader.skipTags(), /found more than 100000 unknown ones/);
 });
 
-test("a count of tagged fields that cannot be there is refused at once", () => {
+test("a tagged field count that exceeds the remaining bytes is rejected immediately", () => {
   assert.throws(() => readerOf("ffffffff0f 00").skipTags(), /found a count of 4294967295/);
 });
 
-test("a known tagged field must end where its size said", () => {
+test("a known tagged field must match its declared size", () => {
   const reader = readerOf("00 02 05 06");
   assert.equal(reader.uvarint("tag"), 0);
   const end = reader.tagEnd();
@@ -135,7 +135,7 @@ test("unknown tagged fields are kept as copies", () => {
   );
 });
 
-test("very many unknown tagged fields are kept in time that grows with their number", () => {
+test("the maximum number of unknown tagged fields is preserved in linear time", () => {
   const count = TAGGED_FIELDS_MAX;
   const kept = new Reader(Buffer.concat([uvarints(count), Buffer.alloc(count * 2, 0)])).keepTags();
   assert.equal(kept.length, count);
@@ -151,7 +151,7 @@ test("an error names message, version and field", () => {
   });
 });
 
-test("peekInt16 tells what comes next and stays where it is", () => {
+test("peekInt16 returns the next value without advancing", () => {
   const reader = readerOf("0023 0001");
   assert.equal(reader.peekInt16("a"), 35);
   assert.equal(reader.position, 0);

@@ -1,15 +1,15 @@
 /**
- * Reads Kafka's primitive types from one frame or record, front to back.
+ * Reads Kafka's primitive types sequentially from one frame or record.
  *
- * Invariants, whatever the bytes are:
- *   - nothing is read past the end, and nothing is allocated for more than the bytes can hold:
- *     an array's count is at most (bytes that remain) / (fewest bytes that an element takes)
- *   - over one reader: elements of arrays <= elementsMax, unknown tags <= TAGGED_FIELDS_MAX
- *   - what does not fit is a DecodeError that names message, version and field
+ * Invariants, for any input:
+ *   - nothing is read past the end, and allocation is bounded by the input: an array's count is at
+ *     most (remaining bytes) / (minimum element size)
+ *   - per reader, array elements <= elementsMax and unknown tags <= TAGGED_FIELDS_MAX
+ *   - invalid input throws a DecodeError that names the message, version and field
  *
- * `bytes` and `records` are views into the frame: they live as long as it does, and share its
- * memory. Each method takes the field's name for errors only. `flexible` chooses compact lengths
- * (unsigned varint of length + 1) over classic ones (KIP-482).
+ * `bytes` and `records` are views that share the frame's memory and lifetime. Each method takes the
+ * field's name only for error messages. `flexible` selects compact lengths, an unsigned varint of
+ * length + 1, instead of classic ones (KIP-482).
  */
 import { DecodeError } from "./decode-error.ts";
 import { INT64_MAX_SENTINEL, STRING_BYTES_MAX } from "./field-limits.ts";
@@ -17,16 +17,16 @@ import { asBuffer } from "./node-buffer.ts";
 import { textAt, uuidAt } from "./recent-texts.ts";
 import { NO_UNKNOWN_TAGS, type UnknownTaggedField } from "./tagged-fields.ts";
 
-/** Array elements that one reader decodes at most, unless told otherwise. */
+/** The default maximum number of array elements that one reader decodes. */
 export const ELEMENTS_MAX = 1_000_000;
 
-/** Unknown (and repeated) tagged fields that one reader skips at most. */
+/** Maximum number of unknown or repeated tagged fields that one reader accepts. */
 export const TAGGED_FIELDS_MAX = 100_000;
 
 export interface ReaderOptions {
-  /** Array elements allowed in total; a client that trusts its broker may raise it. */
+  /** Maximum total number of array elements. A client that trusts its broker may raise it. */
   readonly elementsMax?: number;
-  /** Views are of the class of the given bytes, which costs less. Default: they are Buffers. */
+  /** Returns views of the input's own class, which is cheaper. By default, views are Buffers. */
   readonly keepsClass?: boolean;
 }
 
@@ -45,7 +45,7 @@ export class Reader {
     this.#elementsLeft = options.elementsMax ?? ELEMENTS_MAX;
   }
 
-  /** Bytes not read yet. After a request's body they are ignored, as Kafka does. */
+  /** The number of unread bytes. As in Kafka, bytes after a request's body are ignored. */
   get remaining(): number {
     return this.#end - this.#at;
   }
@@ -55,7 +55,7 @@ export class Reader {
     return this.#at;
   }
 
-  /** Names the message for errors, and refuses versions that it does not have. */
+  /** Sets the message name for errors, and throws if the version is out of range. */
   begin(message: string, version: number, low: number, high: number): void {
     this.#message = message;
     this.#version = version;
@@ -64,7 +64,7 @@ export class Reader {
     }
   }
 
-  /** The error for `field`, for checks that callers make themselves. */
+  /** Creates a DecodeError for `field`, for callers that do their own validation. */
   error(field: string, finding: string): DecodeError {
     const version = this.#version < 0 ? "" : ` v${this.#version}`;
     return new DecodeError(`${this.#message}${version}: ${field}: ${finding}.`);
@@ -82,7 +82,7 @@ export class Reader {
     return (this.uint16(field) << 16) >> 16;
   }
 
-  /** The int16 that comes next, without moving over it. */
+  /** Returns the next int16 without advancing. */
   peekInt16(field: string): number {
     const at = this.#at;
     const value = this.int16(field);
@@ -105,7 +105,7 @@ export class Reader {
     return this.int32(field) >>> 0;
   }
 
-  /** A safe integer: what lies beyond 2^53 is an error, never rounded. */
+  /** Reads an int64 as a safe integer. Throws beyond 2^53 instead of rounding. */
   int64(field: string): number {
     const high = this.int32(field);
     const value = high * 0x1_0000_0000 + this.uint32(field);
@@ -113,7 +113,7 @@ export class Reader {
     return value;
   }
 
-  /** As int64, but Long.MAX_VALUE is INT64_MAX_SENTINEL. */
+  /** Like `int64`, but returns INT64_MAX_SENTINEL for Long.MAX_VALUE. */
   int64OrMax(field: string): number {
     const high = this.int32(field);
     const low = this.uint32(field);
@@ -123,21 +123,21 @@ export class Reader {
     return value;
   }
 
-  /** As int64, but what lies beyond 2^53 is the nearest safe integer. */
+  /** Like `int64`, but clamps a value beyond 2^53 to the nearest safe integer. */
   int64Clamped(field: string): number {
     const high = this.int32(field);
     const value = high * 0x1_0000_0000 + this.uint32(field);
     return Number.isSafeInteger(value) ? value : Math.sign(value) * Number.MAX_SAFE_INTEGER;
   }
 
-  /** Any int64: a number if it is a safe integer, otherwise a bigint. */
+  /** Reads any int64, as a number if it is a safe integer and as a bigint otherwise. */
   int64Wide(field: string): number | bigint {
     const high = this.int32(field);
     const value = high * 0x1_0000_0000 + this.uint32(field);
     return Number.isSafeInteger(value) ? value : asBuffer(this.#bytes).readBigInt64BE(this.#at - 8);
   }
 
-  /** Sixty-four bits that are no number, such as a hash. */
+  /** Reads an opaque 64-bit value, such as a hash. */
   int64Bits(field: string): bigint {
     return asBuffer(this.#bytes).readBigInt64BE(this.#take(field, 8));
   }
@@ -150,7 +150,7 @@ export class Reader {
     return uuidAt(this.#bytes, this.#take(field, 16));
   }
 
-  /** An unsigned varint of at most 32 bits. */
+  /** Reads an unsigned varint of at most 32 bits. */
   uvarint(field: string): number {
     let value = 0;
     for (let shift = 0; shift < 28; shift += 7) {
@@ -174,32 +174,32 @@ export class Reader {
     return length < 0 ? null : this.#text(field, length);
   }
 
-  /** A view into the frame. */
+  /** Returns a view into the frame, without copying. */
   bytes(field: string, flexible: boolean): Uint8Array {
     const length = flexible ? this.uvarint(field) - 1 : this.int32(field);
     if (length < 0) throw this.#null(field);
     return this.#view(field, length);
   }
 
-  /** A view into the frame. */
+  /** Returns null or a view into the frame, without copying. */
   nullableBytes(field: string, flexible: boolean): Uint8Array | null {
     const length = flexible ? this.uvarint(field) - 1 : this.int32(field);
     return length < 0 ? null : this.#view(field, length);
   }
 
-  /** The byte before a nullable struct: negative says that it is null. */
+  /** Reads the presence marker of a nullable struct. A negative marker means null. */
   isPresent(field: string): boolean {
     return this.int8(field) >= 0;
   }
 
-  /** The count of an array whose elements take `elementBytes` each or more. */
+  /** Reads an array's count. `elementBytes` is the minimum size of one element. */
   count(field: string, flexible: boolean, elementBytes: number): number {
     const count = this.nullableCount(field, flexible, elementBytes);
     if (count < 0) throw this.#null(field);
     return count;
   }
 
-  /** As count; -1 says that the array is null. */
+  /** Like `count`, but returns -1 for a null array. */
   nullableCount(field: string, flexible: boolean, elementBytes: number): number {
     const count = flexible ? this.uvarint(field) - 1 : this.int32(field);
     if (count < 0) return -1;
@@ -218,12 +218,12 @@ export class Reader {
   }
 
   /**
-   * How many tagged fields a struct carries. What exceeds the `known` ones is unknown or repeated,
-   * and is taken from the budget.
+   * Reads a struct's tagged field count. Fields in excess of `known` are unknown or repeated, and
+   * count towards TAGGED_FIELDS_MAX.
    */
   tagCount(known: number): number {
     const count = this.uvarint("tagged fields");
-    // A tagged field takes a tag and a size, one byte each at least.
+    // A tagged field takes at least two bytes, for its tag and its size.
     if (count * 2 > this.remaining) {
       const finding = `found a count of ${count}, with ${this.remaining} bytes remaining`;
       throw this.error("tagged fields", finding);
@@ -243,18 +243,18 @@ export class Reader {
     return this.#take("tagged field", size, 0) + size;
   }
 
-  /** A known tagged field has been read: it must end where its size said. */
+  /** Checks that a known tagged field was read exactly to its declared end. */
   closeTag(tag: number, end: number): void {
     if (this.#at === end) return;
     throw this.error(`tagged field ${tag}`, `read up to ${this.#at}, expected to end at ${end}`);
   }
 
-  /** Steps over one unknown tagged field. */
+  /** Skips one unknown tagged field. */
   skipTag(end: number): void {
     this.#at = end;
   }
 
-  /** Copies one unknown tagged field to those kept before, and steps over it. */
+  /** Appends a copy of one unknown tagged field to `kept`, and advances past it. */
   keepTag(
     kept: readonly UnknownTaggedField[],
     tag: number,
@@ -264,12 +264,12 @@ export class Reader {
     this.#at = end;
     const field = { tag, data };
     if (kept === NO_UNKNOWN_TAGS) return [field];
-    // Appended in place: a copy for each of a hundred thousand fields would take too long.
+    // Append in place, because copying the array for each of 100,000 fields is quadratic.
     (kept as UnknownTaggedField[]).push(field);
     return kept;
   }
 
-  /** Steps over the tagged fields of a struct that knows none. */
+  /** Skips all tagged fields of a struct that defines none. */
   skipTags(): void {
     for (let left = this.tagCount(0); left > 0; left -= 1) {
       this.uvarint("tag");
@@ -277,7 +277,7 @@ export class Reader {
     }
   }
 
-  /** Keeps the tagged fields of a struct that knows none. */
+  /** Copies all tagged fields of a struct that defines none. */
   keepTags(): readonly UnknownTaggedField[] {
     let kept = NO_UNKNOWN_TAGS;
     for (let left = this.tagCount(0); left > 0; left -= 1) {
@@ -287,7 +287,7 @@ export class Reader {
     return kept;
   }
 
-  /** Moves over `size` bytes, or over `step` if it is given, and returns where they begin. */
+  /** Checks that `size` bytes remain, advances by `step`, and returns the previous position. */
   #take(field: string, size: number, step = size): number {
     const at = this.#at;
     if (size > this.#end - at) throw this.#truncated(field, size);

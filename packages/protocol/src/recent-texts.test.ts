@@ -3,10 +3,10 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { textAt, uuidAt } from "./recent-texts.ts";
 
-/** Few values, so that texts come again and share slots. "Aa" and "BB" have one hash. */
+/** Few distinct bytes, so that strings repeat and collide. "Aa" and "BB" have the same hash. */
 const byte = fc.constantFrom(0x00, 0x41, 0x42, 0x61, 0xa9, 0xc3, 0xe9);
 
-test("a text is what Buffer decodes, whatever was decoded before", () => {
+test("textAt matches Buffer's decoding, regardless of the cache contents", () => {
   const texts = fc.array(fc.array(byte, { maxLength: 40 }), { minLength: 100, maxLength: 100 });
   const examples: [number[][]][] = [
     [
@@ -28,7 +28,7 @@ test("a text is what Buffer decodes, whatever was decoded before", () => {
   );
 });
 
-test("a UUID is what Buffer encodes, whatever was encoded before", () => {
+test("uuidAt matches Buffer's encoding, regardless of the cache contents", () => {
   const uuid = fc.array(byte, { minLength: 16, maxLength: 16 });
   const zeros = Array.from({ length: 16 }, () => 0);
   fc.assert(

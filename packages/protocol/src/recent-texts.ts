@@ -1,8 +1,8 @@
-// Short texts and UUIDs that were decoded lately. A client sends the same id and topic in every
-// request; finding the string again costs less than making it, and a Map knows its hash already.
-// It serves the rows of small requests and commits in the bench.
+// A cache of recently decoded short strings and UUIDs. A client sends the same client id and topic
+// in every request. A cached string is cheaper than a new one, and its Map hash is already
+// computed. This matters in the small request and commit benchmarks.
 //
-// Each text has one slot, by a hash of its bytes, and takes it from whatever was there.
+// The cache is direct-mapped: a hash of the bytes selects one slot, and a miss overwrites it.
 import { asBuffer } from "./node-buffer.ts";
 import { UUID_BYTES, uuidFromBytes, ZERO_UUID } from "./uuid.ts";
 
@@ -10,11 +10,11 @@ const SLOTS = 512;
 const TEXT_BYTES_MAX = 32;
 
 const texts = Array.from({ length: SLOTS }, () => "");
-/** They begin as the UUID of zeros, as their bytes do. */
+/** Initialized to the zero UUID, to match the zeros in `uuidBytes`. */
 const uuids = Array.from({ length: SLOTS }, () => ZERO_UUID);
 const uuidBytes = new Uint8Array(SLOTS * UUID_BYTES);
 
-/** The UTF-8 from `start` to `end`. What is invalid is replaced, as Java does. */
+/** Decodes UTF-8 from `start` to `end`. Invalid sequences are replaced, as in Java. */
 export function textAt(bytes: Uint8Array, start: number, end: number): string {
   if (end - start > TEXT_BYTES_MAX) return asBuffer(bytes).utf8Slice(start, end);
   const slot = slotOf(bytes, start, end);
@@ -26,7 +26,7 @@ export function textAt(bytes: Uint8Array, start: number, end: number): string {
   return isSame ? recent : (texts[slot] = asBuffer(bytes).utf8Slice(start, end));
 }
 
-/** The sixteen bytes at `start`, as Kafka writes a UUID. */
+/** Returns the 16 bytes at `start` as a UUID in Kafka's text form. */
 export function uuidAt(bytes: Uint8Array, start: number): string {
   const slot = slotOf(bytes, start, start + UUID_BYTES);
   let differences = 0;

@@ -1,6 +1,6 @@
 import type { Writer } from "./writer.ts";
 
-/** A tagged field (KIP-482) that our schema does not know, kept so that it can be written again. */
+/** A tagged field (KIP-482) that is not in the schema, preserved so that it can be re-encoded. */
 export interface UnknownTaggedField {
   readonly tag: number;
   readonly data: Uint8Array;
@@ -9,8 +9,8 @@ export interface UnknownTaggedField {
 export const NO_UNKNOWN_TAGS: readonly UnknownTaggedField[] = Object.freeze([]);
 
 /**
- * Writes the kept fields from index `from` with tags below `below`, and returns the next index, so
- * that known and unknown tags are written in ascending order.
+ * Writes the unknown fields from index `from` whose tags are less than `below`, and returns the
+ * next index. Encoders use it to write known and unknown tags in ascending order.
  */
 export function writeUnknownTags(
   writer: Writer,

@@ -5,7 +5,7 @@ import fc from "fast-check";
 
 import { isUuid, ONE_UUID, randomUuid, uuidFromBytes, uuidToBytes, ZERO_UUID } from "./uuid.ts";
 
-test("a uuid's text and bytes are each other's inverse", () => {
+test("a uuid round-trips between bytes and text", () => {
   fc.assert(
     fc.property(fc.uint8Array({ minLength: 16, maxLength: 16 }), (bytes) => {
       const text = uuidFromBytes(bytes);
@@ -23,7 +23,7 @@ test("the reserved uuids are 0 and 1", () => {
   assert.equal(uuidToBytes(ONE_UUID)[15], 1);
 });
 
-test("text that is no uuid, or not the canonical one, is refused", () => {
+test("invalid or non-canonical uuid text is rejected", () => {
   for (const text of ["", "AAAA", `${ZERO_UUID}A`, "AAAAAAAAAAAAAAAAAAAAAB", "+".repeat(22)]) {
     assert.equal(isUuid(text), false, text);
     assert.throws(() => uuidToBytes(text), /expected 22 characters/);
@@ -31,12 +31,12 @@ test("text that is no uuid, or not the canonical one, is refused", () => {
   assert.throws(() => uuidFromBytes(new Uint8Array(15)), /found 15 bytes/);
 });
 
-test("a random uuid is of version 4 and never begins with a dash", () => {
+test("a random uuid has version 4 and never starts with a dash", () => {
   let draws = 0;
   const random = {
     bytes: (target: Uint8Array) => {
       draws += 1;
-      // 0xf8 at the front would be a dash.
+      // A first byte of 0xfb encodes as a dash.
       return target.fill(draws === 1 ? 0xfb : 0x55);
     },
   };

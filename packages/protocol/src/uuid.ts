@@ -1,23 +1,23 @@
 /**
- * Kafka's UUIDs: 16 bytes on the wire, and as text 22 characters of URL-safe base64 without
- * padding. The text is the form used everywhere in code; it is what Kafka's tools print.
+ * Kafka's UUIDs are 16 bytes on the wire, and 22 characters of unpadded URL-safe base64 as text.
+ * Naru's code always uses the text form, which is also what Kafka's tools print.
  */
 import type { Random } from "@naru/runtime";
 
 import { asBuffer } from "./node-buffer.ts";
 
-/** No id: the default of every uuid field. */
+/** The absent id, and the default of every uuid field. */
 export const ZERO_UUID = "AAAAAAAAAAAAAAAAAAAAAA";
 
 /** The topic id of `__cluster_metadata`, and the directory id that means "lost". */
 export const ONE_UUID = "AAAAAAAAAAAAAAAAAAAAAQ";
 
-/** On the wire. */
+/** The size of a uuid on the wire. */
 export const UUID_BYTES = 16;
-/** As text. */
+/** The length of a uuid's text form. */
 export const UUID_CHARACTERS = 22;
 
-/** The text of the 16 bytes at `at`. */
+/** Returns the text form of the 16 bytes at `at`. */
 export function uuidFromBytes(bytes: Uint8Array, at = 0): string {
   if (at < 0 || bytes.length - at < UUID_BYTES) {
     throw new RangeError(`uuid: found ${bytes.length - at} bytes, expected ${UUID_BYTES}.`);
@@ -25,7 +25,7 @@ export function uuidFromBytes(bytes: Uint8Array, at = 0): string {
   return asBuffer(bytes).toString("base64url", at, at + UUID_BYTES);
 }
 
-/** The 16 bytes of a uuid's text. */
+/** Converts a uuid's text form to 16 bytes. */
 export function uuidToBytes(text: string): Uint8Array {
   if (!isUuid(text)) {
     throw new TypeError(`uuid: found "${text}", expected 22 characters of URL-safe base64.`);
@@ -33,13 +33,13 @@ export function uuidToBytes(text: string): Uint8Array {
   return Buffer.from(text, "base64url");
 }
 
-/** Whether `text` is the canonical text of a uuid: decoding and printing it gives it back. */
+/** Returns whether `text` is a uuid in canonical form, which round-trips through bytes. */
 export function isUuid(text: string): boolean {
-  // The last character holds two bits of the last byte and four bits of nothing, which are zero.
+  // The last character holds two bits of the last byte and four zero bits of padding.
   return text.length === UUID_CHARACTERS && /^[\w-]{21}[AQgw]$/.test(text);
 }
 
-/** A new random uuid. Its text never starts with a dash. */
+/** Returns a random uuid whose text does not start with a dash. */
 export function randomUuid(random: Pick<Random, "bytes">): string {
   for (;;) {
     const bytes = random.bytes(new Uint8Array(UUID_BYTES));

@@ -13,7 +13,7 @@ function hexOf(write: (writer: Writer) => void): string {
   return Buffer.from(writer.toBytes()).toString("hex");
 }
 
-test("a value that does not fit its type is an error, never wrapped", () => {
+test("a value that does not fit its type throws instead of wrapping", () => {
   const writer = new Writer();
   const wrong: readonly (() => void)[] = [
     () => writer.int8(128),
@@ -36,7 +36,7 @@ test("a value that does not fit its type is an error, never wrapped", () => {
   for (const write of wrong) assert.throws(write, TypeError, write.toString());
 });
 
-test("int64 and its sentinel are eight bytes", () => {
+test("an int64 and INT64_MAX_SENTINEL encode as eight bytes", () => {
   assert.equal(
     hexOf((writer) => writer.int64(-2)),
     "fffffffffffffffe",
@@ -51,8 +51,8 @@ test("int64 and its sentinel are eight bytes", () => {
   );
 });
 
-// Goal: the fast path for short ASCII writes what the slow path writes.
-test("any string comes back, in either form of length", () => {
+// Goal: the fast path for short ASCII strings writes the same bytes as the general path.
+test("any string round-trips with classic and compact lengths", () => {
   const texts = fc.oneof(
     fc.string({ unit: "binary", maxLength: 80 }),
     fc.string({ minLength: 60, maxLength: 70 }),
@@ -69,7 +69,7 @@ test("any string comes back, in either form of length", () => {
   );
 });
 
-test("long bytes are referred to, and stand in order between what is copied", () => {
+test("large byte arrays are referenced instead of copied, and keep their order among the chunks", () => {
   const long = Buffer.alloc(REFERENCE_BYTES, 7);
   const writer = new Writer();
   writer.int8(1);
@@ -85,7 +85,7 @@ test("long bytes are referred to, and stand in order between what is copied", ()
   assert.equal(writer.size, 0);
 });
 
-test("records in pieces are the same bytes as records in one", () => {
+test("records encode to the same bytes whether they are given in chunks or contiguously", () => {
   const pieces = [Buffer.alloc(3, 1), Buffer.alloc(REFERENCE_BYTES, 2), Buffer.alloc(0)];
   for (const flexible of [false, true]) {
     const inPieces = hexOf((writer) => writer.nullableRecords(pieces, flexible));
@@ -98,7 +98,7 @@ test("records in pieces are the same bytes as records in one", () => {
   );
 });
 
-test("a frame's size counts what is referred to", () => {
+test("a frame's size includes referenced chunks", () => {
   const writer = new Writer();
   for (const length of [10, REFERENCE_BYTES]) {
     const mark = writer.beginFrame();
@@ -112,7 +112,7 @@ test("a frame's size counts what is referred to", () => {
   assert.equal(bytes.length, 16 + 4 + 2 + REFERENCE_BYTES);
 });
 
-test("what was handed over is not touched by what is written later", () => {
+test("returned bytes are not modified by later writes", () => {
   const writer = new Writer(64);
   const handed: [Uint8Array, string][] = [];
   for (let index = 0; index < 200; index += 1) {
@@ -124,7 +124,7 @@ test("what was handed over is not touched by what is written later", () => {
   for (const [bytes, text] of handed) assert.equal(new Reader(bytes).string("x", true), text);
 });
 
-test("a patched place stays the right one when the slab grows", () => {
+test("a reserved int32 is patched at the right position after the slab grows", () => {
   const writer = new Writer(16);
   writer.int8(9);
   const mark = writer.reserveInt32();
@@ -135,7 +135,7 @@ test("a patched place stays the right one when the slab grows", () => {
   assert.equal(bytes.length, 5005);
 });
 
-test("a tagged field of any size, inside another, has the shortest size before it", () => {
+test("nested tagged fields of any size have correct size prefixes", () => {
   for (const length of [0, 124, 125, 126, 127, 128, 16_379, 16_380, 16_384, 40_000]) {
     const data = Buffer.alloc(length, 3);
     const writer = new Writer(16);
@@ -159,7 +159,7 @@ test("a tagged field of any size, inside another, has the shortest size before i
   }
 });
 
-test("a value that no longer fits the slab goes to the new one, and what was handed over stays", () => {
+test("a value that overflows the slab moves to a new slab, and returned bytes stay unchanged", () => {
   const values: Readonly<Record<string, (writer: Writer) => void>> = {
     bool: (writer) => writer.bool(true),
     int8: (writer) => writer.int8(5),

@@ -1,15 +1,16 @@
 /**
- * Writes Kafka's primitive types, front to back, into memory that is handed over when done.
+ * Writes Kafka's primitive types sequentially, and returns the result without copying it.
  *
- *   slab   [handed over earlier][ this message, inline ...... ][ free ]
+ *   slab   [returned earlier   ][ this message, inline ...... ][ free ]
  *   cuts                                 ^ 9 MB of records go here, by reference
  *
- * Small values are copied into a slab; `bytes` and `records` of REFERENCE_BYTES or more are only
- * referred to, and come out as chunks of their own, for one gathering write. So the caller must not
- * change them before the chunks are written. After `finish` or `toBytes` the writer goes on with
- * the rest of its slab: what it handed over is never touched again.
+ * Small values are copied into a slab. `bytes` and `records` of REFERENCE_BYTES or more are
+ * referenced instead, and returned as separate chunks for a vectored write. The caller must not
+ * modify them until the chunks are written. After `finish` or `toBytes`, the writer continues in
+ * the rest of its slab and never modifies the returned bytes.
  *
- * Values that do not fit their type are a bug of the caller: a TypeError, never a silent wrap.
+ * A value that does not fit its type is a bug in the caller. It throws a TypeError instead of
+ * wrapping.
  */
 import { asBuffer, type FastBuffer } from "./node-buffer.ts";
 import { INT64_MAX_SENTINEL, STRING_BYTES_MAX } from "./field-limits.ts";
@@ -17,24 +18,24 @@ import { putUuid } from "./put-uuid.ts";
 
 const SLAB_BYTES = 32_768;
 
-/** Bytes of this length or more are referred to, not copied. */
+/** Byte arrays of at least this size are referenced instead of copied. */
 export const REFERENCE_BYTES = 8_192;
 
-/** Strings up to this length are tried as ASCII, one character after the other. */
+/** Strings up to this length try an ASCII fast path first. */
 const SHORT_CHARACTERS = 64;
 
-/** Records to write: in one piece, or in several that follow each other. */
+/** Records to write, as one buffer or as consecutive chunks. */
 export type RecordsDraft = Uint8Array | readonly Uint8Array[];
 
 export class Writer {
   #slab: FastBuffer;
   #start = 0;
   #at = 0;
-  /** Where, counted from #start, each reference goes. */
+  /** The insertion point of each reference, relative to `#start`. */
   #cuts: number[] = [];
   #references: Uint8Array[] = [];
   #referenceBytes = 0;
-  /** Inside a tagged field everything is copied: its size comes first, and may move it. */
+  /** Inside a tagged field, everything is copied, because its size prefix may shift the data. */
   #openTags = 0;
   #frameStartBytes = 0;
 
@@ -42,7 +43,7 @@ export class Writer {
     this.#slab = newSlab(slabBytes);
   }
 
-  /** Bytes written since the last hand-over, references included. */
+  /** Bytes written since the last `finish`, `toBytes` or `reset`, including references. */
   get size(): number {
     return this.#at - this.#start + this.#referenceBytes;
   }
@@ -84,19 +85,19 @@ export class Writer {
     this.#put32(at + 4, value >>> 0);
   }
 
-  /** Any int64: a safe integer or a bigint. */
+  /** Writes any int64, given as a safe integer or a bigint. */
   int64Wide(value: number | bigint): void {
     if (typeof value === "bigint") this.int64Bits(value);
     else this.int64(value);
   }
 
-  /** As int64, but INT64_MAX_SENTINEL is Long.MAX_VALUE. */
+  /** Like `int64`, but writes INT64_MAX_SENTINEL as Long.MAX_VALUE. */
   int64OrMax(value: number): void {
     if (value === INT64_MAX_SENTINEL) this.int64Bits(0x7fff_ffff_ffff_ffffn);
     else this.int64(value);
   }
 
-  /** Sixty-four bits that are no number, such as a hash. */
+  /** Writes an opaque 64-bit value, such as a hash. */
   int64Bits(value: bigint): void {
     const at = this.#take(8);
     this.#slab.writeBigInt64BE(value, at);
@@ -113,7 +114,7 @@ export class Writer {
     if (!putUuid(this.#slab, at, value)) throw outOfRange("uuid", value);
   }
 
-  /** An unsigned varint of at most 32 bits. */
+  /** Writes an unsigned varint of at most 32 bits. */
   uvarint(value: number): void {
     if (value >>> 0 !== value) throw outOfRange("uvarint", value);
     let at = this.#reserve(5);
@@ -153,7 +154,9 @@ export class Writer {
     else this.bytes(value, flexible);
   }
 
-  /** Records may come in pieces, as a log reads them: nobody has to join them first. */
+  /**
+   * Writes records. Accepts chunks as read from a log, so that callers need not concatenate them.
+   */
   records(value: RecordsDraft, flexible: boolean): void {
     if (ArrayBuffer.isView(value)) {
       this.bytes(value, flexible);
@@ -170,7 +173,7 @@ export class Writer {
     else this.records(value, flexible);
   }
 
-  /** Bytes without their length; long ones by reference. */
+  /** Writes bytes without a length prefix. Large arrays are referenced instead of copied. */
   raw(value: Uint8Array): void {
     if (value.length >= REFERENCE_BYTES && this.#openTags === 0) {
       this.#cuts.push(this.#at - this.#start);
@@ -182,13 +185,13 @@ export class Writer {
     }
   }
 
-  /** The count before an array's elements. */
+  /** Writes an array's element count. */
   count(count: number, flexible: boolean): void {
     if (flexible) this.uvarint(count + 1);
     else this.int32(count);
   }
 
-  /** The count of an array, or the length of bytes, that is null. */
+  /** Writes the length prefix of a null array or null bytes. */
   nullCount(flexible: boolean): void {
     if (flexible) this.uvarint(0);
     else this.int32(-1);
@@ -209,7 +212,7 @@ export class Writer {
       this.#slab[begin - 1] = size;
       return;
     }
-    // The size needs more than the one byte kept for it: move the field up, then write the size.
+    // The size needs more than the one reserved byte, so shift the field to fit it.
     const end = this.#at;
     const extra = uvarintBytes(size) - 1;
     this.#take(extra);
@@ -241,7 +244,7 @@ export class Writer {
     this.#put32(this.#start + mark, value);
   }
 
-  /** Hands over what was written, as chunks in order, and starts anew. */
+  /** Returns the written bytes as ordered chunks, and starts a new message. */
   finish(): Uint8Array[] {
     const chunks: Uint8Array[] = [];
     let from = this.#start;
@@ -256,7 +259,7 @@ export class Writer {
     return chunks;
   }
 
-  /** Hands over what was written as one piece (copied only if there were references). */
+  /** Like `finish`, but returns one buffer. Copies only if there were references. */
   toBytes(): Uint8Array {
     const size = this.size;
     const chunks = this.finish();
@@ -270,7 +273,7 @@ export class Writer {
     return whole;
   }
 
-  /** Drops what was written since the last hand-over. */
+  /** Discards the bytes written since the last `finish` or `toBytes`. */
   reset(): void {
     this.#restart(this.#start);
   }
@@ -285,12 +288,12 @@ export class Writer {
     this.#referenceBytes = 0;
   }
 
-  /** Length and characters, if all are ASCII; else nothing is written. */
+  /** Writes a string with its length if it is pure ASCII. Otherwise returns false. */
   #shortAscii(value: string, flexible: boolean): boolean {
     const length = value.length;
     const start = this.#reserve(length + 2);
     const slab = this.#slab;
-    // At most 64 characters: their compact length fits one byte.
+    // With at most 64 characters, the compact length fits in one byte.
     let at = start + (flexible ? 1 : 2);
     for (let index = 0; index < length; index += 1) {
       const code = value.charCodeAt(index);
@@ -329,7 +332,7 @@ export class Writer {
     return at;
   }
 
-  /** Makes room without taking it. */
+  /** Ensures capacity for `size` bytes without advancing. */
   #reserve(size: number): number {
     if (size > this.#slab.length - this.#at) this.#grow(size);
     return this.#at;
@@ -345,7 +348,7 @@ export class Writer {
   }
 }
 
-/** Not from Node's shared pool, which the finished chunks would keep in memory. */
+/** Allocates outside Node's shared pool, which the returned chunks would otherwise retain. */
 function newSlab(size: number): FastBuffer {
   return asBuffer(Buffer.allocUnsafeSlow(size));
 }

@@ -1,7 +1,7 @@
 import { TextEncoder } from "@naru/runtime";
 
 /**
- * The one loop of `crc32c-folding.ts` that JavaScript cannot do fast, as a WebAssembly module:
+ * The inner loop of `crc32c-folding.ts` as a WebAssembly module, because JavaScript has no SIMD:
  *
  *   do {
  *     block[target] ^= block[source + offsets[0]] ^ block[source + offsets[1]] ^ ...;
@@ -9,12 +9,12 @@ import { TextEncoder } from "@naru/runtime";
  *     target += 16;
  *   } while (target < end);
  *
- * It is written here in the binary format (WebAssembly Core Specification 2.0, chapter 5), so that
- * no compiler and no binary file are needed.
+ * The module is assembled here in the binary format (WebAssembly Core Specification 2.0, chapter
+ * 5), so that no compiler and no binary file are needed.
  */
 
 export interface XorBlocks {
-  /** 64 KiB, at first zeros. The arguments of `xorBlocks` are positions in it. */
+  /** 64 KiB of zero-initialized memory. The arguments of `xorBlocks` are offsets into it. */
   readonly memory: Uint8Array;
   readonly xorBlocks: (source: number, target: number, end: number) => void;
 }
@@ -26,7 +26,7 @@ declare const WebAssembly: {
   };
 };
 
-/** undefined without WebAssembly (`--jitless`), SIMD, or address space for its memory. */
+/** Returns undefined without WebAssembly (`--jitless`), SIMD, or address space for its memory. */
 export function loadXorBlocks(offsets: readonly number[]): XorBlocks | undefined {
   try {
     const { exports } = new WebAssembly.Instance(new WebAssembly.Module(moduleOf(offsets)));
@@ -45,7 +45,7 @@ const op = {
   constant: 0x41,
   isLess: 0x49,
   add: 0x6a,
-  /** In front of each of the next three. */
+  /** The prefix of the next three opcodes. */
   simd: 0xfd,
   load: 0x00,
   store: 0x0b,

@@ -12,8 +12,8 @@ import { compressLz4Block, openLz4Blocks } from "./lz4-in-javascript.ts";
 import { loadLz4 } from "./native-module.ts";
 import { compressSnappyBlock, openSnappyBlock } from "./snappy-block.ts";
 
-// Goal: our own code reads what others write, and others read what it writes. Method: each side of
-// a codec against the native other side.
+// Goal: the JavaScript codecs interoperate with other implementations.
+// Method: compress with JavaScript and decompress with the native module, and the reverse.
 
 const codecs = {
   lz4: {
@@ -41,7 +41,7 @@ function openLz4(bytes: Uint8Array, openFrame?: typeof openLz4Blocks): Uint8Arra
   return opened.bytes;
 }
 
-// Repetitions near and far, and bytes that do not shrink.
+// Includes short and long match distances, and incompressible bytes.
 const content = fc
   .array(fc.tuple(fc.uint8Array({ maxLength: 300 }), fc.integer({ min: 1, max: 50 })), {
     maxLength: 8,
@@ -58,7 +58,7 @@ function assertSame(found: Uint8Array, expected: Uint8Array): void {
 for (const type of ["lz4", "snappy"] as const) {
   const { ours, native } = codecs[type];
 
-  test(`${type}: we read what the native module wrote, and the other way round`, () => {
+  test(`${type}: the JavaScript and native codecs decompress each other's output`, () => {
     fc.assert(
       fc.property(content, (bytes) => {
         assertSame(ours.open(native.compress(bytes)), bytes);
@@ -73,12 +73,12 @@ for (const type of ["lz4", "snappy"] as const) {
     assert.ok(ours.compress(bytes).length * 3 < bytes.length);
   });
 
-  test(`${type}: a damaged block is refused with an error that says so, or opened`, () => {
+  test(`${type}: a corrupt block either decompresses or throws a descriptive error`, () => {
     const whole = native.compress(Buffer.from("records of a batch, records of a ferry".repeat(40)));
     fc.assert(
       fc.property(fc.nat(whole.length - 1), fc.nat(255), fc.nat(whole.length), (at, byte, end) => {
         const bytes = Uint8Array.from(whole);
-        // The size that a snappy block begins with is held against the budget elsewhere.
+        // Keep snappy's size prefix intact, because the caller checks it against the budget.
         if (at > 1) bytes[at] = byte;
         try {
           ours.open(bytes.subarray(0, end));
@@ -90,7 +90,7 @@ for (const type of ["lz4", "snappy"] as const) {
   });
 }
 
-test("lz4: what Kafka's client wrote is read without the native module", () => {
+test("lz4: batches from Kafka's client decompress without the native module", () => {
   for (const name of ["lz4", "lz4-large"] as const) {
     const { recordsBytes } = RecordBatch.at(goldenBatch(name));
     const expected = decompress("lz4", recordsBytes);
@@ -99,7 +99,7 @@ test("lz4: what Kafka's client wrote is read without the native module", () => {
   }
 });
 
-test("lz4: frames with large blocks and with checksums are read without the native module", () => {
+test("lz4: frames with large blocks and with checksums decompress without the native module", () => {
   const bytes = Buffer.alloc(200_000, "large blocks ");
   for (const options of [{}, { contentChecksum: true, blockChecksums: true }]) {
     assertSame(codecs.lz4.ours.open(loadLz4()!.compressFrameSync(bytes, options)), bytes);

@@ -1,4 +1,4 @@
-/** The codecs of a batch, by the number in its attributes and by Kafka's name. */
+/** The id of each compression codec in a batch's attributes, by Kafka's codec name. */
 export const compressionCodecs = {
   none: 0,
   gzip: 1,
@@ -7,12 +7,12 @@ export const compressionCodecs = {
   zstd: 4,
 } as const satisfies Record<string, number>;
 
-/** A codec's name, as `compression.type` spells it. */
+/** A codec name, as used in `compression.type`. */
 export type CompressionType = keyof typeof compressionCodecs;
 
 const namesByCodec = Object.keys(compressionCodecs) as CompressionType[];
 
-/** The name of a codec's number; undefined for 5 to 7, which do not exist. */
+/** Returns the name for a codec id, or undefined for the unassigned ids 5 to 7. */
 export function compressionTypeOf(codec: number): CompressionType | undefined {
   return namesByCodec[codec];
 }

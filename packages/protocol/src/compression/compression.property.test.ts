@@ -21,7 +21,7 @@ function opened(type: CompressionType, bytes: Uint8Array, budgetBytes?: number):
 }
 
 for (const type of codecs) {
-  test(`${type}: any bytes are opened again, within a budget of exactly their size`, () => {
+  test(`${type}: any input round-trips with a budget of exactly its size`, () => {
     fc.assert(
       fc.property(content, (bytes) => {
         const found = opened(type, compress(type, bytes), bytes.length);
@@ -30,7 +30,7 @@ for (const type of codecs) {
     );
   });
 
-  test(`${type}: one byte more than the budget is refused`, () => {
+  test(`${type}: output that exceeds the budget by one byte is rejected`, () => {
     const bytes = Buffer.alloc(300_000, "a bomb, and not a small one. ");
     const compressed = compress(type, bytes);
     const refused = decompress(type, compressed, bytes.length - 1);
@@ -38,7 +38,7 @@ for (const type of codecs) {
     assert.equal(opened(type, compressed, bytes.length).length, bytes.length);
   });
 
-  test(`${type}: a truncated input is damaged, or at most a shorter content`, () => {
+  test(`${type}: truncated input fails or yields shorter output`, () => {
     const bytes = Buffer.from(
       "records of a batch, records of a batch, records of a ferry".repeat(9),
     );
@@ -49,7 +49,7 @@ for (const type of codecs) {
     }
   });
 
-  test(`${type}: random bytes never throw`, () => {
+  test(`${type}: decompressing random bytes never throws`, () => {
     const head = compress(type, Buffer.from("head")).subarray(0, 10);
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
@@ -60,12 +60,12 @@ for (const type of codecs) {
   });
 }
 
-test("snappy: a raw block without a header is read, as Kafka does", () => {
+test("snappy: a raw block without a header is accepted, as in Kafka", () => {
   const bytes = Buffer.alloc(50_000, "raw");
   assert.equal(Buffer.compare(opened("snappy", snappy.compressSync(bytes)), bytes), 0);
 });
 
-test("snappy: streams that were joined are read as one", () => {
+test("snappy: concatenated streams decompress as one", () => {
   const joined = Buffer.concat([
     compress("snappy", Buffer.from("one ")),
     compress("snappy", Buffer.from("two")),
@@ -73,13 +73,13 @@ test("snappy: streams that were joined are read as one", () => {
   assert.equal(Buffer.from(opened("snappy", joined)).toString(), "one two");
 });
 
-test("snappy: a block that declares more than the budget is refused before it is opened", () => {
+test("snappy: a block that declares a size over the budget is rejected before decompression", () => {
   const bomb = Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x07, 0);
   const refused = decompress("snappy", bomb, 1000);
   assert.equal(refused.ok ? "ok" : refused.fault, "over-budget");
 });
 
-test("lz4: frames with blocks of 4 MiB, and with checksums, are read", () => {
+test("lz4: frames with 4 MiB blocks and with checksums decompress", () => {
   const bytes = Buffer.alloc(200_000, "large blocks ");
   for (const options of [{}, { contentChecksum: true, blockChecksums: true }]) {
     const frame = loadLz4()!.compressFrameSync(bytes, options);
@@ -87,7 +87,7 @@ test("lz4: frames with blocks of 4 MiB, and with checksums, are read", () => {
   }
 });
 
-test("gzip and zstd: members that follow each other are read as one", () => {
+test("gzip and zstd: concatenated members decompress as one", () => {
   for (const type of ["gzip", "zstd"] as const) {
     const joined = Buffer.concat([
       compress(type, Buffer.from("one ")),
@@ -97,7 +97,7 @@ test("gzip and zstd: members that follow each other are read as one", () => {
   }
 });
 
-test("the job for a worker opens what the function opens", () => {
+test("decompressJob returns the same result as decompress", () => {
   const bytes = compress("zstd", Buffer.from("off the loop"));
   const { signal } = new AbortController();
   const result = decompressJob.run({ type: "zstd", bytes, budgetBytes: 100 }, signal);

@@ -4,16 +4,16 @@ import { compressLz4, decompressLz4 } from "./lz4-codec.ts";
 import { compressSnappy, decompressSnappy } from "./snappy-codec.ts";
 import { compressGzip, compressZstd, decompressGzip, decompressZstd } from "./zlib-codecs.ts";
 
-/** 64 MiB: how much one batch may decompress to, unless its caller has another budget. */
+/** The default limit on the decompressed size of one batch: 64 MiB. */
 export const DECOMPRESSION_BUDGET_BYTES = 67_108_864;
 
 /**
- * 256 KiB: compressed bytes above which opening them blocks the event loop for longer than a hop to
- * a thread takes many times over, so that `decompressJob` is the better way.
+ * The compressed size above which to use `decompressJob`: 256 KiB. Decompressing more blocks the
+ * event loop for much longer than a round trip to a worker thread.
  */
 export const DECOMPRESS_OFF_LOOP_BYTES = 262_144;
 
-/** Compresses the records of a batch. `level` is gzip's or zstd's; the other codecs have none. */
+/** Compresses the records of a batch. `level` applies only to gzip and zstd. */
 export function compress(type: CompressionType, bytes: Uint8Array, level?: number): Uint8Array {
   switch (type) {
     case "none":
@@ -29,14 +29,14 @@ export function compress(type: CompressionType, bytes: Uint8Array, level?: numbe
   }
 }
 
-/** Opens the records of a batch, and refuses before it allocates more than the budget. */
+/** Decompresses the records of a batch. Fails before allocating more than `budgetBytes`. */
 export function decompress(
   type: CompressionType,
   bytes: Uint8Array,
   budgetBytes: number = DECOMPRESSION_BUDGET_BYTES,
 ): Decompressed {
   switch (type) {
-    // Nothing is allocated for bytes that are there already, so no budget applies.
+    // Uncompressed records need no allocation, so the budget does not apply.
     case "none":
       return { ok: true, bytes };
     case "gzip":

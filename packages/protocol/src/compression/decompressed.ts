@@ -1,22 +1,20 @@
-/**
- * The result of decompressing bytes. A worker can return it, as structured clone keeps all of it.
- */
+/** The result of decompression. It is plain data, so a worker thread can return it. */
 export type Decompressed =
   | { readonly ok: true; readonly bytes: Uint8Array }
   | {
       readonly ok: false;
-      /** More bytes than the budget allows, or bytes that are not what a compressor wrote. */
+      /** Whether the output would exceed the budget, or the input is corrupt. */
       readonly fault: "over-budget" | "damaged";
       readonly reason: string;
     };
 
-/** The bytes would be more than the budget: nothing of that size was allocated. */
+/** Returns the failure for output that would exceed the budget. */
 export function overBudget(foundBytes: string, budgetBytes: number): Decompressed {
   const reason = `decompresses to ${foundBytes} bytes, expected at most ${budgetBytes}`;
   return { ok: false, fault: "over-budget", reason };
 }
 
-/** The bytes are not in the codec's format. */
+/** Returns the failure for input that is not in the codec's format. */
 export function damaged(reason: string): Decompressed {
   return { ok: false, fault: "damaged", reason };
 }

@@ -1,17 +1,17 @@
-/** The literal or match length that says "and more bytes follow". */
+/** A literal or match length of 15 in a token means that more length bytes follow. */
 const LONG_LENGTH = 15;
 const MATCH_BYTES_MIN = 4;
 const OFFSET_BYTES = 2;
 
-/** Where a block of a frame stands. */
+/** The position of a block within a frame. */
 export interface Lz4Block {
   readonly at: number;
   readonly end: number;
-  /** Not compressed. */
+  /** Whether the block is stored uncompressed. */
   readonly isStored: boolean;
 }
 
-/** The size of what blocks hold, found by reading their lengths and copying nothing. */
+/** Computes the decompressed size of blocks from their length fields, without copying. */
 export function lz4ContentBytes(bytes: Uint8Array, blocks: readonly Lz4Block[]): number {
   return blocks.reduce(
     (sum, { at, end, isStored }) => sum + (isStored ? end - at : blockBytes(bytes, at, end)),
@@ -19,7 +19,7 @@ export function lz4ContentBytes(bytes: Uint8Array, blocks: readonly Lz4Block[]):
   );
 }
 
-/** The block may be damaged: the size is then that of what could be read. */
+/** Returns a block's decompressed size. For a corrupt block, counts only the readable part. */
 function blockBytes(bytes: Uint8Array, position: number, end: number): number {
   let size = 0;
   let at = position;

@@ -1,16 +1,17 @@
 /**
- * LZ4 frames, version 1, as Kafka's clients write and read them.
+ * The LZ4 frame format, version 1, as used by Kafka's clients.
  *
  *   ┌──────────────┬─────┬────┬──────────┬────┬──────────┬───────┬─ ─ ─ ─ ─┬──────────┐
  *   │ magic u32 LE │ FLG │ BD │ (size 8) │ HC │ size LE  │ block │         │ 0: end   │
  *   └──────────────┴─────┴────┴──────────┴────┴──────────┴───────┴─ ─ ─ ─ ─┴──────────┘
  *   FLG: 7-6 version (01) │ 5 blocks independent │ 4 block checksums │ 3 content size
  *        2 content checksum │ 0 dictionary
- *   BD:  6-4 largest block: 4 = 64 KiB ... 7 = 4 MiB
- *   size: the highest bit says that the block is stored as it is
+ *   BD:  6-4 maximum block size: 4 = 64 KiB ... 7 = 4 MiB
+ *   size: the highest bit is set if the block is uncompressed
  *
- * Written: independent blocks of 64 KiB without checksums or content size, as Java's producer does.
- * Read: any frame without a dictionary. Only the first frame is read, as Java's client does.
+ * Like the Java producer, the compressor writes independent 64 KiB blocks without checksums or
+ * content size. The decompressor accepts any frame without a dictionary. Like the Java client, it
+ * reads only the first frame.
  */
 import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
 import { type Lz4Block, lz4ContentBytes } from "./lz4-block-size.ts";
@@ -19,8 +20,8 @@ import { loadLz4 } from "./native-module.ts";
 
 const MAGIC = 0x184d_2204;
 /**
- * Magic, version 1 with independent blocks, 64 KiB, and the header's checksum (xxHash32 of FLG and
- * BD).
+ * The frame header: magic, version 1 with independent blocks, 64 KiB block size, and the header
+ * checksum (xxHash32 of FLG and BD).
  */
 const HEADER = Uint8Array.of(0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, 0x82);
 const BLOCK_BYTES = 65_536;
@@ -28,14 +29,14 @@ const STORED_BIT = 0x8000_0000;
 const SIZE_BYTES = 4;
 const CHECKSUM_BYTES = 4;
 const CONTENT_SIZE_BYTES = 8;
-/** The smallest BD, for blocks of 64 KiB; each step is four times as large. */
+/** The smallest block size code, for 64 KiB. Each further code quadruples the size. */
 const SMALLEST_BLOCK_CODE = 4;
-/** A block cannot grow by more than this: 255 bytes for each further byte of a length. */
+/** The maximum compression ratio. Each extra length byte adds at most 255 bytes of output. */
 const RATIO_MAX = 255;
 
 /** Compresses into one frame. */
 export function compressLz4(bytes: Uint8Array, compressBlock = blockCompressor()): Uint8Array {
-  // A block that does not shrink is stored, so a frame is never much longer than its content.
+  // An incompressible block is stored as is, so a frame is never much larger than its content.
   const blockCount = Math.ceil(bytes.length / BLOCK_BYTES);
   const frame = new Uint8Array(HEADER.length + bytes.length + (blockCount + 1) * SIZE_BYTES);
   const view = new DataView(frame.buffer);
@@ -57,11 +58,11 @@ export function compressLz4(bytes: Uint8Array, compressBlock = blockCompressor()
 function blockCompressor(): (content: Uint8Array) => Uint8Array {
   const native = loadLz4();
   if (native === undefined) return compressLz4Block;
-  // The module puts the content's size, 4 bytes, in front of its blocks.
+  // The native module prefixes each block with its 4-byte uncompressed size.
   return (content) => native.compressSync(asBuffer(content)).subarray(SIZE_BYTES);
 }
 
-/** Opens the first frame. Its blocks are measured before anything is allocated. */
+/** Decompresses the first frame. Checks its size against the budget before allocating. */
 export function decompressLz4(
   bytes: Uint8Array,
   budgetBytes: number,
@@ -85,14 +86,14 @@ function frameOpener(): (frame: Uint8Array, blocks: readonly Lz4Block[]) => Uint
 }
 
 interface FrameMeasure {
-  /** All bytes of the frame, its end mark and checksum among them. */
+  /** The size of the frame, including its end mark and checksum. */
   readonly frameBytes: number;
-  /** An upper bound of the content, or its exact size where the bound is over the budget. */
+  /** An upper bound of the decompressed size, or the exact size if the bound exceeds the budget. */
   readonly contentBytes: number;
   readonly blocks: readonly Lz4Block[];
 }
 
-/** What FLG and BD say. */
+/** The frame layout, as decoded from FLG and BD. */
 interface FrameHeader {
   readonly blockBytesMax: number;
   readonly blockTrailerBytes: number;
@@ -138,7 +139,7 @@ function measureFrame(bytes: Uint8Array, budgetBytes: number): FrameMeasure | st
   }
   const frameBytes = at + header.frameTrailerBytes;
   if (frameBytes > bytes.length) return "the frame's checksum is cut off";
-  // Measuring takes time, so it is done only when the cheap bound does not settle the matter.
+  // Computing the exact size is slow, so do it only if the cheap bound exceeds the budget.
   if (contentBytes > budgetBytes) contentBytes = lz4ContentBytes(bytes, blocks);
   return { frameBytes, contentBytes, blocks };
 }

@@ -1,11 +1,13 @@
 /**
- * Raw lz4 blocks in plain JavaScript, for platforms without the native module.
+ * The LZ4 block format in plain JavaScript, for platforms without the native module.
  *
  *   ┌───────┬──────────────┬──────────┬──────────────┬──────────────┐
- *   │ token │ (more bytes) │ literals │ distance LE16│ (more bytes) │  and so on
+ *   │ token │ (more bytes) │ literals │ distance LE16│ (more bytes) │  repeated
  *   └───────┴──────────────┴──────────┴──────────────┴──────────────┘
- *   token: 7-4 count of literals │ 3-0 length of the match - 4; 15 means that more bytes follow,
- *          each added, up to one that is not 255. A block ends after literals.
+ *   token: 7-4 literal count │ 3-0 match length - 4
+ *
+ * A value of 15 is followed by more length bytes, which are summed up to the first that is not 255.
+ * A block ends with literals.
  */
 import { type Lz4Block, lz4ContentBytes } from "./lz4-block-size.ts";
 import { findMatches, MATCH_BYTES_MIN } from "./matches.ts";
@@ -16,7 +18,7 @@ const DISTANCE_BYTES = 2;
 
 /** Compresses at most 64 KiB as one block. */
 export function compressLz4Block(bytes: Uint8Array): Uint8Array {
-  // What can grow is a run of literals: by a byte for each 255, the token and its end.
+  // In the worst case, literals add one length byte per 255 bytes, plus a fixed overhead.
   const block = new Uint8Array(bytes.length + Math.ceil(bytes.length / 255) + 16);
   let at = 0;
   const sequence = (from: number, end: number, matchLength: number): void => {
@@ -38,8 +40,8 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Opens the blocks of a frame; a match may reach back into blocks before its own. Checksums of the
- * frame are passed over: the record batch has one of its own.
+ * Decompresses the blocks of a frame. A match may refer to earlier blocks. Frame checksums are not
+ * verified, because the record batch has its own CRC.
  */
 export function openLz4Blocks(frame: Uint8Array, blocks: readonly Lz4Block[]): Uint8Array {
   const opened = new OpenedBytes(lz4ContentBytes(frame, blocks));

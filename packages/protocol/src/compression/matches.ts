@@ -1,19 +1,19 @@
 /**
- * The search for repetitions that lz4 and snappy share: greedy, with one table from a hash of four
- * bytes to the last place where they stood.
+ * The greedy match finder that lz4 and snappy share. One table maps the hash of four bytes to their
+ * last position.
  */
 
 export const MATCH_BYTES_MIN = 4;
-/** lz4 demands that a block ends with literals, and that no match begins in its last 12 bytes. */
+/** lz4 requires that a block ends with literals, and that no match starts in its last 12 bytes. */
 const LITERALS_AT_END = 5;
 const NO_MATCH_AT_END = 12;
 const HASH_BITS = 13;
-/** After this many bytes without a match the search takes longer steps: the data may be random. */
+/** The step size grows with every 2^6 bytes without a match, to skip incompressible data faster. */
 const PATIENCE_BITS = 6;
 
 const lastPlaces = new Uint16Array(2 ** HASH_BITS);
 
-/** Literals, then bytes that stand `distance` before them as well. */
+/** Receives a run of literals, followed by a match of `bytes` bytes at `distance` bytes back. */
 export type OnMatch = (
   literalsAt: number,
   matchAt: number,
@@ -22,11 +22,11 @@ export type OnMatch = (
 ) => void;
 
 /**
- * Reports the matches of at most 64 KiB in order, and returns where the literals after the last one
- * begin.
+ * Reports the matches in at most 64 KiB of input, in order. Returns the position of the trailing
+ * literals.
  */
 export function findMatches(bytes: Uint8Array, onMatch: OnMatch): number {
-  // A place of 0 is tried like any other: the bytes there decide.
+  // Position 0 needs no special case, because every candidate's bytes are compared.
   lastPlaces.fill(0);
   const matchEnd = bytes.length - LITERALS_AT_END;
   const searchEnd = bytes.length - NO_MATCH_AT_END;

@@ -2,16 +2,16 @@ import { createRequire } from "node:module";
 
 type Lz4 = typeof import("lz4-napi");
 
-/** It is looked for once, because searching for a missing module takes long. */
+/** Cached, because resolving a missing module is slow. */
 let found: { readonly module: Lz4 | undefined } | undefined;
 
-/** lz4 frames (lz4_flex); undefined where it is not installed. */
+/** Returns the native lz4 module (lz4_flex), or undefined if it is not installed. */
 export function loadLz4(): Lz4 | undefined {
   return (found ??= { module: tryRequire() }).module;
 }
 
-// Required on first use rather than imported: a broker that never opens a compressed batch should
-// not load it, the callers are synchronous, and bundlers cannot include a native module.
+// Loaded with `require` on first use. A broker that never decompresses a batch should not load it,
+// the callers are synchronous, and bundlers cannot include a native module.
 function tryRequire(): Lz4 | undefined {
   try {
     return createRequire(import.meta.url)("lz4-napi") as Lz4;

@@ -1,10 +1,7 @@
-/** Up to here a loop is faster than a call that copies. */
+/** Up to this size, a loop is faster than a bulk copy. */
 const LOOP_BYTES_MAX = 32;
 
-/**
- * The output of a codec in JavaScript. Lengths and distances in a block are checked, and impossible
- * ones throw.
- */
+/** The output buffer of the JavaScript decompressors. Throws on an invalid length or distance. */
 export class OpenedBytes {
   readonly #bytes: Uint8Array;
   #end = 0;
@@ -21,7 +18,7 @@ export class OpenedBytes {
       for (let index = 0; index < count; index += 1) this.#bytes[to + index] = block[at + index]!;
   }
 
-  /** Repeats earlier bytes, which may overlap the new ones: a distance of 1 repeats one byte. */
+  /** Copies earlier output. The ranges may overlap, so a distance of 1 repeats one byte. */
   addMatch(distance: number, count: number): void {
     if (distance === 0 || distance > this.#end) {
       failBlock(`a match ${distance} bytes back, of ${this.#end}`);
@@ -35,7 +32,7 @@ export class OpenedBytes {
     }
   }
 
-  /** The output, which must have the announced size. */
+  /** Returns the output. Throws unless it has the declared size. */
   complete(): Uint8Array {
     const { length } = this.#bytes;
     if (this.#end !== length) failBlock(`it has ${this.#end} bytes, expected ${length}`);

@@ -1,9 +1,11 @@
 /**
- * Raw snappy blocks: the decompressed size as a varint, then elements, of which the two lowest bits
- * of the first byte say the kind. (Native modules take as long for blocks of this size.)
+ * The raw snappy block format, in JavaScript. Native modules are no faster at this block size.
  *
- *   00  literals: 7-2 count - 1, or 60 to 63 when 1 to 4 bytes (LE) with it follow
- *   01  match: 4-2 length - 4, 7-5 and the next byte its distance
+ * A block has the decompressed size as a varint, followed by elements. The two lowest bits of an
+ * element's tag byte are its type:
+ *
+ *   00  literals: 7-2 count - 1, or 60 to 63 if count - 1 follows in 1 to 4 bytes (LE)
+ *   01  match: 4-2 length - 4, distance in 7-5 and the next byte
  *   10  match: 7-2 length - 1, distance LE16
  *   11  match: 7-2 length - 1, distance LE32
  */
@@ -15,7 +17,7 @@ const MATCH_IN_TAG_MAX = 64;
 
 /** Compresses at most 64 KiB as one block. */
 export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
-  // The bound of Google's own implementation.
+  // The maximum compressed size, as in Google's implementation.
   const block = new Uint8Array(32 + bytes.length + Math.floor(bytes.length / 6));
   let at = 0;
   let size = bytes.length;
@@ -44,7 +46,7 @@ export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
   return block.subarray(0, at);
 }
 
-/** The decompressed size that a block begins with: an unsigned varint of up to 32 bits. */
+/** Reads a block's decompressed size from its prefix, an unsigned varint of up to 32 bits. */
 export function snappyBlockBytes(block: Uint8Array): number | undefined {
   let size = 0;
   for (let index = 0; index < Math.min(block.length, 5); index += 1) {
@@ -55,7 +57,7 @@ export function snappyBlockBytes(block: Uint8Array): number | undefined {
   return undefined;
 }
 
-/** Decompresses one block. Throws when it is damaged. */
+/** Decompresses one block. Throws if it is corrupt. */
 export function openSnappyBlock(block: Uint8Array): Uint8Array {
   const opened = new OpenedBytes(snappyBlockBytes(block) ?? failBlock("it does not say its size"));
   let at = block.findIndex((byte) => byte < 0x80) + 1;

@@ -1,5 +1,5 @@
 /**
- * Snappy as Java's clients frame it ("xerial"): a header, then blocks of raw snappy.
+ * The xerial snappy framing of the Java client: a header, followed by raw snappy blocks.
  *
  *   0              8         12        16
  *   ┌──────────────┬─────────┬─────────┬────────────┬───────┬────────────┬───────┬─ ─ ─
@@ -7,8 +7,8 @@
  *   └──────────────┴─────────┴─────────┴────────────┴───────┴────────────┴───────┴─ ─ ─
  *   block: uvarint of its decompressed size, then raw snappy
  *
- * Other clients send one raw block without a header, which is read, too. A header in front of a
- * later block is skipped: streams may have been joined. There is no checksum but the batch's.
+ * Other clients send one raw block without a header, which is also accepted. A header before a
+ * later block is skipped, because streams may be concatenated. The only checksum is the batch's.
  */
 import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
 import { compressSnappyBlock, openSnappyBlock, snappyBlockBytes } from "./snappy-block.ts";
@@ -18,10 +18,10 @@ const HEADER = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 
 const MAGIC_BYTES = 8;
 const HEADER_BYTES = 16;
 const LENGTH_BYTES = 4;
-/** 32 KiB a block: what Java's client writes, and the most that some readers allow for. */
+/** The block size of the Java client, and the maximum that some readers accept. */
 const BLOCK_BYTES = 32_768;
 
-/** Compresses into blocks as Java's client does. */
+/** Compresses in the xerial framing, like the Java client. */
 export function compressSnappy(bytes: Uint8Array): Uint8Array {
   const blocks: Uint8Array[] = [];
   let totalBytes = HEADER_BYTES;
@@ -42,7 +42,7 @@ export function compressSnappy(bytes: Uint8Array): Uint8Array {
   return framed;
 }
 
-/** Opens framed snappy, or one raw block. Sizes are added up before anything is allocated. */
+/** Decompresses framed snappy or one raw block. Checks the total size before allocating. */
 export function decompressSnappy(bytes: Uint8Array, budgetBytes: number): Decompressed {
   const blocks = hasMagicAt(bytes, 0) ? framedBlocks(bytes) : [bytes];
   if (typeof blocks === "string") return damaged(blocks);
@@ -69,7 +69,7 @@ function open(blocks: readonly Uint8Array[], totalBytes: number): Uint8Array {
   return opened;
 }
 
-/** The blocks of a framed stream, or what is wrong with it. */
+/** Splits a framed stream into blocks, or returns an error message. */
 function framedBlocks(bytes: Uint8Array): Uint8Array[] | string {
   const blocks: Uint8Array[] = [];
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

@@ -3,10 +3,12 @@ import * as zlib from "node:zlib";
 import { ProtocolError } from "../error-classes.ts";
 import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
 
-/** Clients write one frame a batch; a flood of empty ones would only cost time. */
+/**
+ * Clients write one frame per batch. The limit bounds the time spent on a flood of empty frames.
+ */
 const ZSTD_FRAMES_MAX = 1000;
 
-/** Whether this Node has zstd: 22.15 and newer do. */
+/** Whether `node:zlib` supports zstd, which requires Node 22.15 or later. */
 export const hasZstd: boolean = "zstdCompressSync" in zlib;
 
 /** Compresses as one gzip member. */
@@ -19,13 +21,13 @@ export function compressZstd(bytes: Uint8Array, level?: number): Uint8Array {
   demandZstd();
   const { ZSTD_c_compressionLevel } = zlib.constants;
   return zlib.zstdCompressSync(bytes, {
-    // zstd takes memory for what is to come, and less of it where that is known to be small.
+    // zstd allocates less memory if it knows that the input is small.
     pledgedSrcSize: bytes.length,
     ...(level === undefined ? {} : { params: { [ZSTD_c_compressionLevel]: level } }),
   });
 }
 
-/** Opens gzip members that follow each other. */
+/** Decompresses one or more concatenated gzip members. */
 export function decompressGzip(bytes: Uint8Array, budgetBytes: number): Decompressed {
   return withinBudget(budgetBytes, (maxOutputLength) =>
     zlib.gunzipSync(bytes, { maxOutputLength }),
@@ -33,8 +35,8 @@ export function decompressGzip(bytes: Uint8Array, budgetBytes: number): Decompre
 }
 
 /**
- * Opens zstd frames that follow each other. zstd's own limit on its window stays (128 MiB, which
- * level 22 uses): a window is memory that grows with what is written into it, and that is bounded.
+ * Decompresses one or more concatenated zstd frames. zstd's default window limit of 128 MiB is
+ * kept, because level 22 uses it. A window's memory grows with the output, which the budget limits.
  */
 export function decompressZstd(bytes: Uint8Array, budgetBytes: number): Decompressed {
   demandZstd();
@@ -49,7 +51,7 @@ function demandZstd(): void {
   );
 }
 
-/** node:zlib opens one frame and is silent about what follows: the next begins where it stopped. */
+/** Decompresses frame by frame, because node:zlib silently stops after the first one. */
 function openZstdFrames(bytes: Uint8Array, maxOutputLength: number): Uint8Array {
   const parts: Uint8Array[] = [];
   let at = 0;
@@ -70,7 +72,7 @@ function openZstdFrames(bytes: Uint8Array, maxOutputLength: number): Uint8Array 
 
 function withinBudget(budgetBytes: number, open: (maxBytes: number) => Uint8Array): Decompressed {
   try {
-    // zlib refuses a maximum of 0.
+    // zlib rejects a limit of 0.
     const bytes = open(Math.max(budgetBytes, 1));
     return bytes.length > budgetBytes
       ? overBudget(`${bytes.length}`, budgetBytes)

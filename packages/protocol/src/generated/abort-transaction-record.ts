@@ -5,19 +5,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** The records since BeginTransactionRecord never take effect. Record type 25, version 0. */
+/** Aborts a metadata transaction, and discards its records. Record type 25, version 0. */
 export interface AbortTransactionRecord {
   reason: string | null;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeAbortTransactionRecord` takes. */
+/** The input of `encodeAbortTransactionRecord`. */
 export interface AbortTransactionRecordDraft {
   reason?: string | null | undefined;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAbortTransactionRecord(
   writer: Writer,
   draft: AbortTransactionRecordDraft,
@@ -38,7 +38,7 @@ export function encodeAbortTransactionRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAbortTransactionRecord(
   reader: Reader,
   version: number,

@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** An access rule exists. Record type 18, version 0. */
+/** Creates an ACL. Record type 18, version 0. */
 export interface AccessControlEntryRecord {
   id: string;
   resourceType: number;
@@ -18,7 +18,7 @@ export interface AccessControlEntryRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeAccessControlEntryRecord` takes. */
+/** The input of `encodeAccessControlEntryRecord`. */
 export interface AccessControlEntryRecordDraft {
   id: string;
   resourceType: number;
@@ -31,7 +31,7 @@ export interface AccessControlEntryRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAccessControlEntryRecord(
   writer: Writer,
   draft: AccessControlEntryRecordDraft,
@@ -51,7 +51,7 @@ export function encodeAccessControlEntryRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAccessControlEntryRecord(
   reader: Reader,
   version: number,

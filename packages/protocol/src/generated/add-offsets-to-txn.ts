@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Makes a group's offsets part of a transaction. Api key 25, versions 0-4. */
+/** Adds a group's offsets to a transaction. Api key 25, versions 0-4. */
 export interface AddOffsetsToTxnRequest {
   transactionalId: string;
   producerId: number;
@@ -11,7 +11,7 @@ export interface AddOffsetsToTxnRequest {
   groupId: string;
 }
 
-/** What `encodeAddOffsetsToTxnRequest` takes. */
+/** The input of `encodeAddOffsetsToTxnRequest`. */
 export interface AddOffsetsToTxnRequestDraft {
   transactionalId: string;
   producerId: number | bigint;
@@ -19,7 +19,7 @@ export interface AddOffsetsToTxnRequestDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAddOffsetsToTxnRequest(
   writer: Writer,
   draft: AddOffsetsToTxnRequestDraft,
@@ -36,7 +36,7 @@ export function encodeAddOffsetsToTxnRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAddOffsetsToTxnRequest(
   reader: Reader,
   version: number,
@@ -57,13 +57,13 @@ export interface AddOffsetsToTxnResponse {
   errorCode: number;
 }
 
-/** What `encodeAddOffsetsToTxnResponse` takes. */
+/** The input of `encodeAddOffsetsToTxnResponse`. */
 export interface AddOffsetsToTxnResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAddOffsetsToTxnResponse(
   writer: Writer,
   draft: AddOffsetsToTxnResponseDraft,
@@ -78,7 +78,7 @@ export function encodeAddOffsetsToTxnResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAddOffsetsToTxnResponse(
   reader: Reader,
   version: number,

@@ -4,7 +4,10 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Makes partitions part of a transaction, or verifies that they are. Api key 24, versions 0-5. */
+/**
+ * Adds partitions to a transaction, or verifies that they were added. Api key 24, versions
+ * 0-5.
+ */
 export interface AddPartitionsToTxnRequest {
   /** Versions 4 and later. */
   transactions: AddPartitionsToTxnRequestAddPartitionsToTxnTransaction[];
@@ -31,7 +34,7 @@ export interface AddPartitionsToTxnRequestAddPartitionsToTxnTopic {
   partitions: number[];
 }
 
-/** What `encodeAddPartitionsToTxnRequest` takes. */
+/** The input of `encodeAddPartitionsToTxnRequest`. */
 export interface AddPartitionsToTxnRequestDraft {
   transactions?: readonly AddPartitionsToTxnRequestAddPartitionsToTxnTransactionDraft[] | undefined;
   v3AndBelowTransactionalId?: string | undefined;
@@ -40,7 +43,7 @@ export interface AddPartitionsToTxnRequestDraft {
   v3AndBelowTopics?: readonly AddPartitionsToTxnRequestAddPartitionsToTxnTopicDraft[] | undefined;
 }
 
-/** What `encodeAddPartitionsToTxnRequest` takes, in part. */
+/** Part of the input of `encodeAddPartitionsToTxnRequest`. */
 export interface AddPartitionsToTxnRequestAddPartitionsToTxnTransactionDraft {
   transactionalId: string;
   producerId: number | bigint;
@@ -49,13 +52,13 @@ export interface AddPartitionsToTxnRequestAddPartitionsToTxnTransactionDraft {
   topics: readonly AddPartitionsToTxnRequestAddPartitionsToTxnTopicDraft[];
 }
 
-/** What `encodeAddPartitionsToTxnRequest` takes, in part. */
+/** Part of the input of `encodeAddPartitionsToTxnRequest`. */
 export interface AddPartitionsToTxnRequestAddPartitionsToTxnTopicDraft {
   name: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAddPartitionsToTxnRequest(
   writer: Writer,
   draft: AddPartitionsToTxnRequestDraft,
@@ -99,7 +102,7 @@ export function encodeAddPartitionsToTxnRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAddPartitionsToTxnRequest(
   reader: Reader,
   version: number,
@@ -248,7 +251,7 @@ export interface AddPartitionsToTxnResponseAddPartitionsToTxnPartitionResult {
   partitionErrorCode: number;
 }
 
-/** What `encodeAddPartitionsToTxnResponse` takes. */
+/** The input of `encodeAddPartitionsToTxnResponse`. */
 export interface AddPartitionsToTxnResponseDraft {
   throttleTimeMs: number;
   errorCode?: number | undefined;
@@ -260,25 +263,25 @@ export interface AddPartitionsToTxnResponseDraft {
     | undefined;
 }
 
-/** What `encodeAddPartitionsToTxnResponse` takes, in part. */
+/** Part of the input of `encodeAddPartitionsToTxnResponse`. */
 export interface AddPartitionsToTxnResponseAddPartitionsToTxnResultDraft {
   transactionalId: string;
   topicResults: readonly AddPartitionsToTxnResponseAddPartitionsToTxnTopicResultDraft[];
 }
 
-/** What `encodeAddPartitionsToTxnResponse` takes, in part. */
+/** Part of the input of `encodeAddPartitionsToTxnResponse`. */
 export interface AddPartitionsToTxnResponseAddPartitionsToTxnTopicResultDraft {
   name: string;
   resultsByPartition: readonly AddPartitionsToTxnResponseAddPartitionsToTxnPartitionResultDraft[];
 }
 
-/** What `encodeAddPartitionsToTxnResponse` takes, in part. */
+/** Part of the input of `encodeAddPartitionsToTxnResponse`. */
 export interface AddPartitionsToTxnResponseAddPartitionsToTxnPartitionResultDraft {
   partitionIndex: number;
   partitionErrorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAddPartitionsToTxnResponse(
   writer: Writer,
   draft: AddPartitionsToTxnResponseDraft,
@@ -311,7 +314,7 @@ export function encodeAddPartitionsToTxnResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAddPartitionsToTxnResponse(
   reader: Reader,
   version: number,

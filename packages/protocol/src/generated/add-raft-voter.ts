@@ -20,7 +20,7 @@ export interface AddRaftVoterRequestListener {
   port: number;
 }
 
-/** What `encodeAddRaftVoterRequest` takes. */
+/** The input of `encodeAddRaftVoterRequest`. */
 export interface AddRaftVoterRequestDraft {
   clusterId: string | null;
   timeoutMs: number;
@@ -30,14 +30,14 @@ export interface AddRaftVoterRequestDraft {
   ackWhenCommitted?: boolean | undefined;
 }
 
-/** What `encodeAddRaftVoterRequest` takes, in part. */
+/** Part of the input of `encodeAddRaftVoterRequest`. */
 export interface AddRaftVoterRequestListenerDraft {
   name: string;
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAddRaftVoterRequest(
   writer: Writer,
   draft: AddRaftVoterRequestDraft,
@@ -59,7 +59,7 @@ export function encodeAddRaftVoterRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAddRaftVoterRequest(reader: Reader, version: number): AddRaftVoterRequest {
   reader.begin("AddRaftVoterRequest", version, 0, 1);
   const clusterId = reader.nullableString("clusterId", true);
@@ -116,14 +116,14 @@ export interface AddRaftVoterResponse {
   errorMessage: string | null;
 }
 
-/** What `encodeAddRaftVoterResponse` takes. */
+/** The input of `encodeAddRaftVoterResponse`. */
 export interface AddRaftVoterResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAddRaftVoterResponse(
   writer: Writer,
   draft: AddRaftVoterResponseDraft,
@@ -136,7 +136,7 @@ export function encodeAddRaftVoterResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAddRaftVoterResponse(reader: Reader, version: number): AddRaftVoterResponse {
   reader.begin("AddRaftVoterResponse", version, 0, 1);
   const throttleTimeMs = reader.int32("throttleTimeMs");

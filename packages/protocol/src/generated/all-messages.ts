@@ -815,7 +815,7 @@ import {
   encodeTransactionLogValue,
 } from "./transaction-log-record.ts";
 
-/** One message's functions, for those who choose it at run time. */
+/** The codec of one message, for selecting it at run time. */
 export interface MessageCodec {
   readonly name: string;
   readonly minVersion: number;
@@ -824,7 +824,7 @@ export interface MessageCodec {
   decode(reader: Reader, version: number): object;
 }
 
-/** Every message. It loads them all: for tests and tools only. */
+/** The codecs of all messages. Only for tests and tools, because it loads every one. */
 export const allMessages: readonly MessageCodec[] = [
   {
     name: "AddOffsetsToTxnRequest",

@@ -3,19 +3,19 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Has the controller hand a block of producer ids to a broker. Api key 67, version 0. */
+/** Requests a block of producer ids from the controller. Api key 67, version 0. */
 export interface AllocateProducerIdsRequest {
   brokerId: number;
   brokerEpoch: number;
 }
 
-/** What `encodeAllocateProducerIdsRequest` takes. */
+/** The input of `encodeAllocateProducerIdsRequest`. */
 export interface AllocateProducerIdsRequestDraft {
   brokerId: number;
   brokerEpoch?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAllocateProducerIdsRequest(
   writer: Writer,
   draft: AllocateProducerIdsRequestDraft,
@@ -27,7 +27,7 @@ export function encodeAllocateProducerIdsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAllocateProducerIdsRequest(
   reader: Reader,
   version: number,
@@ -47,7 +47,7 @@ export interface AllocateProducerIdsResponse {
   producerIdLen: number;
 }
 
-/** What `encodeAllocateProducerIdsResponse` takes. */
+/** The input of `encodeAllocateProducerIdsResponse`. */
 export interface AllocateProducerIdsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -55,7 +55,7 @@ export interface AllocateProducerIdsResponseDraft {
   producerIdLen: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAllocateProducerIdsResponse(
   writer: Writer,
   draft: AllocateProducerIdsResponseDraft,
@@ -69,7 +69,7 @@ export function encodeAllocateProducerIdsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAllocateProducerIdsResponse(
   reader: Reader,
   version: number,

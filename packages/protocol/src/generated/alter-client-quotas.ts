@@ -25,32 +25,32 @@ export interface AlterClientQuotasRequestOpData {
   remove: boolean;
 }
 
-/** What `encodeAlterClientQuotasRequest` takes. */
+/** The input of `encodeAlterClientQuotasRequest`. */
 export interface AlterClientQuotasRequestDraft {
   entries: readonly AlterClientQuotasRequestEntryDataDraft[];
   validateOnly: boolean;
 }
 
-/** What `encodeAlterClientQuotasRequest` takes, in part. */
+/** Part of the input of `encodeAlterClientQuotasRequest`. */
 export interface AlterClientQuotasRequestEntryDataDraft {
   entity: readonly AlterClientQuotasRequestEntityDataDraft[];
   ops: readonly AlterClientQuotasRequestOpDataDraft[];
 }
 
-/** What `encodeAlterClientQuotasRequest` takes, in part. */
+/** Part of the input of `encodeAlterClientQuotasRequest`. */
 export interface AlterClientQuotasRequestEntityDataDraft {
   entityType: string;
   entityName: string | null;
 }
 
-/** What `encodeAlterClientQuotasRequest` takes, in part. */
+/** Part of the input of `encodeAlterClientQuotasRequest`. */
 export interface AlterClientQuotasRequestOpDataDraft {
   key: string;
   value: number;
   remove: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterClientQuotasRequest(
   writer: Writer,
   draft: AlterClientQuotasRequestDraft,
@@ -67,7 +67,7 @@ export function encodeAlterClientQuotasRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterClientQuotasRequest(
   reader: Reader,
   version: number,
@@ -221,26 +221,26 @@ export interface AlterClientQuotasResponseEntityData {
   entityName: string | null;
 }
 
-/** What `encodeAlterClientQuotasResponse` takes. */
+/** The input of `encodeAlterClientQuotasResponse`. */
 export interface AlterClientQuotasResponseDraft {
   throttleTimeMs: number;
   entries: readonly AlterClientQuotasResponseEntryDataDraft[];
 }
 
-/** What `encodeAlterClientQuotasResponse` takes, in part. */
+/** Part of the input of `encodeAlterClientQuotasResponse`. */
 export interface AlterClientQuotasResponseEntryDataDraft {
   errorCode: number;
   errorMessage: string | null;
   entity: readonly AlterClientQuotasResponseEntityDataDraft[];
 }
 
-/** What `encodeAlterClientQuotasResponse` takes, in part. */
+/** Part of the input of `encodeAlterClientQuotasResponse`. */
 export interface AlterClientQuotasResponseEntityDataDraft {
   entityType: string;
   entityName: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterClientQuotasResponse(
   writer: Writer,
   draft: AlterClientQuotasResponseDraft,
@@ -257,7 +257,7 @@ export function encodeAlterClientQuotasResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterClientQuotasResponse(
   reader: Reader,
   version: number,

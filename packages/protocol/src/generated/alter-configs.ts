@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Replaces the whole configuration of resources; see IncrementalAlterConfigs. Api key 33,
+ * Replaces the whole configuration of resources. See also IncrementalAlterConfigs. Api key 33,
  * versions 0-2.
  */
 export interface AlterConfigsRequest {
@@ -23,26 +23,26 @@ export interface AlterConfigsRequestAlterableConfig {
   value: string | null;
 }
 
-/** What `encodeAlterConfigsRequest` takes. */
+/** The input of `encodeAlterConfigsRequest`. */
 export interface AlterConfigsRequestDraft {
   resources: readonly AlterConfigsRequestAlterConfigsResourceDraft[];
   validateOnly: boolean;
 }
 
-/** What `encodeAlterConfigsRequest` takes, in part. */
+/** Part of the input of `encodeAlterConfigsRequest`. */
 export interface AlterConfigsRequestAlterConfigsResourceDraft {
   resourceType: number;
   resourceName: string;
   configs: readonly AlterConfigsRequestAlterableConfigDraft[];
 }
 
-/** What `encodeAlterConfigsRequest` takes, in part. */
+/** Part of the input of `encodeAlterConfigsRequest`. */
 export interface AlterConfigsRequestAlterableConfigDraft {
   name: string;
   value: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterConfigsRequest(
   writer: Writer,
   draft: AlterConfigsRequestDraft,
@@ -60,7 +60,7 @@ export function encodeAlterConfigsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterConfigsRequest(reader: Reader, version: number): AlterConfigsRequest {
   reader.begin("AlterConfigsRequest", version, 0, 2);
   const flexible = version >= 2;
@@ -167,13 +167,13 @@ export interface AlterConfigsResponseAlterConfigsResourceResponse {
   resourceName: string;
 }
 
-/** What `encodeAlterConfigsResponse` takes. */
+/** The input of `encodeAlterConfigsResponse`. */
 export interface AlterConfigsResponseDraft {
   throttleTimeMs: number;
   responses: readonly AlterConfigsResponseAlterConfigsResourceResponseDraft[];
 }
 
-/** What `encodeAlterConfigsResponse` takes, in part. */
+/** Part of the input of `encodeAlterConfigsResponse`. */
 export interface AlterConfigsResponseAlterConfigsResourceResponseDraft {
   errorCode: number;
   errorMessage: string | null;
@@ -181,7 +181,7 @@ export interface AlterConfigsResponseAlterConfigsResourceResponseDraft {
   resourceName: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterConfigsResponse(
   writer: Writer,
   draft: AlterConfigsResponseDraft,
@@ -199,7 +199,7 @@ export function encodeAlterConfigsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterConfigsResponse(reader: Reader, version: number): AlterConfigsResponse {
   reader.begin("AlterConfigsResponse", version, 0, 2);
   const flexible = version >= 2;

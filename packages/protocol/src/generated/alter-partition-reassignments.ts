@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readNullableInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Starts or cancels moving partitions to other brokers (KIP-455). Api key 45, versions 0-1. */
+/** Starts or cancels partition reassignments (KIP-455). Api key 45, versions 0-1. */
 export interface AlterPartitionReassignmentsRequest {
   timeoutMs: number;
   /** Version 1. */
@@ -22,26 +22,26 @@ export interface AlterPartitionReassignmentsRequestReassignablePartition {
   replicas: number[] | null;
 }
 
-/** What `encodeAlterPartitionReassignmentsRequest` takes. */
+/** The input of `encodeAlterPartitionReassignmentsRequest`. */
 export interface AlterPartitionReassignmentsRequestDraft {
   timeoutMs?: number | undefined;
   allowReplicationFactorChange?: boolean | undefined;
   topics: readonly AlterPartitionReassignmentsRequestReassignableTopicDraft[];
 }
 
-/** What `encodeAlterPartitionReassignmentsRequest` takes, in part. */
+/** Part of the input of `encodeAlterPartitionReassignmentsRequest`. */
 export interface AlterPartitionReassignmentsRequestReassignableTopicDraft {
   name: string;
   partitions: readonly AlterPartitionReassignmentsRequestReassignablePartitionDraft[];
 }
 
-/** What `encodeAlterPartitionReassignmentsRequest` takes, in part. */
+/** Part of the input of `encodeAlterPartitionReassignmentsRequest`. */
 export interface AlterPartitionReassignmentsRequestReassignablePartitionDraft {
   partitionIndex: number;
   replicas?: readonly number[] | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterPartitionReassignmentsRequest(
   writer: Writer,
   draft: AlterPartitionReassignmentsRequestDraft,
@@ -65,7 +65,7 @@ export function encodeAlterPartitionReassignmentsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterPartitionReassignmentsRequest(
   reader: Reader,
   version: number,
@@ -185,7 +185,7 @@ export interface AlterPartitionReassignmentsResponseReassignablePartitionRespons
   errorMessage: string | null;
 }
 
-/** What `encodeAlterPartitionReassignmentsResponse` takes. */
+/** The input of `encodeAlterPartitionReassignmentsResponse`. */
 export interface AlterPartitionReassignmentsResponseDraft {
   throttleTimeMs: number;
   allowReplicationFactorChange?: boolean | undefined;
@@ -194,20 +194,20 @@ export interface AlterPartitionReassignmentsResponseDraft {
   responses: readonly AlterPartitionReassignmentsResponseReassignableTopicResponseDraft[];
 }
 
-/** What `encodeAlterPartitionReassignmentsResponse` takes, in part. */
+/** Part of the input of `encodeAlterPartitionReassignmentsResponse`. */
 export interface AlterPartitionReassignmentsResponseReassignableTopicResponseDraft {
   name: string;
   partitions: readonly AlterPartitionReassignmentsResponseReassignablePartitionResponseDraft[];
 }
 
-/** What `encodeAlterPartitionReassignmentsResponse` takes, in part. */
+/** Part of the input of `encodeAlterPartitionReassignmentsResponse`. */
 export interface AlterPartitionReassignmentsResponseReassignablePartitionResponseDraft {
   partitionIndex: number;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterPartitionReassignmentsResponse(
   writer: Writer,
   draft: AlterPartitionReassignmentsResponseDraft,
@@ -227,7 +227,7 @@ export function encodeAlterPartitionReassignmentsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterPartitionReassignmentsResponse(
   reader: Reader,
   version: number,

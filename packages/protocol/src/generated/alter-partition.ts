@@ -4,7 +4,10 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks the controller to change a partition's in-sync replicas. Api key 56, versions 2-3. */
+/**
+ * Requests a change of a partition's in-sync replicas from the controller. Api key 56,
+ * versions 2-3.
+ */
 export interface AlterPartitionRequest {
   brokerId: number;
   brokerEpoch: number;
@@ -32,20 +35,20 @@ export interface AlterPartitionRequestBrokerState {
   brokerEpoch: number;
 }
 
-/** What `encodeAlterPartitionRequest` takes. */
+/** The input of `encodeAlterPartitionRequest`. */
 export interface AlterPartitionRequestDraft {
   brokerId: number;
   brokerEpoch?: number | undefined;
   topics: readonly AlterPartitionRequestTopicDataDraft[];
 }
 
-/** What `encodeAlterPartitionRequest` takes, in part. */
+/** Part of the input of `encodeAlterPartitionRequest`. */
 export interface AlterPartitionRequestTopicDataDraft {
   topicId: string;
   partitions: readonly AlterPartitionRequestPartitionDataDraft[];
 }
 
-/** What `encodeAlterPartitionRequest` takes, in part. */
+/** Part of the input of `encodeAlterPartitionRequest`. */
 export interface AlterPartitionRequestPartitionDataDraft {
   partitionIndex: number;
   leaderEpoch: number;
@@ -55,13 +58,13 @@ export interface AlterPartitionRequestPartitionDataDraft {
   partitionEpoch: number;
 }
 
-/** What `encodeAlterPartitionRequest` takes, in part. */
+/** Part of the input of `encodeAlterPartitionRequest`. */
 export interface AlterPartitionRequestBrokerStateDraft {
   brokerId: number;
   brokerEpoch?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterPartitionRequest(
   writer: Writer,
   draft: AlterPartitionRequestDraft,
@@ -76,7 +79,7 @@ export function encodeAlterPartitionRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterPartitionRequest(
   reader: Reader,
   version: number,
@@ -258,20 +261,20 @@ export interface AlterPartitionResponsePartitionData {
   partitionEpoch: number;
 }
 
-/** What `encodeAlterPartitionResponse` takes. */
+/** The input of `encodeAlterPartitionResponse`. */
 export interface AlterPartitionResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   topics: readonly AlterPartitionResponseTopicDataDraft[];
 }
 
-/** What `encodeAlterPartitionResponse` takes, in part. */
+/** Part of the input of `encodeAlterPartitionResponse`. */
 export interface AlterPartitionResponseTopicDataDraft {
   topicId: string;
   partitions: readonly AlterPartitionResponsePartitionDataDraft[];
 }
 
-/** What `encodeAlterPartitionResponse` takes, in part. */
+/** Part of the input of `encodeAlterPartitionResponse`. */
 export interface AlterPartitionResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -282,7 +285,7 @@ export interface AlterPartitionResponsePartitionDataDraft {
   partitionEpoch: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterPartitionResponse(
   writer: Writer,
   draft: AlterPartitionResponseDraft,
@@ -297,7 +300,7 @@ export function encodeAlterPartitionResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterPartitionResponse(
   reader: Reader,
   version: number,

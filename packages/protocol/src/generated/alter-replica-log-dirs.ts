@@ -19,24 +19,24 @@ export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopic {
   partitions: number[];
 }
 
-/** What `encodeAlterReplicaLogDirsRequest` takes. */
+/** The input of `encodeAlterReplicaLogDirsRequest`. */
 export interface AlterReplicaLogDirsRequestDraft {
   dirs: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirDraft[];
 }
 
-/** What `encodeAlterReplicaLogDirsRequest` takes, in part. */
+/** Part of the input of `encodeAlterReplicaLogDirsRequest`. */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirDraft {
   path: string;
   topics: readonly AlterReplicaLogDirsRequestAlterReplicaLogDirTopicDraft[];
 }
 
-/** What `encodeAlterReplicaLogDirsRequest` takes, in part. */
+/** Part of the input of `encodeAlterReplicaLogDirsRequest`. */
 export interface AlterReplicaLogDirsRequestAlterReplicaLogDirTopicDraft {
   name: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterReplicaLogDirsRequest(
   writer: Writer,
   draft: AlterReplicaLogDirsRequestDraft,
@@ -53,7 +53,7 @@ export function encodeAlterReplicaLogDirsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterReplicaLogDirsRequest(
   reader: Reader,
   version: number,
@@ -170,25 +170,25 @@ export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResult {
   errorCode: number;
 }
 
-/** What `encodeAlterReplicaLogDirsResponse` takes. */
+/** The input of `encodeAlterReplicaLogDirsResponse`. */
 export interface AlterReplicaLogDirsResponseDraft {
   throttleTimeMs: number;
   results: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultDraft[];
 }
 
-/** What `encodeAlterReplicaLogDirsResponse` takes, in part. */
+/** Part of the input of `encodeAlterReplicaLogDirsResponse`. */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirTopicResultDraft {
   topicName: string;
   partitions: readonly AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultDraft[];
 }
 
-/** What `encodeAlterReplicaLogDirsResponse` takes, in part. */
+/** Part of the input of `encodeAlterReplicaLogDirsResponse`. */
 export interface AlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultDraft {
   partitionIndex: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterReplicaLogDirsResponse(
   writer: Writer,
   draft: AlterReplicaLogDirsResponseDraft,
@@ -206,7 +206,7 @@ export function encodeAlterReplicaLogDirsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterReplicaLogDirsResponse(
   reader: Reader,
   version: number,

@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Sets where a share group starts to read. Api key 91, version 0. */
+/** Sets the start offsets of a share group. Api key 91, version 0. */
 export interface AlterShareGroupOffsetsRequest {
   groupId: string;
   topics: AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopic[];
@@ -19,25 +19,25 @@ export interface AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestParti
   startOffset: number;
 }
 
-/** What `encodeAlterShareGroupOffsetsRequest` takes. */
+/** The input of `encodeAlterShareGroupOffsetsRequest`. */
 export interface AlterShareGroupOffsetsRequestDraft {
   groupId: string;
   topics: readonly AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopicDraft[];
 }
 
-/** What `encodeAlterShareGroupOffsetsRequest` takes, in part. */
+/** Part of the input of `encodeAlterShareGroupOffsetsRequest`. */
 export interface AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestTopicDraft {
   topicName: string;
   partitions: readonly AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartitionDraft[];
 }
 
-/** What `encodeAlterShareGroupOffsetsRequest` takes, in part. */
+/** Part of the input of `encodeAlterShareGroupOffsetsRequest`. */
 export interface AlterShareGroupOffsetsRequestAlterShareGroupOffsetsRequestPartitionDraft {
   partitionIndex: number;
   startOffset: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterShareGroupOffsetsRequest(
   writer: Writer,
   draft: AlterShareGroupOffsetsRequestDraft,
@@ -52,7 +52,7 @@ export function encodeAlterShareGroupOffsetsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterShareGroupOffsetsRequest(
   reader: Reader,
   version: number,
@@ -173,7 +173,7 @@ export interface AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePar
   errorMessage: string | null;
 }
 
-/** What `encodeAlterShareGroupOffsetsResponse` takes. */
+/** The input of `encodeAlterShareGroupOffsetsResponse`. */
 export interface AlterShareGroupOffsetsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -181,21 +181,21 @@ export interface AlterShareGroupOffsetsResponseDraft {
   responses: readonly AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopicDraft[];
 }
 
-/** What `encodeAlterShareGroupOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeAlterShareGroupOffsetsResponse`. */
 export interface AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseTopicDraft {
   topicName: string;
   topicId: string;
   partitions: readonly AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePartitionDraft[];
 }
 
-/** What `encodeAlterShareGroupOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeAlterShareGroupOffsetsResponse`. */
 export interface AlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponsePartitionDraft {
   partitionIndex: number;
   errorCode: number;
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterShareGroupOffsetsResponse(
   writer: Writer,
   draft: AlterShareGroupOffsetsResponseDraft,
@@ -216,7 +216,7 @@ export function encodeAlterShareGroupOffsetsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterShareGroupOffsetsResponse(
   reader: Reader,
   version: number,

@@ -22,19 +22,19 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertion {
   saltedPassword: Uint8Array;
 }
 
-/** What `encodeAlterUserScramCredentialsRequest` takes. */
+/** The input of `encodeAlterUserScramCredentialsRequest`. */
 export interface AlterUserScramCredentialsRequestDraft {
   deletions: readonly AlterUserScramCredentialsRequestScramCredentialDeletionDraft[];
   upsertions: readonly AlterUserScramCredentialsRequestScramCredentialUpsertionDraft[];
 }
 
-/** What `encodeAlterUserScramCredentialsRequest` takes, in part. */
+/** Part of the input of `encodeAlterUserScramCredentialsRequest`. */
 export interface AlterUserScramCredentialsRequestScramCredentialDeletionDraft {
   name: string;
   mechanism: number;
 }
 
-/** What `encodeAlterUserScramCredentialsRequest` takes, in part. */
+/** Part of the input of `encodeAlterUserScramCredentialsRequest`. */
 export interface AlterUserScramCredentialsRequestScramCredentialUpsertionDraft {
   name: string;
   mechanism: number;
@@ -43,7 +43,7 @@ export interface AlterUserScramCredentialsRequestScramCredentialUpsertionDraft {
   saltedPassword: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterUserScramCredentialsRequest(
   writer: Writer,
   draft: AlterUserScramCredentialsRequestDraft,
@@ -61,7 +61,7 @@ export function encodeAlterUserScramCredentialsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterUserScramCredentialsRequest(
   reader: Reader,
   version: number,
@@ -163,20 +163,20 @@ export interface AlterUserScramCredentialsResponseAlterUserScramCredentialsResul
   errorMessage: string | null;
 }
 
-/** What `encodeAlterUserScramCredentialsResponse` takes. */
+/** The input of `encodeAlterUserScramCredentialsResponse`. */
 export interface AlterUserScramCredentialsResponseDraft {
   throttleTimeMs: number;
   results: readonly AlterUserScramCredentialsResponseAlterUserScramCredentialsResultDraft[];
 }
 
-/** What `encodeAlterUserScramCredentialsResponse` takes, in part. */
+/** Part of the input of `encodeAlterUserScramCredentialsResponse`. */
 export interface AlterUserScramCredentialsResponseAlterUserScramCredentialsResultDraft {
   user: string;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAlterUserScramCredentialsResponse(
   writer: Writer,
   draft: AlterUserScramCredentialsResponseDraft,
@@ -195,7 +195,7 @@ export function encodeAlterUserScramCredentialsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAlterUserScramCredentialsResponse(
   reader: Reader,
   version: number,

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Asks which APIs and versions the broker speaks: a client's first question. Api key 18,
+ * Returns the APIs and versions that the broker supports. Clients send it first. Api key 18,
  * versions 0-5.
  */
 export interface ApiVersionsRequest {
@@ -18,7 +18,7 @@ export interface ApiVersionsRequest {
   nodeId: number;
 }
 
-/** What `encodeApiVersionsRequest` takes. */
+/** The input of `encodeApiVersionsRequest`. */
 export interface ApiVersionsRequestDraft {
   clientSoftwareName?: string | undefined;
   clientSoftwareVersion?: string | undefined;
@@ -26,7 +26,7 @@ export interface ApiVersionsRequestDraft {
   nodeId?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeApiVersionsRequest(
   writer: Writer,
   draft: ApiVersionsRequestDraft,
@@ -51,7 +51,7 @@ export function encodeApiVersionsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeApiVersionsRequest(reader: Reader, version: number): ApiVersionsRequest {
   reader.begin("ApiVersionsRequest", version, 0, 5);
   const flexible = version >= 3;
@@ -72,7 +72,10 @@ export interface ApiVersionsResponse {
   throttleTimeMs: number;
   /** Versions 3 and later. */
   supportedFeatures: ApiVersionsResponseSupportedFeatureKey[];
-  /** The metadata offset at which the features were read; -1 for unknown. Versions 3 and later. */
+  /**
+   * The metadata offset at which the features were read, or -1 if unknown. Versions 3 and
+   * later.
+   */
   finalizedFeaturesEpoch: number;
   /** Versions 3 and later. */
   finalizedFeatures: ApiVersionsResponseFinalizedFeatureKey[];
@@ -98,7 +101,7 @@ export interface ApiVersionsResponseFinalizedFeatureKey {
   minVersionLevel: number;
 }
 
-/** What `encodeApiVersionsResponse` takes. */
+/** The input of `encodeApiVersionsResponse`. */
 export interface ApiVersionsResponseDraft {
   errorCode: number;
   apiKeys: readonly ApiVersionsResponseApiVersionDraft[];
@@ -109,28 +112,28 @@ export interface ApiVersionsResponseDraft {
   zkMigrationReady?: boolean | undefined;
 }
 
-/** What `encodeApiVersionsResponse` takes, in part. */
+/** Part of the input of `encodeApiVersionsResponse`. */
 export interface ApiVersionsResponseApiVersionDraft {
   apiKey: number;
   minVersion: number;
   maxVersion: number;
 }
 
-/** What `encodeApiVersionsResponse` takes, in part. */
+/** Part of the input of `encodeApiVersionsResponse`. */
 export interface ApiVersionsResponseSupportedFeatureKeyDraft {
   name: string;
   minVersion: number;
   maxVersion: number;
 }
 
-/** What `encodeApiVersionsResponse` takes, in part. */
+/** Part of the input of `encodeApiVersionsResponse`. */
 export interface ApiVersionsResponseFinalizedFeatureKeyDraft {
   name: string;
   maxVersionLevel: number;
   minVersionLevel: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeApiVersionsResponse(
   writer: Writer,
   draft: ApiVersionsResponseDraft,
@@ -187,7 +190,7 @@ export function encodeApiVersionsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeApiVersionsResponse(reader: Reader, version: number): ApiVersionsResponse {
   reader.begin("ApiVersionsResponse", version, 0, 5);
   const flexible = version >= 3;

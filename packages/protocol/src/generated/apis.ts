@@ -1,7 +1,7 @@
 // Generated from schema/api by `npm run gen`: change that file, not this one.
 import type { ApiDefinition } from "../api-definition.ts";
 
-/** Every API of Kafka 4.3.1 by name, in the order of their keys. */
+/** All Kafka APIs by name, in key order. */
 export const apis = {
   Produce: {
     name: "Produce",
@@ -833,7 +833,7 @@ const byKey: ReadonlyMap<number, ApiDefinition> = new Map(
   Object.values(apis).map((api) => [api.key, api]),
 );
 
-/** The API with this key, or undefined if Kafka 4.3.1 has none. */
+/** Returns the API with this key, or undefined if there is none. */
 export function apiByKey(key: number): ApiDefinition | undefined {
   return byKey.get(key);
 }

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Tells the controller in which log directories replicas live (KIP-858). Api key 73, version
+ * Reports the log directory of each replica to the controller (KIP-858). Api key 73, version
  * 0.
  */
 export interface AssignReplicasToDirsRequest {
@@ -27,31 +27,31 @@ export interface AssignReplicasToDirsRequestPartitionData {
   partitionIndex: number;
 }
 
-/** What `encodeAssignReplicasToDirsRequest` takes. */
+/** The input of `encodeAssignReplicasToDirsRequest`. */
 export interface AssignReplicasToDirsRequestDraft {
   brokerId: number;
   brokerEpoch?: number | undefined;
   directories: readonly AssignReplicasToDirsRequestDirectoryDataDraft[];
 }
 
-/** What `encodeAssignReplicasToDirsRequest` takes, in part. */
+/** Part of the input of `encodeAssignReplicasToDirsRequest`. */
 export interface AssignReplicasToDirsRequestDirectoryDataDraft {
   id: string;
   topics: readonly AssignReplicasToDirsRequestTopicDataDraft[];
 }
 
-/** What `encodeAssignReplicasToDirsRequest` takes, in part. */
+/** Part of the input of `encodeAssignReplicasToDirsRequest`. */
 export interface AssignReplicasToDirsRequestTopicDataDraft {
   topicId: string;
   partitions: readonly AssignReplicasToDirsRequestPartitionDataDraft[];
 }
 
-/** What `encodeAssignReplicasToDirsRequest` takes, in part. */
+/** Part of the input of `encodeAssignReplicasToDirsRequest`. */
 export interface AssignReplicasToDirsRequestPartitionDataDraft {
   partitionIndex: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAssignReplicasToDirsRequest(
   writer: Writer,
   draft: AssignReplicasToDirsRequestDraft,
@@ -67,7 +67,7 @@ export function encodeAssignReplicasToDirsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAssignReplicasToDirsRequest(
   reader: Reader,
   version: number,
@@ -214,32 +214,32 @@ export interface AssignReplicasToDirsResponsePartitionData {
   errorCode: number;
 }
 
-/** What `encodeAssignReplicasToDirsResponse` takes. */
+/** The input of `encodeAssignReplicasToDirsResponse`. */
 export interface AssignReplicasToDirsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   directories: readonly AssignReplicasToDirsResponseDirectoryDataDraft[];
 }
 
-/** What `encodeAssignReplicasToDirsResponse` takes, in part. */
+/** Part of the input of `encodeAssignReplicasToDirsResponse`. */
 export interface AssignReplicasToDirsResponseDirectoryDataDraft {
   id: string;
   topics: readonly AssignReplicasToDirsResponseTopicDataDraft[];
 }
 
-/** What `encodeAssignReplicasToDirsResponse` takes, in part. */
+/** Part of the input of `encodeAssignReplicasToDirsResponse`. */
 export interface AssignReplicasToDirsResponseTopicDataDraft {
   topicId: string;
   partitions: readonly AssignReplicasToDirsResponsePartitionDataDraft[];
 }
 
-/** What `encodeAssignReplicasToDirsResponse` takes, in part. */
+/** Part of the input of `encodeAssignReplicasToDirsResponse`. */
 export interface AssignReplicasToDirsResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeAssignReplicasToDirsResponse(
   writer: Writer,
   draft: AssignReplicasToDirsResponseDraft,
@@ -255,7 +255,7 @@ export function encodeAssignReplicasToDirsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeAssignReplicasToDirsResponse(
   reader: Reader,
   version: number,

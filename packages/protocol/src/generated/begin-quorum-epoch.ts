@@ -4,7 +4,10 @@ import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** Tells the voters of the metadata quorum who leads the new epoch. Api key 53, versions 0-1. */
+/**
+ * Announces the leader of a new epoch to the voters of the metadata quorum. Api key 53,
+ * versions 0-1.
+ */
 export interface BeginQuorumEpochRequest {
   clusterId: string | null;
   /** Version 1. */
@@ -33,7 +36,7 @@ export interface BeginQuorumEpochRequestLeaderEndpoint {
   port: number;
 }
 
-/** What `encodeBeginQuorumEpochRequest` takes. */
+/** The input of `encodeBeginQuorumEpochRequest`. */
 export interface BeginQuorumEpochRequestDraft {
   clusterId?: string | null | undefined;
   voterId?: number | undefined;
@@ -41,13 +44,13 @@ export interface BeginQuorumEpochRequestDraft {
   leaderEndpoints?: readonly BeginQuorumEpochRequestLeaderEndpointDraft[] | undefined;
 }
 
-/** What `encodeBeginQuorumEpochRequest` takes, in part. */
+/** Part of the input of `encodeBeginQuorumEpochRequest`. */
 export interface BeginQuorumEpochRequestTopicDataDraft {
   topicName: string;
   partitions: readonly BeginQuorumEpochRequestPartitionDataDraft[];
 }
 
-/** What `encodeBeginQuorumEpochRequest` takes, in part. */
+/** Part of the input of `encodeBeginQuorumEpochRequest`. */
 export interface BeginQuorumEpochRequestPartitionDataDraft {
   partitionIndex: number;
   voterDirectoryId?: string | undefined;
@@ -55,14 +58,14 @@ export interface BeginQuorumEpochRequestPartitionDataDraft {
   leaderEpoch: number;
 }
 
-/** What `encodeBeginQuorumEpochRequest` takes, in part. */
+/** Part of the input of `encodeBeginQuorumEpochRequest`. */
 export interface BeginQuorumEpochRequestLeaderEndpointDraft {
   name: string;
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBeginQuorumEpochRequest(
   writer: Writer,
   draft: BeginQuorumEpochRequestDraft,
@@ -88,7 +91,7 @@ export function encodeBeginQuorumEpochRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBeginQuorumEpochRequest(
   reader: Reader,
   version: number,
@@ -257,20 +260,20 @@ export interface BeginQuorumEpochResponseNodeEndpoint {
   port: number;
 }
 
-/** What `encodeBeginQuorumEpochResponse` takes. */
+/** The input of `encodeBeginQuorumEpochResponse`. */
 export interface BeginQuorumEpochResponseDraft {
   errorCode: number;
   topics: readonly BeginQuorumEpochResponseTopicDataDraft[];
   nodeEndpoints?: readonly BeginQuorumEpochResponseNodeEndpointDraft[] | undefined;
 }
 
-/** What `encodeBeginQuorumEpochResponse` takes, in part. */
+/** Part of the input of `encodeBeginQuorumEpochResponse`. */
 export interface BeginQuorumEpochResponseTopicDataDraft {
   topicName: string;
   partitions: readonly BeginQuorumEpochResponsePartitionDataDraft[];
 }
 
-/** What `encodeBeginQuorumEpochResponse` takes, in part. */
+/** Part of the input of `encodeBeginQuorumEpochResponse`. */
 export interface BeginQuorumEpochResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -278,14 +281,14 @@ export interface BeginQuorumEpochResponsePartitionDataDraft {
   leaderEpoch: number;
 }
 
-/** What `encodeBeginQuorumEpochResponse` takes, in part. */
+/** Part of the input of `encodeBeginQuorumEpochResponse`. */
 export interface BeginQuorumEpochResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBeginQuorumEpochResponse(
   writer: Writer,
   draft: BeginQuorumEpochResponseDraft,
@@ -313,7 +316,7 @@ export function encodeBeginQuorumEpochResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBeginQuorumEpochResponse(
   reader: Reader,
   version: number,

@@ -6,21 +6,21 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * What follows takes effect together, at EndTransactionRecord (KIP-868). Record type 23,
- * version 0.
+ * Begins a metadata transaction, which takes effect atomically at its end (KIP-868). Record
+ * type 23, version 0.
  */
 export interface BeginTransactionRecord {
   name: string | null;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeBeginTransactionRecord` takes. */
+/** The input of `encodeBeginTransactionRecord`. */
 export interface BeginTransactionRecordDraft {
   name?: string | null | undefined;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBeginTransactionRecord(
   writer: Writer,
   draft: BeginTransactionRecordDraft,
@@ -41,7 +41,7 @@ export function encodeBeginTransactionRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBeginTransactionRecord(
   reader: Reader,
   version: number,

@@ -5,8 +5,8 @@ import { readUuidArray, readNullableUuidArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Keeps a broker alive with the controller, and asks to be fenced, unfenced or let go. Api key
- * 63, versions 0-2.
+ * Keeps a broker's session alive, and requests fencing, unfencing or shutdown. Api key 63,
+ * versions 0-2.
  */
 export interface BrokerHeartbeatRequest {
   brokerId: number;
@@ -20,7 +20,7 @@ export interface BrokerHeartbeatRequest {
   cordonedLogDirs: string[] | null;
 }
 
-/** What `encodeBrokerHeartbeatRequest` takes. */
+/** The input of `encodeBrokerHeartbeatRequest`. */
 export interface BrokerHeartbeatRequestDraft {
   brokerId: number;
   brokerEpoch?: number | undefined;
@@ -31,7 +31,7 @@ export interface BrokerHeartbeatRequestDraft {
   cordonedLogDirs?: readonly string[] | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBrokerHeartbeatRequest(
   writer: Writer,
   draft: BrokerHeartbeatRequestDraft,
@@ -70,7 +70,7 @@ export function encodeBrokerHeartbeatRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBrokerHeartbeatRequest(
   reader: Reader,
   version: number,
@@ -124,7 +124,7 @@ export interface BrokerHeartbeatResponse {
   shouldShutDown: boolean;
 }
 
-/** What `encodeBrokerHeartbeatResponse` takes. */
+/** The input of `encodeBrokerHeartbeatResponse`. */
 export interface BrokerHeartbeatResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -133,7 +133,7 @@ export interface BrokerHeartbeatResponseDraft {
   shouldShutDown: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBrokerHeartbeatResponse(
   writer: Writer,
   draft: BrokerHeartbeatResponseDraft,
@@ -148,7 +148,7 @@ export function encodeBrokerHeartbeatResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBrokerHeartbeatResponse(
   reader: Reader,
   version: number,

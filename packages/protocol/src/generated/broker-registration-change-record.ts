@@ -7,8 +7,8 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * A registered broker is fenced, unfenced, shutting down, or has other directories. Record
- * type 17, versions 0-3.
+ * Updates a broker's fencing state, shutdown state or log directories. Record type 17,
+ * versions 0-3.
  */
 export interface BrokerRegistrationChangeRecord {
   brokerId: number;
@@ -23,7 +23,7 @@ export interface BrokerRegistrationChangeRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeBrokerRegistrationChangeRecord` takes. */
+/** The input of `encodeBrokerRegistrationChangeRecord`. */
 export interface BrokerRegistrationChangeRecordDraft {
   brokerId: number;
   brokerEpoch: number;
@@ -34,7 +34,7 @@ export interface BrokerRegistrationChangeRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBrokerRegistrationChangeRecord(
   writer: Writer,
   draft: BrokerRegistrationChangeRecordDraft,
@@ -99,7 +99,7 @@ export function encodeBrokerRegistrationChangeRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBrokerRegistrationChangeRecord(
   reader: Reader,
   version: number,

@@ -33,7 +33,7 @@ export interface BrokerRegistrationRequestFeature {
   maxSupportedVersion: number;
 }
 
-/** What `encodeBrokerRegistrationRequest` takes. */
+/** The input of `encodeBrokerRegistrationRequest`. */
 export interface BrokerRegistrationRequestDraft {
   brokerId: number;
   clusterId: string;
@@ -46,7 +46,7 @@ export interface BrokerRegistrationRequestDraft {
   previousBrokerEpoch?: number | undefined;
 }
 
-/** What `encodeBrokerRegistrationRequest` takes, in part. */
+/** Part of the input of `encodeBrokerRegistrationRequest`. */
 export interface BrokerRegistrationRequestListenerDraft {
   name: string;
   host: string;
@@ -54,14 +54,14 @@ export interface BrokerRegistrationRequestListenerDraft {
   securityProtocol: number;
 }
 
-/** What `encodeBrokerRegistrationRequest` takes, in part. */
+/** Part of the input of `encodeBrokerRegistrationRequest`. */
 export interface BrokerRegistrationRequestFeatureDraft {
   name: string;
   minSupportedVersion: number;
   maxSupportedVersion: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBrokerRegistrationRequest(
   writer: Writer,
   draft: BrokerRegistrationRequestDraft,
@@ -95,7 +95,7 @@ export function encodeBrokerRegistrationRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBrokerRegistrationRequest(
   reader: Reader,
   version: number,
@@ -209,14 +209,14 @@ export interface BrokerRegistrationResponse {
   brokerEpoch: number;
 }
 
-/** What `encodeBrokerRegistrationResponse` takes. */
+/** The input of `encodeBrokerRegistrationResponse`. */
 export interface BrokerRegistrationResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   brokerEpoch?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeBrokerRegistrationResponse(
   writer: Writer,
   draft: BrokerRegistrationResponseDraft,
@@ -229,7 +229,7 @@ export function encodeBrokerRegistrationResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeBrokerRegistrationResponse(
   reader: Reader,
   version: number,

@@ -6,7 +6,7 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * The eligible leader replicas of a topic, or of all, are forgotten. Record type 28, version
+ * Clears the eligible leader replicas of one topic, or of all topics. Record type 28, version
  * 0.
  */
 export interface ClearElrRecord {
@@ -14,13 +14,13 @@ export interface ClearElrRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeClearElrRecord` takes. */
+/** The input of `encodeClearElrRecord`. */
 export interface ClearElrRecordDraft {
   topicName: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeClearElrRecord(
   writer: Writer,
   draft: ClearElrRecordDraft,
@@ -33,7 +33,7 @@ export function encodeClearElrRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeClearElrRecord(reader: Reader, version: number): ClearElrRecord {
   reader.begin("ClearElrRecord", version, 0, 0);
   const topicName = reader.string("topicName", true);

@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A client quota is set or removed. Record type 14, version 0. */
+/** Sets or removes a client quota. Record type 14, version 0. */
 export interface ClientQuotaRecord {
   entity: ClientQuotaRecordEntityData[];
   key: string;
@@ -20,7 +20,7 @@ export interface ClientQuotaRecordEntityData {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeClientQuotaRecord` takes. */
+/** The input of `encodeClientQuotaRecord`. */
 export interface ClientQuotaRecordDraft {
   entity: readonly ClientQuotaRecordEntityDataDraft[];
   key: string;
@@ -29,14 +29,14 @@ export interface ClientQuotaRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeClientQuotaRecord` takes, in part. */
+/** Part of the input of `encodeClientQuotaRecord`. */
 export interface ClientQuotaRecordEntityDataDraft {
   entityType: string;
   entityName: string | null;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeClientQuotaRecord(
   writer: Writer,
   draft: ClientQuotaRecordDraft,
@@ -54,7 +54,7 @@ export function encodeClientQuotaRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeClientQuotaRecord(reader: Reader, version: number): ClientQuotaRecord {
   reader.begin("ClientQuotaRecord", version, 0, 0);
   const entity: ClientQuotaRecordEntityData[] = decodeClientQuotaRecordEntityDataArray(

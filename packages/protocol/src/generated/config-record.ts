@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A configuration value of a resource is set, or with null removed. Record type 4, version 0. */
+/** Sets a resource's configuration value. Null removes the value. Record type 4, version 0. */
 export interface ConfigRecord {
   resourceType: number;
   resourceName: string;
@@ -14,7 +14,7 @@ export interface ConfigRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConfigRecord` takes. */
+/** The input of `encodeConfigRecord`. */
 export interface ConfigRecordDraft {
   resourceType: number;
   resourceName: string;
@@ -23,7 +23,7 @@ export interface ConfigRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConfigRecord(
   writer: Writer,
   draft: ConfigRecordDraft,
@@ -39,7 +39,7 @@ export function encodeConfigRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConfigRecord(reader: Reader, version: number): ConfigRecord {
   reader.begin("ConfigRecord", version, 0, 0);
   const resourceType = reader.int8("resourceType");

@@ -6,19 +6,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a consumer group has now. Record type 8, version 0. */
+/** The current assignment of a consumer group member. Record type 8, version 0. */
 export interface ConsumerGroupCurrentMemberAssignmentKey {
   groupId: string;
   memberId: string;
 }
 
-/** What `encodeConsumerGroupCurrentMemberAssignmentKey` takes. */
+/** The input of `encodeConsumerGroupCurrentMemberAssignmentKey`. */
 export interface ConsumerGroupCurrentMemberAssignmentKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupCurrentMemberAssignmentKey(
   writer: Writer,
   draft: ConsumerGroupCurrentMemberAssignmentKeyDraft,
@@ -29,7 +29,7 @@ export function encodeConsumerGroupCurrentMemberAssignmentKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupCurrentMemberAssignmentKey(
   reader: Reader,
   version: number,
@@ -53,12 +53,12 @@ export interface ConsumerGroupCurrentMemberAssignmentValue {
 export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitions {
   topicId: string;
   partitions: number[];
-  /** Null is written: the default is an empty array. */
+  /** Null is encoded explicitly, because the default is an empty array. */
   assignmentEpochs: number[] | null;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConsumerGroupCurrentMemberAssignmentValue` takes. */
+/** The input of `encodeConsumerGroupCurrentMemberAssignmentValue`. */
 export interface ConsumerGroupCurrentMemberAssignmentValueDraft {
   memberEpoch: number;
   previousMemberEpoch: number;
@@ -68,7 +68,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeConsumerGroupCurrentMemberAssignmentValue` takes, in part. */
+/** Part of the input of `encodeConsumerGroupCurrentMemberAssignmentValue`. */
 export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsDraft {
   topicId: string;
   partitions: readonly number[];
@@ -76,7 +76,7 @@ export interface ConsumerGroupCurrentMemberAssignmentValueTopicPartitionsDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupCurrentMemberAssignmentValue(
   writer: Writer,
   draft: ConsumerGroupCurrentMemberAssignmentValueDraft,
@@ -99,7 +99,7 @@ export function encodeConsumerGroupCurrentMemberAssignmentValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupCurrentMemberAssignmentValue(
   reader: Reader,
   version: number,

@@ -4,19 +4,19 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for state, members and assignments of consumer groups. Api key 69, versions 0-1. */
+/** Describes the state, members and assignments of consumer groups. Api key 69, versions 0-1. */
 export interface ConsumerGroupDescribeRequest {
   groupIds: string[];
   includeAuthorizedOperations: boolean;
 }
 
-/** What `encodeConsumerGroupDescribeRequest` takes. */
+/** The input of `encodeConsumerGroupDescribeRequest`. */
 export interface ConsumerGroupDescribeRequestDraft {
   groupIds: readonly string[];
   includeAuthorizedOperations: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupDescribeRequest(
   writer: Writer,
   draft: ConsumerGroupDescribeRequestDraft,
@@ -30,7 +30,7 @@ export function encodeConsumerGroupDescribeRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupDescribeRequest(
   reader: Reader,
   version: number,
@@ -90,13 +90,13 @@ export interface ConsumerGroupDescribeResponseAssignment {
   topicPartitions: ConsumerGroupDescribeResponseTopicPartitions[];
 }
 
-/** What `encodeConsumerGroupDescribeResponse` takes. */
+/** The input of `encodeConsumerGroupDescribeResponse`. */
 export interface ConsumerGroupDescribeResponseDraft {
   throttleTimeMs: number;
   groups: readonly ConsumerGroupDescribeResponseDescribedGroupDraft[];
 }
 
-/** What `encodeConsumerGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeConsumerGroupDescribeResponse`. */
 export interface ConsumerGroupDescribeResponseDescribedGroupDraft {
   errorCode: number;
   errorMessage?: string | null | undefined;
@@ -109,7 +109,7 @@ export interface ConsumerGroupDescribeResponseDescribedGroupDraft {
   authorizedOperations?: number | undefined;
 }
 
-/** What `encodeConsumerGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeConsumerGroupDescribeResponse`. */
 export interface ConsumerGroupDescribeResponseMemberDraft {
   memberId: string;
   instanceId?: string | null | undefined;
@@ -124,19 +124,19 @@ export interface ConsumerGroupDescribeResponseMemberDraft {
   memberType?: number | undefined;
 }
 
-/** What `encodeConsumerGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeConsumerGroupDescribeResponse`. */
 export interface ConsumerGroupDescribeResponseTopicPartitionsDraft {
   topicId: string;
   topicName: string;
   partitions: readonly number[];
 }
 
-/** What `encodeConsumerGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeConsumerGroupDescribeResponse`. */
 export interface ConsumerGroupDescribeResponseAssignmentDraft {
   topicPartitions: readonly ConsumerGroupDescribeResponseTopicPartitionsDraft[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupDescribeResponse(
   writer: Writer,
   draft: ConsumerGroupDescribeResponseDraft,
@@ -151,7 +151,7 @@ export function encodeConsumerGroupDescribeResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupDescribeResponse(
   reader: Reader,
   version: number,

@@ -5,7 +5,7 @@ import { readInt32Array, readNullableStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * All that a member of a consumer group says: join, stay, change, leave (KIP-848). Api key 68,
+ * Joins, maintains, updates or ends a consumer group membership (KIP-848). Api key 68,
  * versions 0-1.
  */
 export interface ConsumerGroupHeartbeatRequest {
@@ -27,7 +27,7 @@ export interface ConsumerGroupHeartbeatRequestTopicPartitions {
   partitions: number[];
 }
 
-/** What `encodeConsumerGroupHeartbeatRequest` takes. */
+/** The input of `encodeConsumerGroupHeartbeatRequest`. */
 export interface ConsumerGroupHeartbeatRequestDraft {
   groupId: string;
   memberId: string;
@@ -41,13 +41,13 @@ export interface ConsumerGroupHeartbeatRequestDraft {
   topicPartitions?: readonly ConsumerGroupHeartbeatRequestTopicPartitionsDraft[] | null | undefined;
 }
 
-/** What `encodeConsumerGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeConsumerGroupHeartbeatRequest`. */
 export interface ConsumerGroupHeartbeatRequestTopicPartitionsDraft {
   topicId: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupHeartbeatRequest(
   writer: Writer,
   draft: ConsumerGroupHeartbeatRequestDraft,
@@ -84,7 +84,7 @@ export function encodeConsumerGroupHeartbeatRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupHeartbeatRequest(
   reader: Reader,
   version: number,
@@ -193,7 +193,7 @@ export interface ConsumerGroupHeartbeatResponseTopicPartitions {
   partitions: number[];
 }
 
-/** What `encodeConsumerGroupHeartbeatResponse` takes. */
+/** The input of `encodeConsumerGroupHeartbeatResponse`. */
 export interface ConsumerGroupHeartbeatResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -204,18 +204,18 @@ export interface ConsumerGroupHeartbeatResponseDraft {
   assignment?: ConsumerGroupHeartbeatResponseAssignmentDraft | null | undefined;
 }
 
-/** What `encodeConsumerGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeConsumerGroupHeartbeatResponse`. */
 export interface ConsumerGroupHeartbeatResponseAssignmentDraft {
   topicPartitions: readonly ConsumerGroupHeartbeatResponseTopicPartitionsDraft[];
 }
 
-/** What `encodeConsumerGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeConsumerGroupHeartbeatResponse`. */
 export interface ConsumerGroupHeartbeatResponseTopicPartitionsDraft {
   topicId: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupHeartbeatResponse(
   writer: Writer,
   draft: ConsumerGroupHeartbeatResponseDraft,
@@ -238,7 +238,7 @@ export function encodeConsumerGroupHeartbeatResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupHeartbeatResponse(
   reader: Reader,
   version: number,

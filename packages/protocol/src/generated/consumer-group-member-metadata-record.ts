@@ -6,19 +6,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A member of a consumer group: who it is, what it subscribes to. Record type 5, version 0. */
+/** The identity and subscription of a consumer group member. Record type 5, version 0. */
 export interface ConsumerGroupMemberMetadataKey {
   groupId: string;
   memberId: string;
 }
 
-/** What `encodeConsumerGroupMemberMetadataKey` takes. */
+/** The input of `encodeConsumerGroupMemberMetadataKey`. */
 export interface ConsumerGroupMemberMetadataKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupMemberMetadataKey(
   writer: Writer,
   draft: ConsumerGroupMemberMetadataKeyDraft,
@@ -29,7 +29,7 @@ export function encodeConsumerGroupMemberMetadataKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupMemberMetadataKey(
   reader: Reader,
   version: number,
@@ -50,7 +50,7 @@ export interface ConsumerGroupMemberMetadataValue {
   subscribedTopicRegex: string | null;
   rebalanceTimeoutMs: number;
   serverAssignor: string | null;
-  /** Null is written: the default is a struct of defaults. */
+  /** Null is encoded explicitly, because the default is a struct with default fields. */
   classicMemberMetadata: ConsumerGroupMemberMetadataValueClassicMemberMetadata | null;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
@@ -67,7 +67,7 @@ export interface ConsumerGroupMemberMetadataValueClassicProtocol {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConsumerGroupMemberMetadataValue` takes. */
+/** The input of `encodeConsumerGroupMemberMetadataValue`. */
 export interface ConsumerGroupMemberMetadataValueDraft {
   instanceId: string | null;
   rackId: string | null;
@@ -84,21 +84,21 @@ export interface ConsumerGroupMemberMetadataValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeConsumerGroupMemberMetadataValue` takes, in part. */
+/** Part of the input of `encodeConsumerGroupMemberMetadataValue`. */
 export interface ConsumerGroupMemberMetadataValueClassicMemberMetadataDraft {
   sessionTimeoutMs: number;
   supportedProtocols: readonly ConsumerGroupMemberMetadataValueClassicProtocolDraft[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeConsumerGroupMemberMetadataValue` takes, in part. */
+/** Part of the input of `encodeConsumerGroupMemberMetadataValue`. */
 export interface ConsumerGroupMemberMetadataValueClassicProtocolDraft {
   name: string;
   metadata: Uint8Array;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupMemberMetadataValue(
   writer: Writer,
   draft: ConsumerGroupMemberMetadataValueDraft,
@@ -141,7 +141,7 @@ export function encodeConsumerGroupMemberMetadataValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupMemberMetadataValue(
   reader: Reader,
   version: number,

@@ -5,17 +5,17 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A consumer group (KIP-848): its epoch. Record type 3, version 0. */
+/** The epoch of a consumer group (KIP-848). Record type 3, version 0. */
 export interface ConsumerGroupMetadataKey {
   groupId: string;
 }
 
-/** What `encodeConsumerGroupMetadataKey` takes. */
+/** The input of `encodeConsumerGroupMetadataKey`. */
 export interface ConsumerGroupMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupMetadataKey(
   writer: Writer,
   draft: ConsumerGroupMetadataKeyDraft,
@@ -25,7 +25,7 @@ export function encodeConsumerGroupMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupMetadataKey(
   reader: Reader,
   version: number,
@@ -42,14 +42,14 @@ export interface ConsumerGroupMetadataValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConsumerGroupMetadataValue` takes. */
+/** The input of `encodeConsumerGroupMetadataValue`. */
 export interface ConsumerGroupMetadataValueDraft {
   epoch: number;
   metadataHash?: bigint | undefined;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupMetadataValue(
   writer: Writer,
   draft: ConsumerGroupMetadataValueDraft,
@@ -71,7 +71,7 @@ export function encodeConsumerGroupMetadataValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupMetadataValue(
   reader: Reader,
   version: number,

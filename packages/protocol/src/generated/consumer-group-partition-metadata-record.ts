@@ -7,19 +7,19 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * The topics that a consumer group subscribes to. Kafka 4 only deletes these. Record type 4,
- * version 0.
+ * The topics that a consumer group subscribes to. Kafka 4 writes only tombstones. Record type
+ * 4, version 0.
  */
 export interface ConsumerGroupPartitionMetadataKey {
   groupId: string;
 }
 
-/** What `encodeConsumerGroupPartitionMetadataKey` takes. */
+/** The input of `encodeConsumerGroupPartitionMetadataKey`. */
 export interface ConsumerGroupPartitionMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupPartitionMetadataKey(
   writer: Writer,
   draft: ConsumerGroupPartitionMetadataKeyDraft,
@@ -29,7 +29,7 @@ export function encodeConsumerGroupPartitionMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupPartitionMetadataKey(
   reader: Reader,
   version: number,
@@ -59,13 +59,13 @@ export interface ConsumerGroupPartitionMetadataValuePartitionMetadata {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConsumerGroupPartitionMetadataValue` takes. */
+/** The input of `encodeConsumerGroupPartitionMetadataValue`. */
 export interface ConsumerGroupPartitionMetadataValueDraft {
   topics: readonly ConsumerGroupPartitionMetadataValueTopicMetadataDraft[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeConsumerGroupPartitionMetadataValue` takes, in part. */
+/** Part of the input of `encodeConsumerGroupPartitionMetadataValue`. */
 export interface ConsumerGroupPartitionMetadataValueTopicMetadataDraft {
   topicId: string;
   topicName: string;
@@ -74,14 +74,14 @@ export interface ConsumerGroupPartitionMetadataValueTopicMetadataDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeConsumerGroupPartitionMetadataValue` takes, in part. */
+/** Part of the input of `encodeConsumerGroupPartitionMetadataValue`. */
 export interface ConsumerGroupPartitionMetadataValuePartitionMetadataDraft {
   partition: number;
   racks: readonly string[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupPartitionMetadataValue(
   writer: Writer,
   draft: ConsumerGroupPartitionMetadataValueDraft,
@@ -97,7 +97,7 @@ export function encodeConsumerGroupPartitionMetadataValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupPartitionMetadataValue(
   reader: Reader,
   version: number,

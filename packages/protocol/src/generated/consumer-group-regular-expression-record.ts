@@ -12,13 +12,13 @@ export interface ConsumerGroupRegularExpressionKey {
   regularExpression: string;
 }
 
-/** What `encodeConsumerGroupRegularExpressionKey` takes. */
+/** The input of `encodeConsumerGroupRegularExpressionKey`. */
 export interface ConsumerGroupRegularExpressionKeyDraft {
   groupId: string;
   regularExpression: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupRegularExpressionKey(
   writer: Writer,
   draft: ConsumerGroupRegularExpressionKeyDraft,
@@ -29,7 +29,7 @@ export function encodeConsumerGroupRegularExpressionKey(
   writer.string(draft.regularExpression, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupRegularExpressionKey(
   reader: Reader,
   version: number,
@@ -48,7 +48,7 @@ export interface ConsumerGroupRegularExpressionValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConsumerGroupRegularExpressionValue` takes. */
+/** The input of `encodeConsumerGroupRegularExpressionValue`. */
 export interface ConsumerGroupRegularExpressionValueDraft {
   topics: readonly string[];
   version: number;
@@ -56,7 +56,7 @@ export interface ConsumerGroupRegularExpressionValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupRegularExpressionValue(
   writer: Writer,
   draft: ConsumerGroupRegularExpressionValueDraft,
@@ -73,7 +73,7 @@ export function encodeConsumerGroupRegularExpressionValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupRegularExpressionValue(
   reader: Reader,
   version: number,

@@ -6,19 +6,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a consumer group shall have. Record type 7, version 0. */
+/** The target assignment of a consumer group member. Record type 7, version 0. */
 export interface ConsumerGroupTargetAssignmentMemberKey {
   groupId: string;
   memberId: string;
 }
 
-/** What `encodeConsumerGroupTargetAssignmentMemberKey` takes. */
+/** The input of `encodeConsumerGroupTargetAssignmentMemberKey`. */
 export interface ConsumerGroupTargetAssignmentMemberKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupTargetAssignmentMemberKey(
   writer: Writer,
   draft: ConsumerGroupTargetAssignmentMemberKeyDraft,
@@ -29,7 +29,7 @@ export function encodeConsumerGroupTargetAssignmentMemberKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupTargetAssignmentMemberKey(
   reader: Reader,
   version: number,
@@ -52,20 +52,20 @@ export interface ConsumerGroupTargetAssignmentMemberValueTopicPartition {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConsumerGroupTargetAssignmentMemberValue` takes. */
+/** The input of `encodeConsumerGroupTargetAssignmentMemberValue`. */
 export interface ConsumerGroupTargetAssignmentMemberValueDraft {
   topicPartitions: readonly ConsumerGroupTargetAssignmentMemberValueTopicPartitionDraft[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeConsumerGroupTargetAssignmentMemberValue` takes, in part. */
+/** Part of the input of `encodeConsumerGroupTargetAssignmentMemberValue`. */
 export interface ConsumerGroupTargetAssignmentMemberValueTopicPartitionDraft {
   topicId: string;
   partitions: readonly number[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupTargetAssignmentMemberValue(
   writer: Writer,
   draft: ConsumerGroupTargetAssignmentMemberValueDraft,
@@ -81,7 +81,7 @@ export function encodeConsumerGroupTargetAssignmentMemberValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupTargetAssignmentMemberValue(
   reader: Reader,
   version: number,

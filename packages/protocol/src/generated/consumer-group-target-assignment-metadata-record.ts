@@ -10,12 +10,12 @@ export interface ConsumerGroupTargetAssignmentMetadataKey {
   groupId: string;
 }
 
-/** What `encodeConsumerGroupTargetAssignmentMetadataKey` takes. */
+/** The input of `encodeConsumerGroupTargetAssignmentMetadataKey`. */
 export interface ConsumerGroupTargetAssignmentMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupTargetAssignmentMetadataKey(
   writer: Writer,
   draft: ConsumerGroupTargetAssignmentMetadataKeyDraft,
@@ -25,7 +25,7 @@ export function encodeConsumerGroupTargetAssignmentMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupTargetAssignmentMetadataKey(
   reader: Reader,
   version: number,
@@ -42,14 +42,14 @@ export interface ConsumerGroupTargetAssignmentMetadataValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeConsumerGroupTargetAssignmentMetadataValue` takes. */
+/** The input of `encodeConsumerGroupTargetAssignmentMetadataValue`. */
 export interface ConsumerGroupTargetAssignmentMetadataValueDraft {
   assignmentEpoch: number;
   assignmentTimestamp?: number | undefined;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerGroupTargetAssignmentMetadataValue(
   writer: Writer,
   draft: ConsumerGroupTargetAssignmentMetadataValueDraft,
@@ -71,7 +71,7 @@ export function encodeConsumerGroupTargetAssignmentMetadataValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerGroupTargetAssignmentMetadataValue(
   reader: Reader,
   version: number,

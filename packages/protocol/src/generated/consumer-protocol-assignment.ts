@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a classic consumer group is assigned, inside SyncGroup. Versions 0-3. */
+/** The assignment of a classic consumer group member, as embedded in SyncGroup. Versions 0-3. */
 export interface ConsumerProtocolAssignment {
   assignedPartitions: ConsumerProtocolAssignmentTopicPartition[];
   userData: Uint8Array | null;
@@ -15,19 +15,19 @@ export interface ConsumerProtocolAssignmentTopicPartition {
   partitions: number[];
 }
 
-/** What `encodeConsumerProtocolAssignment` takes. */
+/** The input of `encodeConsumerProtocolAssignment`. */
 export interface ConsumerProtocolAssignmentDraft {
   assignedPartitions: readonly ConsumerProtocolAssignmentTopicPartitionDraft[];
   userData?: Uint8Array | null | undefined;
 }
 
-/** What `encodeConsumerProtocolAssignment` takes, in part. */
+/** Part of the input of `encodeConsumerProtocolAssignment`. */
 export interface ConsumerProtocolAssignmentTopicPartitionDraft {
   topic: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerProtocolAssignment(
   writer: Writer,
   draft: ConsumerProtocolAssignmentDraft,
@@ -41,7 +41,7 @@ export function encodeConsumerProtocolAssignment(
   writer.nullableBytes(draft.userData ?? null, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerProtocolAssignment(
   reader: Reader,
   version: number,

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a classic consumer group says of itself, inside JoinGroup. Versions 0-3. */
+/** The subscription of a classic consumer group member, as embedded in JoinGroup. Versions 0-3. */
 export interface ConsumerProtocolSubscription {
   topics: string[];
   userData: Uint8Array | null;
@@ -21,7 +21,7 @@ export interface ConsumerProtocolSubscriptionTopicPartition {
   partitions: number[];
 }
 
-/** What `encodeConsumerProtocolSubscription` takes. */
+/** The input of `encodeConsumerProtocolSubscription`. */
 export interface ConsumerProtocolSubscriptionDraft {
   topics: readonly string[];
   userData?: Uint8Array | null | undefined;
@@ -30,13 +30,13 @@ export interface ConsumerProtocolSubscriptionDraft {
   rackId?: string | null | undefined;
 }
 
-/** What `encodeConsumerProtocolSubscription` takes, in part. */
+/** Part of the input of `encodeConsumerProtocolSubscription`. */
 export interface ConsumerProtocolSubscriptionTopicPartitionDraft {
   topic: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeConsumerProtocolSubscription(
   writer: Writer,
   draft: ConsumerProtocolSubscriptionDraft,
@@ -61,7 +61,7 @@ export function encodeConsumerProtocolSubscription(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeConsumerProtocolSubscription(
   reader: Reader,
   version: number,

@@ -8,12 +8,12 @@ export interface ControlRecordTypeSchema {
   type: number;
 }
 
-/** What `encodeControlRecordTypeSchema` takes. */
+/** The input of `encodeControlRecordTypeSchema`. */
 export interface ControlRecordTypeSchemaDraft {
   type: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeControlRecordTypeSchema(
   writer: Writer,
   draft: ControlRecordTypeSchemaDraft,
@@ -23,7 +23,7 @@ export function encodeControlRecordTypeSchema(
   writer.int16(draft.type);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeControlRecordTypeSchema(
   reader: Reader,
   version: number,

@@ -25,7 +25,7 @@ export interface ControllerRegistrationRequestFeature {
   maxSupportedVersion: number;
 }
 
-/** What `encodeControllerRegistrationRequest` takes. */
+/** The input of `encodeControllerRegistrationRequest`. */
 export interface ControllerRegistrationRequestDraft {
   controllerId: number;
   incarnationId: string;
@@ -34,7 +34,7 @@ export interface ControllerRegistrationRequestDraft {
   features: readonly ControllerRegistrationRequestFeatureDraft[];
 }
 
-/** What `encodeControllerRegistrationRequest` takes, in part. */
+/** Part of the input of `encodeControllerRegistrationRequest`. */
 export interface ControllerRegistrationRequestListenerDraft {
   name: string;
   host: string;
@@ -42,14 +42,14 @@ export interface ControllerRegistrationRequestListenerDraft {
   securityProtocol: number;
 }
 
-/** What `encodeControllerRegistrationRequest` takes, in part. */
+/** Part of the input of `encodeControllerRegistrationRequest`. */
 export interface ControllerRegistrationRequestFeatureDraft {
   name: string;
   minSupportedVersion: number;
   maxSupportedVersion: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeControllerRegistrationRequest(
   writer: Writer,
   draft: ControllerRegistrationRequestDraft,
@@ -70,7 +70,7 @@ export function encodeControllerRegistrationRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeControllerRegistrationRequest(
   reader: Reader,
   version: number,
@@ -170,14 +170,14 @@ export interface ControllerRegistrationResponse {
   errorMessage: string | null;
 }
 
-/** What `encodeControllerRegistrationResponse` takes. */
+/** The input of `encodeControllerRegistrationResponse`. */
 export interface ControllerRegistrationResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeControllerRegistrationResponse(
   writer: Writer,
   draft: ControllerRegistrationResponseDraft,
@@ -190,7 +190,7 @@ export function encodeControllerRegistrationResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeControllerRegistrationResponse(
   reader: Reader,
   version: number,

@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Adds access rules. Api key 30, versions 1-3. */
+/** Creates ACLs. Api key 30, versions 1-3. */
 export interface CreateAclsRequest {
   creations: CreateAclsRequestAclCreation[];
 }
@@ -18,12 +18,12 @@ export interface CreateAclsRequestAclCreation {
   permissionType: number;
 }
 
-/** What `encodeCreateAclsRequest` takes. */
+/** The input of `encodeCreateAclsRequest`. */
 export interface CreateAclsRequestDraft {
   creations: readonly CreateAclsRequestAclCreationDraft[];
 }
 
-/** What `encodeCreateAclsRequest` takes, in part. */
+/** Part of the input of `encodeCreateAclsRequest`. */
 export interface CreateAclsRequestAclCreationDraft {
   resourceType: number;
   resourceName: string;
@@ -34,7 +34,7 @@ export interface CreateAclsRequestAclCreationDraft {
   permissionType: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreateAclsRequest(
   writer: Writer,
   draft: CreateAclsRequestDraft,
@@ -50,7 +50,7 @@ export function encodeCreateAclsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreateAclsRequest(reader: Reader, version: number): CreateAclsRequest {
   reader.begin("CreateAclsRequest", version, 1, 3);
   const flexible = version >= 2;
@@ -127,19 +127,19 @@ export interface CreateAclsResponseAclCreationResult {
   errorMessage: string | null;
 }
 
-/** What `encodeCreateAclsResponse` takes. */
+/** The input of `encodeCreateAclsResponse`. */
 export interface CreateAclsResponseDraft {
   throttleTimeMs: number;
   results: readonly CreateAclsResponseAclCreationResultDraft[];
 }
 
-/** What `encodeCreateAclsResponse` takes, in part. */
+/** Part of the input of `encodeCreateAclsResponse`. */
 export interface CreateAclsResponseAclCreationResultDraft {
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreateAclsResponse(
   writer: Writer,
   draft: CreateAclsResponseDraft,
@@ -157,7 +157,7 @@ export function encodeCreateAclsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreateAclsResponse(reader: Reader, version: number): CreateAclsResponse {
   reader.begin("CreateAclsResponse", version, 1, 3);
   const flexible = version >= 2;

@@ -18,7 +18,7 @@ export interface CreateDelegationTokenRequestCreatableRenewers {
   principalName: string;
 }
 
-/** What `encodeCreateDelegationTokenRequest` takes. */
+/** The input of `encodeCreateDelegationTokenRequest`. */
 export interface CreateDelegationTokenRequestDraft {
   ownerPrincipalType?: string | null | undefined;
   ownerPrincipalName?: string | null | undefined;
@@ -26,13 +26,13 @@ export interface CreateDelegationTokenRequestDraft {
   maxLifetimeMs: number;
 }
 
-/** What `encodeCreateDelegationTokenRequest` takes, in part. */
+/** Part of the input of `encodeCreateDelegationTokenRequest`. */
 export interface CreateDelegationTokenRequestCreatableRenewersDraft {
   principalType: string;
   principalName: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreateDelegationTokenRequest(
   writer: Writer,
   draft: CreateDelegationTokenRequestDraft,
@@ -66,7 +66,7 @@ export function encodeCreateDelegationTokenRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreateDelegationTokenRequest(
   reader: Reader,
   version: number,
@@ -140,7 +140,7 @@ export interface CreateDelegationTokenResponse {
   throttleTimeMs: number;
 }
 
-/** What `encodeCreateDelegationTokenResponse` takes. */
+/** The input of `encodeCreateDelegationTokenResponse`. */
 export interface CreateDelegationTokenResponseDraft {
   errorCode: number;
   principalType: string;
@@ -155,7 +155,7 @@ export interface CreateDelegationTokenResponseDraft {
   throttleTimeMs: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreateDelegationTokenResponse(
   writer: Writer,
   draft: CreateDelegationTokenResponseDraft,
@@ -187,7 +187,7 @@ export function encodeCreateDelegationTokenResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreateDelegationTokenResponse(
   reader: Reader,
   version: number,

@@ -21,26 +21,26 @@ export interface CreatePartitionsRequestCreatePartitionsAssignment {
   brokerIds: number[];
 }
 
-/** What `encodeCreatePartitionsRequest` takes. */
+/** The input of `encodeCreatePartitionsRequest`. */
 export interface CreatePartitionsRequestDraft {
   topics: readonly CreatePartitionsRequestCreatePartitionsTopicDraft[];
   timeoutMs: number;
   validateOnly: boolean;
 }
 
-/** What `encodeCreatePartitionsRequest` takes, in part. */
+/** Part of the input of `encodeCreatePartitionsRequest`. */
 export interface CreatePartitionsRequestCreatePartitionsTopicDraft {
   name: string;
   count: number;
   assignments: readonly CreatePartitionsRequestCreatePartitionsAssignmentDraft[] | null;
 }
 
-/** What `encodeCreatePartitionsRequest` takes, in part. */
+/** Part of the input of `encodeCreatePartitionsRequest`. */
 export interface CreatePartitionsRequestCreatePartitionsAssignmentDraft {
   brokerIds: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreatePartitionsRequest(
   writer: Writer,
   draft: CreatePartitionsRequestDraft,
@@ -59,7 +59,7 @@ export function encodeCreatePartitionsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreatePartitionsRequest(
   reader: Reader,
   version: number,
@@ -188,20 +188,20 @@ export interface CreatePartitionsResponseCreatePartitionsTopicResult {
   errorMessage: string | null;
 }
 
-/** What `encodeCreatePartitionsResponse` takes. */
+/** The input of `encodeCreatePartitionsResponse`. */
 export interface CreatePartitionsResponseDraft {
   throttleTimeMs: number;
   results: readonly CreatePartitionsResponseCreatePartitionsTopicResultDraft[];
 }
 
-/** What `encodeCreatePartitionsResponse` takes, in part. */
+/** Part of the input of `encodeCreatePartitionsResponse`. */
 export interface CreatePartitionsResponseCreatePartitionsTopicResultDraft {
   name: string;
   errorCode: number;
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreatePartitionsResponse(
   writer: Writer,
   draft: CreatePartitionsResponseDraft,
@@ -219,7 +219,7 @@ export function encodeCreatePartitionsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreatePartitionsResponse(
   reader: Reader,
   version: number,

@@ -30,14 +30,14 @@ export interface CreateTopicsRequestCreatableTopicConfig {
   value: string | null;
 }
 
-/** What `encodeCreateTopicsRequest` takes. */
+/** The input of `encodeCreateTopicsRequest`. */
 export interface CreateTopicsRequestDraft {
   topics: readonly CreateTopicsRequestCreatableTopicDraft[];
   timeoutMs?: number | undefined;
   validateOnly?: boolean | undefined;
 }
 
-/** What `encodeCreateTopicsRequest` takes, in part. */
+/** Part of the input of `encodeCreateTopicsRequest`. */
 export interface CreateTopicsRequestCreatableTopicDraft {
   name: string;
   numPartitions: number;
@@ -46,19 +46,19 @@ export interface CreateTopicsRequestCreatableTopicDraft {
   configs: readonly CreateTopicsRequestCreatableTopicConfigDraft[];
 }
 
-/** What `encodeCreateTopicsRequest` takes, in part. */
+/** Part of the input of `encodeCreateTopicsRequest`. */
 export interface CreateTopicsRequestCreatableReplicaAssignmentDraft {
   partitionIndex: number;
   brokerIds: readonly number[];
 }
 
-/** What `encodeCreateTopicsRequest` takes, in part. */
+/** Part of the input of `encodeCreateTopicsRequest`. */
 export interface CreateTopicsRequestCreatableTopicConfigDraft {
   name: string;
   value: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreateTopicsRequest(
   writer: Writer,
   draft: CreateTopicsRequestDraft,
@@ -76,7 +76,7 @@ export function encodeCreateTopicsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreateTopicsRequest(reader: Reader, version: number): CreateTopicsRequest {
   reader.begin("CreateTopicsRequest", version, 2, 7);
   const flexible = version >= 5;
@@ -254,13 +254,13 @@ export interface CreateTopicsResponseCreatableTopicConfigs {
   isSensitive: boolean;
 }
 
-/** What `encodeCreateTopicsResponse` takes. */
+/** The input of `encodeCreateTopicsResponse`. */
 export interface CreateTopicsResponseDraft {
   throttleTimeMs: number;
   topics: readonly CreateTopicsResponseCreatableTopicResultDraft[];
 }
 
-/** What `encodeCreateTopicsResponse` takes, in part. */
+/** Part of the input of `encodeCreateTopicsResponse`. */
 export interface CreateTopicsResponseCreatableTopicResultDraft {
   name: string;
   topicId?: string | undefined;
@@ -272,7 +272,7 @@ export interface CreateTopicsResponseCreatableTopicResultDraft {
   configs?: readonly CreateTopicsResponseCreatableTopicConfigsDraft[] | null | undefined;
 }
 
-/** What `encodeCreateTopicsResponse` takes, in part. */
+/** Part of the input of `encodeCreateTopicsResponse`. */
 export interface CreateTopicsResponseCreatableTopicConfigsDraft {
   name: string;
   value: string | null;
@@ -281,7 +281,7 @@ export interface CreateTopicsResponseCreatableTopicConfigsDraft {
   isSensitive: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeCreateTopicsResponse(
   writer: Writer,
   draft: CreateTopicsResponseDraft,
@@ -299,7 +299,7 @@ export function encodeCreateTopicsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeCreateTopicsResponse(reader: Reader, version: number): CreateTopicsResponse {
   reader.begin("CreateTopicsResponse", version, 2, 7);
   const flexible = version >= 5;

@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** Who sent a request that a broker forwards, inside Envelope. Version 0. */
+/** The principal of a forwarded request, as embedded in Envelope. Version 0. */
 export interface DefaultPrincipalData {
   type: string;
   name: string;
@@ -13,7 +13,7 @@ export interface DefaultPrincipalData {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeDefaultPrincipalData` takes. */
+/** The input of `encodeDefaultPrincipalData`. */
 export interface DefaultPrincipalDataDraft {
   type: string;
   name: string;
@@ -21,7 +21,7 @@ export interface DefaultPrincipalDataDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDefaultPrincipalData(
   writer: Writer,
   draft: DefaultPrincipalDataDraft,
@@ -36,7 +36,7 @@ export function encodeDefaultPrincipalData(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDefaultPrincipalData(reader: Reader, version: number): DefaultPrincipalData {
   reader.begin("DefaultPrincipalData", version, 0, 0);
   const type = reader.string("type", true);

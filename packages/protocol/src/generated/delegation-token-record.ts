@@ -6,7 +6,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A delegation token exists or has been renewed. Record type 10, version 0. */
+/** Creates or renews a delegation token. Record type 10, version 0. */
 export interface DelegationTokenRecord {
   owner: string;
   requester: string;
@@ -18,7 +18,7 @@ export interface DelegationTokenRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeDelegationTokenRecord` takes. */
+/** The input of `encodeDelegationTokenRecord`. */
 export interface DelegationTokenRecordDraft {
   owner: string;
   requester: string;
@@ -30,7 +30,7 @@ export interface DelegationTokenRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDelegationTokenRecord(
   writer: Writer,
   draft: DelegationTokenRecordDraft,
@@ -51,7 +51,7 @@ export function encodeDelegationTokenRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDelegationTokenRecord(
   reader: Reader,
   version: number,

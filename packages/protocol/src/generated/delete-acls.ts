@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Removes the access rules that match filters. Api key 31, versions 1-3. */
+/** Deletes the ACLs that match filters. Api key 31, versions 1-3. */
 export interface DeleteAclsRequest {
   filters: DeleteAclsRequestDeleteAclsFilter[];
 }
@@ -18,12 +18,12 @@ export interface DeleteAclsRequestDeleteAclsFilter {
   permissionType: number;
 }
 
-/** What `encodeDeleteAclsRequest` takes. */
+/** The input of `encodeDeleteAclsRequest`. */
 export interface DeleteAclsRequestDraft {
   filters: readonly DeleteAclsRequestDeleteAclsFilterDraft[];
 }
 
-/** What `encodeDeleteAclsRequest` takes, in part. */
+/** Part of the input of `encodeDeleteAclsRequest`. */
 export interface DeleteAclsRequestDeleteAclsFilterDraft {
   resourceTypeFilter: number;
   resourceNameFilter: string | null;
@@ -34,7 +34,7 @@ export interface DeleteAclsRequestDeleteAclsFilterDraft {
   permissionType: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteAclsRequest(
   writer: Writer,
   draft: DeleteAclsRequestDraft,
@@ -50,7 +50,7 @@ export function encodeDeleteAclsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteAclsRequest(reader: Reader, version: number): DeleteAclsRequest {
   reader.begin("DeleteAclsRequest", version, 1, 3);
   const flexible = version >= 2;
@@ -140,20 +140,20 @@ export interface DeleteAclsResponseDeleteAclsMatchingAcl {
   permissionType: number;
 }
 
-/** What `encodeDeleteAclsResponse` takes. */
+/** The input of `encodeDeleteAclsResponse`. */
 export interface DeleteAclsResponseDraft {
   throttleTimeMs: number;
   filterResults: readonly DeleteAclsResponseDeleteAclsFilterResultDraft[];
 }
 
-/** What `encodeDeleteAclsResponse` takes, in part. */
+/** Part of the input of `encodeDeleteAclsResponse`. */
 export interface DeleteAclsResponseDeleteAclsFilterResultDraft {
   errorCode: number;
   errorMessage: string | null;
   matchingAcls: readonly DeleteAclsResponseDeleteAclsMatchingAclDraft[];
 }
 
-/** What `encodeDeleteAclsResponse` takes, in part. */
+/** Part of the input of `encodeDeleteAclsResponse`. */
 export interface DeleteAclsResponseDeleteAclsMatchingAclDraft {
   errorCode: number;
   errorMessage: string | null;
@@ -166,7 +166,7 @@ export interface DeleteAclsResponseDeleteAclsMatchingAclDraft {
   permissionType: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteAclsResponse(
   writer: Writer,
   draft: DeleteAclsResponseDraft,
@@ -184,7 +184,7 @@ export function encodeDeleteAclsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteAclsResponse(reader: Reader, version: number): DeleteAclsResponse {
   reader.begin("DeleteAclsResponse", version, 1, 3);
   const flexible = version >= 2;

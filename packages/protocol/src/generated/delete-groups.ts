@@ -9,12 +9,12 @@ export interface DeleteGroupsRequest {
   groupsNames: string[];
 }
 
-/** What `encodeDeleteGroupsRequest` takes. */
+/** The input of `encodeDeleteGroupsRequest`. */
 export interface DeleteGroupsRequestDraft {
   groupsNames: readonly string[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteGroupsRequest(
   writer: Writer,
   draft: DeleteGroupsRequestDraft,
@@ -30,7 +30,7 @@ export function encodeDeleteGroupsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteGroupsRequest(reader: Reader, version: number): DeleteGroupsRequest {
   reader.begin("DeleteGroupsRequest", version, 0, 3);
   const flexible = version >= 2;
@@ -57,20 +57,20 @@ export interface DeleteGroupsResponseDeletableGroupResult {
   errorMessage: string | null;
 }
 
-/** What `encodeDeleteGroupsResponse` takes. */
+/** The input of `encodeDeleteGroupsResponse`. */
 export interface DeleteGroupsResponseDraft {
   throttleTimeMs: number;
   results: readonly DeleteGroupsResponseDeletableGroupResultDraft[];
 }
 
-/** What `encodeDeleteGroupsResponse` takes, in part. */
+/** Part of the input of `encodeDeleteGroupsResponse`. */
 export interface DeleteGroupsResponseDeletableGroupResultDraft {
   groupId: string;
   errorCode: number;
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteGroupsResponse(
   writer: Writer,
   draft: DeleteGroupsResponseDraft,
@@ -88,7 +88,7 @@ export function encodeDeleteGroupsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteGroupsResponse(reader: Reader, version: number): DeleteGroupsResponse {
   reader.begin("DeleteGroupsResponse", version, 0, 3);
   const flexible = version >= 2;

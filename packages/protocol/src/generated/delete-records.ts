@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Moves the log start offset of partitions forward. Api key 21, versions 0-2. */
+/** Advances the log start offset of partitions. Api key 21, versions 0-2. */
 export interface DeleteRecordsRequest {
   topics: DeleteRecordsRequestDeleteRecordsTopic[];
   timeoutMs: number;
@@ -19,25 +19,25 @@ export interface DeleteRecordsRequestDeleteRecordsPartition {
   offset: number;
 }
 
-/** What `encodeDeleteRecordsRequest` takes. */
+/** The input of `encodeDeleteRecordsRequest`. */
 export interface DeleteRecordsRequestDraft {
   topics: readonly DeleteRecordsRequestDeleteRecordsTopicDraft[];
   timeoutMs: number;
 }
 
-/** What `encodeDeleteRecordsRequest` takes, in part. */
+/** Part of the input of `encodeDeleteRecordsRequest`. */
 export interface DeleteRecordsRequestDeleteRecordsTopicDraft {
   name: string;
   partitions: readonly DeleteRecordsRequestDeleteRecordsPartitionDraft[];
 }
 
-/** What `encodeDeleteRecordsRequest` takes, in part. */
+/** Part of the input of `encodeDeleteRecordsRequest`. */
 export interface DeleteRecordsRequestDeleteRecordsPartitionDraft {
   partitionIndex: number;
   offset: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteRecordsRequest(
   writer: Writer,
   draft: DeleteRecordsRequestDraft,
@@ -55,7 +55,7 @@ export function encodeDeleteRecordsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteRecordsRequest(reader: Reader, version: number): DeleteRecordsRequest {
   reader.begin("DeleteRecordsRequest", version, 0, 2);
   const flexible = version >= 2;
@@ -165,26 +165,26 @@ export interface DeleteRecordsResponseDeleteRecordsPartitionResult {
   errorCode: number;
 }
 
-/** What `encodeDeleteRecordsResponse` takes. */
+/** The input of `encodeDeleteRecordsResponse`. */
 export interface DeleteRecordsResponseDraft {
   throttleTimeMs: number;
   topics: readonly DeleteRecordsResponseDeleteRecordsTopicResultDraft[];
 }
 
-/** What `encodeDeleteRecordsResponse` takes, in part. */
+/** Part of the input of `encodeDeleteRecordsResponse`. */
 export interface DeleteRecordsResponseDeleteRecordsTopicResultDraft {
   name: string;
   partitions: readonly DeleteRecordsResponseDeleteRecordsPartitionResultDraft[];
 }
 
-/** What `encodeDeleteRecordsResponse` takes, in part. */
+/** Part of the input of `encodeDeleteRecordsResponse`. */
 export interface DeleteRecordsResponseDeleteRecordsPartitionResultDraft {
   partitionIndex: number;
   lowWatermark: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteRecordsResponse(
   writer: Writer,
   draft: DeleteRecordsResponseDraft,
@@ -202,7 +202,7 @@ export function encodeDeleteRecordsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteRecordsResponse(
   reader: Reader,
   version: number,

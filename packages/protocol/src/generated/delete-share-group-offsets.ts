@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Forgets where a share group starts to read some topics. Api key 92, version 0. */
+/** Deletes a share group's start offsets for topics. Api key 92, version 0. */
 export interface DeleteShareGroupOffsetsRequest {
   groupId: string;
   topics: DeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopic[];
@@ -13,18 +13,18 @@ export interface DeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTop
   topicName: string;
 }
 
-/** What `encodeDeleteShareGroupOffsetsRequest` takes. */
+/** The input of `encodeDeleteShareGroupOffsetsRequest`. */
 export interface DeleteShareGroupOffsetsRequestDraft {
   groupId: string;
   topics: readonly DeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopicDraft[];
 }
 
-/** What `encodeDeleteShareGroupOffsetsRequest` takes, in part. */
+/** Part of the input of `encodeDeleteShareGroupOffsetsRequest`. */
 export interface DeleteShareGroupOffsetsRequestDeleteShareGroupOffsetsRequestTopicDraft {
   topicName: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteShareGroupOffsetsRequest(
   writer: Writer,
   draft: DeleteShareGroupOffsetsRequestDraft,
@@ -43,7 +43,7 @@ export function encodeDeleteShareGroupOffsetsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteShareGroupOffsetsRequest(
   reader: Reader,
   version: number,
@@ -109,7 +109,7 @@ export interface DeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseT
   errorMessage: string | null;
 }
 
-/** What `encodeDeleteShareGroupOffsetsResponse` takes. */
+/** The input of `encodeDeleteShareGroupOffsetsResponse`. */
 export interface DeleteShareGroupOffsetsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -117,7 +117,7 @@ export interface DeleteShareGroupOffsetsResponseDraft {
   responses: readonly DeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTopicDraft[];
 }
 
-/** What `encodeDeleteShareGroupOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeDeleteShareGroupOffsetsResponse`. */
 export interface DeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTopicDraft {
   topicName: string;
   topicId: string;
@@ -125,7 +125,7 @@ export interface DeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseT
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteShareGroupOffsetsResponse(
   writer: Writer,
   draft: DeleteShareGroupOffsetsResponseDraft,
@@ -146,7 +146,7 @@ export function encodeDeleteShareGroupOffsetsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteShareGroupOffsetsResponse(
   reader: Reader,
   version: number,

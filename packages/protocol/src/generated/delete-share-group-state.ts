@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Forgets the delivery state of share partitions. Api key 86, version 0. */
+/** Deletes the delivery state of share partitions. Api key 86, version 0. */
 export interface DeleteShareGroupStateRequest {
   groupId: string;
   topics: DeleteShareGroupStateRequestDeleteStateData[];
@@ -18,24 +18,24 @@ export interface DeleteShareGroupStateRequestPartitionData {
   partition: number;
 }
 
-/** What `encodeDeleteShareGroupStateRequest` takes. */
+/** The input of `encodeDeleteShareGroupStateRequest`. */
 export interface DeleteShareGroupStateRequestDraft {
   groupId: string;
   topics: readonly DeleteShareGroupStateRequestDeleteStateDataDraft[];
 }
 
-/** What `encodeDeleteShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeDeleteShareGroupStateRequest`. */
 export interface DeleteShareGroupStateRequestDeleteStateDataDraft {
   topicId: string;
   partitions: readonly DeleteShareGroupStateRequestPartitionDataDraft[];
 }
 
-/** What `encodeDeleteShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeDeleteShareGroupStateRequest`. */
 export interface DeleteShareGroupStateRequestPartitionDataDraft {
   partition: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteShareGroupStateRequest(
   writer: Writer,
   draft: DeleteShareGroupStateRequestDraft,
@@ -50,7 +50,7 @@ export function encodeDeleteShareGroupStateRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteShareGroupStateRequest(
   reader: Reader,
   version: number,
@@ -151,25 +151,25 @@ export interface DeleteShareGroupStateResponsePartitionResult {
   errorMessage: string | null;
 }
 
-/** What `encodeDeleteShareGroupStateResponse` takes. */
+/** The input of `encodeDeleteShareGroupStateResponse`. */
 export interface DeleteShareGroupStateResponseDraft {
   results: readonly DeleteShareGroupStateResponseDeleteStateResultDraft[];
 }
 
-/** What `encodeDeleteShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeDeleteShareGroupStateResponse`. */
 export interface DeleteShareGroupStateResponseDeleteStateResultDraft {
   topicId: string;
   partitions: readonly DeleteShareGroupStateResponsePartitionResultDraft[];
 }
 
-/** What `encodeDeleteShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeDeleteShareGroupStateResponse`. */
 export interface DeleteShareGroupStateResponsePartitionResultDraft {
   partition: number;
   errorCode: number;
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteShareGroupStateResponse(
   writer: Writer,
   draft: DeleteShareGroupStateResponseDraft,
@@ -183,7 +183,7 @@ export function encodeDeleteShareGroupStateResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteShareGroupStateResponse(
   reader: Reader,
   version: number,

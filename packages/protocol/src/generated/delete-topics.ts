@@ -19,20 +19,20 @@ export interface DeleteTopicsRequestDeleteTopicState {
   topicId: string;
 }
 
-/** What `encodeDeleteTopicsRequest` takes. */
+/** The input of `encodeDeleteTopicsRequest`. */
 export interface DeleteTopicsRequestDraft {
   topics?: readonly DeleteTopicsRequestDeleteTopicStateDraft[] | undefined;
   topicNames?: readonly string[] | undefined;
   timeoutMs: number;
 }
 
-/** What `encodeDeleteTopicsRequest` takes, in part. */
+/** Part of the input of `encodeDeleteTopicsRequest`. */
 export interface DeleteTopicsRequestDeleteTopicStateDraft {
   name?: string | null | undefined;
   topicId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteTopicsRequest(
   writer: Writer,
   draft: DeleteTopicsRequestDraft,
@@ -59,7 +59,7 @@ export function encodeDeleteTopicsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteTopicsRequest(reader: Reader, version: number): DeleteTopicsRequest {
   reader.begin("DeleteTopicsRequest", version, 1, 6);
   const flexible = version >= 4;
@@ -131,13 +131,13 @@ export interface DeleteTopicsResponseDeletableTopicResult {
   errorMessage: string | null;
 }
 
-/** What `encodeDeleteTopicsResponse` takes. */
+/** The input of `encodeDeleteTopicsResponse`. */
 export interface DeleteTopicsResponseDraft {
   throttleTimeMs: number;
   responses: readonly DeleteTopicsResponseDeletableTopicResultDraft[];
 }
 
-/** What `encodeDeleteTopicsResponse` takes, in part. */
+/** Part of the input of `encodeDeleteTopicsResponse`. */
 export interface DeleteTopicsResponseDeletableTopicResultDraft {
   name: string | null;
   topicId?: string | undefined;
@@ -145,7 +145,7 @@ export interface DeleteTopicsResponseDeletableTopicResultDraft {
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDeleteTopicsResponse(
   writer: Writer,
   draft: DeleteTopicsResponseDraft,
@@ -163,7 +163,7 @@ export function encodeDeleteTopicsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDeleteTopicsResponse(reader: Reader, version: number): DeleteTopicsResponse {
   reader.begin("DeleteTopicsResponse", version, 1, 6);
   const flexible = version >= 4;

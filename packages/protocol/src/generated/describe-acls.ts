@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Lists the access rules that match a filter. Api key 29, versions 1-3. */
+/** Lists the ACLs that match a filter. Api key 29, versions 1-3. */
 export interface DescribeAclsRequest {
   resourceTypeFilter: number;
   resourceNameFilter: string | null;
@@ -14,7 +14,7 @@ export interface DescribeAclsRequest {
   permissionType: number;
 }
 
-/** What `encodeDescribeAclsRequest` takes. */
+/** The input of `encodeDescribeAclsRequest`. */
 export interface DescribeAclsRequestDraft {
   resourceTypeFilter: number;
   resourceNameFilter: string | null;
@@ -25,7 +25,7 @@ export interface DescribeAclsRequestDraft {
   permissionType: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeAclsRequest(
   writer: Writer,
   draft: DescribeAclsRequestDraft,
@@ -45,7 +45,7 @@ export function encodeDescribeAclsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeAclsRequest(reader: Reader, version: number): DescribeAclsRequest {
   reader.begin("DescribeAclsRequest", version, 1, 3);
   const flexible = version >= 2;
@@ -90,7 +90,7 @@ export interface DescribeAclsResponseAclDescription {
   permissionType: number;
 }
 
-/** What `encodeDescribeAclsResponse` takes. */
+/** The input of `encodeDescribeAclsResponse`. */
 export interface DescribeAclsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -98,7 +98,7 @@ export interface DescribeAclsResponseDraft {
   resources: readonly DescribeAclsResponseDescribeAclsResourceDraft[];
 }
 
-/** What `encodeDescribeAclsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeAclsResponse`. */
 export interface DescribeAclsResponseDescribeAclsResourceDraft {
   resourceType: number;
   resourceName: string;
@@ -106,7 +106,7 @@ export interface DescribeAclsResponseDescribeAclsResourceDraft {
   acls: readonly DescribeAclsResponseAclDescriptionDraft[];
 }
 
-/** What `encodeDescribeAclsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeAclsResponse`. */
 export interface DescribeAclsResponseAclDescriptionDraft {
   principal: string;
   host: string;
@@ -114,7 +114,7 @@ export interface DescribeAclsResponseAclDescriptionDraft {
   permissionType: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeAclsResponse(
   writer: Writer,
   draft: DescribeAclsResponseDraft,
@@ -134,7 +134,7 @@ export function encodeDescribeAclsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeAclsResponse(reader: Reader, version: number): DescribeAclsResponse {
   reader.begin("DescribeAclsResponse", version, 1, 3);
   const flexible = version >= 2;

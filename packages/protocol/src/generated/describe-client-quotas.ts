@@ -15,20 +15,20 @@ export interface DescribeClientQuotasRequestComponentData {
   match: string | null;
 }
 
-/** What `encodeDescribeClientQuotasRequest` takes. */
+/** The input of `encodeDescribeClientQuotasRequest`. */
 export interface DescribeClientQuotasRequestDraft {
   components: readonly DescribeClientQuotasRequestComponentDataDraft[];
   strict: boolean;
 }
 
-/** What `encodeDescribeClientQuotasRequest` takes, in part. */
+/** Part of the input of `encodeDescribeClientQuotasRequest`. */
 export interface DescribeClientQuotasRequestComponentDataDraft {
   entityType: string;
   matchType: number;
   match: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeClientQuotasRequest(
   writer: Writer,
   draft: DescribeClientQuotasRequestDraft,
@@ -46,7 +46,7 @@ export function encodeDescribeClientQuotasRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeClientQuotasRequest(
   reader: Reader,
   version: number,
@@ -124,7 +124,7 @@ export interface DescribeClientQuotasResponseValueData {
   value: number;
 }
 
-/** What `encodeDescribeClientQuotasResponse` takes. */
+/** The input of `encodeDescribeClientQuotasResponse`. */
 export interface DescribeClientQuotasResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -132,25 +132,25 @@ export interface DescribeClientQuotasResponseDraft {
   entries: readonly DescribeClientQuotasResponseEntryDataDraft[] | null;
 }
 
-/** What `encodeDescribeClientQuotasResponse` takes, in part. */
+/** Part of the input of `encodeDescribeClientQuotasResponse`. */
 export interface DescribeClientQuotasResponseEntryDataDraft {
   entity: readonly DescribeClientQuotasResponseEntityDataDraft[];
   values: readonly DescribeClientQuotasResponseValueDataDraft[];
 }
 
-/** What `encodeDescribeClientQuotasResponse` takes, in part. */
+/** Part of the input of `encodeDescribeClientQuotasResponse`. */
 export interface DescribeClientQuotasResponseEntityDataDraft {
   entityType: string;
   entityName: string | null;
 }
 
-/** What `encodeDescribeClientQuotasResponse` takes, in part. */
+/** Part of the input of `encodeDescribeClientQuotasResponse`. */
 export interface DescribeClientQuotasResponseValueDataDraft {
   key: string;
   value: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeClientQuotasResponse(
   writer: Writer,
   draft: DescribeClientQuotasResponseDraft,
@@ -174,7 +174,7 @@ export function encodeDescribeClientQuotasResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeClientQuotasResponse(
   reader: Reader,
   version: number,

@@ -3,7 +3,7 @@ import { checkVersion, unsupportedField } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for cluster id, controller and brokers. Api key 60, versions 0-2. */
+/** Returns the cluster id, controller and brokers. Api key 60, versions 0-2. */
 export interface DescribeClusterRequest {
   includeClusterAuthorizedOperations: boolean;
   /** Versions 1 and later. */
@@ -12,14 +12,14 @@ export interface DescribeClusterRequest {
   includeFencedBrokers: boolean;
 }
 
-/** What `encodeDescribeClusterRequest` takes. */
+/** The input of `encodeDescribeClusterRequest`. */
 export interface DescribeClusterRequestDraft {
   includeClusterAuthorizedOperations: boolean;
   endpointType?: number | undefined;
   includeFencedBrokers?: boolean | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeClusterRequest(
   writer: Writer,
   draft: DescribeClusterRequestDraft,
@@ -40,7 +40,7 @@ export function encodeDescribeClusterRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeClusterRequest(
   reader: Reader,
   version: number,
@@ -75,7 +75,7 @@ export interface DescribeClusterResponseDescribeClusterBroker {
   isFenced: boolean;
 }
 
-/** What `encodeDescribeClusterResponse` takes. */
+/** The input of `encodeDescribeClusterResponse`. */
 export interface DescribeClusterResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -87,7 +87,7 @@ export interface DescribeClusterResponseDraft {
   clusterAuthorizedOperations?: number | undefined;
 }
 
-/** What `encodeDescribeClusterResponse` takes, in part. */
+/** Part of the input of `encodeDescribeClusterResponse`. */
 export interface DescribeClusterResponseDescribeClusterBrokerDraft {
   brokerId: number;
   host: string;
@@ -96,7 +96,7 @@ export interface DescribeClusterResponseDescribeClusterBrokerDraft {
   isFenced?: boolean | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeClusterResponse(
   writer: Writer,
   draft: DescribeClusterResponseDraft,
@@ -121,7 +121,7 @@ export function encodeDescribeClusterResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeClusterResponse(
   reader: Reader,
   version: number,

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readNullableStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for configuration values, and where each comes from. Api key 32, versions 1-4. */
+/** Returns configuration values and their sources. Api key 32, versions 1-4. */
 export interface DescribeConfigsRequest {
   resources: DescribeConfigsRequestDescribeConfigsResource[];
   includeSynonyms: boolean;
@@ -18,21 +18,21 @@ export interface DescribeConfigsRequestDescribeConfigsResource {
   configurationKeys: string[] | null;
 }
 
-/** What `encodeDescribeConfigsRequest` takes. */
+/** The input of `encodeDescribeConfigsRequest`. */
 export interface DescribeConfigsRequestDraft {
   resources: readonly DescribeConfigsRequestDescribeConfigsResourceDraft[];
   includeSynonyms?: boolean | undefined;
   includeDocumentation?: boolean | undefined;
 }
 
-/** What `encodeDescribeConfigsRequest` takes, in part. */
+/** Part of the input of `encodeDescribeConfigsRequest`. */
 export interface DescribeConfigsRequestDescribeConfigsResourceDraft {
   resourceType: number;
   resourceName: string;
   configurationKeys: readonly string[] | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeConfigsRequest(
   writer: Writer,
   draft: DescribeConfigsRequestDraft,
@@ -55,7 +55,7 @@ export function encodeDescribeConfigsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeConfigsRequest(
   reader: Reader,
   version: number,
@@ -159,13 +159,13 @@ export interface DescribeConfigsResponseDescribeConfigsSynonym {
   source: number;
 }
 
-/** What `encodeDescribeConfigsResponse` takes. */
+/** The input of `encodeDescribeConfigsResponse`. */
 export interface DescribeConfigsResponseDraft {
   throttleTimeMs: number;
   results: readonly DescribeConfigsResponseDescribeConfigsResultDraft[];
 }
 
-/** What `encodeDescribeConfigsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeConfigsResponse`. */
 export interface DescribeConfigsResponseDescribeConfigsResultDraft {
   errorCode: number;
   errorMessage: string | null;
@@ -174,7 +174,7 @@ export interface DescribeConfigsResponseDescribeConfigsResultDraft {
   configs: readonly DescribeConfigsResponseDescribeConfigsResourceResultDraft[];
 }
 
-/** What `encodeDescribeConfigsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeConfigsResponse`. */
 export interface DescribeConfigsResponseDescribeConfigsResourceResultDraft {
   name: string;
   value: string | null;
@@ -186,14 +186,14 @@ export interface DescribeConfigsResponseDescribeConfigsResourceResultDraft {
   documentation?: string | null | undefined;
 }
 
-/** What `encodeDescribeConfigsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeConfigsResponse`. */
 export interface DescribeConfigsResponseDescribeConfigsSynonymDraft {
   name: string;
   value: string | null;
   source: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeConfigsResponse(
   writer: Writer,
   draft: DescribeConfigsResponseDraft,
@@ -211,7 +211,7 @@ export function encodeDescribeConfigsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeConfigsResponse(
   reader: Reader,
   version: number,

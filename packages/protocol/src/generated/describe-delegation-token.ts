@@ -13,18 +13,18 @@ export interface DescribeDelegationTokenRequestDescribeDelegationTokenOwner {
   principalName: string;
 }
 
-/** What `encodeDescribeDelegationTokenRequest` takes. */
+/** The input of `encodeDescribeDelegationTokenRequest`. */
 export interface DescribeDelegationTokenRequestDraft {
   owners: readonly DescribeDelegationTokenRequestDescribeDelegationTokenOwnerDraft[] | null;
 }
 
-/** What `encodeDescribeDelegationTokenRequest` takes, in part. */
+/** Part of the input of `encodeDescribeDelegationTokenRequest`. */
 export interface DescribeDelegationTokenRequestDescribeDelegationTokenOwnerDraft {
   principalType: string;
   principalName: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeDelegationTokenRequest(
   writer: Writer,
   draft: DescribeDelegationTokenRequestDraft,
@@ -45,7 +45,7 @@ export function encodeDescribeDelegationTokenRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeDelegationTokenRequest(
   reader: Reader,
   version: number,
@@ -137,14 +137,14 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewer 
   principalName: string;
 }
 
-/** What `encodeDescribeDelegationTokenResponse` takes. */
+/** The input of `encodeDescribeDelegationTokenResponse`. */
 export interface DescribeDelegationTokenResponseDraft {
   errorCode: number;
   tokens: readonly DescribeDelegationTokenResponseDescribedDelegationTokenDraft[];
   throttleTimeMs: number;
 }
 
-/** What `encodeDescribeDelegationTokenResponse` takes, in part. */
+/** Part of the input of `encodeDescribeDelegationTokenResponse`. */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenDraft {
   principalType: string;
   principalName: string;
@@ -158,13 +158,13 @@ export interface DescribeDelegationTokenResponseDescribedDelegationTokenDraft {
   renewers: readonly DescribeDelegationTokenResponseDescribedDelegationTokenRenewerDraft[];
 }
 
-/** What `encodeDescribeDelegationTokenResponse` takes, in part. */
+/** Part of the input of `encodeDescribeDelegationTokenResponse`. */
 export interface DescribeDelegationTokenResponseDescribedDelegationTokenRenewerDraft {
   principalType: string;
   principalName: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeDelegationTokenResponse(
   writer: Writer,
   draft: DescribeDelegationTokenResponseDraft,
@@ -183,7 +183,7 @@ export function encodeDescribeDelegationTokenResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeDelegationTokenResponse(
   reader: Reader,
   version: number,

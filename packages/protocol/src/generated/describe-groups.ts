@@ -4,20 +4,20 @@ import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for state and members of classic groups. Api key 15, versions 0-6. */
+/** Describes the state and members of classic groups. Api key 15, versions 0-6. */
 export interface DescribeGroupsRequest {
   groups: string[];
   /** Versions 3 and later. */
   includeAuthorizedOperations: boolean;
 }
 
-/** What `encodeDescribeGroupsRequest` takes. */
+/** The input of `encodeDescribeGroupsRequest`. */
 export interface DescribeGroupsRequestDraft {
   groups: readonly string[];
   includeAuthorizedOperations?: boolean | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeGroupsRequest(
   writer: Writer,
   draft: DescribeGroupsRequestDraft,
@@ -38,7 +38,7 @@ export function encodeDescribeGroupsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeGroupsRequest(
   reader: Reader,
   version: number,
@@ -87,13 +87,13 @@ export interface DescribeGroupsResponseDescribedGroupMember {
   memberAssignment: Uint8Array;
 }
 
-/** What `encodeDescribeGroupsResponse` takes. */
+/** The input of `encodeDescribeGroupsResponse`. */
 export interface DescribeGroupsResponseDraft {
   throttleTimeMs?: number | undefined;
   groups: readonly DescribeGroupsResponseDescribedGroupDraft[];
 }
 
-/** What `encodeDescribeGroupsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeGroupsResponse`. */
 export interface DescribeGroupsResponseDescribedGroupDraft {
   errorCode: number;
   errorMessage?: string | null | undefined;
@@ -105,7 +105,7 @@ export interface DescribeGroupsResponseDescribedGroupDraft {
   authorizedOperations?: number | undefined;
 }
 
-/** What `encodeDescribeGroupsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeGroupsResponse`. */
 export interface DescribeGroupsResponseDescribedGroupMemberDraft {
   memberId: string;
   groupInstanceId?: string | null | undefined;
@@ -115,7 +115,7 @@ export interface DescribeGroupsResponseDescribedGroupMemberDraft {
   memberAssignment: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeGroupsResponse(
   writer: Writer,
   draft: DescribeGroupsResponseDraft,
@@ -135,7 +135,7 @@ export function encodeDescribeGroupsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeGroupsResponse(
   reader: Reader,
   version: number,

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for sizes by log directory and partition. Api key 35, versions 1-5. */
+/** Returns disk usage by log directory and partition. Api key 35, versions 1-5. */
 export interface DescribeLogDirsRequest {
   topics: DescribeLogDirsRequestDescribableLogDirTopic[] | null;
 }
@@ -14,18 +14,18 @@ export interface DescribeLogDirsRequestDescribableLogDirTopic {
   partitions: number[];
 }
 
-/** What `encodeDescribeLogDirsRequest` takes. */
+/** The input of `encodeDescribeLogDirsRequest`. */
 export interface DescribeLogDirsRequestDraft {
   topics: readonly DescribeLogDirsRequestDescribableLogDirTopicDraft[] | null;
 }
 
-/** What `encodeDescribeLogDirsRequest` takes, in part. */
+/** Part of the input of `encodeDescribeLogDirsRequest`. */
 export interface DescribeLogDirsRequestDescribableLogDirTopicDraft {
   topic: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeLogDirsRequest(
   writer: Writer,
   draft: DescribeLogDirsRequestDraft,
@@ -46,7 +46,7 @@ export function encodeDescribeLogDirsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeLogDirsRequest(
   reader: Reader,
   version: number,
@@ -146,14 +146,14 @@ export interface DescribeLogDirsResponseDescribeLogDirsPartition {
   isFutureKey: boolean;
 }
 
-/** What `encodeDescribeLogDirsResponse` takes. */
+/** The input of `encodeDescribeLogDirsResponse`. */
 export interface DescribeLogDirsResponseDraft {
   throttleTimeMs: number;
   errorCode?: number | undefined;
   results: readonly DescribeLogDirsResponseDescribeLogDirsResultDraft[];
 }
 
-/** What `encodeDescribeLogDirsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeLogDirsResponse`. */
 export interface DescribeLogDirsResponseDescribeLogDirsResultDraft {
   errorCode: number;
   logDir: string;
@@ -163,13 +163,13 @@ export interface DescribeLogDirsResponseDescribeLogDirsResultDraft {
   isCordoned?: boolean | undefined;
 }
 
-/** What `encodeDescribeLogDirsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeLogDirsResponse`. */
 export interface DescribeLogDirsResponseDescribeLogDirsTopicDraft {
   name: string;
   partitions: readonly DescribeLogDirsResponseDescribeLogDirsPartitionDraft[];
 }
 
-/** What `encodeDescribeLogDirsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeLogDirsResponse`. */
 export interface DescribeLogDirsResponseDescribeLogDirsPartitionDraft {
   partitionIndex: number;
   partitionSize: number;
@@ -177,7 +177,7 @@ export interface DescribeLogDirsResponseDescribeLogDirsPartitionDraft {
   isFutureKey: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeLogDirsResponse(
   writer: Writer,
   draft: DescribeLogDirsResponseDraft,
@@ -198,7 +198,7 @@ export function encodeDescribeLogDirsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeLogDirsResponse(
   reader: Reader,
   version: number,

@@ -5,7 +5,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Lists the producers that a partition remembers. Api key 61, version 0. */
+/** Lists the active producers of partitions. Api key 61, version 0. */
 export interface DescribeProducersRequest {
   topics: DescribeProducersRequestTopicRequest[];
 }
@@ -15,18 +15,18 @@ export interface DescribeProducersRequestTopicRequest {
   partitionIndexes: number[];
 }
 
-/** What `encodeDescribeProducersRequest` takes. */
+/** The input of `encodeDescribeProducersRequest`. */
 export interface DescribeProducersRequestDraft {
   topics: readonly DescribeProducersRequestTopicRequestDraft[];
 }
 
-/** What `encodeDescribeProducersRequest` takes, in part. */
+/** Part of the input of `encodeDescribeProducersRequest`. */
 export interface DescribeProducersRequestTopicRequestDraft {
   name: string;
   partitionIndexes: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeProducersRequest(
   writer: Writer,
   draft: DescribeProducersRequestDraft,
@@ -40,7 +40,7 @@ export function encodeDescribeProducersRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeProducersRequest(
   reader: Reader,
   version: number,
@@ -122,19 +122,19 @@ export interface DescribeProducersResponseProducerState {
   exactProducerId?: bigint;
 }
 
-/** What `encodeDescribeProducersResponse` takes. */
+/** The input of `encodeDescribeProducersResponse`. */
 export interface DescribeProducersResponseDraft {
   throttleTimeMs: number;
   topics: readonly DescribeProducersResponseTopicResponseDraft[];
 }
 
-/** What `encodeDescribeProducersResponse` takes, in part. */
+/** Part of the input of `encodeDescribeProducersResponse`. */
 export interface DescribeProducersResponseTopicResponseDraft {
   name: string;
   partitions: readonly DescribeProducersResponsePartitionResponseDraft[];
 }
 
-/** What `encodeDescribeProducersResponse` takes, in part. */
+/** Part of the input of `encodeDescribeProducersResponse`. */
 export interface DescribeProducersResponsePartitionResponseDraft {
   partitionIndex: number;
   errorCode: number;
@@ -142,7 +142,7 @@ export interface DescribeProducersResponsePartitionResponseDraft {
   activeProducers: readonly DescribeProducersResponseProducerStateDraft[];
 }
 
-/** What `encodeDescribeProducersResponse` takes, in part. */
+/** Part of the input of `encodeDescribeProducersResponse`. */
 export interface DescribeProducersResponseProducerStateDraft {
   producerId: number | bigint;
   producerEpoch: number;
@@ -152,7 +152,7 @@ export interface DescribeProducersResponseProducerStateDraft {
   currentTxnStartOffset?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeProducersResponse(
   writer: Writer,
   draft: DescribeProducersResponseDraft,
@@ -167,7 +167,7 @@ export function encodeDescribeProducersResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeProducersResponse(
   reader: Reader,
   version: number,

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for leader, voters and observers of the metadata quorum. Api key 55, versions 0-2. */
+/** Describes the leader, voters and observers of the metadata quorum. Api key 55, versions 0-2. */
 export interface DescribeQuorumRequest {
   topics: DescribeQuorumRequestTopicData[];
 }
@@ -18,23 +18,23 @@ export interface DescribeQuorumRequestPartitionData {
   partitionIndex: number;
 }
 
-/** What `encodeDescribeQuorumRequest` takes. */
+/** The input of `encodeDescribeQuorumRequest`. */
 export interface DescribeQuorumRequestDraft {
   topics: readonly DescribeQuorumRequestTopicDataDraft[];
 }
 
-/** What `encodeDescribeQuorumRequest` takes, in part. */
+/** Part of the input of `encodeDescribeQuorumRequest`. */
 export interface DescribeQuorumRequestTopicDataDraft {
   topicName: string;
   partitions: readonly DescribeQuorumRequestPartitionDataDraft[];
 }
 
-/** What `encodeDescribeQuorumRequest` takes, in part. */
+/** Part of the input of `encodeDescribeQuorumRequest`. */
 export interface DescribeQuorumRequestPartitionDataDraft {
   partitionIndex: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeQuorumRequest(
   writer: Writer,
   draft: DescribeQuorumRequestDraft,
@@ -47,7 +47,7 @@ export function encodeDescribeQuorumRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeQuorumRequest(
   reader: Reader,
   version: number,
@@ -179,7 +179,7 @@ export interface DescribeQuorumResponseReplicaState {
   lastCaughtUpTimestamp: number;
 }
 
-/** What `encodeDescribeQuorumResponse` takes. */
+/** The input of `encodeDescribeQuorumResponse`. */
 export interface DescribeQuorumResponseDraft {
   errorCode: number;
   errorMessage?: string | null | undefined;
@@ -187,13 +187,13 @@ export interface DescribeQuorumResponseDraft {
   nodes?: readonly DescribeQuorumResponseNodeDraft[] | undefined;
 }
 
-/** What `encodeDescribeQuorumResponse` takes, in part. */
+/** Part of the input of `encodeDescribeQuorumResponse`. */
 export interface DescribeQuorumResponseTopicDataDraft {
   topicName: string;
   partitions: readonly DescribeQuorumResponsePartitionDataDraft[];
 }
 
-/** What `encodeDescribeQuorumResponse` takes, in part. */
+/** Part of the input of `encodeDescribeQuorumResponse`. */
 export interface DescribeQuorumResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -205,20 +205,20 @@ export interface DescribeQuorumResponsePartitionDataDraft {
   observers: readonly DescribeQuorumResponseReplicaStateDraft[];
 }
 
-/** What `encodeDescribeQuorumResponse` takes, in part. */
+/** Part of the input of `encodeDescribeQuorumResponse`. */
 export interface DescribeQuorumResponseNodeDraft {
   nodeId: number;
   listeners: readonly DescribeQuorumResponseListenerDraft[];
 }
 
-/** What `encodeDescribeQuorumResponse` takes, in part. */
+/** Part of the input of `encodeDescribeQuorumResponse`. */
 export interface DescribeQuorumResponseListenerDraft {
   name: string;
   host: string;
   port: number;
 }
 
-/** What `encodeDescribeQuorumResponse` takes, in part. */
+/** Part of the input of `encodeDescribeQuorumResponse`. */
 export interface DescribeQuorumResponseReplicaStateDraft {
   replicaId: number;
   replicaDirectoryId?: string | undefined;
@@ -227,7 +227,7 @@ export interface DescribeQuorumResponseReplicaStateDraft {
   lastCaughtUpTimestamp?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeQuorumResponse(
   writer: Writer,
   draft: DescribeQuorumResponseDraft,
@@ -251,7 +251,7 @@ export function encodeDescribeQuorumResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeQuorumResponse(
   reader: Reader,
   version: number,

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks where share groups start to read. Api key 90, versions 0-1. */
+/** Returns the start offsets of share groups. Api key 90, versions 0-1. */
 export interface DescribeShareGroupOffsetsRequest {
   groups: DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroup[];
 }
@@ -19,12 +19,12 @@ export interface DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsReques
   partitions: number[];
 }
 
-/** What `encodeDescribeShareGroupOffsetsRequest` takes. */
+/** The input of `encodeDescribeShareGroupOffsetsRequest`. */
 export interface DescribeShareGroupOffsetsRequestDraft {
   groups: readonly DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroupDraft[];
 }
 
-/** What `encodeDescribeShareGroupOffsetsRequest` takes, in part. */
+/** Part of the input of `encodeDescribeShareGroupOffsetsRequest`. */
 export interface DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestGroupDraft {
   groupId: string;
   topics:
@@ -32,13 +32,13 @@ export interface DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsReques
     | null;
 }
 
-/** What `encodeDescribeShareGroupOffsetsRequest` takes, in part. */
+/** Part of the input of `encodeDescribeShareGroupOffsetsRequest`. */
 export interface DescribeShareGroupOffsetsRequestDescribeShareGroupOffsetsRequestTopicDraft {
   topicName: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeShareGroupOffsetsRequest(
   writer: Writer,
   draft: DescribeShareGroupOffsetsRequestDraft,
@@ -56,7 +56,7 @@ export function encodeDescribeShareGroupOffsetsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeShareGroupOffsetsRequest(
   reader: Reader,
   version: number,
@@ -209,13 +209,13 @@ export interface DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsRespo
   errorMessage: string | null;
 }
 
-/** What `encodeDescribeShareGroupOffsetsResponse` takes. */
+/** The input of `encodeDescribeShareGroupOffsetsResponse`. */
 export interface DescribeShareGroupOffsetsResponseDraft {
   throttleTimeMs: number;
   groups: readonly DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseGroupDraft[];
 }
 
-/** What `encodeDescribeShareGroupOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeShareGroupOffsetsResponse`. */
 export interface DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseGroupDraft {
   groupId: string;
   topics: readonly DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseTopicDraft[];
@@ -223,14 +223,14 @@ export interface DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsRespo
   errorMessage?: string | null | undefined;
 }
 
-/** What `encodeDescribeShareGroupOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeShareGroupOffsetsResponse`. */
 export interface DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponseTopicDraft {
   topicName: string;
   topicId: string;
   partitions: readonly DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponsePartitionDraft[];
 }
 
-/** What `encodeDescribeShareGroupOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeShareGroupOffsetsResponse`. */
 export interface DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsResponsePartitionDraft {
   partitionIndex: number;
   startOffset: number;
@@ -240,7 +240,7 @@ export interface DescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsRespo
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeShareGroupOffsetsResponse(
   writer: Writer,
   draft: DescribeShareGroupOffsetsResponseDraft,
@@ -259,7 +259,7 @@ export function encodeDescribeShareGroupOffsetsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeShareGroupOffsetsResponse(
   reader: Reader,
   version: number,

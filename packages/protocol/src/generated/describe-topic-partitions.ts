@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array, readNullableInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for topics and partitions, a page at a time (KIP-966). Api key 75, version 0. */
+/** Describes topics and partitions, with pagination (KIP-966). Api key 75, version 0. */
 export interface DescribeTopicPartitionsRequest {
   topics: DescribeTopicPartitionsRequestTopicRequest[];
   responsePartitionLimit: number;
@@ -20,25 +20,25 @@ export interface DescribeTopicPartitionsRequestCursor {
   partitionIndex: number;
 }
 
-/** What `encodeDescribeTopicPartitionsRequest` takes. */
+/** The input of `encodeDescribeTopicPartitionsRequest`. */
 export interface DescribeTopicPartitionsRequestDraft {
   topics: readonly DescribeTopicPartitionsRequestTopicRequestDraft[];
   responsePartitionLimit?: number | undefined;
   cursor?: DescribeTopicPartitionsRequestCursorDraft | null | undefined;
 }
 
-/** What `encodeDescribeTopicPartitionsRequest` takes, in part. */
+/** Part of the input of `encodeDescribeTopicPartitionsRequest`. */
 export interface DescribeTopicPartitionsRequestTopicRequestDraft {
   name: string;
 }
 
-/** What `encodeDescribeTopicPartitionsRequest` takes, in part. */
+/** Part of the input of `encodeDescribeTopicPartitionsRequest`. */
 export interface DescribeTopicPartitionsRequestCursorDraft {
   topicName: string;
   partitionIndex: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeTopicPartitionsRequest(
   writer: Writer,
   draft: DescribeTopicPartitionsRequestDraft,
@@ -60,7 +60,7 @@ export function encodeDescribeTopicPartitionsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeTopicPartitionsRequest(
   reader: Reader,
   version: number,
@@ -162,14 +162,14 @@ export interface DescribeTopicPartitionsResponseCursor {
   partitionIndex: number;
 }
 
-/** What `encodeDescribeTopicPartitionsResponse` takes. */
+/** The input of `encodeDescribeTopicPartitionsResponse`. */
 export interface DescribeTopicPartitionsResponseDraft {
   throttleTimeMs: number;
   topics: readonly DescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTopicDraft[];
   nextCursor?: DescribeTopicPartitionsResponseCursorDraft | null | undefined;
 }
 
-/** What `encodeDescribeTopicPartitionsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeTopicPartitionsResponse`. */
 export interface DescribeTopicPartitionsResponseDescribeTopicPartitionsResponseTopicDraft {
   errorCode: number;
   name: string | null;
@@ -179,7 +179,7 @@ export interface DescribeTopicPartitionsResponseDescribeTopicPartitionsResponseT
   topicAuthorizedOperations?: number | undefined;
 }
 
-/** What `encodeDescribeTopicPartitionsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeTopicPartitionsResponse`. */
 export interface DescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePartitionDraft {
   errorCode: number;
   partitionIndex: number;
@@ -192,13 +192,13 @@ export interface DescribeTopicPartitionsResponseDescribeTopicPartitionsResponseP
   offlineReplicas: readonly number[];
 }
 
-/** What `encodeDescribeTopicPartitionsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeTopicPartitionsResponse`. */
 export interface DescribeTopicPartitionsResponseCursorDraft {
   topicName: string;
   partitionIndex: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeTopicPartitionsResponse(
   writer: Writer,
   draft: DescribeTopicPartitionsResponseDraft,
@@ -224,7 +224,7 @@ export function encodeDescribeTopicPartitionsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeTopicPartitionsResponse(
   reader: Reader,
   version: number,

@@ -5,17 +5,17 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for the state of transactional ids. Api key 65, version 0. */
+/** Describes the state of transactional ids. Api key 65, version 0. */
 export interface DescribeTransactionsRequest {
   transactionalIds: string[];
 }
 
-/** What `encodeDescribeTransactionsRequest` takes. */
+/** The input of `encodeDescribeTransactionsRequest`. */
 export interface DescribeTransactionsRequestDraft {
   transactionalIds: readonly string[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeTransactionsRequest(
   writer: Writer,
   draft: DescribeTransactionsRequestDraft,
@@ -28,7 +28,7 @@ export function encodeDescribeTransactionsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeTransactionsRequest(
   reader: Reader,
   version: number,
@@ -68,13 +68,13 @@ export interface DescribeTransactionsResponseTopicData {
   partitions: number[];
 }
 
-/** What `encodeDescribeTransactionsResponse` takes. */
+/** The input of `encodeDescribeTransactionsResponse`. */
 export interface DescribeTransactionsResponseDraft {
   throttleTimeMs: number;
   transactionStates: readonly DescribeTransactionsResponseTransactionStateDraft[];
 }
 
-/** What `encodeDescribeTransactionsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeTransactionsResponse`. */
 export interface DescribeTransactionsResponseTransactionStateDraft {
   errorCode: number;
   transactionalId: string;
@@ -86,13 +86,13 @@ export interface DescribeTransactionsResponseTransactionStateDraft {
   topics: readonly DescribeTransactionsResponseTopicDataDraft[];
 }
 
-/** What `encodeDescribeTransactionsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeTransactionsResponse`. */
 export interface DescribeTransactionsResponseTopicDataDraft {
   topic: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeTransactionsResponse(
   writer: Writer,
   draft: DescribeTransactionsResponseDraft,
@@ -107,7 +107,7 @@ export function encodeDescribeTransactionsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeTransactionsResponse(
   reader: Reader,
   version: number,

@@ -12,17 +12,17 @@ export interface DescribeUserScramCredentialsRequestUserName {
   name: string;
 }
 
-/** What `encodeDescribeUserScramCredentialsRequest` takes. */
+/** The input of `encodeDescribeUserScramCredentialsRequest`. */
 export interface DescribeUserScramCredentialsRequestDraft {
   users: readonly DescribeUserScramCredentialsRequestUserNameDraft[] | null;
 }
 
-/** What `encodeDescribeUserScramCredentialsRequest` takes, in part. */
+/** Part of the input of `encodeDescribeUserScramCredentialsRequest`. */
 export interface DescribeUserScramCredentialsRequestUserNameDraft {
   name: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeUserScramCredentialsRequest(
   writer: Writer,
   draft: DescribeUserScramCredentialsRequestDraft,
@@ -40,7 +40,7 @@ export function encodeDescribeUserScramCredentialsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeUserScramCredentialsRequest(
   reader: Reader,
   version: number,
@@ -115,7 +115,7 @@ export interface DescribeUserScramCredentialsResponseCredentialInfo {
   iterations: number;
 }
 
-/** What `encodeDescribeUserScramCredentialsResponse` takes. */
+/** The input of `encodeDescribeUserScramCredentialsResponse`. */
 export interface DescribeUserScramCredentialsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -123,7 +123,7 @@ export interface DescribeUserScramCredentialsResponseDraft {
   results: readonly DescribeUserScramCredentialsResponseDescribeUserScramCredentialsResultDraft[];
 }
 
-/** What `encodeDescribeUserScramCredentialsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeUserScramCredentialsResponse`. */
 export interface DescribeUserScramCredentialsResponseDescribeUserScramCredentialsResultDraft {
   user: string;
   errorCode: number;
@@ -131,13 +131,13 @@ export interface DescribeUserScramCredentialsResponseDescribeUserScramCredential
   credentialInfos: readonly DescribeUserScramCredentialsResponseCredentialInfoDraft[];
 }
 
-/** What `encodeDescribeUserScramCredentialsResponse` takes, in part. */
+/** Part of the input of `encodeDescribeUserScramCredentialsResponse`. */
 export interface DescribeUserScramCredentialsResponseCredentialInfoDraft {
   mechanism: number;
   iterations: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeDescribeUserScramCredentialsResponse(
   writer: Writer,
   draft: DescribeUserScramCredentialsResponseDraft,
@@ -158,7 +158,7 @@ export function encodeDescribeUserScramCredentialsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeDescribeUserScramCredentialsResponse(
   reader: Reader,
   version: number,

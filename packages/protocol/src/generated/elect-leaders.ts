@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Has the preferred (or any) replica become leader of partitions. Api key 43, versions 0-2. */
+/** Triggers a preferred or unclean leader election for partitions. Api key 43, versions 0-2. */
 export interface ElectLeadersRequest {
   /** Versions 1 and later. */
   electionType: number;
@@ -17,20 +17,20 @@ export interface ElectLeadersRequestTopicPartitions {
   partitions: number[];
 }
 
-/** What `encodeElectLeadersRequest` takes. */
+/** The input of `encodeElectLeadersRequest`. */
 export interface ElectLeadersRequestDraft {
   electionType?: number | undefined;
   topicPartitions: readonly ElectLeadersRequestTopicPartitionsDraft[] | null;
   timeoutMs?: number | undefined;
 }
 
-/** What `encodeElectLeadersRequest` takes, in part. */
+/** Part of the input of `encodeElectLeadersRequest`. */
 export interface ElectLeadersRequestTopicPartitionsDraft {
   topic: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeElectLeadersRequest(
   writer: Writer,
   draft: ElectLeadersRequestDraft,
@@ -57,7 +57,7 @@ export function encodeElectLeadersRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeElectLeadersRequest(reader: Reader, version: number): ElectLeadersRequest {
   reader.begin("ElectLeadersRequest", version, 0, 2);
   const flexible = version >= 2;
@@ -141,27 +141,27 @@ export interface ElectLeadersResponsePartitionResult {
   errorMessage: string | null;
 }
 
-/** What `encodeElectLeadersResponse` takes. */
+/** The input of `encodeElectLeadersResponse`. */
 export interface ElectLeadersResponseDraft {
   throttleTimeMs: number;
   errorCode?: number | undefined;
   replicaElectionResults: readonly ElectLeadersResponseReplicaElectionResultDraft[];
 }
 
-/** What `encodeElectLeadersResponse` takes, in part. */
+/** Part of the input of `encodeElectLeadersResponse`. */
 export interface ElectLeadersResponseReplicaElectionResultDraft {
   topic: string;
   partitionResult: readonly ElectLeadersResponsePartitionResultDraft[];
 }
 
-/** What `encodeElectLeadersResponse` takes, in part. */
+/** Part of the input of `encodeElectLeadersResponse`. */
 export interface ElectLeadersResponsePartitionResultDraft {
   partitionId: number;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeElectLeadersResponse(
   writer: Writer,
   draft: ElectLeadersResponseDraft,
@@ -184,7 +184,7 @@ export function encodeElectLeadersResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeElectLeadersResponse(reader: Reader, version: number): ElectLeadersResponse {
   reader.begin("ElectLeadersResponse", version, 0, 2);
   const flexible = version >= 2;

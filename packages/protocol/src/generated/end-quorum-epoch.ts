@@ -5,8 +5,8 @@ import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Tells the voters that the leader of the metadata quorum steps down. Api key 54, versions
- * 0-1.
+ * Notifies the voters that the leader of the metadata quorum is resigning. Api key 54,
+ * versions 0-1.
  */
 export interface EndQuorumEpochRequest {
   clusterId: string | null;
@@ -41,20 +41,20 @@ export interface EndQuorumEpochRequestLeaderEndpoint {
   port: number;
 }
 
-/** What `encodeEndQuorumEpochRequest` takes. */
+/** The input of `encodeEndQuorumEpochRequest`. */
 export interface EndQuorumEpochRequestDraft {
   clusterId?: string | null | undefined;
   topics: readonly EndQuorumEpochRequestTopicDataDraft[];
   leaderEndpoints?: readonly EndQuorumEpochRequestLeaderEndpointDraft[] | undefined;
 }
 
-/** What `encodeEndQuorumEpochRequest` takes, in part. */
+/** Part of the input of `encodeEndQuorumEpochRequest`. */
 export interface EndQuorumEpochRequestTopicDataDraft {
   topicName: string;
   partitions: readonly EndQuorumEpochRequestPartitionDataDraft[];
 }
 
-/** What `encodeEndQuorumEpochRequest` takes, in part. */
+/** Part of the input of `encodeEndQuorumEpochRequest`. */
 export interface EndQuorumEpochRequestPartitionDataDraft {
   partitionIndex: number;
   leaderId: number;
@@ -63,20 +63,20 @@ export interface EndQuorumEpochRequestPartitionDataDraft {
   preferredCandidates?: readonly EndQuorumEpochRequestReplicaInfoDraft[] | undefined;
 }
 
-/** What `encodeEndQuorumEpochRequest` takes, in part. */
+/** Part of the input of `encodeEndQuorumEpochRequest`. */
 export interface EndQuorumEpochRequestReplicaInfoDraft {
   candidateId: number;
   candidateDirectoryId: string;
 }
 
-/** What `encodeEndQuorumEpochRequest` takes, in part. */
+/** Part of the input of `encodeEndQuorumEpochRequest`. */
 export interface EndQuorumEpochRequestLeaderEndpointDraft {
   name: string;
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEndQuorumEpochRequest(
   writer: Writer,
   draft: EndQuorumEpochRequestDraft,
@@ -99,7 +99,7 @@ export function encodeEndQuorumEpochRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEndQuorumEpochRequest(
   reader: Reader,
   version: number,
@@ -321,20 +321,20 @@ export interface EndQuorumEpochResponseNodeEndpoint {
   port: number;
 }
 
-/** What `encodeEndQuorumEpochResponse` takes. */
+/** The input of `encodeEndQuorumEpochResponse`. */
 export interface EndQuorumEpochResponseDraft {
   errorCode: number;
   topics: readonly EndQuorumEpochResponseTopicDataDraft[];
   nodeEndpoints?: readonly EndQuorumEpochResponseNodeEndpointDraft[] | undefined;
 }
 
-/** What `encodeEndQuorumEpochResponse` takes, in part. */
+/** Part of the input of `encodeEndQuorumEpochResponse`. */
 export interface EndQuorumEpochResponseTopicDataDraft {
   topicName: string;
   partitions: readonly EndQuorumEpochResponsePartitionDataDraft[];
 }
 
-/** What `encodeEndQuorumEpochResponse` takes, in part. */
+/** Part of the input of `encodeEndQuorumEpochResponse`. */
 export interface EndQuorumEpochResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -342,14 +342,14 @@ export interface EndQuorumEpochResponsePartitionDataDraft {
   leaderEpoch: number;
 }
 
-/** What `encodeEndQuorumEpochResponse` takes, in part. */
+/** Part of the input of `encodeEndQuorumEpochResponse`. */
 export interface EndQuorumEpochResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEndQuorumEpochResponse(
   writer: Writer,
   draft: EndQuorumEpochResponseDraft,
@@ -377,7 +377,7 @@ export function encodeEndQuorumEpochResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEndQuorumEpochResponse(
   reader: Reader,
   version: number,

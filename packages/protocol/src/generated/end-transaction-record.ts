@@ -5,17 +5,17 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** The records since BeginTransactionRecord take effect. Record type 24, version 0. */
+/** Commits a metadata transaction. Record type 24, version 0. */
 export interface EndTransactionRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeEndTransactionRecord` takes. */
+/** The input of `encodeEndTransactionRecord`. */
 export interface EndTransactionRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEndTransactionRecord(
   writer: Writer,
   draft: EndTransactionRecordDraft,
@@ -27,7 +27,7 @@ export function encodeEndTransactionRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEndTransactionRecord(reader: Reader, version: number): EndTransactionRecord {
   reader.begin("EndTransactionRecord", version, 0, 0);
   const unknownTaggedFields = reader.keepTags();

@@ -8,12 +8,12 @@ export interface EndTxnMarker {
   coordinatorEpoch: number;
 }
 
-/** What `encodeEndTxnMarker` takes. */
+/** The input of `encodeEndTxnMarker`. */
 export interface EndTxnMarkerDraft {
   coordinatorEpoch: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEndTxnMarker(
   writer: Writer,
   draft: EndTxnMarkerDraft,
@@ -23,7 +23,7 @@ export function encodeEndTxnMarker(
   writer.int32(draft.coordinatorEpoch);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEndTxnMarker(reader: Reader, version: number): EndTxnMarker {
   reader.begin("EndTxnMarker", version, 0, 0);
   const coordinatorEpoch = reader.int32("coordinatorEpoch");

@@ -12,7 +12,7 @@ export interface EndTxnRequest {
   committed: boolean;
 }
 
-/** What `encodeEndTxnRequest` takes. */
+/** The input of `encodeEndTxnRequest`. */
 export interface EndTxnRequestDraft {
   transactionalId: string;
   producerId: number | bigint;
@@ -20,7 +20,7 @@ export interface EndTxnRequestDraft {
   committed: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEndTxnRequest(
   writer: Writer,
   draft: EndTxnRequestDraft,
@@ -37,7 +37,7 @@ export function encodeEndTxnRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEndTxnRequest(reader: Reader, version: number): EndTxnRequest {
   reader.begin("EndTxnRequest", version, 0, 5);
   const flexible = version >= 3;
@@ -61,7 +61,7 @@ export interface EndTxnResponse {
   exactProducerId?: bigint;
 }
 
-/** What `encodeEndTxnResponse` takes. */
+/** The input of `encodeEndTxnResponse`. */
 export interface EndTxnResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -69,7 +69,7 @@ export interface EndTxnResponseDraft {
   producerEpoch?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEndTxnResponse(
   writer: Writer,
   draft: EndTxnResponseDraft,
@@ -90,7 +90,7 @@ export function encodeEndTxnResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEndTxnResponse(reader: Reader, version: number): EndTxnResponse {
   reader.begin("EndTxnResponse", version, 0, 5);
   const flexible = version >= 3;

@@ -3,21 +3,24 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Carries a client's request from a broker to the controller (KIP-590). Api key 58, version 0. */
+/**
+ * Forwards a client's request from a broker to the controller (KIP-590). Api key 58, version
+ * 0.
+ */
 export interface EnvelopeRequest {
   requestData: Uint8Array;
   requestPrincipal: Uint8Array | null;
   clientHostAddress: Uint8Array;
 }
 
-/** What `encodeEnvelopeRequest` takes. */
+/** The input of `encodeEnvelopeRequest`. */
 export interface EnvelopeRequestDraft {
   requestData: Uint8Array;
   requestPrincipal: Uint8Array | null;
   clientHostAddress: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEnvelopeRequest(
   writer: Writer,
   draft: EnvelopeRequestDraft,
@@ -30,7 +33,7 @@ export function encodeEnvelopeRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEnvelopeRequest(reader: Reader, version: number): EnvelopeRequest {
   reader.begin("EnvelopeRequest", version, 0, 0);
   const requestData = reader.bytes("requestData", true);
@@ -46,13 +49,13 @@ export interface EnvelopeResponse {
   errorCode: number;
 }
 
-/** What `encodeEnvelopeResponse` takes. */
+/** The input of `encodeEnvelopeResponse`. */
 export interface EnvelopeResponseDraft {
   responseData?: Uint8Array | null | undefined;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeEnvelopeResponse(
   writer: Writer,
   draft: EnvelopeResponseDraft,
@@ -64,7 +67,7 @@ export function encodeEnvelopeResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeEnvelopeResponse(reader: Reader, version: number): EnvelopeResponse {
   reader.begin("EnvelopeResponse", version, 0, 0);
   const responseData = reader.nullableBytes("responseData", true);

@@ -3,19 +3,19 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Ends a delegation token, now or at a given time. Api key 40, versions 1-2. */
+/** Expires a delegation token, now or at a given time. Api key 40, versions 1-2. */
 export interface ExpireDelegationTokenRequest {
   hmac: Uint8Array;
   expiryTimePeriodMs: number;
 }
 
-/** What `encodeExpireDelegationTokenRequest` takes. */
+/** The input of `encodeExpireDelegationTokenRequest`. */
 export interface ExpireDelegationTokenRequestDraft {
   hmac: Uint8Array;
   expiryTimePeriodMs: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeExpireDelegationTokenRequest(
   writer: Writer,
   draft: ExpireDelegationTokenRequestDraft,
@@ -30,7 +30,7 @@ export function encodeExpireDelegationTokenRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeExpireDelegationTokenRequest(
   reader: Reader,
   version: number,
@@ -50,14 +50,14 @@ export interface ExpireDelegationTokenResponse {
   throttleTimeMs: number;
 }
 
-/** What `encodeExpireDelegationTokenResponse` takes. */
+/** The input of `encodeExpireDelegationTokenResponse`. */
 export interface ExpireDelegationTokenResponseDraft {
   errorCode: number;
   expiryTimestampMs: number;
   throttleTimeMs: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeExpireDelegationTokenResponse(
   writer: Writer,
   draft: ExpireDelegationTokenResponseDraft,
@@ -73,7 +73,7 @@ export function encodeExpireDelegationTokenResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeExpireDelegationTokenResponse(
   reader: Reader,
   version: number,

@@ -5,21 +5,21 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A feature is finalized at a level; level 0 removes it. Record type 12, version 0. */
+/** Finalizes a feature level. Level 0 removes the feature. Record type 12, version 0. */
 export interface FeatureLevelRecord {
   name: string;
   featureLevel: number;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeFeatureLevelRecord` takes. */
+/** The input of `encodeFeatureLevelRecord`. */
 export interface FeatureLevelRecordDraft {
   name: string;
   featureLevel: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFeatureLevelRecord(
   writer: Writer,
   draft: FeatureLevelRecordDraft,
@@ -33,7 +33,7 @@ export function encodeFeatureLevelRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFeatureLevelRecord(reader: Reader, version: number): FeatureLevelRecord {
   reader.begin("FeatureLevelRecord", version, 0, 0);
   const name = reader.string("name", true);

@@ -6,7 +6,7 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * A broker is fenced. Kafka now writes BrokerRegistrationChangeRecord instead. Record type 7,
+ * Fences a broker. Kafka now writes BrokerRegistrationChangeRecord instead. Record type 7,
  * version 0.
  */
 export interface FenceBrokerRecord {
@@ -15,14 +15,14 @@ export interface FenceBrokerRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeFenceBrokerRecord` takes. */
+/** The input of `encodeFenceBrokerRecord`. */
 export interface FenceBrokerRecordDraft {
   id: number;
   epoch: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFenceBrokerRecord(
   writer: Writer,
   draft: FenceBrokerRecordDraft,
@@ -36,7 +36,7 @@ export function encodeFenceBrokerRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFenceBrokerRecord(reader: Reader, version: number): FenceBrokerRecord {
   reader.begin("FenceBrokerRecord", version, 0, 0);
   const id = reader.int32("id");

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { RecordsDraft, Writer } from "../writer.ts";
 
-/** Reads a piece of a snapshot of the metadata log. Api key 59, versions 0-1. */
+/** Reads a chunk of a snapshot of the metadata log. Api key 59, versions 0-1. */
 export interface FetchSnapshotRequest {
   clusterId: string | null;
   replicaId: number;
@@ -31,7 +31,7 @@ export interface FetchSnapshotRequestSnapshotId {
   epoch: number;
 }
 
-/** What `encodeFetchSnapshotRequest` takes. */
+/** The input of `encodeFetchSnapshotRequest`. */
 export interface FetchSnapshotRequestDraft {
   clusterId?: string | null | undefined;
   replicaId?: number | undefined;
@@ -39,13 +39,13 @@ export interface FetchSnapshotRequestDraft {
   topics: readonly FetchSnapshotRequestTopicSnapshotDraft[];
 }
 
-/** What `encodeFetchSnapshotRequest` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotRequest`. */
 export interface FetchSnapshotRequestTopicSnapshotDraft {
   name: string;
   partitions: readonly FetchSnapshotRequestPartitionSnapshotDraft[];
 }
 
-/** What `encodeFetchSnapshotRequest` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotRequest`. */
 export interface FetchSnapshotRequestPartitionSnapshotDraft {
   partition: number;
   currentLeaderEpoch: number;
@@ -54,13 +54,13 @@ export interface FetchSnapshotRequestPartitionSnapshotDraft {
   replicaDirectoryId?: string | undefined;
 }
 
-/** What `encodeFetchSnapshotRequest` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotRequest`. */
 export interface FetchSnapshotRequestSnapshotIdDraft {
   endOffset: number;
   epoch: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFetchSnapshotRequest(
   writer: Writer,
   draft: FetchSnapshotRequestDraft,
@@ -82,7 +82,7 @@ export function encodeFetchSnapshotRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFetchSnapshotRequest(reader: Reader, version: number): FetchSnapshotRequest {
   reader.begin("FetchSnapshotRequest", version, 0, 1);
   const replicaId = reader.int32("replicaId");
@@ -258,7 +258,7 @@ export interface FetchSnapshotResponseNodeEndpoint {
   port: number;
 }
 
-/** What `encodeFetchSnapshotResponse` takes. */
+/** The input of `encodeFetchSnapshotResponse`. */
 export interface FetchSnapshotResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -266,13 +266,13 @@ export interface FetchSnapshotResponseDraft {
   nodeEndpoints?: readonly FetchSnapshotResponseNodeEndpointDraft[] | undefined;
 }
 
-/** What `encodeFetchSnapshotResponse` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotResponse`. */
 export interface FetchSnapshotResponseTopicSnapshotDraft {
   name: string;
   partitions: readonly FetchSnapshotResponsePartitionSnapshotDraft[];
 }
 
-/** What `encodeFetchSnapshotResponse` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotResponse`. */
 export interface FetchSnapshotResponsePartitionSnapshotDraft {
   index: number;
   errorCode: number;
@@ -283,26 +283,26 @@ export interface FetchSnapshotResponsePartitionSnapshotDraft {
   unalignedRecords: RecordsDraft;
 }
 
-/** What `encodeFetchSnapshotResponse` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotResponse`. */
 export interface FetchSnapshotResponseSnapshotIdDraft {
   endOffset: number;
   epoch: number;
 }
 
-/** What `encodeFetchSnapshotResponse` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotResponse`. */
 export interface FetchSnapshotResponseLeaderIdAndEpochDraft {
   leaderId: number;
   leaderEpoch: number;
 }
 
-/** What `encodeFetchSnapshotResponse` takes, in part. */
+/** Part of the input of `encodeFetchSnapshotResponse`. */
 export interface FetchSnapshotResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFetchSnapshotResponse(
   writer: Writer,
   draft: FetchSnapshotResponseDraft,
@@ -328,7 +328,7 @@ export function encodeFetchSnapshotResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFetchSnapshotResponse(
   reader: Reader,
   version: number,

@@ -7,29 +7,32 @@ import { readInt32Array } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { RecordsDraft, Writer } from "../writer.ts";
 
-/**
- * Reads record batches, for consumers and for following replicas alike. Api key 1, versions
- * 4-18.
- */
+/** Fetches record batches, for both consumers and follower replicas. Api key 1, versions 4-18. */
 export interface FetchRequest {
-  /** Lets the metadata quorum refuse a stranger. Versions 12 and later. */
+  /** Lets the metadata quorum reject a node from another cluster. Versions 12 and later. */
   clusterId: string | null;
   /** Versions up to 14. */
   replicaId: number;
-  /** The follower that asks (KIP-903); -1 in a consumer's request. Versions 15 and later. */
+  /**
+   * The fetching follower (KIP-903). Its id is -1 in a consumer's request. Versions 15 and
+   * later.
+   */
   replicaState: FetchRequestReplicaState;
   maxWaitMs: number;
   minBytes: number;
   maxBytes: number;
   isolationLevel: number;
-  /** Fetch sessions, KIP-227. Versions 7 and later. */
+  /** The incremental fetch session (KIP-227). Versions 7 and later. */
   sessionId: number;
   /** Versions 7 and later. */
   sessionEpoch: number;
   topics: FetchRequestFetchTopic[];
   /** Versions 7 and later. */
   forgottenTopicsData: FetchRequestForgottenTopic[];
-  /** To be sent to a replica near by (KIP-392). Versions 11 and later. */
+  /**
+   * The consumer's rack, for fetching from the closest replica (KIP-392). Versions 11 and
+   * later.
+   */
   rackId: string;
 }
 
@@ -48,20 +51,20 @@ export interface FetchRequestFetchTopic {
 
 export interface FetchRequestFetchPartition {
   partition: number;
-  /** Fences a stale leader or a stale reader (KIP-320). Versions 9 and later. */
+  /** Fences a stale leader or a stale client (KIP-320). Versions 9 and later. */
   currentLeaderEpoch: number;
   fetchOffset: number;
-  /**
-   * Lets the leader find where the follower's log parts from its own (KIP-595). Versions 12
-   * and later.
-   */
+  /** Lets the leader detect where the follower's log diverges (KIP-595). Versions 12 and later. */
   lastFetchedEpoch: number;
   /** Versions 5 and later. */
   logStartOffset: number;
   partitionMaxBytes: number;
   /** Versions 17 and later. */
   replicaDirectoryId: string;
-  /** The follower's; INT64_MAX_SENTINEL when it does not say (KIP-1166). Version 18. */
+  /**
+   * The follower's high watermark, or INT64_MAX_SENTINEL if not reported (KIP-1166). Version
+   * 18.
+   */
   highWatermark: number;
 }
 
@@ -73,7 +76,7 @@ export interface FetchRequestForgottenTopic {
   partitions: number[];
 }
 
-/** What `encodeFetchRequest` takes. */
+/** The input of `encodeFetchRequest`. */
 export interface FetchRequestDraft {
   clusterId?: string | null | undefined;
   replicaId?: number | undefined;
@@ -89,20 +92,20 @@ export interface FetchRequestDraft {
   rackId?: string | undefined;
 }
 
-/** What `encodeFetchRequest` takes, in part. */
+/** Part of the input of `encodeFetchRequest`. */
 export interface FetchRequestReplicaStateDraft {
   replicaId?: number | undefined;
   replicaEpoch?: number | undefined;
 }
 
-/** What `encodeFetchRequest` takes, in part. */
+/** Part of the input of `encodeFetchRequest`. */
 export interface FetchRequestFetchTopicDraft {
   topic?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly FetchRequestFetchPartitionDraft[];
 }
 
-/** What `encodeFetchRequest` takes, in part. */
+/** Part of the input of `encodeFetchRequest`. */
 export interface FetchRequestFetchPartitionDraft {
   partition: number;
   currentLeaderEpoch?: number | undefined;
@@ -114,14 +117,14 @@ export interface FetchRequestFetchPartitionDraft {
   highWatermark?: number | undefined;
 }
 
-/** What `encodeFetchRequest` takes, in part. */
+/** Part of the input of `encodeFetchRequest`. */
 export interface FetchRequestForgottenTopicDraft {
   topic?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFetchRequest(
   writer: Writer,
   draft: FetchRequestDraft,
@@ -184,7 +187,7 @@ export function encodeFetchRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFetchRequest(reader: Reader, version: number): FetchRequest {
   reader.begin("FetchRequest", version, 4, 18);
   const flexible = version >= 12;
@@ -469,7 +472,7 @@ export interface FetchResponse {
   /** Versions 7 and later. */
   sessionId: number;
   responses: FetchResponseFetchableTopicResponse[];
-  /** Where the leaders named above are (KIP-951). Versions 16 and later. */
+  /** The endpoints of the current leaders in this response (KIP-951). Versions 16 and later. */
   nodeEndpoints: FetchResponseNodeEndpoint[];
 }
 
@@ -488,14 +491,14 @@ export interface FetchResponsePartitionData {
   lastStableOffset: number;
   /** Versions 5 and later. */
   logStartOffset: number;
-  /** Where the follower's log parts from the leader's. Versions 12 and later. */
+  /** Where the follower's log diverges from the leader's. Versions 12 and later. */
   divergingEpoch: FetchResponseEpochEndOffset;
   /** Versions 12 and later. */
   currentLeader: FetchResponseLeaderIdAndEpoch;
-  /** The snapshot to read instead, when the offset lies below the log. Versions 12 and later. */
+  /** The snapshot to fetch if the offset is below the log start offset. Versions 12 and later. */
   snapshotId: FetchResponseSnapshotId;
   abortedTransactions: FetchResponseAbortedTransaction[] | null;
-  /** The replica to ask next (KIP-392), or -1. Versions 11 and later. */
+  /** The replica to fetch from next (KIP-392), or -1. Versions 11 and later. */
   preferredReadReplica: number;
   records: Uint8Array | null;
 }
@@ -529,7 +532,7 @@ export interface FetchResponseNodeEndpoint {
   rack: string | null;
 }
 
-/** What `encodeFetchResponse` takes. */
+/** The input of `encodeFetchResponse`. */
 export interface FetchResponseDraft {
   throttleTimeMs: number;
   errorCode?: number | undefined;
@@ -538,14 +541,14 @@ export interface FetchResponseDraft {
   nodeEndpoints?: readonly FetchResponseNodeEndpointDraft[] | undefined;
 }
 
-/** What `encodeFetchResponse` takes, in part. */
+/** Part of the input of `encodeFetchResponse`. */
 export interface FetchResponseFetchableTopicResponseDraft {
   topic?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly FetchResponsePartitionDataDraft[];
 }
 
-/** What `encodeFetchResponse` takes, in part. */
+/** Part of the input of `encodeFetchResponse`. */
 export interface FetchResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -560,31 +563,31 @@ export interface FetchResponsePartitionDataDraft {
   records: RecordsDraft | null;
 }
 
-/** What `encodeFetchResponse` takes, in part. */
+/** Part of the input of `encodeFetchResponse`. */
 export interface FetchResponseEpochEndOffsetDraft {
   epoch?: number | undefined;
   endOffset?: number | undefined;
 }
 
-/** What `encodeFetchResponse` takes, in part. */
+/** Part of the input of `encodeFetchResponse`. */
 export interface FetchResponseLeaderIdAndEpochDraft {
   leaderId?: number | undefined;
   leaderEpoch?: number | undefined;
 }
 
-/** What `encodeFetchResponse` takes, in part. */
+/** Part of the input of `encodeFetchResponse`. */
 export interface FetchResponseSnapshotIdDraft {
   endOffset?: number | undefined;
   epoch?: number | undefined;
 }
 
-/** What `encodeFetchResponse` takes, in part. */
+/** Part of the input of `encodeFetchResponse`. */
 export interface FetchResponseAbortedTransactionDraft {
   producerId: number | bigint;
   firstOffset: number;
 }
 
-/** What `encodeFetchResponse` takes, in part. */
+/** Part of the input of `encodeFetchResponse`. */
 export interface FetchResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
@@ -592,7 +595,7 @@ export interface FetchResponseNodeEndpointDraft {
   rack?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFetchResponse(
   writer: Writer,
   draft: FetchResponseDraft,
@@ -629,7 +632,7 @@ export function encodeFetchResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFetchResponse(reader: Reader, version: number): FetchResponse {
   reader.begin("FetchResponse", version, 4, 18);
   const flexible = version >= 12;

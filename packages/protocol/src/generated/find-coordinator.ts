@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks which broker coordinates a group or a transactional id. Api key 10, versions 0-6. */
+/** Finds the coordinator of a group or a transactional id. Api key 10, versions 0-6. */
 export interface FindCoordinatorRequest {
   /** Versions up to 3. */
   key: string;
@@ -14,14 +14,14 @@ export interface FindCoordinatorRequest {
   coordinatorKeys: string[];
 }
 
-/** What `encodeFindCoordinatorRequest` takes. */
+/** The input of `encodeFindCoordinatorRequest`. */
 export interface FindCoordinatorRequestDraft {
   key?: string | undefined;
   keyType?: number | undefined;
   coordinatorKeys?: readonly string[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFindCoordinatorRequest(
   writer: Writer,
   draft: FindCoordinatorRequestDraft,
@@ -51,7 +51,7 @@ export function encodeFindCoordinatorRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFindCoordinatorRequest(
   reader: Reader,
   version: number,
@@ -100,7 +100,7 @@ export interface FindCoordinatorResponseCoordinator {
   errorMessage: string | null;
 }
 
-/** What `encodeFindCoordinatorResponse` takes. */
+/** The input of `encodeFindCoordinatorResponse`. */
 export interface FindCoordinatorResponseDraft {
   throttleTimeMs?: number | undefined;
   errorCode?: number | undefined;
@@ -111,7 +111,7 @@ export interface FindCoordinatorResponseDraft {
   coordinators?: readonly FindCoordinatorResponseCoordinatorDraft[] | undefined;
 }
 
-/** What `encodeFindCoordinatorResponse` takes, in part. */
+/** Part of the input of `encodeFindCoordinatorResponse`. */
 export interface FindCoordinatorResponseCoordinatorDraft {
   key: string;
   nodeId: number;
@@ -121,7 +121,7 @@ export interface FindCoordinatorResponseCoordinatorDraft {
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeFindCoordinatorResponse(
   writer: Writer,
   draft: FindCoordinatorResponseDraft,
@@ -168,7 +168,7 @@ export function encodeFindCoordinatorResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeFindCoordinatorResponse(
   reader: Reader,
   version: number,

@@ -4,17 +4,17 @@ import type { Reader } from "../reader.ts";
 import { readInt8Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks which client metrics the broker wants (KIP-714). Api key 71, version 0. */
+/** Returns the client metrics that the broker subscribes to (KIP-714). Api key 71, version 0. */
 export interface GetTelemetrySubscriptionsRequest {
   clientInstanceId: string;
 }
 
-/** What `encodeGetTelemetrySubscriptionsRequest` takes. */
+/** The input of `encodeGetTelemetrySubscriptionsRequest`. */
 export interface GetTelemetrySubscriptionsRequestDraft {
   clientInstanceId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeGetTelemetrySubscriptionsRequest(
   writer: Writer,
   draft: GetTelemetrySubscriptionsRequestDraft,
@@ -25,7 +25,7 @@ export function encodeGetTelemetrySubscriptionsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeGetTelemetrySubscriptionsRequest(
   reader: Reader,
   version: number,
@@ -49,7 +49,7 @@ export interface GetTelemetrySubscriptionsResponse {
   requestedMetrics: string[];
 }
 
-/** What `encodeGetTelemetrySubscriptionsResponse` takes. */
+/** The input of `encodeGetTelemetrySubscriptionsResponse`. */
 export interface GetTelemetrySubscriptionsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -62,7 +62,7 @@ export interface GetTelemetrySubscriptionsResponseDraft {
   requestedMetrics: readonly string[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeGetTelemetrySubscriptionsResponse(
   writer: Writer,
   draft: GetTelemetrySubscriptionsResponseDraft,
@@ -85,7 +85,7 @@ export function encodeGetTelemetrySubscriptionsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeGetTelemetrySubscriptionsResponse(
   reader: Reader,
   version: number,

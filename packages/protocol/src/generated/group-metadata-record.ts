@@ -5,17 +5,17 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A classic group: its generation, leader and members. Record type 2, version 0. */
+/** The generation, leader and members of a classic group. Record type 2, version 0. */
 export interface GroupMetadataKey {
   group: string;
 }
 
-/** What `encodeGroupMetadataKey` takes. */
+/** The input of `encodeGroupMetadataKey`. */
 export interface GroupMetadataKeyDraft {
   group: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeGroupMetadataKey(
   writer: Writer,
   draft: GroupMetadataKeyDraft,
@@ -25,7 +25,7 @@ export function encodeGroupMetadataKey(
   writer.string(draft.group, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeGroupMetadataKey(reader: Reader, version: number): GroupMetadataKey {
   reader.begin("GroupMetadataKey", version, 0, 0);
   const group = reader.string("group", false);
@@ -58,7 +58,7 @@ export interface GroupMetadataValueMemberMetadata {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeGroupMetadataValue` takes. */
+/** The input of `encodeGroupMetadataValue`. */
 export interface GroupMetadataValueDraft {
   protocolType: string;
   generation: number;
@@ -69,7 +69,7 @@ export interface GroupMetadataValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeGroupMetadataValue` takes, in part. */
+/** Part of the input of `encodeGroupMetadataValue`. */
 export interface GroupMetadataValueMemberMetadataDraft {
   memberId: string;
   groupInstanceId?: string | null | undefined;
@@ -82,7 +82,7 @@ export interface GroupMetadataValueMemberMetadataDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeGroupMetadataValue(
   writer: Writer,
   draft: GroupMetadataValueDraft,
@@ -109,7 +109,7 @@ export function encodeGroupMetadataValue(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeGroupMetadataValue(reader: Reader, version: number): GroupMetadataValue {
   reader.begin("GroupMetadataValue", version, 0, 4);
   const flexible = version >= 4;

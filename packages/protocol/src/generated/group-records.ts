@@ -379,7 +379,7 @@ export type GroupRecord =
       value: StreamsGroupTopologyValue | null;
     };
 
-/** What encodeGroupRecord takes; a decoded record is one. Without a value it is a tombstone. */
+/** The input of encodeGroupRecord, such as a decoded record. A null value is a tombstone. */
 export type GroupRecordDraft =
   | {
       type: "LegacyOffsetCommit";
@@ -517,7 +517,7 @@ export type GroupRecordDraft =
 /** The name of a type of group record. */
 export type GroupRecordType = GroupRecord["type"];
 
-/** Each type's number, and the versions of its value that we read. */
+/** The id of each record type, and the supported versions of its value. */
 export const groupRecordTypes = {
   LegacyOffsetCommit: { typeId: 0, minVersion: 0, maxVersion: 0 },
   OffsetCommit: { typeId: 1, minVersion: 0, maxVersion: 4 },
@@ -543,12 +543,12 @@ export const groupRecordTypes = {
   StreamsGroupTopology: { typeId: 23, minVersion: 0, maxVersion: 0 },
 } as const;
 
-/** The type's number that a key begins with. */
+/** Returns the record type id at the start of a key. */
 export function groupRecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Throws DecodeError, too, on a type or version that we do not know: see groupRecordTypeId. */
+/** Decodes a record. Throws DecodeError for an unknown type or version. See groupRecordTypeId. */
 export function decodeGroupRecord(key: Uint8Array, value: Uint8Array | null): GroupRecord {
   const keys = new Reader(key);
   const typeId = keys.int16("type");
@@ -752,7 +752,7 @@ export function decodeGroupRecord(key: Uint8Array, value: Uint8Array | null): Gr
   }
 }
 
-/** The record's key and value; the value begins with its version. */
+/** Encodes a record's key and value. The value starts with its version. */
 export function encodeGroupRecord(
   draft: GroupRecordDraft,
   writer: Writer = new Writer(512),

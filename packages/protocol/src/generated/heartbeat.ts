@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Keeps a member alive in a classic group, and learns of a rebalance. Api key 12, versions
+ * Keeps a classic group member's session alive, and detects rebalances. Api key 12, versions
  * 0-4.
  */
 export interface HeartbeatRequest {
@@ -15,7 +15,7 @@ export interface HeartbeatRequest {
   groupInstanceId: string | null;
 }
 
-/** What `encodeHeartbeatRequest` takes. */
+/** The input of `encodeHeartbeatRequest`. */
 export interface HeartbeatRequestDraft {
   groupId: string;
   generationId: number;
@@ -23,7 +23,7 @@ export interface HeartbeatRequestDraft {
   groupInstanceId?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeHeartbeatRequest(
   writer: Writer,
   draft: HeartbeatRequestDraft,
@@ -44,7 +44,7 @@ export function encodeHeartbeatRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeHeartbeatRequest(reader: Reader, version: number): HeartbeatRequest {
   reader.begin("HeartbeatRequest", version, 0, 4);
   const flexible = version >= 4;
@@ -63,13 +63,13 @@ export interface HeartbeatResponse {
   errorCode: number;
 }
 
-/** What `encodeHeartbeatResponse` takes. */
+/** The input of `encodeHeartbeatResponse`. */
 export interface HeartbeatResponseDraft {
   throttleTimeMs?: number | undefined;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeHeartbeatResponse(
   writer: Writer,
   draft: HeartbeatResponseDraft,
@@ -86,7 +86,7 @@ export function encodeHeartbeatResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeHeartbeatResponse(reader: Reader, version: number): HeartbeatResponse {
   reader.begin("HeartbeatResponse", version, 0, 4);
   const flexible = version >= 4;

@@ -4,8 +4,8 @@ import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Sets, removes, appends to or subtracts from single configuration values (KIP-339). Api key
- * 44, versions 0-1.
+ * Sets, removes, appends to or subtracts from individual configuration values (KIP-339). Api
+ * key 44, versions 0-1.
  */
 export interface IncrementalAlterConfigsRequest {
   resources: IncrementalAlterConfigsRequestAlterConfigsResource[];
@@ -24,27 +24,27 @@ export interface IncrementalAlterConfigsRequestAlterableConfig {
   value: string | null;
 }
 
-/** What `encodeIncrementalAlterConfigsRequest` takes. */
+/** The input of `encodeIncrementalAlterConfigsRequest`. */
 export interface IncrementalAlterConfigsRequestDraft {
   resources: readonly IncrementalAlterConfigsRequestAlterConfigsResourceDraft[];
   validateOnly: boolean;
 }
 
-/** What `encodeIncrementalAlterConfigsRequest` takes, in part. */
+/** Part of the input of `encodeIncrementalAlterConfigsRequest`. */
 export interface IncrementalAlterConfigsRequestAlterConfigsResourceDraft {
   resourceType: number;
   resourceName: string;
   configs: readonly IncrementalAlterConfigsRequestAlterableConfigDraft[];
 }
 
-/** What `encodeIncrementalAlterConfigsRequest` takes, in part. */
+/** Part of the input of `encodeIncrementalAlterConfigsRequest`. */
 export interface IncrementalAlterConfigsRequestAlterableConfigDraft {
   name: string;
   configOperation: number;
   value: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeIncrementalAlterConfigsRequest(
   writer: Writer,
   draft: IncrementalAlterConfigsRequestDraft,
@@ -62,7 +62,7 @@ export function encodeIncrementalAlterConfigsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeIncrementalAlterConfigsRequest(
   reader: Reader,
   version: number,
@@ -175,13 +175,13 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponse {
   resourceName: string;
 }
 
-/** What `encodeIncrementalAlterConfigsResponse` takes. */
+/** The input of `encodeIncrementalAlterConfigsResponse`. */
 export interface IncrementalAlterConfigsResponseDraft {
   throttleTimeMs: number;
   responses: readonly IncrementalAlterConfigsResponseAlterConfigsResourceResponseDraft[];
 }
 
-/** What `encodeIncrementalAlterConfigsResponse` takes, in part. */
+/** Part of the input of `encodeIncrementalAlterConfigsResponse`. */
 export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseDraft {
   errorCode: number;
   errorMessage: string | null;
@@ -189,7 +189,7 @@ export interface IncrementalAlterConfigsResponseAlterConfigsResourceResponseDraf
   resourceName: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeIncrementalAlterConfigsResponse(
   writer: Writer,
   draft: IncrementalAlterConfigsResponseDraft,
@@ -207,7 +207,7 @@ export function encodeIncrementalAlterConfigsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeIncrementalAlterConfigsResponse(
   reader: Reader,
   version: number,

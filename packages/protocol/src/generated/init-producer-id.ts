@@ -5,8 +5,8 @@ import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Gives a producer its id and epoch, fencing older ones of its transactional id. Api key 22,
- * versions 0-6.
+ * Assigns a producer id and epoch, and fences earlier producers with its transactional id. Api
+ * key 22, versions 0-6.
  */
 export interface InitProducerIdRequest {
   transactionalId: string | null;
@@ -21,7 +21,7 @@ export interface InitProducerIdRequest {
   keepPreparedTxn: boolean;
 }
 
-/** What `encodeInitProducerIdRequest` takes. */
+/** The input of `encodeInitProducerIdRequest`. */
 export interface InitProducerIdRequestDraft {
   transactionalId: string | null;
   transactionTimeoutMs: number;
@@ -31,7 +31,7 @@ export interface InitProducerIdRequestDraft {
   keepPreparedTxn?: boolean | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeInitProducerIdRequest(
   writer: Writer,
   draft: InitProducerIdRequestDraft,
@@ -66,7 +66,7 @@ export function encodeInitProducerIdRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeInitProducerIdRequest(
   reader: Reader,
   version: number,
@@ -104,7 +104,7 @@ export interface InitProducerIdResponse {
   exactProducerId?: bigint;
 }
 
-/** What `encodeInitProducerIdResponse` takes. */
+/** The input of `encodeInitProducerIdResponse`. */
 export interface InitProducerIdResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -114,7 +114,7 @@ export interface InitProducerIdResponseDraft {
   ongoingTxnProducerEpoch?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeInitProducerIdResponse(
   writer: Writer,
   draft: InitProducerIdResponseDraft,
@@ -141,7 +141,7 @@ export function encodeInitProducerIdResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeInitProducerIdResponse(
   reader: Reader,
   version: number,

@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Begins the delivery state of share partitions. Api key 83, version 0. */
+/** Initializes the delivery state of share partitions. Api key 83, version 0. */
 export interface InitializeShareGroupStateRequest {
   groupId: string;
   topics: InitializeShareGroupStateRequestInitializeStateData[];
@@ -20,26 +20,26 @@ export interface InitializeShareGroupStateRequestPartitionData {
   startOffset: number;
 }
 
-/** What `encodeInitializeShareGroupStateRequest` takes. */
+/** The input of `encodeInitializeShareGroupStateRequest`. */
 export interface InitializeShareGroupStateRequestDraft {
   groupId: string;
   topics: readonly InitializeShareGroupStateRequestInitializeStateDataDraft[];
 }
 
-/** What `encodeInitializeShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeInitializeShareGroupStateRequest`. */
 export interface InitializeShareGroupStateRequestInitializeStateDataDraft {
   topicId: string;
   partitions: readonly InitializeShareGroupStateRequestPartitionDataDraft[];
 }
 
-/** What `encodeInitializeShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeInitializeShareGroupStateRequest`. */
 export interface InitializeShareGroupStateRequestPartitionDataDraft {
   partition: number;
   stateEpoch: number;
   startOffset: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeInitializeShareGroupStateRequest(
   writer: Writer,
   draft: InitializeShareGroupStateRequestDraft,
@@ -54,7 +54,7 @@ export function encodeInitializeShareGroupStateRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeInitializeShareGroupStateRequest(
   reader: Reader,
   version: number,
@@ -159,25 +159,25 @@ export interface InitializeShareGroupStateResponsePartitionResult {
   errorMessage: string | null;
 }
 
-/** What `encodeInitializeShareGroupStateResponse` takes. */
+/** The input of `encodeInitializeShareGroupStateResponse`. */
 export interface InitializeShareGroupStateResponseDraft {
   results: readonly InitializeShareGroupStateResponseInitializeStateResultDraft[];
 }
 
-/** What `encodeInitializeShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeInitializeShareGroupStateResponse`. */
 export interface InitializeShareGroupStateResponseInitializeStateResultDraft {
   topicId: string;
   partitions: readonly InitializeShareGroupStateResponsePartitionResultDraft[];
 }
 
-/** What `encodeInitializeShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeInitializeShareGroupStateResponse`. */
 export interface InitializeShareGroupStateResponsePartitionResultDraft {
   partition: number;
   errorCode: number;
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeInitializeShareGroupStateResponse(
   writer: Writer,
   draft: InitializeShareGroupStateResponseDraft,
@@ -191,7 +191,7 @@ export function encodeInitializeShareGroupStateResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeInitializeShareGroupStateResponse(
   reader: Reader,
   version: number,

@@ -3,7 +3,7 @@ import { checkVersion, nullField, unsupportedField } from "../messages-errors.ts
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Enters a classic group, and waits for its next generation. Api key 11, versions 0-9. */
+/** Joins a classic group, and waits for its next generation. Api key 11, versions 0-9. */
 export interface JoinGroupRequest {
   groupId: string;
   sessionTimeoutMs: number;
@@ -23,7 +23,7 @@ export interface JoinGroupRequestJoinGroupRequestProtocol {
   metadata: Uint8Array;
 }
 
-/** What `encodeJoinGroupRequest` takes. */
+/** The input of `encodeJoinGroupRequest`. */
 export interface JoinGroupRequestDraft {
   groupId: string;
   sessionTimeoutMs: number;
@@ -35,13 +35,13 @@ export interface JoinGroupRequestDraft {
   reason?: string | null | undefined;
 }
 
-/** What `encodeJoinGroupRequest` takes, in part. */
+/** Part of the input of `encodeJoinGroupRequest`. */
 export interface JoinGroupRequestJoinGroupRequestProtocolDraft {
   name: string;
   metadata: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeJoinGroupRequest(
   writer: Writer,
   draft: JoinGroupRequestDraft,
@@ -73,7 +73,7 @@ export function encodeJoinGroupRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeJoinGroupRequest(reader: Reader, version: number): JoinGroupRequest {
   reader.begin("JoinGroupRequest", version, 0, 9);
   const flexible = version >= 6;
@@ -161,7 +161,7 @@ export interface JoinGroupResponseJoinGroupResponseMember {
   metadata: Uint8Array;
 }
 
-/** What `encodeJoinGroupResponse` takes. */
+/** The input of `encodeJoinGroupResponse`. */
 export interface JoinGroupResponseDraft {
   throttleTimeMs?: number | undefined;
   errorCode: number;
@@ -174,14 +174,14 @@ export interface JoinGroupResponseDraft {
   members: readonly JoinGroupResponseJoinGroupResponseMemberDraft[];
 }
 
-/** What `encodeJoinGroupResponse` takes, in part. */
+/** Part of the input of `encodeJoinGroupResponse`. */
 export interface JoinGroupResponseJoinGroupResponseMemberDraft {
   memberId: string;
   groupInstanceId?: string | null | undefined;
   metadata: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeJoinGroupResponse(
   writer: Writer,
   draft: JoinGroupResponseDraft,
@@ -217,7 +217,7 @@ export function encodeJoinGroupResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeJoinGroupResponse(reader: Reader, version: number): JoinGroupResponse {
   reader.begin("JoinGroupResponse", version, 0, 9);
   const flexible = version >= 6;

@@ -12,14 +12,14 @@ export interface KRaftVersionRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeKRaftVersionRecord` takes. */
+/** The input of `encodeKRaftVersionRecord`. */
 export interface KRaftVersionRecordDraft {
   version: number;
   kRaftVersion: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeKRaftVersionRecord(
   writer: Writer,
   draft: KRaftVersionRecordDraft,
@@ -33,7 +33,7 @@ export function encodeKRaftVersionRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeKRaftVersionRecord(reader: Reader, version: number): KRaftVersionRecord {
   reader.begin("KRaftVersionRecord", version, 0, 0);
   const versionValue = reader.int16("version");

@@ -25,7 +25,7 @@ export interface LeaderChangeMessageVoter {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeLeaderChangeMessage` takes. */
+/** The input of `encodeLeaderChangeMessage`. */
 export interface LeaderChangeMessageDraft {
   version: number;
   leaderId: number;
@@ -34,14 +34,14 @@ export interface LeaderChangeMessageDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeLeaderChangeMessage` takes, in part. */
+/** Part of the input of `encodeLeaderChangeMessage`. */
 export interface LeaderChangeMessageVoterDraft {
   voterId: number;
   voterDirectoryId?: string | undefined;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeLeaderChangeMessage(
   writer: Writer,
   draft: LeaderChangeMessageDraft,
@@ -61,7 +61,7 @@ export function encodeLeaderChangeMessage(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeLeaderChangeMessage(reader: Reader, version: number): LeaderChangeMessage {
   reader.begin("LeaderChangeMessage", version, 0, 1);
   const versionValue = reader.int16("version");

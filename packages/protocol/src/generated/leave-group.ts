@@ -3,7 +3,7 @@ import { checkVersion, unsupportedField } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Takes members out of a classic group. Api key 13, versions 0-5. */
+/** Removes members from a classic group. Api key 13, versions 0-5. */
 export interface LeaveGroupRequest {
   groupId: string;
   /** Versions up to 2. */
@@ -19,21 +19,21 @@ export interface LeaveGroupRequestMemberIdentity {
   reason: string | null;
 }
 
-/** What `encodeLeaveGroupRequest` takes. */
+/** The input of `encodeLeaveGroupRequest`. */
 export interface LeaveGroupRequestDraft {
   groupId: string;
   memberId?: string | undefined;
   members?: readonly LeaveGroupRequestMemberIdentityDraft[] | undefined;
 }
 
-/** What `encodeLeaveGroupRequest` takes, in part. */
+/** Part of the input of `encodeLeaveGroupRequest`. */
 export interface LeaveGroupRequestMemberIdentityDraft {
   memberId: string;
   groupInstanceId?: string | null | undefined;
   reason?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeLeaveGroupRequest(
   writer: Writer,
   draft: LeaveGroupRequestDraft,
@@ -59,7 +59,7 @@ export function encodeLeaveGroupRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeLeaveGroupRequest(reader: Reader, version: number): LeaveGroupRequest {
   reader.begin("LeaveGroupRequest", version, 0, 5);
   const flexible = version >= 4;
@@ -131,21 +131,21 @@ export interface LeaveGroupResponseMemberResponse {
   errorCode: number;
 }
 
-/** What `encodeLeaveGroupResponse` takes. */
+/** The input of `encodeLeaveGroupResponse`. */
 export interface LeaveGroupResponseDraft {
   throttleTimeMs?: number | undefined;
   errorCode: number;
   members?: readonly LeaveGroupResponseMemberResponseDraft[] | undefined;
 }
 
-/** What `encodeLeaveGroupResponse` takes, in part. */
+/** Part of the input of `encodeLeaveGroupResponse`. */
 export interface LeaveGroupResponseMemberResponseDraft {
   memberId: string;
   groupInstanceId: string | null;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeLeaveGroupResponse(
   writer: Writer,
   draft: LeaveGroupResponseDraft,
@@ -169,7 +169,7 @@ export function encodeLeaveGroupResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeLeaveGroupResponse(reader: Reader, version: number): LeaveGroupResponse {
   reader.begin("LeaveGroupResponse", version, 0, 5);
   const flexible = version >= 4;

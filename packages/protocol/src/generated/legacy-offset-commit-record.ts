@@ -3,21 +3,21 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** An offset commit of Kafka 0.8; type 1 has taken its place. Record type 0, version 0. */
+/** An offset commit from Kafka 0.8, superseded by record type 1. Record type 0, version 0. */
 export interface LegacyOffsetCommitKey {
   group: string;
   topic: string;
   partition: number;
 }
 
-/** What `encodeLegacyOffsetCommitKey` takes. */
+/** The input of `encodeLegacyOffsetCommitKey`. */
 export interface LegacyOffsetCommitKeyDraft {
   group: string;
   topic: string;
   partition: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeLegacyOffsetCommitKey(
   writer: Writer,
   draft: LegacyOffsetCommitKeyDraft,
@@ -29,7 +29,7 @@ export function encodeLegacyOffsetCommitKey(
   writer.int32(draft.partition);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeLegacyOffsetCommitKey(
   reader: Reader,
   version: number,
@@ -48,14 +48,14 @@ export interface LegacyOffsetCommitValue {
   commitTimestamp: number;
 }
 
-/** What `encodeLegacyOffsetCommitValue` takes. */
+/** The input of `encodeLegacyOffsetCommitValue`. */
 export interface LegacyOffsetCommitValueDraft {
   offset: number;
   metadata: string;
   commitTimestamp: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeLegacyOffsetCommitValue(
   writer: Writer,
   draft: LegacyOffsetCommitValueDraft,
@@ -67,7 +67,7 @@ export function encodeLegacyOffsetCommitValue(
   writer.int64(draft.commitTimestamp);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeLegacyOffsetCommitValue(
   reader: Reader,
   version: number,

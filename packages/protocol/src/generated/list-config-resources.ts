@@ -4,18 +4,18 @@ import type { Reader } from "../reader.ts";
 import { readInt8Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Lists the resources that have a configuration of their own. Api key 74, versions 0-1. */
+/** Lists configuration resources. Api key 74, versions 0-1. */
 export interface ListConfigResourcesRequest {
   /** Version 1. */
   resourceTypes: number[];
 }
 
-/** What `encodeListConfigResourcesRequest` takes. */
+/** The input of `encodeListConfigResourcesRequest`. */
 export interface ListConfigResourcesRequestDraft {
   resourceTypes?: readonly number[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListConfigResourcesRequest(
   writer: Writer,
   draft: ListConfigResourcesRequestDraft,
@@ -32,7 +32,7 @@ export function encodeListConfigResourcesRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListConfigResourcesRequest(
   reader: Reader,
   version: number,
@@ -59,20 +59,20 @@ export interface ListConfigResourcesResponseConfigResource {
   resourceType: number;
 }
 
-/** What `encodeListConfigResourcesResponse` takes. */
+/** The input of `encodeListConfigResourcesResponse`. */
 export interface ListConfigResourcesResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   configResources: readonly ListConfigResourcesResponseConfigResourceDraft[];
 }
 
-/** What `encodeListConfigResourcesResponse` takes, in part. */
+/** Part of the input of `encodeListConfigResourcesResponse`. */
 export interface ListConfigResourcesResponseConfigResourceDraft {
   resourceName: string;
   resourceType?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListConfigResourcesResponse(
   writer: Writer,
   draft: ListConfigResourcesResponseDraft,
@@ -88,7 +88,7 @@ export function encodeListConfigResourcesResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListConfigResourcesResponse(
   reader: Reader,
   version: number,

@@ -12,13 +12,13 @@ export interface ListGroupsRequest {
   typesFilter: string[];
 }
 
-/** What `encodeListGroupsRequest` takes. */
+/** The input of `encodeListGroupsRequest`. */
 export interface ListGroupsRequestDraft {
   statesFilter?: readonly string[] | undefined;
   typesFilter?: readonly string[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListGroupsRequest(
   writer: Writer,
   draft: ListGroupsRequestDraft,
@@ -45,7 +45,7 @@ export function encodeListGroupsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListGroupsRequest(reader: Reader, version: number): ListGroupsRequest {
   reader.begin("ListGroupsRequest", version, 0, 5);
   const flexible = version >= 3;
@@ -78,14 +78,14 @@ export interface ListGroupsResponseListedGroup {
   groupType: string;
 }
 
-/** What `encodeListGroupsResponse` takes. */
+/** The input of `encodeListGroupsResponse`. */
 export interface ListGroupsResponseDraft {
   throttleTimeMs?: number | undefined;
   errorCode: number;
   groups: readonly ListGroupsResponseListedGroupDraft[];
 }
 
-/** What `encodeListGroupsResponse` takes, in part. */
+/** Part of the input of `encodeListGroupsResponse`. */
 export interface ListGroupsResponseListedGroupDraft {
   groupId: string;
   protocolType: string;
@@ -93,7 +93,7 @@ export interface ListGroupsResponseListedGroupDraft {
   groupType?: string | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListGroupsResponse(
   writer: Writer,
   draft: ListGroupsResponseDraft,
@@ -113,7 +113,7 @@ export function encodeListGroupsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListGroupsResponse(reader: Reader, version: number): ListGroupsResponse {
   reader.begin("ListGroupsResponse", version, 0, 5);
   const flexible = version >= 3;

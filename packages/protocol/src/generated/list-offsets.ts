@@ -3,7 +3,10 @@ import { checkVersion, unsupportedField } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Finds offsets by timestamp, or the first and last of a partition. Api key 2, versions 1-11. */
+/**
+ * Finds offsets by timestamp, or a partition's earliest and latest offsets. Api key 2,
+ * versions 1-11.
+ */
 export interface ListOffsetsRequest {
   replicaId: number;
   /** Versions 2 and later. */
@@ -25,7 +28,7 @@ export interface ListOffsetsRequestListOffsetsPartition {
   timestamp: number;
 }
 
-/** What `encodeListOffsetsRequest` takes. */
+/** The input of `encodeListOffsetsRequest`. */
 export interface ListOffsetsRequestDraft {
   replicaId: number;
   isolationLevel?: number | undefined;
@@ -33,20 +36,20 @@ export interface ListOffsetsRequestDraft {
   timeoutMs?: number | undefined;
 }
 
-/** What `encodeListOffsetsRequest` takes, in part. */
+/** Part of the input of `encodeListOffsetsRequest`. */
 export interface ListOffsetsRequestListOffsetsTopicDraft {
   name: string;
   partitions: readonly ListOffsetsRequestListOffsetsPartitionDraft[];
 }
 
-/** What `encodeListOffsetsRequest` takes, in part. */
+/** Part of the input of `encodeListOffsetsRequest`. */
 export interface ListOffsetsRequestListOffsetsPartitionDraft {
   partitionIndex: number;
   currentLeaderEpoch?: number | undefined;
   timestamp: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListOffsetsRequest(
   writer: Writer,
   draft: ListOffsetsRequestDraft,
@@ -71,7 +74,7 @@ export function encodeListOffsetsRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListOffsetsRequest(reader: Reader, version: number): ListOffsetsRequest {
   reader.begin("ListOffsetsRequest", version, 1, 11);
   const flexible = version >= 6;
@@ -196,19 +199,19 @@ export interface ListOffsetsResponseListOffsetsPartitionResponse {
   leaderEpoch: number;
 }
 
-/** What `encodeListOffsetsResponse` takes. */
+/** The input of `encodeListOffsetsResponse`. */
 export interface ListOffsetsResponseDraft {
   throttleTimeMs?: number | undefined;
   topics: readonly ListOffsetsResponseListOffsetsTopicResponseDraft[];
 }
 
-/** What `encodeListOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeListOffsetsResponse`. */
 export interface ListOffsetsResponseListOffsetsTopicResponseDraft {
   name: string;
   partitions: readonly ListOffsetsResponseListOffsetsPartitionResponseDraft[];
 }
 
-/** What `encodeListOffsetsResponse` takes, in part. */
+/** Part of the input of `encodeListOffsetsResponse`. */
 export interface ListOffsetsResponseListOffsetsPartitionResponseDraft {
   partitionIndex: number;
   errorCode: number;
@@ -217,7 +220,7 @@ export interface ListOffsetsResponseListOffsetsPartitionResponseDraft {
   leaderEpoch?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListOffsetsResponse(
   writer: Writer,
   draft: ListOffsetsResponseDraft,
@@ -237,7 +240,7 @@ export function encodeListOffsetsResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListOffsetsResponse(reader: Reader, version: number): ListOffsetsResponse {
   reader.begin("ListOffsetsResponse", version, 1, 11);
   const flexible = version >= 6;

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Lists the partitions that are being moved. Api key 46, version 0. */
+/** Lists the partition reassignments in progress. Api key 46, version 0. */
 export interface ListPartitionReassignmentsRequest {
   timeoutMs: number;
   topics: ListPartitionReassignmentsRequestListPartitionReassignmentsTopics[] | null;
@@ -15,7 +15,7 @@ export interface ListPartitionReassignmentsRequestListPartitionReassignmentsTopi
   partitionIndexes: number[];
 }
 
-/** What `encodeListPartitionReassignmentsRequest` takes. */
+/** The input of `encodeListPartitionReassignmentsRequest`. */
 export interface ListPartitionReassignmentsRequestDraft {
   timeoutMs?: number | undefined;
   topics?:
@@ -24,13 +24,13 @@ export interface ListPartitionReassignmentsRequestDraft {
     | undefined;
 }
 
-/** What `encodeListPartitionReassignmentsRequest` takes, in part. */
+/** Part of the input of `encodeListPartitionReassignmentsRequest`. */
 export interface ListPartitionReassignmentsRequestListPartitionReassignmentsTopicsDraft {
   name: string;
   partitionIndexes: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListPartitionReassignmentsRequest(
   writer: Writer,
   draft: ListPartitionReassignmentsRequestDraft,
@@ -53,7 +53,7 @@ export function encodeListPartitionReassignmentsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListPartitionReassignmentsRequest(
   reader: Reader,
   version: number,
@@ -146,7 +146,7 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignment 
   removingReplicas: number[];
 }
 
-/** What `encodeListPartitionReassignmentsResponse` takes. */
+/** The input of `encodeListPartitionReassignmentsResponse`. */
 export interface ListPartitionReassignmentsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -154,13 +154,13 @@ export interface ListPartitionReassignmentsResponseDraft {
   topics: readonly ListPartitionReassignmentsResponseOngoingTopicReassignmentDraft[];
 }
 
-/** What `encodeListPartitionReassignmentsResponse` takes, in part. */
+/** Part of the input of `encodeListPartitionReassignmentsResponse`. */
 export interface ListPartitionReassignmentsResponseOngoingTopicReassignmentDraft {
   name: string;
   partitions: readonly ListPartitionReassignmentsResponseOngoingPartitionReassignmentDraft[];
 }
 
-/** What `encodeListPartitionReassignmentsResponse` takes, in part. */
+/** Part of the input of `encodeListPartitionReassignmentsResponse`. */
 export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentDraft {
   partitionIndex: number;
   replicas: readonly number[];
@@ -168,7 +168,7 @@ export interface ListPartitionReassignmentsResponseOngoingPartitionReassignmentD
   removingReplicas: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListPartitionReassignmentsResponse(
   writer: Writer,
   draft: ListPartitionReassignmentsResponseDraft,
@@ -185,7 +185,7 @@ export function encodeListPartitionReassignmentsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListPartitionReassignmentsResponse(
   reader: Reader,
   version: number,

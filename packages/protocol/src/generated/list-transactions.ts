@@ -15,7 +15,7 @@ export interface ListTransactionsRequest {
   transactionalIdPattern: string | null;
 }
 
-/** What `encodeListTransactionsRequest` takes. */
+/** The input of `encodeListTransactionsRequest`. */
 export interface ListTransactionsRequestDraft {
   stateFilters: readonly string[];
   producerIdFilters: readonly (number | bigint)[];
@@ -23,7 +23,7 @@ export interface ListTransactionsRequestDraft {
   transactionalIdPattern?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListTransactionsRequest(
   writer: Writer,
   draft: ListTransactionsRequestDraft,
@@ -49,7 +49,7 @@ export function encodeListTransactionsRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListTransactionsRequest(
   reader: Reader,
   version: number,
@@ -89,7 +89,7 @@ export interface ListTransactionsResponseTransactionState {
   exactProducerId?: bigint;
 }
 
-/** What `encodeListTransactionsResponse` takes. */
+/** The input of `encodeListTransactionsResponse`. */
 export interface ListTransactionsResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -97,14 +97,14 @@ export interface ListTransactionsResponseDraft {
   transactionStates: readonly ListTransactionsResponseTransactionStateDraft[];
 }
 
-/** What `encodeListTransactionsResponse` takes, in part. */
+/** Part of the input of `encodeListTransactionsResponse`. */
 export interface ListTransactionsResponseTransactionStateDraft {
   transactionalId: string;
   producerId: number | bigint;
   transactionState: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeListTransactionsResponse(
   writer: Writer,
   draft: ListTransactionsResponseDraft,
@@ -123,7 +123,7 @@ export function encodeListTransactionsResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeListTransactionsResponse(
   reader: Reader,
   version: number,

@@ -165,7 +165,7 @@ import {
   type UnregisterControllerRecordDraft,
 } from "./unregister-controller-record.ts";
 
-/** A record of `__cluster_metadata`, with its type's name to switch on. */
+/** A record of `__cluster_metadata`, discriminated by `type`. */
 export type MetadataRecord =
   | { type: "RegisterBrokerRecord"; apiKey: 0; version: number; record: RegisterBrokerRecord }
   | { type: "UnregisterBrokerRecord"; apiKey: 1; version: number; record: UnregisterBrokerRecord }
@@ -235,7 +235,7 @@ export type MetadataRecord =
       record: UnregisterControllerRecord;
     };
 
-/** What encodeMetadataRecord takes; a decoded record is one. */
+/** The input of encodeMetadataRecord, such as a decoded record. */
 export type MetadataRecordDraft =
   | { type: "RegisterBrokerRecord"; version: number; record: RegisterBrokerRecordDraft }
   | { type: "UnregisterBrokerRecord"; version: number; record: UnregisterBrokerRecordDraft }
@@ -288,7 +288,7 @@ export type MetadataRecordDraft =
 /** The name of a type of metadata record. */
 export type MetadataRecordType = MetadataRecord["type"];
 
-/** Each type's number, and the versions that we read. */
+/** The id and the supported versions of each record type. */
 export const metadataRecordTypes = {
   RegisterBrokerRecord: { apiKey: 0, minVersion: 0, maxVersion: 4 },
   UnregisterBrokerRecord: { apiKey: 1, minVersion: 0, maxVersion: 0 },
@@ -319,7 +319,7 @@ export const metadataRecordTypes = {
   UnregisterControllerRecord: { apiKey: 29, minVersion: 0, maxVersion: 0 },
 } as const;
 
-/** Throws DecodeError on an unknown type or version, too, and on bytes left over. */
+/** Decodes a record. Throws DecodeError for an unknown type or version, or trailing bytes. */
 export function decodeMetadataRecord(bytes: Uint8Array): MetadataRecord {
   const reader = new Reader(bytes);
   const { apiKey, version } = readMetadataRecordFrame(reader);
@@ -511,7 +511,7 @@ function decodeBody(reader: Reader, apiKey: number, version: number): MetadataRe
   }
 }
 
-/** The record's value: frame version, type, version, body. */
+/** Encodes a record's value as frame version, type, version and body. */
 export function encodeMetadataRecord(
   draft: MetadataRecordDraft,
   writer: Writer = new Writer(512),

@@ -5,10 +5,7 @@ import { readInt32Array } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/**
- * Asks which brokers there are, and which topics and partition leaders. Api key 3, versions
- * 0-13.
- */
+/** Returns the cluster's brokers, topics and partition leaders. Api key 3, versions 0-13. */
 export interface MetadataRequest {
   topics: MetadataRequestMetadataRequestTopic[] | null;
   /** Versions 4 and later. */
@@ -25,7 +22,7 @@ export interface MetadataRequestMetadataRequestTopic {
   name: string | null;
 }
 
-/** What `encodeMetadataRequest` takes. */
+/** The input of `encodeMetadataRequest`. */
 export interface MetadataRequestDraft {
   topics: readonly MetadataRequestMetadataRequestTopicDraft[] | null;
   allowAutoTopicCreation?: boolean | undefined;
@@ -33,13 +30,13 @@ export interface MetadataRequestDraft {
   includeTopicAuthorizedOperations?: boolean | undefined;
 }
 
-/** What `encodeMetadataRequest` takes, in part. */
+/** Part of the input of `encodeMetadataRequest`. */
 export interface MetadataRequestMetadataRequestTopicDraft {
   topicId?: string | undefined;
   name: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeMetadataRequest(
   writer: Writer,
   draft: MetadataRequestDraft,
@@ -76,7 +73,7 @@ export function encodeMetadataRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeMetadataRequest(reader: Reader, version: number): MetadataRequest {
   reader.begin("MetadataRequest", version, 0, 13);
   const flexible = version >= 9;
@@ -205,7 +202,7 @@ export interface MetadataResponseMetadataResponsePartition {
   offlineReplicas: number[];
 }
 
-/** What `encodeMetadataResponse` takes. */
+/** The input of `encodeMetadataResponse`. */
 export interface MetadataResponseDraft {
   throttleTimeMs?: number | undefined;
   brokers: readonly MetadataResponseMetadataResponseBrokerDraft[];
@@ -216,7 +213,7 @@ export interface MetadataResponseDraft {
   errorCode?: number | undefined;
 }
 
-/** What `encodeMetadataResponse` takes, in part. */
+/** Part of the input of `encodeMetadataResponse`. */
 export interface MetadataResponseMetadataResponseBrokerDraft {
   nodeId: number;
   host: string;
@@ -224,7 +221,7 @@ export interface MetadataResponseMetadataResponseBrokerDraft {
   rack?: string | null | undefined;
 }
 
-/** What `encodeMetadataResponse` takes, in part. */
+/** Part of the input of `encodeMetadataResponse`. */
 export interface MetadataResponseMetadataResponseTopicDraft {
   errorCode: number;
   name: string | null;
@@ -234,7 +231,7 @@ export interface MetadataResponseMetadataResponseTopicDraft {
   topicAuthorizedOperations?: number | undefined;
 }
 
-/** What `encodeMetadataResponse` takes, in part. */
+/** Part of the input of `encodeMetadataResponse`. */
 export interface MetadataResponseMetadataResponsePartitionDraft {
   errorCode: number;
   partitionIndex: number;
@@ -245,7 +242,7 @@ export interface MetadataResponseMetadataResponsePartitionDraft {
   offlineReplicas?: readonly number[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeMetadataResponse(
   writer: Writer,
   draft: MetadataResponseDraft,
@@ -283,7 +280,7 @@ export function encodeMetadataResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeMetadataResponse(reader: Reader, version: number): MetadataResponse {
   reader.begin("MetadataResponse", version, 0, 13);
   const flexible = version >= 9;

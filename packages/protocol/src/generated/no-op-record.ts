@@ -6,19 +6,19 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * Nothing happened: it moves the metadata log forward, so that followers see it live. Record
+ * Changes no state. Advances the metadata log, so that followers can detect staleness. Record
  * type 20, version 0.
  */
 export interface NoOpRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeNoOpRecord` takes. */
+/** The input of `encodeNoOpRecord`. */
 export interface NoOpRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeNoOpRecord(writer: Writer, draft: NoOpRecordDraft, version: number): void {
   checkVersion("NoOpRecord", version, 0, 0);
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
@@ -26,7 +26,7 @@ export function encodeNoOpRecord(writer: Writer, draft: NoOpRecordDraft, version
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeNoOpRecord(reader: Reader, version: number): NoOpRecord {
   reader.begin("NoOpRecord", version, 0, 0);
   const unknownTaggedFields = reader.keepTags();

@@ -6,21 +6,21 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** How far a group has read a partition. Record type 1, version 0. */
+/** A group's committed offset for a partition. Record type 1, version 0. */
 export interface OffsetCommitKey {
   group: string;
   topic: string;
   partition: number;
 }
 
-/** What `encodeOffsetCommitKey` takes. */
+/** The input of `encodeOffsetCommitKey`. */
 export interface OffsetCommitKeyDraft {
   group: string;
   topic: string;
   partition: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetCommitKey(
   writer: Writer,
   draft: OffsetCommitKeyDraft,
@@ -32,7 +32,7 @@ export function encodeOffsetCommitKey(
   writer.int32(draft.partition);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetCommitKey(reader: Reader, version: number): OffsetCommitKey {
   reader.begin("OffsetCommitKey", version, 0, 0);
   const group = reader.string("group", false);
@@ -55,7 +55,7 @@ export interface OffsetCommitValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeOffsetCommitValue` takes. */
+/** The input of `encodeOffsetCommitValue`. */
 export interface OffsetCommitValueDraft {
   offset: number;
   leaderEpoch?: number | undefined;
@@ -66,7 +66,7 @@ export interface OffsetCommitValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetCommitValue(
   writer: Writer,
   draft: OffsetCommitValueDraft,
@@ -101,7 +101,7 @@ export function encodeOffsetCommitValue(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetCommitValue(reader: Reader, version: number): OffsetCommitValue {
   reader.begin("OffsetCommitValue", version, 0, 4);
   const flexible = version >= 4;

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** Stores how far a group has read. Api key 8, versions 2-10. */
+/** Commits a group's offsets. Api key 8, versions 2-10. */
 export interface OffsetCommitRequest {
   groupId: string;
   generationIdOrMemberEpoch: number;
@@ -32,7 +32,7 @@ export interface OffsetCommitRequestOffsetCommitRequestPartition {
   committedMetadata: string | null;
 }
 
-/** What `encodeOffsetCommitRequest` takes. */
+/** The input of `encodeOffsetCommitRequest`. */
 export interface OffsetCommitRequestDraft {
   groupId: string;
   generationIdOrMemberEpoch?: number | undefined;
@@ -42,14 +42,14 @@ export interface OffsetCommitRequestDraft {
   topics: readonly OffsetCommitRequestOffsetCommitRequestTopicDraft[];
 }
 
-/** What `encodeOffsetCommitRequest` takes, in part. */
+/** Part of the input of `encodeOffsetCommitRequest`. */
 export interface OffsetCommitRequestOffsetCommitRequestTopicDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly OffsetCommitRequestOffsetCommitRequestPartitionDraft[];
 }
 
-/** What `encodeOffsetCommitRequest` takes, in part. */
+/** Part of the input of `encodeOffsetCommitRequest`. */
 export interface OffsetCommitRequestOffsetCommitRequestPartitionDraft {
   partitionIndex: number;
   committedOffset: number;
@@ -57,7 +57,7 @@ export interface OffsetCommitRequestOffsetCommitRequestPartitionDraft {
   committedMetadata: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetCommitRequest(
   writer: Writer,
   draft: OffsetCommitRequestDraft,
@@ -85,7 +85,7 @@ export function encodeOffsetCommitRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetCommitRequest(reader: Reader, version: number): OffsetCommitRequest {
   reader.begin("OffsetCommitRequest", version, 2, 10);
   const flexible = version >= 8;
@@ -218,26 +218,26 @@ export interface OffsetCommitResponseOffsetCommitResponsePartition {
   errorCode: number;
 }
 
-/** What `encodeOffsetCommitResponse` takes. */
+/** The input of `encodeOffsetCommitResponse`. */
 export interface OffsetCommitResponseDraft {
   throttleTimeMs?: number | undefined;
   topics: readonly OffsetCommitResponseOffsetCommitResponseTopicDraft[];
 }
 
-/** What `encodeOffsetCommitResponse` takes, in part. */
+/** Part of the input of `encodeOffsetCommitResponse`. */
 export interface OffsetCommitResponseOffsetCommitResponseTopicDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly OffsetCommitResponseOffsetCommitResponsePartitionDraft[];
 }
 
-/** What `encodeOffsetCommitResponse` takes, in part. */
+/** Part of the input of `encodeOffsetCommitResponse`. */
 export interface OffsetCommitResponseOffsetCommitResponsePartitionDraft {
   partitionIndex: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetCommitResponse(
   writer: Writer,
   draft: OffsetCommitResponseDraft,
@@ -257,7 +257,7 @@ export function encodeOffsetCommitResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetCommitResponse(reader: Reader, version: number): OffsetCommitResponse {
   reader.begin("OffsetCommitResponse", version, 2, 10);
   const flexible = version >= 8;

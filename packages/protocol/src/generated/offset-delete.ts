@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Forgets how far a group has read some partitions. Api key 47, version 0. */
+/** Deletes a group's committed offsets for partitions. Api key 47, version 0. */
 export interface OffsetDeleteRequest {
   groupId: string;
   topics: OffsetDeleteRequestOffsetDeleteRequestTopic[];
@@ -18,24 +18,24 @@ export interface OffsetDeleteRequestOffsetDeleteRequestPartition {
   partitionIndex: number;
 }
 
-/** What `encodeOffsetDeleteRequest` takes. */
+/** The input of `encodeOffsetDeleteRequest`. */
 export interface OffsetDeleteRequestDraft {
   groupId: string;
   topics: readonly OffsetDeleteRequestOffsetDeleteRequestTopicDraft[];
 }
 
-/** What `encodeOffsetDeleteRequest` takes, in part. */
+/** Part of the input of `encodeOffsetDeleteRequest`. */
 export interface OffsetDeleteRequestOffsetDeleteRequestTopicDraft {
   name: string;
   partitions: readonly OffsetDeleteRequestOffsetDeleteRequestPartitionDraft[];
 }
 
-/** What `encodeOffsetDeleteRequest` takes, in part. */
+/** Part of the input of `encodeOffsetDeleteRequest`. */
 export interface OffsetDeleteRequestOffsetDeleteRequestPartitionDraft {
   partitionIndex: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetDeleteRequest(
   writer: Writer,
   draft: OffsetDeleteRequestDraft,
@@ -49,7 +49,7 @@ export function encodeOffsetDeleteRequest(
     encodeOffsetDeleteRequestOffsetDeleteRequestTopic(writer, element, version);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetDeleteRequest(reader: Reader, version: number): OffsetDeleteRequest {
   reader.begin("OffsetDeleteRequest", version, 0, 0);
   const groupId = reader.string("groupId", false);
@@ -143,26 +143,26 @@ export interface OffsetDeleteResponseOffsetDeleteResponsePartition {
   errorCode: number;
 }
 
-/** What `encodeOffsetDeleteResponse` takes. */
+/** The input of `encodeOffsetDeleteResponse`. */
 export interface OffsetDeleteResponseDraft {
   errorCode: number;
   throttleTimeMs: number;
   topics: readonly OffsetDeleteResponseOffsetDeleteResponseTopicDraft[];
 }
 
-/** What `encodeOffsetDeleteResponse` takes, in part. */
+/** Part of the input of `encodeOffsetDeleteResponse`. */
 export interface OffsetDeleteResponseOffsetDeleteResponseTopicDraft {
   name: string;
   partitions: readonly OffsetDeleteResponseOffsetDeleteResponsePartitionDraft[];
 }
 
-/** What `encodeOffsetDeleteResponse` takes, in part. */
+/** Part of the input of `encodeOffsetDeleteResponse`. */
 export interface OffsetDeleteResponseOffsetDeleteResponsePartitionDraft {
   partitionIndex: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetDeleteResponse(
   writer: Writer,
   draft: OffsetDeleteResponseDraft,
@@ -177,7 +177,7 @@ export function encodeOffsetDeleteResponse(
     encodeOffsetDeleteResponseOffsetDeleteResponseTopic(writer, element, version);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetDeleteResponse(reader: Reader, version: number): OffsetDeleteResponse {
   reader.begin("OffsetDeleteResponse", version, 0, 0);
   const errorCode = reader.int16("errorCode");

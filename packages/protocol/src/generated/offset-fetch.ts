@@ -5,7 +5,7 @@ import { readInt32Array } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks how far groups have read. Api key 9, versions 1-10. */
+/** Returns the committed offsets of groups. Api key 9, versions 1-10. */
 export interface OffsetFetchRequest {
   /** Versions up to 7. */
   groupId: string;
@@ -39,7 +39,7 @@ export interface OffsetFetchRequestOffsetFetchRequestTopics {
   partitionIndexes: number[];
 }
 
-/** What `encodeOffsetFetchRequest` takes. */
+/** The input of `encodeOffsetFetchRequest`. */
 export interface OffsetFetchRequestDraft {
   groupId?: string | undefined;
   topics?: readonly OffsetFetchRequestOffsetFetchRequestTopicDraft[] | null | undefined;
@@ -47,13 +47,13 @@ export interface OffsetFetchRequestDraft {
   requireStable?: boolean | undefined;
 }
 
-/** What `encodeOffsetFetchRequest` takes, in part. */
+/** Part of the input of `encodeOffsetFetchRequest`. */
 export interface OffsetFetchRequestOffsetFetchRequestTopicDraft {
   name: string;
   partitionIndexes: readonly number[];
 }
 
-/** What `encodeOffsetFetchRequest` takes, in part. */
+/** Part of the input of `encodeOffsetFetchRequest`. */
 export interface OffsetFetchRequestOffsetFetchRequestGroupDraft {
   groupId: string;
   memberId?: string | null | undefined;
@@ -61,14 +61,14 @@ export interface OffsetFetchRequestOffsetFetchRequestGroupDraft {
   topics: readonly OffsetFetchRequestOffsetFetchRequestTopicsDraft[] | null;
 }
 
-/** What `encodeOffsetFetchRequest` takes, in part. */
+/** Part of the input of `encodeOffsetFetchRequest`. */
 export interface OffsetFetchRequestOffsetFetchRequestTopicsDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitionIndexes: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetFetchRequest(
   writer: Writer,
   draft: OffsetFetchRequestDraft,
@@ -112,7 +112,7 @@ export function encodeOffsetFetchRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetFetchRequest(reader: Reader, version: number): OffsetFetchRequest {
   reader.begin("OffsetFetchRequest", version, 1, 10);
   const flexible = version >= 6;
@@ -348,7 +348,7 @@ export interface OffsetFetchResponseOffsetFetchResponsePartitions {
   errorCode: number;
 }
 
-/** What `encodeOffsetFetchResponse` takes. */
+/** The input of `encodeOffsetFetchResponse`. */
 export interface OffsetFetchResponseDraft {
   throttleTimeMs?: number | undefined;
   topics?: readonly OffsetFetchResponseOffsetFetchResponseTopicDraft[] | undefined;
@@ -356,13 +356,13 @@ export interface OffsetFetchResponseDraft {
   groups?: readonly OffsetFetchResponseOffsetFetchResponseGroupDraft[] | undefined;
 }
 
-/** What `encodeOffsetFetchResponse` takes, in part. */
+/** Part of the input of `encodeOffsetFetchResponse`. */
 export interface OffsetFetchResponseOffsetFetchResponseTopicDraft {
   name: string;
   partitions: readonly OffsetFetchResponseOffsetFetchResponsePartitionDraft[];
 }
 
-/** What `encodeOffsetFetchResponse` takes, in part. */
+/** Part of the input of `encodeOffsetFetchResponse`. */
 export interface OffsetFetchResponseOffsetFetchResponsePartitionDraft {
   partitionIndex: number;
   committedOffset: number;
@@ -371,21 +371,21 @@ export interface OffsetFetchResponseOffsetFetchResponsePartitionDraft {
   errorCode: number;
 }
 
-/** What `encodeOffsetFetchResponse` takes, in part. */
+/** Part of the input of `encodeOffsetFetchResponse`. */
 export interface OffsetFetchResponseOffsetFetchResponseGroupDraft {
   groupId: string;
   topics: readonly OffsetFetchResponseOffsetFetchResponseTopicsDraft[];
   errorCode?: number | undefined;
 }
 
-/** What `encodeOffsetFetchResponse` takes, in part. */
+/** Part of the input of `encodeOffsetFetchResponse`. */
 export interface OffsetFetchResponseOffsetFetchResponseTopicsDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly OffsetFetchResponseOffsetFetchResponsePartitionsDraft[];
 }
 
-/** What `encodeOffsetFetchResponse` takes, in part. */
+/** Part of the input of `encodeOffsetFetchResponse`. */
 export interface OffsetFetchResponseOffsetFetchResponsePartitionsDraft {
   partitionIndex: number;
   committedOffset: number;
@@ -394,7 +394,7 @@ export interface OffsetFetchResponseOffsetFetchResponsePartitionsDraft {
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetFetchResponse(
   writer: Writer,
   draft: OffsetFetchResponseDraft,
@@ -429,7 +429,7 @@ export function encodeOffsetFetchResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetFetchResponse(reader: Reader, version: number): OffsetFetchResponse {
   reader.begin("OffsetFetchResponse", version, 1, 10);
   const flexible = version >= 6;

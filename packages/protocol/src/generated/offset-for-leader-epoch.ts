@@ -3,7 +3,10 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks where a leader epoch ended, to find where two logs part. Api key 23, versions 2-4. */
+/**
+ * Returns the end offset of a leader epoch, to detect log divergence. Api key 23, versions
+ * 2-4.
+ */
 export interface OffsetForLeaderEpochRequest {
   /** Versions 3 and later. */
   replicaId: number;
@@ -21,26 +24,26 @@ export interface OffsetForLeaderEpochRequestOffsetForLeaderPartition {
   leaderEpoch: number;
 }
 
-/** What `encodeOffsetForLeaderEpochRequest` takes. */
+/** The input of `encodeOffsetForLeaderEpochRequest`. */
 export interface OffsetForLeaderEpochRequestDraft {
   replicaId?: number | undefined;
   topics: readonly OffsetForLeaderEpochRequestOffsetForLeaderTopicDraft[];
 }
 
-/** What `encodeOffsetForLeaderEpochRequest` takes, in part. */
+/** Part of the input of `encodeOffsetForLeaderEpochRequest`. */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderTopicDraft {
   topic: string;
   partitions: readonly OffsetForLeaderEpochRequestOffsetForLeaderPartitionDraft[];
 }
 
-/** What `encodeOffsetForLeaderEpochRequest` takes, in part. */
+/** Part of the input of `encodeOffsetForLeaderEpochRequest`. */
 export interface OffsetForLeaderEpochRequestOffsetForLeaderPartitionDraft {
   partition: number;
   currentLeaderEpoch?: number | undefined;
   leaderEpoch: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetForLeaderEpochRequest(
   writer: Writer,
   draft: OffsetForLeaderEpochRequestDraft,
@@ -60,7 +63,7 @@ export function encodeOffsetForLeaderEpochRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetForLeaderEpochRequest(
   reader: Reader,
   version: number,
@@ -176,19 +179,19 @@ export interface OffsetForLeaderEpochResponseEpochEndOffset {
   endOffset: number;
 }
 
-/** What `encodeOffsetForLeaderEpochResponse` takes. */
+/** The input of `encodeOffsetForLeaderEpochResponse`. */
 export interface OffsetForLeaderEpochResponseDraft {
   throttleTimeMs: number;
   topics: readonly OffsetForLeaderEpochResponseOffsetForLeaderTopicResultDraft[];
 }
 
-/** What `encodeOffsetForLeaderEpochResponse` takes, in part. */
+/** Part of the input of `encodeOffsetForLeaderEpochResponse`. */
 export interface OffsetForLeaderEpochResponseOffsetForLeaderTopicResultDraft {
   topic: string;
   partitions: readonly OffsetForLeaderEpochResponseEpochEndOffsetDraft[];
 }
 
-/** What `encodeOffsetForLeaderEpochResponse` takes, in part. */
+/** Part of the input of `encodeOffsetForLeaderEpochResponse`. */
 export interface OffsetForLeaderEpochResponseEpochEndOffsetDraft {
   errorCode: number;
   partition: number;
@@ -196,7 +199,7 @@ export interface OffsetForLeaderEpochResponseEpochEndOffsetDraft {
   endOffset?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeOffsetForLeaderEpochResponse(
   writer: Writer,
   draft: OffsetForLeaderEpochResponseDraft,
@@ -214,7 +217,7 @@ export function encodeOffsetForLeaderEpochResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeOffsetForLeaderEpochResponse(
   reader: Reader,
   version: number,

@@ -6,7 +6,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A partition has changed. What is not set stays as it was. Record type 5, versions 0-2. */
+/** Updates a partition. Fields that are not set are unchanged. Record type 5, versions 0-2. */
 export interface PartitionChangeRecord {
   partitionId: number;
   topicId: string;
@@ -25,7 +25,7 @@ export interface PartitionChangeRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodePartitionChangeRecord` takes. */
+/** The input of `encodePartitionChangeRecord`. */
 export interface PartitionChangeRecordDraft {
   partitionId?: number | undefined;
   topicId: string;
@@ -41,7 +41,7 @@ export interface PartitionChangeRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodePartitionChangeRecord(
   writer: Writer,
   draft: PartitionChangeRecordDraft,
@@ -180,7 +180,7 @@ export function encodePartitionChangeRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodePartitionChangeRecord(
   reader: Reader,
   version: number,

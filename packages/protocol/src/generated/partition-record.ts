@@ -7,7 +7,7 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * A partition exists, with its replicas, in-sync replicas and leader. Record type 3, versions
+ * Creates a partition, with its replicas, in-sync replicas and leader. Record type 3, versions
  * 0-2.
  */
 export interface PartitionRecord {
@@ -30,7 +30,7 @@ export interface PartitionRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodePartitionRecord` takes. */
+/** The input of `encodePartitionRecord`. */
 export interface PartitionRecordDraft {
   partitionId?: number | undefined;
   topicId: string;
@@ -48,7 +48,7 @@ export interface PartitionRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodePartitionRecord(
   writer: Writer,
   draft: PartitionRecordDraft,
@@ -128,7 +128,7 @@ export function encodePartitionRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodePartitionRecord(reader: Reader, version: number): PartitionRecord {
   reader.begin("PartitionRecord", version, 0, 2);
   const partitionId = reader.int32("partitionId");

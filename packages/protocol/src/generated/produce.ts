@@ -25,7 +25,7 @@ export interface ProduceRequestPartitionProduceData {
   records: Uint8Array | null;
 }
 
-/** What `encodeProduceRequest` takes. */
+/** The input of `encodeProduceRequest`. */
 export interface ProduceRequestDraft {
   transactionalId?: string | null | undefined;
   acks: number;
@@ -33,20 +33,20 @@ export interface ProduceRequestDraft {
   topicData: readonly ProduceRequestTopicProduceDataDraft[];
 }
 
-/** What `encodeProduceRequest` takes, in part. */
+/** Part of the input of `encodeProduceRequest`. */
 export interface ProduceRequestTopicProduceDataDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitionData: readonly ProduceRequestPartitionProduceDataDraft[];
 }
 
-/** What `encodeProduceRequest` takes, in part. */
+/** Part of the input of `encodeProduceRequest`. */
 export interface ProduceRequestPartitionProduceDataDraft {
   index: number;
   records: RecordsDraft | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeProduceRequest(
   writer: Writer,
   draft: ProduceRequestDraft,
@@ -65,7 +65,7 @@ export function encodeProduceRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeProduceRequest(reader: Reader, version: number): ProduceRequest {
   reader.begin("ProduceRequest", version, 3, 13);
   const flexible = version >= 9;
@@ -213,21 +213,21 @@ export interface ProduceResponseNodeEndpoint {
   rack: string | null;
 }
 
-/** What `encodeProduceResponse` takes. */
+/** The input of `encodeProduceResponse`. */
 export interface ProduceResponseDraft {
   responses: readonly ProduceResponseTopicProduceResponseDraft[];
   throttleTimeMs?: number | undefined;
   nodeEndpoints?: readonly ProduceResponseNodeEndpointDraft[] | undefined;
 }
 
-/** What `encodeProduceResponse` takes, in part. */
+/** Part of the input of `encodeProduceResponse`. */
 export interface ProduceResponseTopicProduceResponseDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitionResponses: readonly ProduceResponsePartitionProduceResponseDraft[];
 }
 
-/** What `encodeProduceResponse` takes, in part. */
+/** Part of the input of `encodeProduceResponse`. */
 export interface ProduceResponsePartitionProduceResponseDraft {
   index: number;
   errorCode: number;
@@ -239,19 +239,19 @@ export interface ProduceResponsePartitionProduceResponseDraft {
   currentLeader?: ProduceResponseLeaderIdAndEpochDraft | undefined;
 }
 
-/** What `encodeProduceResponse` takes, in part. */
+/** Part of the input of `encodeProduceResponse`. */
 export interface ProduceResponseBatchIndexAndErrorMessageDraft {
   batchIndex: number;
   batchIndexErrorMessage?: string | null | undefined;
 }
 
-/** What `encodeProduceResponse` takes, in part. */
+/** Part of the input of `encodeProduceResponse`. */
 export interface ProduceResponseLeaderIdAndEpochDraft {
   leaderId?: number | undefined;
   leaderEpoch?: number | undefined;
 }
 
-/** What `encodeProduceResponse` takes, in part. */
+/** Part of the input of `encodeProduceResponse`. */
 export interface ProduceResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
@@ -259,7 +259,7 @@ export interface ProduceResponseNodeEndpointDraft {
   rack?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeProduceResponse(
   writer: Writer,
   draft: ProduceResponseDraft,
@@ -288,7 +288,7 @@ export function encodeProduceResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeProduceResponse(reader: Reader, version: number): ProduceResponse {
   reader.begin("ProduceResponse", version, 3, 13);
   const flexible = version >= 9;

@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A block of producer ids has been handed out. Record type 15, version 0. */
+/** Allocates a block of producer ids. Record type 15, version 0. */
 export interface ProducerIdsRecord {
   brokerId: number;
   brokerEpoch: number;
@@ -13,7 +13,7 @@ export interface ProducerIdsRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeProducerIdsRecord` takes. */
+/** The input of `encodeProducerIdsRecord`. */
 export interface ProducerIdsRecordDraft {
   brokerId: number;
   brokerEpoch?: number | undefined;
@@ -21,7 +21,7 @@ export interface ProducerIdsRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeProducerIdsRecord(
   writer: Writer,
   draft: ProducerIdsRecordDraft,
@@ -36,7 +36,7 @@ export function encodeProducerIdsRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeProducerIdsRecord(reader: Reader, version: number): ProducerIdsRecord {
   reader.begin("ProducerIdsRecord", version, 0, 0);
   const brokerId = reader.int32("brokerId");

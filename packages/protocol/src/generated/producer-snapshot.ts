@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** A `.snapshot` file of a log: the producers that it remembers at an offset. Version 1. */
+/** A log's `.snapshot` file, with the producer state at an offset. Version 1. */
 export interface ProducerSnapshot {
   crc: number;
   producerEntries: ProducerSnapshotProducerEntry[];
@@ -20,13 +20,13 @@ export interface ProducerSnapshotProducerEntry {
   currentTxnFirstOffset: number;
 }
 
-/** What `encodeProducerSnapshot` takes. */
+/** The input of `encodeProducerSnapshot`. */
 export interface ProducerSnapshotDraft {
   crc: number;
   producerEntries: readonly ProducerSnapshotProducerEntryDraft[];
 }
 
-/** What `encodeProducerSnapshot` takes, in part. */
+/** Part of the input of `encodeProducerSnapshot`. */
 export interface ProducerSnapshotProducerEntryDraft {
   producerId: number;
   epoch: number;
@@ -38,7 +38,7 @@ export interface ProducerSnapshotProducerEntryDraft {
   currentTxnFirstOffset: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeProducerSnapshot(
   writer: Writer,
   draft: ProducerSnapshotDraft,
@@ -52,7 +52,7 @@ export function encodeProducerSnapshot(
     encodeProducerSnapshotProducerEntry(writer, element, version);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeProducerSnapshot(reader: Reader, version: number): ProducerSnapshot {
   reader.begin("ProducerSnapshot", version, 1, 1);
   const crc = reader.uint32("crc");

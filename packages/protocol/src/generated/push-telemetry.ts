@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Brings client metrics to the broker (KIP-714). Api key 72, version 0. */
+/** Sends client metrics to the broker (KIP-714). Api key 72, version 0. */
 export interface PushTelemetryRequest {
   clientInstanceId: string;
   subscriptionId: number;
@@ -12,7 +12,7 @@ export interface PushTelemetryRequest {
   metrics: Uint8Array;
 }
 
-/** What `encodePushTelemetryRequest` takes. */
+/** The input of `encodePushTelemetryRequest`. */
 export interface PushTelemetryRequestDraft {
   clientInstanceId: string;
   subscriptionId: number;
@@ -21,7 +21,7 @@ export interface PushTelemetryRequestDraft {
   metrics: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodePushTelemetryRequest(
   writer: Writer,
   draft: PushTelemetryRequestDraft,
@@ -36,7 +36,7 @@ export function encodePushTelemetryRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodePushTelemetryRequest(reader: Reader, version: number): PushTelemetryRequest {
   reader.begin("PushTelemetryRequest", version, 0, 0);
   const clientInstanceId = reader.uuid("clientInstanceId");
@@ -54,13 +54,13 @@ export interface PushTelemetryResponse {
   errorCode: number;
 }
 
-/** What `encodePushTelemetryResponse` takes. */
+/** The input of `encodePushTelemetryResponse`. */
 export interface PushTelemetryResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodePushTelemetryResponse(
   writer: Writer,
   draft: PushTelemetryResponseDraft,
@@ -72,7 +72,7 @@ export function encodePushTelemetryResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodePushTelemetryResponse(
   reader: Reader,
   version: number,

@@ -7,8 +7,8 @@ import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * The file `quorum-state`, as JSON: epoch, leader and vote of a metadata log's replica.
- * Versions 0-1.
+ * The JSON file `quorum-state`, with a metadata replica's epoch, leader and vote. Versions
+ * 0-1.
  */
 export interface QuorumStateData {
   /** Version 0. */
@@ -30,7 +30,7 @@ export interface QuorumStateDataVoter {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeQuorumStateData` takes. */
+/** The input of `encodeQuorumStateData`. */
 export interface QuorumStateDataDraft {
   clusterId?: string | undefined;
   leaderId?: number | undefined;
@@ -42,13 +42,13 @@ export interface QuorumStateDataDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeQuorumStateData` takes, in part. */
+/** Part of the input of `encodeQuorumStateData`. */
 export interface QuorumStateDataVoterDraft {
   voterId: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeQuorumStateData(
   writer: Writer,
   draft: QuorumStateDataDraft,
@@ -89,7 +89,7 @@ export function encodeQuorumStateData(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeQuorumStateData(reader: Reader, version: number): QuorumStateData {
   reader.begin("QuorumStateData", version, 0, 1);
   const clusterId = version <= 0 ? reader.string("clusterId", true) : "";

@@ -19,25 +19,25 @@ export interface ReadShareGroupStateSummaryRequestPartitionData {
   leaderEpoch: number;
 }
 
-/** What `encodeReadShareGroupStateSummaryRequest` takes. */
+/** The input of `encodeReadShareGroupStateSummaryRequest`. */
 export interface ReadShareGroupStateSummaryRequestDraft {
   groupId: string;
   topics: readonly ReadShareGroupStateSummaryRequestReadStateSummaryDataDraft[];
 }
 
-/** What `encodeReadShareGroupStateSummaryRequest` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateSummaryRequest`. */
 export interface ReadShareGroupStateSummaryRequestReadStateSummaryDataDraft {
   topicId: string;
   partitions: readonly ReadShareGroupStateSummaryRequestPartitionDataDraft[];
 }
 
-/** What `encodeReadShareGroupStateSummaryRequest` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateSummaryRequest`. */
 export interface ReadShareGroupStateSummaryRequestPartitionDataDraft {
   partition: number;
   leaderEpoch: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeReadShareGroupStateSummaryRequest(
   writer: Writer,
   draft: ReadShareGroupStateSummaryRequestDraft,
@@ -52,7 +52,7 @@ export function encodeReadShareGroupStateSummaryRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeReadShareGroupStateSummaryRequest(
   reader: Reader,
   version: number,
@@ -160,18 +160,18 @@ export interface ReadShareGroupStateSummaryResponsePartitionResult {
   deliveryCompleteCount: number;
 }
 
-/** What `encodeReadShareGroupStateSummaryResponse` takes. */
+/** The input of `encodeReadShareGroupStateSummaryResponse`. */
 export interface ReadShareGroupStateSummaryResponseDraft {
   results: readonly ReadShareGroupStateSummaryResponseReadStateSummaryResultDraft[];
 }
 
-/** What `encodeReadShareGroupStateSummaryResponse` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateSummaryResponse`. */
 export interface ReadShareGroupStateSummaryResponseReadStateSummaryResultDraft {
   topicId: string;
   partitions: readonly ReadShareGroupStateSummaryResponsePartitionResultDraft[];
 }
 
-/** What `encodeReadShareGroupStateSummaryResponse` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateSummaryResponse`. */
 export interface ReadShareGroupStateSummaryResponsePartitionResultDraft {
   partition: number;
   errorCode: number;
@@ -182,7 +182,7 @@ export interface ReadShareGroupStateSummaryResponsePartitionResultDraft {
   deliveryCompleteCount?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeReadShareGroupStateSummaryResponse(
   writer: Writer,
   draft: ReadShareGroupStateSummaryResponseDraft,
@@ -196,7 +196,7 @@ export function encodeReadShareGroupStateSummaryResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeReadShareGroupStateSummaryResponse(
   reader: Reader,
   version: number,

@@ -19,25 +19,25 @@ export interface ReadShareGroupStateRequestPartitionData {
   leaderEpoch: number;
 }
 
-/** What `encodeReadShareGroupStateRequest` takes. */
+/** The input of `encodeReadShareGroupStateRequest`. */
 export interface ReadShareGroupStateRequestDraft {
   groupId: string;
   topics: readonly ReadShareGroupStateRequestReadStateDataDraft[];
 }
 
-/** What `encodeReadShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateRequest`. */
 export interface ReadShareGroupStateRequestReadStateDataDraft {
   topicId: string;
   partitions: readonly ReadShareGroupStateRequestPartitionDataDraft[];
 }
 
-/** What `encodeReadShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateRequest`. */
 export interface ReadShareGroupStateRequestPartitionDataDraft {
   partition: number;
   leaderEpoch: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeReadShareGroupStateRequest(
   writer: Writer,
   draft: ReadShareGroupStateRequestDraft,
@@ -52,7 +52,7 @@ export function encodeReadShareGroupStateRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeReadShareGroupStateRequest(
   reader: Reader,
   version: number,
@@ -165,18 +165,18 @@ export interface ReadShareGroupStateResponseStateBatch {
   deliveryCount: number;
 }
 
-/** What `encodeReadShareGroupStateResponse` takes. */
+/** The input of `encodeReadShareGroupStateResponse`. */
 export interface ReadShareGroupStateResponseDraft {
   results: readonly ReadShareGroupStateResponseReadStateResultDraft[];
 }
 
-/** What `encodeReadShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateResponse`. */
 export interface ReadShareGroupStateResponseReadStateResultDraft {
   topicId: string;
   partitions: readonly ReadShareGroupStateResponsePartitionResultDraft[];
 }
 
-/** What `encodeReadShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateResponse`. */
 export interface ReadShareGroupStateResponsePartitionResultDraft {
   partition: number;
   errorCode: number;
@@ -186,7 +186,7 @@ export interface ReadShareGroupStateResponsePartitionResultDraft {
   stateBatches: readonly ReadShareGroupStateResponseStateBatchDraft[];
 }
 
-/** What `encodeReadShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeReadShareGroupStateResponse`. */
 export interface ReadShareGroupStateResponseStateBatchDraft {
   firstOffset: number;
   lastOffset: number;
@@ -194,7 +194,7 @@ export interface ReadShareGroupStateResponseStateBatchDraft {
   deliveryCount: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeReadShareGroupStateResponse(
   writer: Writer,
   draft: ReadShareGroupStateResponseDraft,
@@ -208,7 +208,7 @@ export function encodeReadShareGroupStateResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeReadShareGroupStateResponse(
   reader: Reader,
   version: number,

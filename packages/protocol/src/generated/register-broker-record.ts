@@ -6,7 +6,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A broker has registered, with a new broker epoch. Record type 0, versions 0-4. */
+/** Registers a broker with a new broker epoch. Record type 0, versions 0-4. */
 export interface RegisterBrokerRecord {
   brokerId: number;
   /** Versions 2 and later. */
@@ -41,7 +41,7 @@ export interface RegisterBrokerRecordBrokerFeature {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRegisterBrokerRecord` takes. */
+/** The input of `encodeRegisterBrokerRecord`. */
 export interface RegisterBrokerRecordDraft {
   brokerId: number;
   isMigratingZkBroker?: boolean | undefined;
@@ -57,7 +57,7 @@ export interface RegisterBrokerRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRegisterBrokerRecord` takes, in part. */
+/** Part of the input of `encodeRegisterBrokerRecord`. */
 export interface RegisterBrokerRecordBrokerEndpointDraft {
   name: string;
   host: string;
@@ -66,7 +66,7 @@ export interface RegisterBrokerRecordBrokerEndpointDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRegisterBrokerRecord` takes, in part. */
+/** Part of the input of `encodeRegisterBrokerRecord`. */
 export interface RegisterBrokerRecordBrokerFeatureDraft {
   name: string;
   minSupportedVersion: number;
@@ -74,7 +74,7 @@ export interface RegisterBrokerRecordBrokerFeatureDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRegisterBrokerRecord(
   writer: Writer,
   draft: RegisterBrokerRecordDraft,
@@ -135,7 +135,7 @@ export function encodeRegisterBrokerRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRegisterBrokerRecord(reader: Reader, version: number): RegisterBrokerRecord {
   reader.begin("RegisterBrokerRecord", version, 0, 4);
   const brokerId = reader.int32("brokerId");

@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A controller has registered. Record type 27, version 0. */
+/** Registers a controller. Record type 27, version 0. */
 export interface RegisterControllerRecord {
   controllerId: number;
   incarnationId: string;
@@ -30,7 +30,7 @@ export interface RegisterControllerRecordControllerFeature {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRegisterControllerRecord` takes. */
+/** The input of `encodeRegisterControllerRecord`. */
 export interface RegisterControllerRecordDraft {
   controllerId: number;
   incarnationId: string;
@@ -40,7 +40,7 @@ export interface RegisterControllerRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRegisterControllerRecord` takes, in part. */
+/** Part of the input of `encodeRegisterControllerRecord`. */
 export interface RegisterControllerRecordControllerEndpointDraft {
   name: string;
   host: string;
@@ -49,7 +49,7 @@ export interface RegisterControllerRecordControllerEndpointDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRegisterControllerRecord` takes, in part. */
+/** Part of the input of `encodeRegisterControllerRecord`. */
 export interface RegisterControllerRecordControllerFeatureDraft {
   name: string;
   minSupportedVersion: number;
@@ -57,7 +57,7 @@ export interface RegisterControllerRecordControllerFeatureDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRegisterControllerRecord(
   writer: Writer,
   draft: RegisterControllerRecordDraft,
@@ -80,7 +80,7 @@ export function encodeRegisterControllerRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRegisterControllerRecord(
   reader: Reader,
   version: number,

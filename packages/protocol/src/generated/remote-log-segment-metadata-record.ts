@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** Tiered storage: a segment is being copied away. Record type 0, version 0. */
+/** Tiered storage: a segment is being copied to remote storage. Record type 0, version 0. */
 export interface RemoteLogSegmentMetadataRecord {
   remoteLogSegmentId: RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntry;
   startOffset: number;
@@ -40,7 +40,7 @@ export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntry {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemoteLogSegmentMetadataRecord` takes. */
+/** The input of `encodeRemoteLogSegmentMetadataRecord`. */
 export interface RemoteLogSegmentMetadataRecordDraft {
   remoteLogSegmentId: RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryDraft;
   startOffset: number;
@@ -56,14 +56,14 @@ export interface RemoteLogSegmentMetadataRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRemoteLogSegmentMetadataRecord` takes, in part. */
+/** Part of the input of `encodeRemoteLogSegmentMetadataRecord`. */
 export interface RemoteLogSegmentMetadataRecordRemoteLogSegmentIdEntryDraft {
   topicIdPartition: RemoteLogSegmentMetadataRecordTopicIdPartitionEntryDraft;
   id: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRemoteLogSegmentMetadataRecord` takes, in part. */
+/** Part of the input of `encodeRemoteLogSegmentMetadataRecord`. */
 export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryDraft {
   name: string;
   id: string;
@@ -71,14 +71,14 @@ export interface RemoteLogSegmentMetadataRecordTopicIdPartitionEntryDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRemoteLogSegmentMetadataRecord` takes, in part. */
+/** Part of the input of `encodeRemoteLogSegmentMetadataRecord`. */
 export interface RemoteLogSegmentMetadataRecordSegmentLeaderEpochEntryDraft {
   leaderEpoch: number;
   offset: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoteLogSegmentMetadataRecord(
   writer: Writer,
   draft: RemoteLogSegmentMetadataRecordDraft,
@@ -113,7 +113,7 @@ export function encodeRemoteLogSegmentMetadataRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoteLogSegmentMetadataRecord(
   reader: Reader,
   version: number,

@@ -27,7 +27,7 @@ export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntry {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemoteLogSegmentMetadataSnapshotRecord` takes. */
+/** The input of `encodeRemoteLogSegmentMetadataSnapshotRecord`. */
 export interface RemoteLogSegmentMetadataSnapshotRecordDraft {
   segmentId: string;
   startOffset: number;
@@ -43,14 +43,14 @@ export interface RemoteLogSegmentMetadataSnapshotRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRemoteLogSegmentMetadataSnapshotRecord` takes, in part. */
+/** Part of the input of `encodeRemoteLogSegmentMetadataSnapshotRecord`. */
 export interface RemoteLogSegmentMetadataSnapshotRecordSegmentLeaderEpochEntryDraft {
   leaderEpoch: number;
   offset: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoteLogSegmentMetadataSnapshotRecord(
   writer: Writer,
   draft: RemoteLogSegmentMetadataSnapshotRecordDraft,
@@ -84,7 +84,7 @@ export function encodeRemoteLogSegmentMetadataSnapshotRecord(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoteLogSegmentMetadataSnapshotRecord(
   reader: Reader,
   version: number,

@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** Tiered storage: the state of a copied segment has changed. Record type 1, version 0. */
+/** Tiered storage: the state of a remote segment has changed. Record type 1, version 0. */
 export interface RemoteLogSegmentMetadataUpdateRecord {
   remoteLogSegmentId: RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntry;
   brokerId: number;
@@ -28,7 +28,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntry {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemoteLogSegmentMetadataUpdateRecord` takes. */
+/** The input of `encodeRemoteLogSegmentMetadataUpdateRecord`. */
 export interface RemoteLogSegmentMetadataUpdateRecordDraft {
   remoteLogSegmentId: RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryDraft;
   brokerId: number;
@@ -38,14 +38,14 @@ export interface RemoteLogSegmentMetadataUpdateRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRemoteLogSegmentMetadataUpdateRecord` takes, in part. */
+/** Part of the input of `encodeRemoteLogSegmentMetadataUpdateRecord`. */
 export interface RemoteLogSegmentMetadataUpdateRecordRemoteLogSegmentIdEntryDraft {
   topicIdPartition: RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryDraft;
   id: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRemoteLogSegmentMetadataUpdateRecord` takes, in part. */
+/** Part of the input of `encodeRemoteLogSegmentMetadataUpdateRecord`. */
 export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryDraft {
   name: string;
   id: string;
@@ -53,7 +53,7 @@ export interface RemoteLogSegmentMetadataUpdateRecordTopicIdPartitionEntryDraft 
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoteLogSegmentMetadataUpdateRecord(
   writer: Writer,
   draft: RemoteLogSegmentMetadataUpdateRecordDraft,
@@ -75,7 +75,7 @@ export function encodeRemoteLogSegmentMetadataUpdateRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoteLogSegmentMetadataUpdateRecord(
   reader: Reader,
   version: number,

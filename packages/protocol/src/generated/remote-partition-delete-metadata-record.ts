@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** Tiered storage: a partition's copies are being deleted. Record type 2, version 0. */
+/** Tiered storage: a partition's remote segments are being deleted. Record type 2, version 0. */
 export interface RemotePartitionDeleteMetadataRecord {
   topicIdPartition: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry;
   brokerId: number;
@@ -21,7 +21,7 @@ export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntry {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemotePartitionDeleteMetadataRecord` takes. */
+/** The input of `encodeRemotePartitionDeleteMetadataRecord`. */
 export interface RemotePartitionDeleteMetadataRecordDraft {
   topicIdPartition: RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryDraft;
   brokerId: number;
@@ -30,7 +30,7 @@ export interface RemotePartitionDeleteMetadataRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeRemotePartitionDeleteMetadataRecord` takes, in part. */
+/** Part of the input of `encodeRemotePartitionDeleteMetadataRecord`. */
 export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryDraft {
   name: string;
   id: string;
@@ -38,7 +38,7 @@ export interface RemotePartitionDeleteMetadataRecordTopicIdPartitionEntryDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemotePartitionDeleteMetadataRecord(
   writer: Writer,
   draft: RemotePartitionDeleteMetadataRecordDraft,
@@ -55,7 +55,7 @@ export function encodeRemotePartitionDeleteMetadataRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemotePartitionDeleteMetadataRecord(
   reader: Reader,
   version: number,

@@ -5,19 +5,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** An access rule is removed. Record type 19, version 0. */
+/** Deletes an ACL. Record type 19, version 0. */
 export interface RemoveAccessControlEntryRecord {
   id: string;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemoveAccessControlEntryRecord` takes. */
+/** The input of `encodeRemoveAccessControlEntryRecord`. */
 export interface RemoveAccessControlEntryRecordDraft {
   id: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoveAccessControlEntryRecord(
   writer: Writer,
   draft: RemoveAccessControlEntryRecordDraft,
@@ -30,7 +30,7 @@ export function encodeRemoveAccessControlEntryRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoveAccessControlEntryRecord(
   reader: Reader,
   version: number,

@@ -5,19 +5,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A delegation token is removed. Record type 26, version 0. */
+/** Removes a delegation token. Record type 26, version 0. */
 export interface RemoveDelegationTokenRecord {
   tokenId: string;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemoveDelegationTokenRecord` takes. */
+/** The input of `encodeRemoveDelegationTokenRecord`. */
 export interface RemoveDelegationTokenRecordDraft {
   tokenId: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoveDelegationTokenRecord(
   writer: Writer,
   draft: RemoveDelegationTokenRecordDraft,
@@ -30,7 +30,7 @@ export function encodeRemoveDelegationTokenRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoveDelegationTokenRecord(
   reader: Reader,
   version: number,

@@ -10,14 +10,14 @@ export interface RemoveRaftVoterRequest {
   voterDirectoryId: string;
 }
 
-/** What `encodeRemoveRaftVoterRequest` takes. */
+/** The input of `encodeRemoveRaftVoterRequest`. */
 export interface RemoveRaftVoterRequestDraft {
   clusterId: string | null;
   voterId: number;
   voterDirectoryId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoveRaftVoterRequest(
   writer: Writer,
   draft: RemoveRaftVoterRequestDraft,
@@ -30,7 +30,7 @@ export function encodeRemoveRaftVoterRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoveRaftVoterRequest(
   reader: Reader,
   version: number,
@@ -50,14 +50,14 @@ export interface RemoveRaftVoterResponse {
   errorMessage: string | null;
 }
 
-/** What `encodeRemoveRaftVoterResponse` takes. */
+/** The input of `encodeRemoveRaftVoterResponse`. */
 export interface RemoveRaftVoterResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoveRaftVoterResponse(
   writer: Writer,
   draft: RemoveRaftVoterResponseDraft,
@@ -70,7 +70,7 @@ export function encodeRemoveRaftVoterResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoveRaftVoterResponse(
   reader: Reader,
   version: number,

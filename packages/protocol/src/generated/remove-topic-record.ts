@@ -5,19 +5,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A topic is deleted, with its partitions and configuration. Record type 9, version 0. */
+/** Deletes a topic, with its partitions and configuration. Record type 9, version 0. */
 export interface RemoveTopicRecord {
   topicId: string;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemoveTopicRecord` takes. */
+/** The input of `encodeRemoveTopicRecord`. */
 export interface RemoveTopicRecordDraft {
   topicId: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoveTopicRecord(
   writer: Writer,
   draft: RemoveTopicRecordDraft,
@@ -30,7 +30,7 @@ export function encodeRemoveTopicRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoveTopicRecord(reader: Reader, version: number): RemoveTopicRecord {
   reader.begin("RemoveTopicRecord", version, 0, 0);
   const topicId = reader.uuid("topicId");

@@ -5,21 +5,21 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A user's SCRAM credential is removed. Record type 22, version 0. */
+/** Removes a user's SCRAM credential. Record type 22, version 0. */
 export interface RemoveUserScramCredentialRecord {
   name: string;
   mechanism: number;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeRemoveUserScramCredentialRecord` takes. */
+/** The input of `encodeRemoveUserScramCredentialRecord`. */
 export interface RemoveUserScramCredentialRecordDraft {
   name: string;
   mechanism: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRemoveUserScramCredentialRecord(
   writer: Writer,
   draft: RemoveUserScramCredentialRecordDraft,
@@ -33,7 +33,7 @@ export function encodeRemoveUserScramCredentialRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRemoveUserScramCredentialRecord(
   reader: Reader,
   version: number,

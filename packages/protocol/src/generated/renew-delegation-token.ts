@@ -3,19 +3,19 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Gives a delegation token more time. Api key 39, versions 1-2. */
+/** Extends the lifetime of a delegation token. Api key 39, versions 1-2. */
 export interface RenewDelegationTokenRequest {
   hmac: Uint8Array;
   renewPeriodMs: number;
 }
 
-/** What `encodeRenewDelegationTokenRequest` takes. */
+/** The input of `encodeRenewDelegationTokenRequest`. */
 export interface RenewDelegationTokenRequestDraft {
   hmac: Uint8Array;
   renewPeriodMs: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRenewDelegationTokenRequest(
   writer: Writer,
   draft: RenewDelegationTokenRequestDraft,
@@ -30,7 +30,7 @@ export function encodeRenewDelegationTokenRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRenewDelegationTokenRequest(
   reader: Reader,
   version: number,
@@ -50,14 +50,14 @@ export interface RenewDelegationTokenResponse {
   throttleTimeMs: number;
 }
 
-/** What `encodeRenewDelegationTokenResponse` takes. */
+/** The input of `encodeRenewDelegationTokenResponse`. */
 export interface RenewDelegationTokenResponseDraft {
   errorCode: number;
   expiryTimestampMs: number;
   throttleTimeMs: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRenewDelegationTokenResponse(
   writer: Writer,
   draft: RenewDelegationTokenResponseDraft,
@@ -73,7 +73,7 @@ export function encodeRenewDelegationTokenResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRenewDelegationTokenResponse(
   reader: Reader,
   version: number,

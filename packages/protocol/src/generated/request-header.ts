@@ -3,10 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/**
- * What stands before every request. Version 1 is classic, version 2 has tagged fields.
- * Versions 1-2.
- */
+/** The header of every request. Version 2 adds tagged fields. Versions 1-2. */
 export interface RequestHeader {
   requestApiKey: number;
   requestApiVersion: number;
@@ -14,7 +11,7 @@ export interface RequestHeader {
   clientId: string | null;
 }
 
-/** What `encodeRequestHeader` takes. */
+/** The input of `encodeRequestHeader`. */
 export interface RequestHeaderDraft {
   requestApiKey: number;
   requestApiVersion: number;
@@ -22,7 +19,7 @@ export interface RequestHeaderDraft {
   clientId: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeRequestHeader(
   writer: Writer,
   draft: RequestHeaderDraft,
@@ -39,7 +36,7 @@ export function encodeRequestHeader(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeRequestHeader(reader: Reader, version: number): RequestHeader {
   reader.begin("RequestHeader", version, 1, 2);
   const flexible = version >= 2;

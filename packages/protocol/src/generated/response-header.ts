@@ -4,19 +4,19 @@ import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * What stands before every response. Version 1 adds tagged fields; ApiVersions keeps 0.
+ * The header of every response. Version 1 adds tagged fields. ApiVersions always uses 0.
  * Versions 0-1.
  */
 export interface ResponseHeader {
   correlationId: number;
 }
 
-/** What `encodeResponseHeader` takes. */
+/** The input of `encodeResponseHeader`. */
 export interface ResponseHeaderDraft {
   correlationId: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeResponseHeader(
   writer: Writer,
   draft: ResponseHeaderDraft,
@@ -30,7 +30,7 @@ export function encodeResponseHeader(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeResponseHeader(reader: Reader, version: number): ResponseHeader {
   reader.begin("ResponseHeader", version, 0, 1);
   const flexible = version >= 1;

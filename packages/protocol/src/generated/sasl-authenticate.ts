@@ -8,12 +8,12 @@ export interface SaslAuthenticateRequest {
   authBytes: Uint8Array;
 }
 
-/** What `encodeSaslAuthenticateRequest` takes. */
+/** The input of `encodeSaslAuthenticateRequest`. */
 export interface SaslAuthenticateRequestDraft {
   authBytes: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSaslAuthenticateRequest(
   writer: Writer,
   draft: SaslAuthenticateRequestDraft,
@@ -27,7 +27,7 @@ export function encodeSaslAuthenticateRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSaslAuthenticateRequest(
   reader: Reader,
   version: number,
@@ -48,7 +48,7 @@ export interface SaslAuthenticateResponse {
   sessionLifetimeMs: number;
 }
 
-/** What `encodeSaslAuthenticateResponse` takes. */
+/** The input of `encodeSaslAuthenticateResponse`. */
 export interface SaslAuthenticateResponseDraft {
   errorCode: number;
   errorMessage: string | null;
@@ -56,7 +56,7 @@ export interface SaslAuthenticateResponseDraft {
   sessionLifetimeMs?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSaslAuthenticateResponse(
   writer: Writer,
   draft: SaslAuthenticateResponseDraft,
@@ -75,7 +75,7 @@ export function encodeSaslAuthenticateResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSaslAuthenticateResponse(
   reader: Reader,
   version: number,

@@ -4,17 +4,17 @@ import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Names the SASL mechanism that the client wants to use. Api key 17, versions 0-1. */
+/** Selects the SASL mechanism for authentication. Api key 17, versions 0-1. */
 export interface SaslHandshakeRequest {
   mechanism: string;
 }
 
-/** What `encodeSaslHandshakeRequest` takes. */
+/** The input of `encodeSaslHandshakeRequest`. */
 export interface SaslHandshakeRequestDraft {
   mechanism: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSaslHandshakeRequest(
   writer: Writer,
   draft: SaslHandshakeRequestDraft,
@@ -24,7 +24,7 @@ export function encodeSaslHandshakeRequest(
   writer.string(draft.mechanism, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSaslHandshakeRequest(reader: Reader, version: number): SaslHandshakeRequest {
   reader.begin("SaslHandshakeRequest", version, 0, 1);
   const mechanism = reader.string("mechanism", false);
@@ -37,13 +37,13 @@ export interface SaslHandshakeResponse {
   mechanisms: string[];
 }
 
-/** What `encodeSaslHandshakeResponse` takes. */
+/** The input of `encodeSaslHandshakeResponse`. */
 export interface SaslHandshakeResponseDraft {
   errorCode: number;
   mechanisms: readonly string[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSaslHandshakeResponse(
   writer: Writer,
   draft: SaslHandshakeResponseDraft,
@@ -56,7 +56,7 @@ export function encodeSaslHandshakeResponse(
   for (const element of mechanisms) writer.string(element, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSaslHandshakeResponse(
   reader: Reader,
   version: number,

@@ -30,7 +30,7 @@ export interface ShareAcknowledgeRequestAcknowledgementBatch {
   acknowledgeTypes: number[];
 }
 
-/** What `encodeShareAcknowledgeRequest` takes. */
+/** The input of `encodeShareAcknowledgeRequest`. */
 export interface ShareAcknowledgeRequestDraft {
   groupId?: string | null | undefined;
   memberId: string | null;
@@ -39,26 +39,26 @@ export interface ShareAcknowledgeRequestDraft {
   topics: readonly ShareAcknowledgeRequestAcknowledgeTopicDraft[];
 }
 
-/** What `encodeShareAcknowledgeRequest` takes, in part. */
+/** Part of the input of `encodeShareAcknowledgeRequest`. */
 export interface ShareAcknowledgeRequestAcknowledgeTopicDraft {
   topicId: string;
   partitions: readonly ShareAcknowledgeRequestAcknowledgePartitionDraft[];
 }
 
-/** What `encodeShareAcknowledgeRequest` takes, in part. */
+/** Part of the input of `encodeShareAcknowledgeRequest`. */
 export interface ShareAcknowledgeRequestAcknowledgePartitionDraft {
   partitionIndex: number;
   acknowledgementBatches: readonly ShareAcknowledgeRequestAcknowledgementBatchDraft[];
 }
 
-/** What `encodeShareAcknowledgeRequest` takes, in part. */
+/** Part of the input of `encodeShareAcknowledgeRequest`. */
 export interface ShareAcknowledgeRequestAcknowledgementBatchDraft {
   firstOffset: number;
   lastOffset: number;
   acknowledgeTypes: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareAcknowledgeRequest(
   writer: Writer,
   draft: ShareAcknowledgeRequestDraft,
@@ -80,7 +80,7 @@ export function encodeShareAcknowledgeRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareAcknowledgeRequest(
   reader: Reader,
   version: number,
@@ -252,7 +252,7 @@ export interface ShareAcknowledgeResponseNodeEndpoint {
   rack: string | null;
 }
 
-/** What `encodeShareAcknowledgeResponse` takes. */
+/** The input of `encodeShareAcknowledgeResponse`. */
 export interface ShareAcknowledgeResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -262,13 +262,13 @@ export interface ShareAcknowledgeResponseDraft {
   nodeEndpoints: readonly ShareAcknowledgeResponseNodeEndpointDraft[];
 }
 
-/** What `encodeShareAcknowledgeResponse` takes, in part. */
+/** Part of the input of `encodeShareAcknowledgeResponse`. */
 export interface ShareAcknowledgeResponseShareAcknowledgeTopicResponseDraft {
   topicId: string;
   partitions: readonly ShareAcknowledgeResponsePartitionDataDraft[];
 }
 
-/** What `encodeShareAcknowledgeResponse` takes, in part. */
+/** Part of the input of `encodeShareAcknowledgeResponse`. */
 export interface ShareAcknowledgeResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -276,13 +276,13 @@ export interface ShareAcknowledgeResponsePartitionDataDraft {
   currentLeader: ShareAcknowledgeResponseLeaderIdAndEpochDraft;
 }
 
-/** What `encodeShareAcknowledgeResponse` takes, in part. */
+/** Part of the input of `encodeShareAcknowledgeResponse`. */
 export interface ShareAcknowledgeResponseLeaderIdAndEpochDraft {
   leaderId: number;
   leaderEpoch: number;
 }
 
-/** What `encodeShareAcknowledgeResponse` takes, in part. */
+/** Part of the input of `encodeShareAcknowledgeResponse`. */
 export interface ShareAcknowledgeResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
@@ -290,7 +290,7 @@ export interface ShareAcknowledgeResponseNodeEndpointDraft {
   rack?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareAcknowledgeResponse(
   writer: Writer,
   draft: ShareAcknowledgeResponseDraft,
@@ -314,7 +314,7 @@ export function encodeShareAcknowledgeResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareAcknowledgeResponse(
   reader: Reader,
   version: number,

@@ -46,7 +46,7 @@ export interface ShareFetchRequestForgottenTopic {
   partitions: number[];
 }
 
-/** What `encodeShareFetchRequest` takes. */
+/** The input of `encodeShareFetchRequest`. */
 export interface ShareFetchRequestDraft {
   groupId?: string | null | undefined;
   memberId: string | null;
@@ -62,32 +62,32 @@ export interface ShareFetchRequestDraft {
   forgottenTopicsData: readonly ShareFetchRequestForgottenTopicDraft[];
 }
 
-/** What `encodeShareFetchRequest` takes, in part. */
+/** Part of the input of `encodeShareFetchRequest`. */
 export interface ShareFetchRequestFetchTopicDraft {
   topicId: string;
   partitions: readonly ShareFetchRequestFetchPartitionDraft[];
 }
 
-/** What `encodeShareFetchRequest` takes, in part. */
+/** Part of the input of `encodeShareFetchRequest`. */
 export interface ShareFetchRequestFetchPartitionDraft {
   partitionIndex: number;
   acknowledgementBatches: readonly ShareFetchRequestAcknowledgementBatchDraft[];
 }
 
-/** What `encodeShareFetchRequest` takes, in part. */
+/** Part of the input of `encodeShareFetchRequest`. */
 export interface ShareFetchRequestAcknowledgementBatchDraft {
   firstOffset: number;
   lastOffset: number;
   acknowledgeTypes: readonly number[];
 }
 
-/** What `encodeShareFetchRequest` takes, in part. */
+/** Part of the input of `encodeShareFetchRequest`. */
 export interface ShareFetchRequestForgottenTopicDraft {
   topicId: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareFetchRequest(
   writer: Writer,
   draft: ShareFetchRequestDraft,
@@ -120,7 +120,7 @@ export function encodeShareFetchRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareFetchRequest(reader: Reader, version: number): ShareFetchRequest {
   reader.begin("ShareFetchRequest", version, 1, 2);
   const groupId = reader.nullableString("groupId", true);
@@ -357,7 +357,7 @@ export interface ShareFetchResponseNodeEndpoint {
   rack: string | null;
 }
 
-/** What `encodeShareFetchResponse` takes. */
+/** The input of `encodeShareFetchResponse`. */
 export interface ShareFetchResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -367,13 +367,13 @@ export interface ShareFetchResponseDraft {
   nodeEndpoints: readonly ShareFetchResponseNodeEndpointDraft[];
 }
 
-/** What `encodeShareFetchResponse` takes, in part. */
+/** Part of the input of `encodeShareFetchResponse`. */
 export interface ShareFetchResponseShareFetchableTopicResponseDraft {
   topicId: string;
   partitions: readonly ShareFetchResponsePartitionDataDraft[];
 }
 
-/** What `encodeShareFetchResponse` takes, in part. */
+/** Part of the input of `encodeShareFetchResponse`. */
 export interface ShareFetchResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -385,20 +385,20 @@ export interface ShareFetchResponsePartitionDataDraft {
   acquiredRecords: readonly ShareFetchResponseAcquiredRecordsDraft[];
 }
 
-/** What `encodeShareFetchResponse` takes, in part. */
+/** Part of the input of `encodeShareFetchResponse`. */
 export interface ShareFetchResponseLeaderIdAndEpochDraft {
   leaderId: number;
   leaderEpoch: number;
 }
 
-/** What `encodeShareFetchResponse` takes, in part. */
+/** Part of the input of `encodeShareFetchResponse`. */
 export interface ShareFetchResponseAcquiredRecordsDraft {
   firstOffset: number;
   lastOffset: number;
   deliveryCount: number;
 }
 
-/** What `encodeShareFetchResponse` takes, in part. */
+/** Part of the input of `encodeShareFetchResponse`. */
 export interface ShareFetchResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
@@ -406,7 +406,7 @@ export interface ShareFetchResponseNodeEndpointDraft {
   rack?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareFetchResponse(
   writer: Writer,
   draft: ShareFetchResponseDraft,
@@ -428,7 +428,7 @@ export function encodeShareFetchResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareFetchResponse(reader: Reader, version: number): ShareFetchResponse {
   reader.begin("ShareFetchResponse", version, 1, 2);
   const throttleTimeMs = reader.int32("throttleTimeMs");

@@ -6,19 +6,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a share group has now. Record type 14, version 0. */
+/** The current assignment of a share group member. Record type 14, version 0. */
 export interface ShareGroupCurrentMemberAssignmentKey {
   groupId: string;
   memberId: string;
 }
 
-/** What `encodeShareGroupCurrentMemberAssignmentKey` takes. */
+/** The input of `encodeShareGroupCurrentMemberAssignmentKey`. */
 export interface ShareGroupCurrentMemberAssignmentKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupCurrentMemberAssignmentKey(
   writer: Writer,
   draft: ShareGroupCurrentMemberAssignmentKeyDraft,
@@ -29,7 +29,7 @@ export function encodeShareGroupCurrentMemberAssignmentKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupCurrentMemberAssignmentKey(
   reader: Reader,
   version: number,
@@ -55,7 +55,7 @@ export interface ShareGroupCurrentMemberAssignmentValueTopicPartitions {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareGroupCurrentMemberAssignmentValue` takes. */
+/** The input of `encodeShareGroupCurrentMemberAssignmentValue`. */
 export interface ShareGroupCurrentMemberAssignmentValueDraft {
   memberEpoch: number;
   previousMemberEpoch: number;
@@ -64,14 +64,14 @@ export interface ShareGroupCurrentMemberAssignmentValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeShareGroupCurrentMemberAssignmentValue` takes, in part. */
+/** Part of the input of `encodeShareGroupCurrentMemberAssignmentValue`. */
 export interface ShareGroupCurrentMemberAssignmentValueTopicPartitionsDraft {
   topicId: string;
   partitions: readonly number[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupCurrentMemberAssignmentValue(
   writer: Writer,
   draft: ShareGroupCurrentMemberAssignmentValueDraft,
@@ -90,7 +90,7 @@ export function encodeShareGroupCurrentMemberAssignmentValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupCurrentMemberAssignmentValue(
   reader: Reader,
   version: number,

@@ -4,19 +4,19 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for state, members and assignments of share groups. Api key 77, version 1. */
+/** Describes the state, members and assignments of share groups. Api key 77, version 1. */
 export interface ShareGroupDescribeRequest {
   groupIds: string[];
   includeAuthorizedOperations: boolean;
 }
 
-/** What `encodeShareGroupDescribeRequest` takes. */
+/** The input of `encodeShareGroupDescribeRequest`. */
 export interface ShareGroupDescribeRequestDraft {
   groupIds: readonly string[];
   includeAuthorizedOperations: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupDescribeRequest(
   writer: Writer,
   draft: ShareGroupDescribeRequestDraft,
@@ -30,7 +30,7 @@ export function encodeShareGroupDescribeRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupDescribeRequest(
   reader: Reader,
   version: number,
@@ -85,13 +85,13 @@ export interface ShareGroupDescribeResponseAssignment {
   topicPartitions: ShareGroupDescribeResponseTopicPartitions[];
 }
 
-/** What `encodeShareGroupDescribeResponse` takes. */
+/** The input of `encodeShareGroupDescribeResponse`. */
 export interface ShareGroupDescribeResponseDraft {
   throttleTimeMs: number;
   groups: readonly ShareGroupDescribeResponseDescribedGroupDraft[];
 }
 
-/** What `encodeShareGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeShareGroupDescribeResponse`. */
 export interface ShareGroupDescribeResponseDescribedGroupDraft {
   errorCode: number;
   errorMessage?: string | null | undefined;
@@ -104,7 +104,7 @@ export interface ShareGroupDescribeResponseDescribedGroupDraft {
   authorizedOperations?: number | undefined;
 }
 
-/** What `encodeShareGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeShareGroupDescribeResponse`. */
 export interface ShareGroupDescribeResponseMemberDraft {
   memberId: string;
   rackId?: string | null | undefined;
@@ -115,19 +115,19 @@ export interface ShareGroupDescribeResponseMemberDraft {
   assignment: ShareGroupDescribeResponseAssignmentDraft;
 }
 
-/** What `encodeShareGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeShareGroupDescribeResponse`. */
 export interface ShareGroupDescribeResponseTopicPartitionsDraft {
   topicId: string;
   topicName: string;
   partitions: readonly number[];
 }
 
-/** What `encodeShareGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeShareGroupDescribeResponse`. */
 export interface ShareGroupDescribeResponseAssignmentDraft {
   topicPartitions: readonly ShareGroupDescribeResponseTopicPartitionsDraft[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupDescribeResponse(
   writer: Writer,
   draft: ShareGroupDescribeResponseDraft,
@@ -142,7 +142,7 @@ export function encodeShareGroupDescribeResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupDescribeResponse(
   reader: Reader,
   version: number,

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array, readNullableStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** All that a member of a share group says: join, stay, leave (KIP-932). Api key 76, version 1. */
+/** Joins, maintains or ends a share group membership (KIP-932). Api key 76, version 1. */
 export interface ShareGroupHeartbeatRequest {
   groupId: string;
   memberId: string;
@@ -13,7 +13,7 @@ export interface ShareGroupHeartbeatRequest {
   subscribedTopicNames: string[] | null;
 }
 
-/** What `encodeShareGroupHeartbeatRequest` takes. */
+/** The input of `encodeShareGroupHeartbeatRequest`. */
 export interface ShareGroupHeartbeatRequestDraft {
   groupId: string;
   memberId: string;
@@ -22,7 +22,7 @@ export interface ShareGroupHeartbeatRequestDraft {
   subscribedTopicNames?: readonly string[] | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupHeartbeatRequest(
   writer: Writer,
   draft: ShareGroupHeartbeatRequestDraft,
@@ -43,7 +43,7 @@ export function encodeShareGroupHeartbeatRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupHeartbeatRequest(
   reader: Reader,
   version: number,
@@ -83,7 +83,7 @@ export interface ShareGroupHeartbeatResponseTopicPartitions {
   partitions: number[];
 }
 
-/** What `encodeShareGroupHeartbeatResponse` takes. */
+/** The input of `encodeShareGroupHeartbeatResponse`. */
 export interface ShareGroupHeartbeatResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -94,18 +94,18 @@ export interface ShareGroupHeartbeatResponseDraft {
   assignment?: ShareGroupHeartbeatResponseAssignmentDraft | null | undefined;
 }
 
-/** What `encodeShareGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeShareGroupHeartbeatResponse`. */
 export interface ShareGroupHeartbeatResponseAssignmentDraft {
   topicPartitions: readonly ShareGroupHeartbeatResponseTopicPartitionsDraft[];
 }
 
-/** What `encodeShareGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeShareGroupHeartbeatResponse`. */
 export interface ShareGroupHeartbeatResponseTopicPartitionsDraft {
   topicId: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupHeartbeatResponse(
   writer: Writer,
   draft: ShareGroupHeartbeatResponseDraft,
@@ -128,7 +128,7 @@ export function encodeShareGroupHeartbeatResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupHeartbeatResponse(
   reader: Reader,
   version: number,

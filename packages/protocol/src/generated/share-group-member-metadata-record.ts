@@ -12,13 +12,13 @@ export interface ShareGroupMemberMetadataKey {
   memberId: string;
 }
 
-/** What `encodeShareGroupMemberMetadataKey` takes. */
+/** The input of `encodeShareGroupMemberMetadataKey`. */
 export interface ShareGroupMemberMetadataKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupMemberMetadataKey(
   writer: Writer,
   draft: ShareGroupMemberMetadataKeyDraft,
@@ -29,7 +29,7 @@ export function encodeShareGroupMemberMetadataKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupMemberMetadataKey(
   reader: Reader,
   version: number,
@@ -49,7 +49,7 @@ export interface ShareGroupMemberMetadataValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareGroupMemberMetadataValue` takes. */
+/** The input of `encodeShareGroupMemberMetadataValue`. */
 export interface ShareGroupMemberMetadataValueDraft {
   rackId: string | null;
   clientId: string;
@@ -58,7 +58,7 @@ export interface ShareGroupMemberMetadataValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupMemberMetadataValue(
   writer: Writer,
   draft: ShareGroupMemberMetadataValueDraft,
@@ -76,7 +76,7 @@ export function encodeShareGroupMemberMetadataValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupMemberMetadataValue(
   reader: Reader,
   version: number,

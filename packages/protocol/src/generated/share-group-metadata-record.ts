@@ -5,17 +5,17 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A share group (KIP-932): its epoch. Record type 11, version 0. */
+/** The epoch of a share group (KIP-932). Record type 11, version 0. */
 export interface ShareGroupMetadataKey {
   groupId: string;
 }
 
-/** What `encodeShareGroupMetadataKey` takes. */
+/** The input of `encodeShareGroupMetadataKey`. */
 export interface ShareGroupMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupMetadataKey(
   writer: Writer,
   draft: ShareGroupMetadataKeyDraft,
@@ -25,7 +25,7 @@ export function encodeShareGroupMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupMetadataKey(
   reader: Reader,
   version: number,
@@ -42,14 +42,14 @@ export interface ShareGroupMetadataValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareGroupMetadataValue` takes. */
+/** The input of `encodeShareGroupMetadataValue`. */
 export interface ShareGroupMetadataValueDraft {
   epoch: number;
   metadataHash: bigint;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupMetadataValue(
   writer: Writer,
   draft: ShareGroupMetadataValueDraft,
@@ -63,7 +63,7 @@ export function encodeShareGroupMetadataValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupMetadataValue(
   reader: Reader,
   version: number,

@@ -7,19 +7,19 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * The partitions whose delivery state is begun, there or being deleted. Record type 15,
- * version 0.
+ * The partitions whose share state is initializing, initialized or being deleted. Record type
+ * 15, version 0.
  */
 export interface ShareGroupStatePartitionMetadataKey {
   groupId: string;
 }
 
-/** What `encodeShareGroupStatePartitionMetadataKey` takes. */
+/** The input of `encodeShareGroupStatePartitionMetadataKey`. */
 export interface ShareGroupStatePartitionMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupStatePartitionMetadataKey(
   writer: Writer,
   draft: ShareGroupStatePartitionMetadataKeyDraft,
@@ -29,7 +29,7 @@ export function encodeShareGroupStatePartitionMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupStatePartitionMetadataKey(
   reader: Reader,
   version: number,
@@ -60,7 +60,7 @@ export interface ShareGroupStatePartitionMetadataValueTopicInfo {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareGroupStatePartitionMetadataValue` takes. */
+/** The input of `encodeShareGroupStatePartitionMetadataValue`. */
 export interface ShareGroupStatePartitionMetadataValueDraft {
   initializingTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoDraft[];
   initializedTopics: readonly ShareGroupStatePartitionMetadataValueTopicPartitionsInfoDraft[];
@@ -68,7 +68,7 @@ export interface ShareGroupStatePartitionMetadataValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeShareGroupStatePartitionMetadataValue` takes, in part. */
+/** Part of the input of `encodeShareGroupStatePartitionMetadataValue`. */
 export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoDraft {
   topicId: string;
   topicName: string;
@@ -76,14 +76,14 @@ export interface ShareGroupStatePartitionMetadataValueTopicPartitionsInfoDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeShareGroupStatePartitionMetadataValue` takes, in part. */
+/** Part of the input of `encodeShareGroupStatePartitionMetadataValue`. */
 export interface ShareGroupStatePartitionMetadataValueTopicInfoDraft {
   topicId: string;
   topicName: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupStatePartitionMetadataValue(
   writer: Writer,
   draft: ShareGroupStatePartitionMetadataValueDraft,
@@ -107,7 +107,7 @@ export function encodeShareGroupStatePartitionMetadataValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupStatePartitionMetadataValue(
   reader: Reader,
   version: number,

@@ -6,19 +6,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a share group shall have. Record type 13, version 0. */
+/** The target assignment of a share group member. Record type 13, version 0. */
 export interface ShareGroupTargetAssignmentMemberKey {
   groupId: string;
   memberId: string;
 }
 
-/** What `encodeShareGroupTargetAssignmentMemberKey` takes. */
+/** The input of `encodeShareGroupTargetAssignmentMemberKey`. */
 export interface ShareGroupTargetAssignmentMemberKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupTargetAssignmentMemberKey(
   writer: Writer,
   draft: ShareGroupTargetAssignmentMemberKeyDraft,
@@ -29,7 +29,7 @@ export function encodeShareGroupTargetAssignmentMemberKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupTargetAssignmentMemberKey(
   reader: Reader,
   version: number,
@@ -52,20 +52,20 @@ export interface ShareGroupTargetAssignmentMemberValueTopicPartition {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareGroupTargetAssignmentMemberValue` takes. */
+/** The input of `encodeShareGroupTargetAssignmentMemberValue`. */
 export interface ShareGroupTargetAssignmentMemberValueDraft {
   topicPartitions: readonly ShareGroupTargetAssignmentMemberValueTopicPartitionDraft[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeShareGroupTargetAssignmentMemberValue` takes, in part. */
+/** Part of the input of `encodeShareGroupTargetAssignmentMemberValue`. */
 export interface ShareGroupTargetAssignmentMemberValueTopicPartitionDraft {
   topicId: string;
   partitions: readonly number[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupTargetAssignmentMemberValue(
   writer: Writer,
   draft: ShareGroupTargetAssignmentMemberValueDraft,
@@ -81,7 +81,7 @@ export function encodeShareGroupTargetAssignmentMemberValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupTargetAssignmentMemberValue(
   reader: Reader,
   version: number,

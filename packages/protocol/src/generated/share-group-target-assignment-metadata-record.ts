@@ -10,12 +10,12 @@ export interface ShareGroupTargetAssignmentMetadataKey {
   groupId: string;
 }
 
-/** What `encodeShareGroupTargetAssignmentMetadataKey` takes. */
+/** The input of `encodeShareGroupTargetAssignmentMetadataKey`. */
 export interface ShareGroupTargetAssignmentMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupTargetAssignmentMetadataKey(
   writer: Writer,
   draft: ShareGroupTargetAssignmentMetadataKeyDraft,
@@ -25,7 +25,7 @@ export function encodeShareGroupTargetAssignmentMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupTargetAssignmentMetadataKey(
   reader: Reader,
   version: number,
@@ -42,14 +42,14 @@ export interface ShareGroupTargetAssignmentMetadataValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareGroupTargetAssignmentMetadataValue` takes. */
+/** The input of `encodeShareGroupTargetAssignmentMetadataValue`. */
 export interface ShareGroupTargetAssignmentMetadataValueDraft {
   assignmentEpoch: number;
   assignmentTimestamp?: number | undefined;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareGroupTargetAssignmentMetadataValue(
   writer: Writer,
   draft: ShareGroupTargetAssignmentMetadataValueDraft,
@@ -71,7 +71,7 @@ export function encodeShareGroupTargetAssignmentMetadataValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareGroupTargetAssignmentMetadataValue(
   reader: Reader,
   version: number,

@@ -39,7 +39,7 @@ export type ShareRecord =
       value: ShareUpdateValue | null;
     };
 
-/** What encodeShareRecord takes; a decoded record is one. Without a value it is a tombstone. */
+/** The input of encodeShareRecord, such as a decoded record. A null value is a tombstone. */
 export type ShareRecordDraft =
   | {
       type: "ShareSnapshot";
@@ -57,18 +57,18 @@ export type ShareRecordDraft =
 /** The name of a type of share record. */
 export type ShareRecordType = ShareRecord["type"];
 
-/** Each type's number, and the versions of its value that we read. */
+/** The id of each record type, and the supported versions of its value. */
 export const shareRecordTypes = {
   ShareSnapshot: { typeId: 0, minVersion: 0, maxVersion: 0 },
   ShareUpdate: { typeId: 1, minVersion: 0, maxVersion: 0 },
 } as const;
 
-/** The type's number that a key begins with. */
+/** Returns the record type id at the start of a key. */
 export function shareRecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Throws DecodeError, too, on a type or version that we do not know: see shareRecordTypeId. */
+/** Decodes a record. Throws DecodeError for an unknown type or version. See shareRecordTypeId. */
 export function decodeShareRecord(key: Uint8Array, value: Uint8Array | null): ShareRecord {
   const keys = new Reader(key);
   const typeId = keys.int16("type");
@@ -96,7 +96,7 @@ export function decodeShareRecord(key: Uint8Array, value: Uint8Array | null): Sh
   }
 }
 
-/** The record's key and value; the value begins with its version. */
+/** Encodes a record's key and value. The value starts with its version. */
 export function encodeShareRecord(
   draft: ShareRecordDraft,
   writer: Writer = new Writer(512),

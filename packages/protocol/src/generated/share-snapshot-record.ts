@@ -6,7 +6,7 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * The whole delivery state of a share partition, in `__share_group_state`. Record type 0,
+ * The full delivery state of a share partition, in `__share_group_state`. Record type 0,
  * version 0.
  */
 export interface ShareSnapshotKey {
@@ -15,14 +15,14 @@ export interface ShareSnapshotKey {
   partition: number;
 }
 
-/** What `encodeShareSnapshotKey` takes. */
+/** The input of `encodeShareSnapshotKey`. */
 export interface ShareSnapshotKeyDraft {
   groupId: string;
   topicId: string;
   partition: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareSnapshotKey(
   writer: Writer,
   draft: ShareSnapshotKeyDraft,
@@ -34,7 +34,7 @@ export function encodeShareSnapshotKey(
   writer.int32(draft.partition);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareSnapshotKey(reader: Reader, version: number): ShareSnapshotKey {
   reader.begin("ShareSnapshotKey", version, 0, 0);
   const groupId = reader.string("groupId", false);
@@ -64,7 +64,7 @@ export interface ShareSnapshotValueStateBatch {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareSnapshotValue` takes. */
+/** The input of `encodeShareSnapshotValue`. */
 export interface ShareSnapshotValueDraft {
   snapshotEpoch: number;
   stateEpoch: number;
@@ -77,7 +77,7 @@ export interface ShareSnapshotValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeShareSnapshotValue` takes, in part. */
+/** Part of the input of `encodeShareSnapshotValue`. */
 export interface ShareSnapshotValueStateBatchDraft {
   firstOffset: number;
   lastOffset: number;
@@ -86,7 +86,7 @@ export interface ShareSnapshotValueStateBatchDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareSnapshotValue(
   writer: Writer,
   draft: ShareSnapshotValueDraft,
@@ -116,7 +116,7 @@ export function encodeShareSnapshotValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareSnapshotValue(reader: Reader, version: number): ShareSnapshotValue {
   reader.begin("ShareSnapshotValue", version, 0, 0);
   const snapshotEpoch = reader.int32("snapshotEpoch");

@@ -12,14 +12,14 @@ export interface ShareUpdateKey {
   partition: number;
 }
 
-/** What `encodeShareUpdateKey` takes. */
+/** The input of `encodeShareUpdateKey`. */
 export interface ShareUpdateKeyDraft {
   groupId: string;
   topicId: string;
   partition: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareUpdateKey(
   writer: Writer,
   draft: ShareUpdateKeyDraft,
@@ -31,7 +31,7 @@ export function encodeShareUpdateKey(
   writer.int32(draft.partition);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareUpdateKey(reader: Reader, version: number): ShareUpdateKey {
   reader.begin("ShareUpdateKey", version, 0, 0);
   const groupId = reader.string("groupId", false);
@@ -58,7 +58,7 @@ export interface ShareUpdateValueStateBatch {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeShareUpdateValue` takes. */
+/** The input of `encodeShareUpdateValue`. */
 export interface ShareUpdateValueDraft {
   snapshotEpoch: number;
   leaderEpoch: number;
@@ -68,7 +68,7 @@ export interface ShareUpdateValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeShareUpdateValue` takes, in part. */
+/** Part of the input of `encodeShareUpdateValue`. */
 export interface ShareUpdateValueStateBatchDraft {
   firstOffset: number;
   lastOffset: number;
@@ -77,7 +77,7 @@ export interface ShareUpdateValueStateBatchDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeShareUpdateValue(
   writer: Writer,
   draft: ShareUpdateValueDraft,
@@ -104,7 +104,7 @@ export function encodeShareUpdateValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeShareUpdateValue(reader: Reader, version: number): ShareUpdateValue {
   reader.begin("ShareUpdateValue", version, 0, 0);
   const snapshotEpoch = reader.int32("snapshotEpoch");

@@ -5,19 +5,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** The control record that ends a snapshot: one without it is incomplete. Version 0. */
+/** The control record that ends a snapshot. A snapshot without it is incomplete. Version 0. */
 export interface SnapshotFooterRecord {
   version: number;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeSnapshotFooterRecord` takes. */
+/** The input of `encodeSnapshotFooterRecord`. */
 export interface SnapshotFooterRecordDraft {
   version: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSnapshotFooterRecord(
   writer: Writer,
   draft: SnapshotFooterRecordDraft,
@@ -30,7 +30,7 @@ export function encodeSnapshotFooterRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSnapshotFooterRecord(reader: Reader, version: number): SnapshotFooterRecord {
   reader.begin("SnapshotFooterRecord", version, 0, 0);
   const versionValue = reader.int16("version");

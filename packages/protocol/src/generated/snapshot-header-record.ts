@@ -12,14 +12,14 @@ export interface SnapshotHeaderRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeSnapshotHeaderRecord` takes. */
+/** The input of `encodeSnapshotHeaderRecord`. */
 export interface SnapshotHeaderRecordDraft {
   version: number;
   lastContainedLogTimestamp: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSnapshotHeaderRecord(
   writer: Writer,
   draft: SnapshotHeaderRecordDraft,
@@ -33,7 +33,7 @@ export function encodeSnapshotHeaderRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSnapshotHeaderRecord(reader: Reader, version: number): SnapshotHeaderRecord {
   reader.begin("SnapshotHeaderRecord", version, 0, 0);
   const versionValue = reader.int16("version");

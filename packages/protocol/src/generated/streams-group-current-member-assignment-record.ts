@@ -6,19 +6,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a streams group has now. Record type 22, version 0. */
+/** The current assignment of a streams group member. Record type 22, version 0. */
 export interface StreamsGroupCurrentMemberAssignmentKey {
   groupId: string;
   memberId: string;
 }
 
-/** What `encodeStreamsGroupCurrentMemberAssignmentKey` takes. */
+/** The input of `encodeStreamsGroupCurrentMemberAssignmentKey`. */
 export interface StreamsGroupCurrentMemberAssignmentKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupCurrentMemberAssignmentKey(
   writer: Writer,
   draft: StreamsGroupCurrentMemberAssignmentKeyDraft,
@@ -29,7 +29,7 @@ export function encodeStreamsGroupCurrentMemberAssignmentKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupCurrentMemberAssignmentKey(
   reader: Reader,
   version: number,
@@ -57,12 +57,12 @@ export interface StreamsGroupCurrentMemberAssignmentValue {
 export interface StreamsGroupCurrentMemberAssignmentValueTaskIds {
   subtopologyId: string;
   partitions: number[];
-  /** Null is written: the default is an empty array. */
+  /** Null is encoded explicitly, because the default is an empty array. */
   assignmentEpochs: number[] | null;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeStreamsGroupCurrentMemberAssignmentValue` takes. */
+/** The input of `encodeStreamsGroupCurrentMemberAssignmentValue`. */
 export interface StreamsGroupCurrentMemberAssignmentValueDraft {
   memberEpoch: number;
   previousMemberEpoch: number;
@@ -76,7 +76,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupCurrentMemberAssignmentValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupCurrentMemberAssignmentValue`. */
 export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsDraft {
   subtopologyId: string;
   partitions: readonly number[];
@@ -84,7 +84,7 @@ export interface StreamsGroupCurrentMemberAssignmentValueTaskIdsDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupCurrentMemberAssignmentValue(
   writer: Writer,
   draft: StreamsGroupCurrentMemberAssignmentValueDraft,
@@ -123,7 +123,7 @@ export function encodeStreamsGroupCurrentMemberAssignmentValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupCurrentMemberAssignmentValue(
   reader: Reader,
   version: number,

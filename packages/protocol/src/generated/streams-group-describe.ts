@@ -4,19 +4,19 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for state, topology and members of streams groups. Api key 89, version 0. */
+/** Describes the state, topology and members of streams groups. Api key 89, version 0. */
 export interface StreamsGroupDescribeRequest {
   groupIds: string[];
   includeAuthorizedOperations: boolean;
 }
 
-/** What `encodeStreamsGroupDescribeRequest` takes. */
+/** The input of `encodeStreamsGroupDescribeRequest`. */
 export interface StreamsGroupDescribeRequestDraft {
   groupIds: readonly string[];
   includeAuthorizedOperations: boolean;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupDescribeRequest(
   writer: Writer,
   draft: StreamsGroupDescribeRequestDraft,
@@ -30,7 +30,7 @@ export function encodeStreamsGroupDescribeRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupDescribeRequest(
   reader: Reader,
   version: number,
@@ -130,13 +130,13 @@ export interface StreamsGroupDescribeResponseTopicInfo {
   topicConfigs: StreamsGroupDescribeResponseKeyValue[];
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes. */
+/** The input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseDraft {
   throttleTimeMs: number;
   groups: readonly StreamsGroupDescribeResponseDescribedGroupDraft[];
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseDescribedGroupDraft {
   errorCode: number;
   errorMessage?: string | null | undefined;
@@ -149,13 +149,13 @@ export interface StreamsGroupDescribeResponseDescribedGroupDraft {
   authorizedOperations?: number | undefined;
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseTopologyDraft {
   epoch: number;
   subtopologies?: readonly StreamsGroupDescribeResponseSubtopologyDraft[] | null | undefined;
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseSubtopologyDraft {
   subtopologyId: string;
   sourceTopics: readonly string[];
@@ -164,7 +164,7 @@ export interface StreamsGroupDescribeResponseSubtopologyDraft {
   repartitionSourceTopics: readonly StreamsGroupDescribeResponseTopicInfoDraft[];
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseMemberDraft {
   memberId: string;
   memberEpoch: number;
@@ -183,39 +183,39 @@ export interface StreamsGroupDescribeResponseMemberDraft {
   isClassic: boolean;
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseEndpointDraft {
   host: string;
   port: number;
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseTaskOffsetDraft {
   subtopologyId: string;
   partition: number;
   offset: number;
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseAssignmentDraft {
   activeTasks: readonly StreamsGroupDescribeResponseTaskIdsDraft[];
   standbyTasks: readonly StreamsGroupDescribeResponseTaskIdsDraft[];
   warmupTasks: readonly StreamsGroupDescribeResponseTaskIdsDraft[];
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseTaskIdsDraft {
   subtopologyId: string;
   partitions: readonly number[];
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseKeyValueDraft {
   key: string;
   value: string;
 }
 
-/** What `encodeStreamsGroupDescribeResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupDescribeResponse`. */
 export interface StreamsGroupDescribeResponseTopicInfoDraft {
   name: string;
   partitions: number;
@@ -223,7 +223,7 @@ export interface StreamsGroupDescribeResponseTopicInfoDraft {
   topicConfigs: readonly StreamsGroupDescribeResponseKeyValueDraft[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupDescribeResponse(
   writer: Writer,
   draft: StreamsGroupDescribeResponseDraft,
@@ -238,7 +238,7 @@ export function encodeStreamsGroupDescribeResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupDescribeResponse(
   reader: Reader,
   version: number,

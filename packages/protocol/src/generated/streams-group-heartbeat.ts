@@ -5,8 +5,8 @@ import { readInt16Array, readInt32Array, readStringArray } from "../reader-array
 import type { Writer } from "../writer.ts";
 
 /**
- * All that a member of a streams group says: join, stay, change, leave (KIP-1071). Api key 88,
- * version 0.
+ * Joins, maintains, updates or ends a streams group membership (KIP-1071). Api key 88, version
+ * 0.
  */
 export interface StreamsGroupHeartbeatRequest {
   groupId: string;
@@ -77,7 +77,7 @@ export interface StreamsGroupHeartbeatRequestTaskIds {
   partitions: number[];
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes. */
+/** The input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestDraft {
   groupId: string;
   memberId: string;
@@ -98,13 +98,13 @@ export interface StreamsGroupHeartbeatRequestDraft {
   shutdownApplication?: boolean | undefined;
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestTopologyDraft {
   epoch: number;
   subtopologies: readonly StreamsGroupHeartbeatRequestSubtopologyDraft[];
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestSubtopologyDraft {
   subtopologyId: string;
   sourceTopics: readonly string[];
@@ -115,20 +115,20 @@ export interface StreamsGroupHeartbeatRequestSubtopologyDraft {
   copartitionGroups: readonly StreamsGroupHeartbeatRequestCopartitionGroupDraft[];
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestCopartitionGroupDraft {
   sourceTopics: readonly number[];
   sourceTopicRegex: readonly number[];
   repartitionSourceTopics: readonly number[];
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestKeyValueDraft {
   key: string;
   value: string;
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestTopicInfoDraft {
   name: string;
   partitions: number;
@@ -136,26 +136,26 @@ export interface StreamsGroupHeartbeatRequestTopicInfoDraft {
   topicConfigs: readonly StreamsGroupHeartbeatRequestKeyValueDraft[];
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestEndpointDraft {
   host: string;
   port: number;
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestTaskOffsetDraft {
   subtopologyId: string;
   partition: number;
   offset: number;
 }
 
-/** What `encodeStreamsGroupHeartbeatRequest` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatRequest`. */
 export interface StreamsGroupHeartbeatRequestTaskIdsDraft {
   subtopologyId: string;
   partitions: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupHeartbeatRequest(
   writer: Writer,
   draft: StreamsGroupHeartbeatRequestDraft,
@@ -236,7 +236,7 @@ export function encodeStreamsGroupHeartbeatRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupHeartbeatRequest(
   reader: Reader,
   version: number,
@@ -722,7 +722,7 @@ export interface StreamsGroupHeartbeatResponseEndpoint {
   port: number;
 }
 
-/** What `encodeStreamsGroupHeartbeatResponse` takes. */
+/** The input of `encodeStreamsGroupHeartbeatResponse`. */
 export interface StreamsGroupHeartbeatResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -743,38 +743,38 @@ export interface StreamsGroupHeartbeatResponseDraft {
     | undefined;
 }
 
-/** What `encodeStreamsGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatResponse`. */
 export interface StreamsGroupHeartbeatResponseEndpointToPartitionsDraft {
   userEndpoint: StreamsGroupHeartbeatResponseEndpointDraft;
   activePartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionDraft[];
   standbyPartitions: readonly StreamsGroupHeartbeatResponseTopicPartitionDraft[];
 }
 
-/** What `encodeStreamsGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatResponse`. */
 export interface StreamsGroupHeartbeatResponseStatusDraft {
   statusCode: number;
   statusDetail: string;
 }
 
-/** What `encodeStreamsGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatResponse`. */
 export interface StreamsGroupHeartbeatResponseTopicPartitionDraft {
   topic: string;
   partitions: readonly number[];
 }
 
-/** What `encodeStreamsGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatResponse`. */
 export interface StreamsGroupHeartbeatResponseTaskIdsDraft {
   subtopologyId: string;
   partitions: readonly number[];
 }
 
-/** What `encodeStreamsGroupHeartbeatResponse` takes, in part. */
+/** Part of the input of `encodeStreamsGroupHeartbeatResponse`. */
 export interface StreamsGroupHeartbeatResponseEndpointDraft {
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupHeartbeatResponse(
   writer: Writer,
   draft: StreamsGroupHeartbeatResponseDraft,
@@ -833,7 +833,7 @@ export function encodeStreamsGroupHeartbeatResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupHeartbeatResponse(
   reader: Reader,
   version: number,

@@ -11,13 +11,13 @@ export interface StreamsGroupMemberMetadataKey {
   memberId: string;
 }
 
-/** What `encodeStreamsGroupMemberMetadataKey` takes. */
+/** The input of `encodeStreamsGroupMemberMetadataKey`. */
 export interface StreamsGroupMemberMetadataKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupMemberMetadataKey(
   writer: Writer,
   draft: StreamsGroupMemberMetadataKeyDraft,
@@ -28,7 +28,7 @@ export function encodeStreamsGroupMemberMetadataKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupMemberMetadataKey(
   reader: Reader,
   version: number,
@@ -65,7 +65,7 @@ export interface StreamsGroupMemberMetadataValueKeyValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeStreamsGroupMemberMetadataValue` takes. */
+/** The input of `encodeStreamsGroupMemberMetadataValue`. */
 export interface StreamsGroupMemberMetadataValueDraft {
   instanceId: string | null;
   rackId: string | null;
@@ -79,21 +79,21 @@ export interface StreamsGroupMemberMetadataValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupMemberMetadataValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupMemberMetadataValue`. */
 export interface StreamsGroupMemberMetadataValueEndpointDraft {
   host: string;
   port: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupMemberMetadataValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupMemberMetadataValue`. */
 export interface StreamsGroupMemberMetadataValueKeyValueDraft {
   key: string;
   value: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupMemberMetadataValue(
   writer: Writer,
   draft: StreamsGroupMemberMetadataValueDraft,
@@ -123,7 +123,7 @@ export function encodeStreamsGroupMemberMetadataValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupMemberMetadataValue(
   reader: Reader,
   version: number,

@@ -5,17 +5,17 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A streams group (KIP-1071): its epoch. Record type 17, version 0. */
+/** The epoch of a streams group (KIP-1071). Record type 17, version 0. */
 export interface StreamsGroupMetadataKey {
   groupId: string;
 }
 
-/** What `encodeStreamsGroupMetadataKey` takes. */
+/** The input of `encodeStreamsGroupMetadataKey`. */
 export interface StreamsGroupMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupMetadataKey(
   writer: Writer,
   draft: StreamsGroupMetadataKeyDraft,
@@ -25,7 +25,7 @@ export function encodeStreamsGroupMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupMetadataKey(
   reader: Reader,
   version: number,
@@ -40,7 +40,7 @@ export interface StreamsGroupMetadataValue {
   epoch: number;
   metadataHash: bigint;
   validatedTopologyEpoch: number;
-  /** Null is written: the default is an empty array. */
+  /** Null is encoded explicitly, because the default is an empty array. */
   lastAssignmentConfigs: StreamsGroupMetadataValueLastAssignmentConfig[] | null;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
@@ -51,7 +51,7 @@ export interface StreamsGroupMetadataValueLastAssignmentConfig {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeStreamsGroupMetadataValue` takes. */
+/** The input of `encodeStreamsGroupMetadataValue`. */
 export interface StreamsGroupMetadataValueDraft {
   epoch: number;
   metadataHash: bigint;
@@ -63,14 +63,14 @@ export interface StreamsGroupMetadataValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupMetadataValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupMetadataValue`. */
 export interface StreamsGroupMetadataValueLastAssignmentConfigDraft {
   key: string;
   value: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupMetadataValue(
   writer: Writer,
   draft: StreamsGroupMetadataValueDraft,
@@ -111,7 +111,7 @@ export function encodeStreamsGroupMetadataValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupMetadataValue(
   reader: Reader,
   version: number,

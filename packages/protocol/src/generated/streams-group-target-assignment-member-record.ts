@@ -6,19 +6,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** What a member of a streams group shall have. Record type 21, version 0. */
+/** The target assignment of a streams group member. Record type 21, version 0. */
 export interface StreamsGroupTargetAssignmentMemberKey {
   groupId: string;
   memberId: string;
 }
 
-/** What `encodeStreamsGroupTargetAssignmentMemberKey` takes. */
+/** The input of `encodeStreamsGroupTargetAssignmentMemberKey`. */
 export interface StreamsGroupTargetAssignmentMemberKeyDraft {
   groupId: string;
   memberId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupTargetAssignmentMemberKey(
   writer: Writer,
   draft: StreamsGroupTargetAssignmentMemberKeyDraft,
@@ -29,7 +29,7 @@ export function encodeStreamsGroupTargetAssignmentMemberKey(
   writer.string(draft.memberId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupTargetAssignmentMemberKey(
   reader: Reader,
   version: number,
@@ -54,7 +54,7 @@ export interface StreamsGroupTargetAssignmentMemberValueTaskIds {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeStreamsGroupTargetAssignmentMemberValue` takes. */
+/** The input of `encodeStreamsGroupTargetAssignmentMemberValue`. */
 export interface StreamsGroupTargetAssignmentMemberValueDraft {
   activeTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsDraft[];
   standbyTasks: readonly StreamsGroupTargetAssignmentMemberValueTaskIdsDraft[];
@@ -62,14 +62,14 @@ export interface StreamsGroupTargetAssignmentMemberValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupTargetAssignmentMemberValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupTargetAssignmentMemberValue`. */
 export interface StreamsGroupTargetAssignmentMemberValueTaskIdsDraft {
   subtopologyId: string;
   partitions: readonly number[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupTargetAssignmentMemberValue(
   writer: Writer,
   draft: StreamsGroupTargetAssignmentMemberValueDraft,
@@ -93,7 +93,7 @@ export function encodeStreamsGroupTargetAssignmentMemberValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupTargetAssignmentMemberValue(
   reader: Reader,
   version: number,

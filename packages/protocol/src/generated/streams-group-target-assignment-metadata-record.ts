@@ -10,12 +10,12 @@ export interface StreamsGroupTargetAssignmentMetadataKey {
   groupId: string;
 }
 
-/** What `encodeStreamsGroupTargetAssignmentMetadataKey` takes. */
+/** The input of `encodeStreamsGroupTargetAssignmentMetadataKey`. */
 export interface StreamsGroupTargetAssignmentMetadataKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupTargetAssignmentMetadataKey(
   writer: Writer,
   draft: StreamsGroupTargetAssignmentMetadataKeyDraft,
@@ -25,7 +25,7 @@ export function encodeStreamsGroupTargetAssignmentMetadataKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupTargetAssignmentMetadataKey(
   reader: Reader,
   version: number,
@@ -42,14 +42,14 @@ export interface StreamsGroupTargetAssignmentMetadataValue {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeStreamsGroupTargetAssignmentMetadataValue` takes. */
+/** The input of `encodeStreamsGroupTargetAssignmentMetadataValue`. */
 export interface StreamsGroupTargetAssignmentMetadataValueDraft {
   assignmentEpoch: number;
   assignmentTimestamp?: number | undefined;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupTargetAssignmentMetadataValue(
   writer: Writer,
   draft: StreamsGroupTargetAssignmentMetadataValueDraft,
@@ -71,7 +71,7 @@ export function encodeStreamsGroupTargetAssignmentMetadataValue(
   writeUnknownTags(writer, unknown, next, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupTargetAssignmentMetadataValue(
   reader: Reader,
   version: number,

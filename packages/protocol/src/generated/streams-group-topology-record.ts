@@ -11,12 +11,12 @@ export interface StreamsGroupTopologyKey {
   groupId: string;
 }
 
-/** What `encodeStreamsGroupTopologyKey` takes. */
+/** The input of `encodeStreamsGroupTopologyKey`. */
 export interface StreamsGroupTopologyKeyDraft {
   groupId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupTopologyKey(
   writer: Writer,
   draft: StreamsGroupTopologyKeyDraft,
@@ -26,7 +26,7 @@ export function encodeStreamsGroupTopologyKey(
   writer.string(draft.groupId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupTopologyKey(
   reader: Reader,
   version: number,
@@ -75,14 +75,14 @@ export interface StreamsGroupTopologyValueTopicInfo {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeStreamsGroupTopologyValue` takes. */
+/** The input of `encodeStreamsGroupTopologyValue`. */
 export interface StreamsGroupTopologyValueDraft {
   epoch: number;
   subtopologies: readonly StreamsGroupTopologyValueSubtopologyDraft[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupTopologyValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupTopologyValue`. */
 export interface StreamsGroupTopologyValueSubtopologyDraft {
   subtopologyId: string;
   sourceTopics: readonly string[];
@@ -94,7 +94,7 @@ export interface StreamsGroupTopologyValueSubtopologyDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupTopologyValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupTopologyValue`. */
 export interface StreamsGroupTopologyValueCopartitionGroupDraft {
   sourceTopics: readonly number[];
   sourceTopicRegex: readonly number[];
@@ -102,14 +102,14 @@ export interface StreamsGroupTopologyValueCopartitionGroupDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupTopologyValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupTopologyValue`. */
 export interface StreamsGroupTopologyValueTopicConfigDraft {
   key: string;
   value: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeStreamsGroupTopologyValue` takes, in part. */
+/** Part of the input of `encodeStreamsGroupTopologyValue`. */
 export interface StreamsGroupTopologyValueTopicInfoDraft {
   name: string;
   partitions: number;
@@ -118,7 +118,7 @@ export interface StreamsGroupTopologyValueTopicInfoDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeStreamsGroupTopologyValue(
   writer: Writer,
   draft: StreamsGroupTopologyValueDraft,
@@ -135,7 +135,7 @@ export function encodeStreamsGroupTopologyValue(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeStreamsGroupTopologyValue(
   reader: Reader,
   version: number,

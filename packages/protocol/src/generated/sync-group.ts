@@ -3,7 +3,10 @@ import { checkVersion, unsupportedField } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Brings the leader's assignment, and fetches one's own part of it. Api key 14, versions 0-5. */
+/**
+ * Submits the group leader's assignment, and returns each member's part of it. Api key 14,
+ * versions 0-5.
+ */
 export interface SyncGroupRequest {
   groupId: string;
   generationId: number;
@@ -22,7 +25,7 @@ export interface SyncGroupRequestSyncGroupRequestAssignment {
   assignment: Uint8Array;
 }
 
-/** What `encodeSyncGroupRequest` takes. */
+/** The input of `encodeSyncGroupRequest`. */
 export interface SyncGroupRequestDraft {
   groupId: string;
   generationId: number;
@@ -33,13 +36,13 @@ export interface SyncGroupRequestDraft {
   assignments: readonly SyncGroupRequestSyncGroupRequestAssignmentDraft[];
 }
 
-/** What `encodeSyncGroupRequest` takes, in part. */
+/** Part of the input of `encodeSyncGroupRequest`. */
 export interface SyncGroupRequestSyncGroupRequestAssignmentDraft {
   memberId: string;
   assignment: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSyncGroupRequest(
   writer: Writer,
   draft: SyncGroupRequestDraft,
@@ -70,7 +73,7 @@ export function encodeSyncGroupRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSyncGroupRequest(reader: Reader, version: number): SyncGroupRequest {
   reader.begin("SyncGroupRequest", version, 0, 5);
   const flexible = version >= 4;
@@ -145,7 +148,7 @@ export interface SyncGroupResponse {
   assignment: Uint8Array;
 }
 
-/** What `encodeSyncGroupResponse` takes. */
+/** The input of `encodeSyncGroupResponse`. */
 export interface SyncGroupResponseDraft {
   throttleTimeMs?: number | undefined;
   errorCode: number;
@@ -154,7 +157,7 @@ export interface SyncGroupResponseDraft {
   assignment: Uint8Array;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeSyncGroupResponse(
   writer: Writer,
   draft: SyncGroupResponseDraft,
@@ -178,7 +181,7 @@ export function encodeSyncGroupResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeSyncGroupResponse(reader: Reader, version: number): SyncGroupResponse {
   reader.begin("SyncGroupResponse", version, 0, 5);
   const flexible = version >= 4;

@@ -5,21 +5,21 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A topic exists; its partitions follow. Record type 2, version 0. */
+/** Creates a topic. Its PartitionRecords follow. Record type 2, version 0. */
 export interface TopicRecord {
   name: string;
   topicId: string;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeTopicRecord` takes. */
+/** The input of `encodeTopicRecord`. */
 export interface TopicRecordDraft {
   name: string;
   topicId: string;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeTopicRecord(writer: Writer, draft: TopicRecordDraft, version: number): void {
   checkVersion("TopicRecord", version, 0, 0);
   writer.string(draft.name, true);
@@ -29,7 +29,7 @@ export function encodeTopicRecord(writer: Writer, draft: TopicRecordDraft, versi
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeTopicRecord(reader: Reader, version: number): TopicRecord {
   reader.begin("TopicRecord", version, 0, 0);
   const name = reader.string("name", true);

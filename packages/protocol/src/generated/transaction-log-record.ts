@@ -14,12 +14,12 @@ export interface TransactionLogKey {
   transactionalId: string;
 }
 
-/** What `encodeTransactionLogKey` takes. */
+/** The input of `encodeTransactionLogKey`. */
 export interface TransactionLogKeyDraft {
   transactionalId: string;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeTransactionLogKey(
   writer: Writer,
   draft: TransactionLogKeyDraft,
@@ -29,7 +29,7 @@ export function encodeTransactionLogKey(
   writer.string(draft.transactionalId, false);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeTransactionLogKey(reader: Reader, version: number): TransactionLogKey {
   reader.begin("TransactionLogKey", version, 0, 0);
   const transactionalId = reader.string("transactionalId", false);
@@ -62,7 +62,7 @@ export interface TransactionLogValuePartitionsSchema {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeTransactionLogValue` takes. */
+/** The input of `encodeTransactionLogValue`. */
 export interface TransactionLogValueDraft {
   producerId: number;
   previousProducerId?: number | undefined;
@@ -78,14 +78,14 @@ export interface TransactionLogValueDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeTransactionLogValue` takes, in part. */
+/** Part of the input of `encodeTransactionLogValue`. */
 export interface TransactionLogValuePartitionsSchemaDraft {
   topic: string;
   partitionIds: readonly number[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeTransactionLogValue(
   writer: Writer,
   draft: TransactionLogValueDraft,
@@ -163,7 +163,7 @@ export function encodeTransactionLogValue(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeTransactionLogValue(reader: Reader, version: number): TransactionLogValue {
   reader.begin("TransactionLogValue", version, 0, 1);
   const flexible = version >= 1;

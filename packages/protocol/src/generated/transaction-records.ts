@@ -21,7 +21,7 @@ export type TransactionRecord = {
   value: TransactionLogValue | null;
 };
 
-/** What encodeTransactionRecord takes; a decoded record is one. Without a value it is a tombstone. */
+/** The input of encodeTransactionRecord, such as a decoded record. A null value is a tombstone. */
 export type TransactionRecordDraft = {
   type: "TransactionLog";
   key: TransactionLogKeyDraft;
@@ -32,17 +32,17 @@ export type TransactionRecordDraft = {
 /** The name of a type of transaction record. */
 export type TransactionRecordType = TransactionRecord["type"];
 
-/** Each type's number, and the versions of its value that we read. */
+/** The id of each record type, and the supported versions of its value. */
 export const transactionRecordTypes = {
   TransactionLog: { typeId: 0, minVersion: 0, maxVersion: 1 },
 } as const;
 
-/** The type's number that a key begins with. */
+/** Returns the record type id at the start of a key. */
 export function transactionRecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Throws DecodeError, too, on a type or version that we do not know: see transactionRecordTypeId. */
+/** Decodes a record. Throws DecodeError for an unknown type or version. See transactionRecordTypeId. */
 export function decodeTransactionRecord(
   key: Uint8Array,
   value: Uint8Array | null,
@@ -65,7 +65,7 @@ export function decodeTransactionRecord(
   }
 }
 
-/** The record's key and value; the value begins with its version. */
+/** Encodes a record's key and value. The value starts with its version. */
 export function encodeTransactionRecord(
   draft: TransactionRecordDraft,
   writer: Writer = new Writer(512),

@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** Stores how far a group has read, once the transaction commits. Api key 28, versions 0-6. */
+/** Commits a group's offsets as part of a transaction. Api key 28, versions 0-6. */
 export interface TxnOffsetCommitRequest {
   transactionalId: string;
   groupId: string;
@@ -35,7 +35,7 @@ export interface TxnOffsetCommitRequestTxnOffsetCommitRequestPartition {
   committedMetadata: string | null;
 }
 
-/** What `encodeTxnOffsetCommitRequest` takes. */
+/** The input of `encodeTxnOffsetCommitRequest`. */
 export interface TxnOffsetCommitRequestDraft {
   transactionalId: string;
   groupId: string;
@@ -47,14 +47,14 @@ export interface TxnOffsetCommitRequestDraft {
   topics: readonly TxnOffsetCommitRequestTxnOffsetCommitRequestTopicDraft[];
 }
 
-/** What `encodeTxnOffsetCommitRequest` takes, in part. */
+/** Part of the input of `encodeTxnOffsetCommitRequest`. */
 export interface TxnOffsetCommitRequestTxnOffsetCommitRequestTopicDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly TxnOffsetCommitRequestTxnOffsetCommitRequestPartitionDraft[];
 }
 
-/** What `encodeTxnOffsetCommitRequest` takes, in part. */
+/** Part of the input of `encodeTxnOffsetCommitRequest`. */
 export interface TxnOffsetCommitRequestTxnOffsetCommitRequestPartitionDraft {
   partitionIndex: number;
   committedOffset: number;
@@ -62,7 +62,7 @@ export interface TxnOffsetCommitRequestTxnOffsetCommitRequestPartitionDraft {
   committedMetadata: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeTxnOffsetCommitRequest(
   writer: Writer,
   draft: TxnOffsetCommitRequestDraft,
@@ -98,7 +98,7 @@ export function encodeTxnOffsetCommitRequest(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeTxnOffsetCommitRequest(
   reader: Reader,
   version: number,
@@ -244,26 +244,26 @@ export interface TxnOffsetCommitResponseTxnOffsetCommitResponsePartition {
   errorCode: number;
 }
 
-/** What `encodeTxnOffsetCommitResponse` takes. */
+/** The input of `encodeTxnOffsetCommitResponse`. */
 export interface TxnOffsetCommitResponseDraft {
   throttleTimeMs: number;
   topics: readonly TxnOffsetCommitResponseTxnOffsetCommitResponseTopicDraft[];
 }
 
-/** What `encodeTxnOffsetCommitResponse` takes, in part. */
+/** Part of the input of `encodeTxnOffsetCommitResponse`. */
 export interface TxnOffsetCommitResponseTxnOffsetCommitResponseTopicDraft {
   name?: string | undefined;
   topicId?: string | undefined;
   partitions: readonly TxnOffsetCommitResponseTxnOffsetCommitResponsePartitionDraft[];
 }
 
-/** What `encodeTxnOffsetCommitResponse` takes, in part. */
+/** Part of the input of `encodeTxnOffsetCommitResponse`. */
 export interface TxnOffsetCommitResponseTxnOffsetCommitResponsePartitionDraft {
   partitionIndex: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeTxnOffsetCommitResponse(
   writer: Writer,
   draft: TxnOffsetCommitResponseDraft,
@@ -281,7 +281,7 @@ export function encodeTxnOffsetCommitResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeTxnOffsetCommitResponse(
   reader: Reader,
   version: number,

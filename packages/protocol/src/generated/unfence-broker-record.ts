@@ -6,8 +6,8 @@ import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
 /**
- * A broker is unfenced. Kafka now writes BrokerRegistrationChangeRecord instead. Record type
- * 8, version 0.
+ * Unfences a broker. Kafka now writes BrokerRegistrationChangeRecord instead. Record type 8,
+ * version 0.
  */
 export interface UnfenceBrokerRecord {
   id: number;
@@ -15,14 +15,14 @@ export interface UnfenceBrokerRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeUnfenceBrokerRecord` takes. */
+/** The input of `encodeUnfenceBrokerRecord`. */
 export interface UnfenceBrokerRecordDraft {
   id: number;
   epoch: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUnfenceBrokerRecord(
   writer: Writer,
   draft: UnfenceBrokerRecordDraft,
@@ -36,7 +36,7 @@ export function encodeUnfenceBrokerRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUnfenceBrokerRecord(reader: Reader, version: number): UnfenceBrokerRecord {
   reader.begin("UnfenceBrokerRecord", version, 0, 0);
   const id = reader.int32("id");

@@ -5,21 +5,21 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A broker is no longer part of the cluster. Record type 1, version 0. */
+/** Unregisters a broker. Record type 1, version 0. */
 export interface UnregisterBrokerRecord {
   brokerId: number;
   brokerEpoch: number;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeUnregisterBrokerRecord` takes. */
+/** The input of `encodeUnregisterBrokerRecord`. */
 export interface UnregisterBrokerRecordDraft {
   brokerId: number;
   brokerEpoch: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUnregisterBrokerRecord(
   writer: Writer,
   draft: UnregisterBrokerRecordDraft,
@@ -33,7 +33,7 @@ export function encodeUnregisterBrokerRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUnregisterBrokerRecord(
   reader: Reader,
   version: number,

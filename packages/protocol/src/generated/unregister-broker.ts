@@ -3,17 +3,17 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Takes a broker that is gone out of the cluster. Api key 64, version 0. */
+/** Removes the registration of a decommissioned broker. Api key 64, version 0. */
 export interface UnregisterBrokerRequest {
   brokerId: number;
 }
 
-/** What `encodeUnregisterBrokerRequest` takes. */
+/** The input of `encodeUnregisterBrokerRequest`. */
 export interface UnregisterBrokerRequestDraft {
   brokerId: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUnregisterBrokerRequest(
   writer: Writer,
   draft: UnregisterBrokerRequestDraft,
@@ -24,7 +24,7 @@ export function encodeUnregisterBrokerRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUnregisterBrokerRequest(
   reader: Reader,
   version: number,
@@ -42,14 +42,14 @@ export interface UnregisterBrokerResponse {
   errorMessage: string | null;
 }
 
-/** What `encodeUnregisterBrokerResponse` takes. */
+/** The input of `encodeUnregisterBrokerResponse`. */
 export interface UnregisterBrokerResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUnregisterBrokerResponse(
   writer: Writer,
   draft: UnregisterBrokerResponseDraft,
@@ -62,7 +62,7 @@ export function encodeUnregisterBrokerResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUnregisterBrokerResponse(
   reader: Reader,
   version: number,

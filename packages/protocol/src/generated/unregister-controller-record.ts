@@ -5,19 +5,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A controller is no longer part of the cluster. Record type 29, version 0. */
+/** Unregisters a controller. Record type 29, version 0. */
 export interface UnregisterControllerRecord {
   controllerId: number;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeUnregisterControllerRecord` takes. */
+/** The input of `encodeUnregisterControllerRecord`. */
 export interface UnregisterControllerRecordDraft {
   controllerId: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUnregisterControllerRecord(
   writer: Writer,
   draft: UnregisterControllerRecordDraft,
@@ -30,7 +30,7 @@ export function encodeUnregisterControllerRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUnregisterControllerRecord(
   reader: Reader,
   version: number,

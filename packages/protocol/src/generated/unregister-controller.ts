@@ -8,12 +8,12 @@ export interface UnregisterControllerRequest {
   controllerId: number;
 }
 
-/** What `encodeUnregisterControllerRequest` takes. */
+/** The input of `encodeUnregisterControllerRequest`. */
 export interface UnregisterControllerRequestDraft {
   controllerId: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUnregisterControllerRequest(
   writer: Writer,
   draft: UnregisterControllerRequestDraft,
@@ -24,7 +24,7 @@ export function encodeUnregisterControllerRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUnregisterControllerRequest(
   reader: Reader,
   version: number,
@@ -42,14 +42,14 @@ export interface UnregisterControllerResponse {
   errorMessage: string | null;
 }
 
-/** What `encodeUnregisterControllerResponse` takes. */
+/** The input of `encodeUnregisterControllerResponse`. */
 export interface UnregisterControllerResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUnregisterControllerResponse(
   writer: Writer,
   draft: UnregisterControllerResponseDraft,
@@ -62,7 +62,7 @@ export function encodeUnregisterControllerResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUnregisterControllerResponse(
   reader: Reader,
   version: number,

@@ -20,14 +20,14 @@ export interface UpdateFeaturesRequestFeatureUpdateKey {
   upgradeType: number;
 }
 
-/** What `encodeUpdateFeaturesRequest` takes. */
+/** The input of `encodeUpdateFeaturesRequest`. */
 export interface UpdateFeaturesRequestDraft {
   timeoutMs?: number | undefined;
   featureUpdates: readonly UpdateFeaturesRequestFeatureUpdateKeyDraft[];
   validateOnly?: boolean | undefined;
 }
 
-/** What `encodeUpdateFeaturesRequest` takes, in part. */
+/** Part of the input of `encodeUpdateFeaturesRequest`. */
 export interface UpdateFeaturesRequestFeatureUpdateKeyDraft {
   feature: string;
   maxVersionLevel: number;
@@ -35,7 +35,7 @@ export interface UpdateFeaturesRequestFeatureUpdateKeyDraft {
   upgradeType?: number | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUpdateFeaturesRequest(
   writer: Writer,
   draft: UpdateFeaturesRequestDraft,
@@ -55,7 +55,7 @@ export function encodeUpdateFeaturesRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUpdateFeaturesRequest(
   reader: Reader,
   version: number,
@@ -131,7 +131,7 @@ export interface UpdateFeaturesResponseUpdatableFeatureResult {
   errorMessage: string | null;
 }
 
-/** What `encodeUpdateFeaturesResponse` takes. */
+/** The input of `encodeUpdateFeaturesResponse`. */
 export interface UpdateFeaturesResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
@@ -139,14 +139,14 @@ export interface UpdateFeaturesResponseDraft {
   results?: readonly UpdateFeaturesResponseUpdatableFeatureResultDraft[] | undefined;
 }
 
-/** What `encodeUpdateFeaturesResponse` takes, in part. */
+/** Part of the input of `encodeUpdateFeaturesResponse`. */
 export interface UpdateFeaturesResponseUpdatableFeatureResultDraft {
   feature: string;
   errorCode: number;
   errorMessage: string | null;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUpdateFeaturesResponse(
   writer: Writer,
   draft: UpdateFeaturesResponseDraft,
@@ -165,7 +165,7 @@ export function encodeUpdateFeaturesResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUpdateFeaturesResponse(
   reader: Reader,
   version: number,

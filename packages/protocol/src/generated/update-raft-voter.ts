@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Tells the leader a voter's endpoints and kraft versions. Api key 82, version 0. */
+/** Reports a voter's endpoints and KRaft versions to the leader. Api key 82, version 0. */
 export interface UpdateRaftVoterRequest {
   clusterId: string | null;
   currentLeaderEpoch: number;
@@ -24,7 +24,7 @@ export interface UpdateRaftVoterRequestKRaftVersionFeature {
   maxSupportedVersion: number;
 }
 
-/** What `encodeUpdateRaftVoterRequest` takes. */
+/** The input of `encodeUpdateRaftVoterRequest`. */
 export interface UpdateRaftVoterRequestDraft {
   clusterId: string | null;
   currentLeaderEpoch: number;
@@ -34,20 +34,20 @@ export interface UpdateRaftVoterRequestDraft {
   kRaftVersionFeature: UpdateRaftVoterRequestKRaftVersionFeatureDraft;
 }
 
-/** What `encodeUpdateRaftVoterRequest` takes, in part. */
+/** Part of the input of `encodeUpdateRaftVoterRequest`. */
 export interface UpdateRaftVoterRequestListenerDraft {
   name: string;
   host: string;
   port: number;
 }
 
-/** What `encodeUpdateRaftVoterRequest` takes, in part. */
+/** Part of the input of `encodeUpdateRaftVoterRequest`. */
 export interface UpdateRaftVoterRequestKRaftVersionFeatureDraft {
   minSupportedVersion: number;
   maxSupportedVersion: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUpdateRaftVoterRequest(
   writer: Writer,
   draft: UpdateRaftVoterRequestDraft,
@@ -66,7 +66,7 @@ export function encodeUpdateRaftVoterRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUpdateRaftVoterRequest(
   reader: Reader,
   version: number,
@@ -160,14 +160,14 @@ export interface UpdateRaftVoterResponseCurrentLeader {
   port: number;
 }
 
-/** What `encodeUpdateRaftVoterResponse` takes. */
+/** The input of `encodeUpdateRaftVoterResponse`. */
 export interface UpdateRaftVoterResponseDraft {
   throttleTimeMs: number;
   errorCode: number;
   currentLeader?: UpdateRaftVoterResponseCurrentLeaderDraft | undefined;
 }
 
-/** What `encodeUpdateRaftVoterResponse` takes, in part. */
+/** Part of the input of `encodeUpdateRaftVoterResponse`. */
 export interface UpdateRaftVoterResponseCurrentLeaderDraft {
   leaderId?: number | undefined;
   leaderEpoch?: number | undefined;
@@ -175,7 +175,7 @@ export interface UpdateRaftVoterResponseCurrentLeaderDraft {
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUpdateRaftVoterResponse(
   writer: Writer,
   draft: UpdateRaftVoterResponseDraft,
@@ -195,7 +195,7 @@ export function encodeUpdateRaftVoterResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUpdateRaftVoterResponse(
   reader: Reader,
   version: number,

@@ -5,7 +5,7 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/** A user's SCRAM credential is set. Record type 11, version 0. */
+/** Sets a user's SCRAM credential. Record type 11, version 0. */
 export interface UserScramCredentialRecord {
   name: string;
   mechanism: number;
@@ -16,7 +16,7 @@ export interface UserScramCredentialRecord {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeUserScramCredentialRecord` takes. */
+/** The input of `encodeUserScramCredentialRecord`. */
 export interface UserScramCredentialRecordDraft {
   name: string;
   mechanism: number;
@@ -27,7 +27,7 @@ export interface UserScramCredentialRecordDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeUserScramCredentialRecord(
   writer: Writer,
   draft: UserScramCredentialRecordDraft,
@@ -45,7 +45,7 @@ export function encodeUserScramCredentialRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeUserScramCredentialRecord(
   reader: Reader,
   version: number,

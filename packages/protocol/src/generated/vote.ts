@@ -4,7 +4,7 @@ import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
 
-/** Asks for a vote in an election of the metadata quorum. Api key 52, versions 0-2. */
+/** Requests a vote in an election of the metadata quorum. Api key 52, versions 0-2. */
 export interface VoteRequest {
   clusterId: string | null;
   /** Versions 1 and later. */
@@ -31,20 +31,20 @@ export interface VoteRequestPartitionData {
   preVote: boolean;
 }
 
-/** What `encodeVoteRequest` takes. */
+/** The input of `encodeVoteRequest`. */
 export interface VoteRequestDraft {
   clusterId?: string | null | undefined;
   voterId?: number | undefined;
   topics: readonly VoteRequestTopicDataDraft[];
 }
 
-/** What `encodeVoteRequest` takes, in part. */
+/** Part of the input of `encodeVoteRequest`. */
 export interface VoteRequestTopicDataDraft {
   topicName: string;
   partitions: readonly VoteRequestPartitionDataDraft[];
 }
 
-/** What `encodeVoteRequest` takes, in part. */
+/** Part of the input of `encodeVoteRequest`. */
 export interface VoteRequestPartitionDataDraft {
   partitionIndex: number;
   replicaEpoch: number;
@@ -56,7 +56,7 @@ export interface VoteRequestPartitionDataDraft {
   preVote?: boolean | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeVoteRequest(writer: Writer, draft: VoteRequestDraft, version: number): void {
   checkVersion("VoteRequest", version, 0, 2);
   writer.nullableString(draft.clusterId ?? null, true);
@@ -69,7 +69,7 @@ export function encodeVoteRequest(writer: Writer, draft: VoteRequestDraft, versi
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeVoteRequest(reader: Reader, version: number): VoteRequest {
   reader.begin("VoteRequest", version, 0, 2);
   const clusterId = reader.nullableString("clusterId", true);
@@ -201,20 +201,20 @@ export interface VoteResponseNodeEndpoint {
   port: number;
 }
 
-/** What `encodeVoteResponse` takes. */
+/** The input of `encodeVoteResponse`. */
 export interface VoteResponseDraft {
   errorCode: number;
   topics: readonly VoteResponseTopicDataDraft[];
   nodeEndpoints?: readonly VoteResponseNodeEndpointDraft[] | undefined;
 }
 
-/** What `encodeVoteResponse` takes, in part. */
+/** Part of the input of `encodeVoteResponse`. */
 export interface VoteResponseTopicDataDraft {
   topicName: string;
   partitions: readonly VoteResponsePartitionDataDraft[];
 }
 
-/** What `encodeVoteResponse` takes, in part. */
+/** Part of the input of `encodeVoteResponse`. */
 export interface VoteResponsePartitionDataDraft {
   partitionIndex: number;
   errorCode: number;
@@ -223,14 +223,14 @@ export interface VoteResponsePartitionDataDraft {
   voteGranted: boolean;
 }
 
-/** What `encodeVoteResponse` takes, in part. */
+/** Part of the input of `encodeVoteResponse`. */
 export interface VoteResponseNodeEndpointDraft {
   nodeId: number;
   host: string;
   port: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeVoteResponse(
   writer: Writer,
   draft: VoteResponseDraft,
@@ -254,7 +254,7 @@ export function encodeVoteResponse(
   }
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeVoteResponse(reader: Reader, version: number): VoteResponse {
   reader.begin("VoteResponse", version, 0, 2);
   const errorCode = reader.int16("errorCode");

@@ -33,14 +33,14 @@ export interface VotersRecordKRaftVersionFeature {
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeVotersRecord` takes. */
+/** The input of `encodeVotersRecord`. */
 export interface VotersRecordDraft {
   version: number;
   voters: readonly VotersRecordVoterDraft[];
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeVotersRecord` takes, in part. */
+/** Part of the input of `encodeVotersRecord`. */
 export interface VotersRecordVoterDraft {
   voterId: number;
   voterDirectoryId: string;
@@ -49,7 +49,7 @@ export interface VotersRecordVoterDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeVotersRecord` takes, in part. */
+/** Part of the input of `encodeVotersRecord`. */
 export interface VotersRecordEndpointDraft {
   name: string;
   host: string;
@@ -57,14 +57,14 @@ export interface VotersRecordEndpointDraft {
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** What `encodeVotersRecord` takes, in part. */
+/** Part of the input of `encodeVotersRecord`. */
 export interface VotersRecordKRaftVersionFeatureDraft {
   minSupportedVersion: number;
   maxSupportedVersion: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeVotersRecord(
   writer: Writer,
   draft: VotersRecordDraft,
@@ -80,7 +80,7 @@ export function encodeVotersRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeVotersRecord(reader: Reader, version: number): VotersRecord {
   reader.begin("VotersRecord", version, 0, 0);
   const versionValue = reader.int16("version");

@@ -3,7 +3,7 @@ import { checkVersion } from "../messages-errors.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
-/** Stores changes of the delivery state of share partitions. Api key 85, versions 0-1. */
+/** Stores changes to the delivery state of share partitions. Api key 85, versions 0-1. */
 export interface WriteShareGroupStateRequest {
   groupId: string;
   topics: WriteShareGroupStateRequestWriteStateData[];
@@ -31,19 +31,19 @@ export interface WriteShareGroupStateRequestStateBatch {
   deliveryCount: number;
 }
 
-/** What `encodeWriteShareGroupStateRequest` takes. */
+/** The input of `encodeWriteShareGroupStateRequest`. */
 export interface WriteShareGroupStateRequestDraft {
   groupId: string;
   topics: readonly WriteShareGroupStateRequestWriteStateDataDraft[];
 }
 
-/** What `encodeWriteShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeWriteShareGroupStateRequest`. */
 export interface WriteShareGroupStateRequestWriteStateDataDraft {
   topicId: string;
   partitions: readonly WriteShareGroupStateRequestPartitionDataDraft[];
 }
 
-/** What `encodeWriteShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeWriteShareGroupStateRequest`. */
 export interface WriteShareGroupStateRequestPartitionDataDraft {
   partition: number;
   stateEpoch: number;
@@ -53,7 +53,7 @@ export interface WriteShareGroupStateRequestPartitionDataDraft {
   stateBatches: readonly WriteShareGroupStateRequestStateBatchDraft[];
 }
 
-/** What `encodeWriteShareGroupStateRequest` takes, in part. */
+/** Part of the input of `encodeWriteShareGroupStateRequest`. */
 export interface WriteShareGroupStateRequestStateBatchDraft {
   firstOffset: number;
   lastOffset: number;
@@ -61,7 +61,7 @@ export interface WriteShareGroupStateRequestStateBatchDraft {
   deliveryCount: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeWriteShareGroupStateRequest(
   writer: Writer,
   draft: WriteShareGroupStateRequestDraft,
@@ -76,7 +76,7 @@ export function encodeWriteShareGroupStateRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeWriteShareGroupStateRequest(
   reader: Reader,
   version: number,
@@ -233,25 +233,25 @@ export interface WriteShareGroupStateResponsePartitionResult {
   errorMessage: string | null;
 }
 
-/** What `encodeWriteShareGroupStateResponse` takes. */
+/** The input of `encodeWriteShareGroupStateResponse`. */
 export interface WriteShareGroupStateResponseDraft {
   results: readonly WriteShareGroupStateResponseWriteStateResultDraft[];
 }
 
-/** What `encodeWriteShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeWriteShareGroupStateResponse`. */
 export interface WriteShareGroupStateResponseWriteStateResultDraft {
   topicId: string;
   partitions: readonly WriteShareGroupStateResponsePartitionResultDraft[];
 }
 
-/** What `encodeWriteShareGroupStateResponse` takes, in part. */
+/** Part of the input of `encodeWriteShareGroupStateResponse`. */
 export interface WriteShareGroupStateResponsePartitionResultDraft {
   partition: number;
   errorCode: number;
   errorMessage?: string | null | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeWriteShareGroupStateResponse(
   writer: Writer,
   draft: WriteShareGroupStateResponseDraft,
@@ -265,7 +265,7 @@ export function encodeWriteShareGroupStateResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeWriteShareGroupStateResponse(
   reader: Reader,
   version: number,

@@ -5,7 +5,7 @@ import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
 
-/** Has partition leaders write the markers that end a transaction. Api key 27, versions 1-2. */
+/** Writes a transaction's commit or abort markers to its partitions. Api key 27, versions 1-2. */
 export interface WriteTxnMarkersRequest {
   markers: WriteTxnMarkersRequestWritableTxnMarker[];
 }
@@ -25,12 +25,12 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerTopic {
   partitionIndexes: number[];
 }
 
-/** What `encodeWriteTxnMarkersRequest` takes. */
+/** The input of `encodeWriteTxnMarkersRequest`. */
 export interface WriteTxnMarkersRequestDraft {
   markers: readonly WriteTxnMarkersRequestWritableTxnMarkerDraft[];
 }
 
-/** What `encodeWriteTxnMarkersRequest` takes, in part. */
+/** Part of the input of `encodeWriteTxnMarkersRequest`. */
 export interface WriteTxnMarkersRequestWritableTxnMarkerDraft {
   producerId: number | bigint;
   producerEpoch: number;
@@ -40,13 +40,13 @@ export interface WriteTxnMarkersRequestWritableTxnMarkerDraft {
   transactionVersion?: number | undefined;
 }
 
-/** What `encodeWriteTxnMarkersRequest` takes, in part. */
+/** Part of the input of `encodeWriteTxnMarkersRequest`. */
 export interface WriteTxnMarkersRequestWritableTxnMarkerTopicDraft {
   name: string;
   partitionIndexes: readonly number[];
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeWriteTxnMarkersRequest(
   writer: Writer,
   draft: WriteTxnMarkersRequestDraft,
@@ -60,7 +60,7 @@ export function encodeWriteTxnMarkersRequest(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeWriteTxnMarkersRequest(
   reader: Reader,
   version: number,
@@ -191,30 +191,30 @@ export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResult {
   errorCode: number;
 }
 
-/** What `encodeWriteTxnMarkersResponse` takes. */
+/** The input of `encodeWriteTxnMarkersResponse`. */
 export interface WriteTxnMarkersResponseDraft {
   markers: readonly WriteTxnMarkersResponseWritableTxnMarkerResultDraft[];
 }
 
-/** What `encodeWriteTxnMarkersResponse` takes, in part. */
+/** Part of the input of `encodeWriteTxnMarkersResponse`. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerResultDraft {
   producerId: number | bigint;
   topics: readonly WriteTxnMarkersResponseWritableTxnMarkerTopicResultDraft[];
 }
 
-/** What `encodeWriteTxnMarkersResponse` takes, in part. */
+/** Part of the input of `encodeWriteTxnMarkersResponse`. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerTopicResultDraft {
   name: string;
   partitions: readonly WriteTxnMarkersResponseWritableTxnMarkerPartitionResultDraft[];
 }
 
-/** What `encodeWriteTxnMarkersResponse` takes, in part. */
+/** Part of the input of `encodeWriteTxnMarkersResponse`. */
 export interface WriteTxnMarkersResponseWritableTxnMarkerPartitionResultDraft {
   partitionIndex: number;
   errorCode: number;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeWriteTxnMarkersResponse(
   writer: Writer,
   draft: WriteTxnMarkersResponseDraft,
@@ -228,7 +228,7 @@ export function encodeWriteTxnMarkersResponse(
   writer.uvarint(0);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeWriteTxnMarkersResponse(
   reader: Reader,
   version: number,

@@ -5,22 +5,19 @@ import { NO_UNKNOWN_TAGS, writeUnknownTags } from "../tagged-fields.ts";
 import type { UnknownTaggedField } from "../tagged-fields.ts";
 import type { Writer } from "../writer.ts";
 
-/**
- * How far a migration from ZooKeeper went. It has no meaning in Kafka 4. Record type 21,
- * version 0.
- */
+/** The state of a migration from ZooKeeper. Unused in Kafka 4. Record type 21, version 0. */
 export interface ZkMigrationStateRecord {
   zkMigrationState: number;
   unknownTaggedFields: readonly UnknownTaggedField[];
 }
 
-/** What `encodeZkMigrationStateRecord` takes. */
+/** The input of `encodeZkMigrationStateRecord`. */
 export interface ZkMigrationStateRecordDraft {
   zkMigrationState: number;
   unknownTaggedFields?: readonly UnknownTaggedField[] | undefined;
 }
 
-/** A field that `version` lacks is left out; one that is set and may not be ignored is an error. */
+/** Encodes the message. Throws if a non-ignorable field is set but absent in `version`. */
 export function encodeZkMigrationStateRecord(
   writer: Writer,
   draft: ZkMigrationStateRecordDraft,
@@ -33,7 +30,7 @@ export function encodeZkMigrationStateRecord(
   writeUnknownTags(writer, unknown, 0, Infinity);
 }
 
-/** Throws DecodeError on bytes that are no such message. */
+/** Decodes the message. Throws DecodeError if the bytes are invalid. */
 export function decodeZkMigrationStateRecord(
   reader: Reader,
   version: number,

@@ -1,8 +1,8 @@
 /**
- * Finding batches one after another in bytes that may end in the middle of one.
+ * Finds batch boundaries in bytes that may end in the middle of a batch.
  *
- * A batch is *whole* when all its bytes are there, its length can hold a header and its version is
- * 2. That says nothing about its CRC: `RecordBatch.crcIsValid` does.
+ * A batch is *whole* if all its bytes are present, its length covers a header and its magic is 2.
+ * The CRC is not checked here. See `RecordBatch.crcIsValid`.
  */
 import {
   BATCH_HEADER_BYTES,
@@ -13,22 +13,22 @@ import {
   batchMagic,
 } from "./batch-header.ts";
 
-/** Bytes after offset and length of the smallest message of version 0: Kafka's own lower bound. */
+/** Kafka's minimum for the length field: the size of the smallest magic 0 message. */
 const OLDEST_RECORD_OVERHEAD_BYTES = 14;
 
-/** What stands at a position: a whole batch, or the reason why not. */
+/** Whether a whole batch is at a position, or the reason why not. */
 export type BatchFrame =
   | "whole"
-  /** Fewer bytes than the batch has: the tail of a file or of a fetch. */
+  /** The input ends within the batch, as at the end of a file or a fetch response. */
   | "truncated"
-  /** The length cannot be that of a batch: the bytes are damaged, or are no batches. */
+  /** The length is invalid, so the bytes are corrupt or are not a batch. */
   | "bad-length"
   /** A message of magic 0 or 1, which Kafka 4 no longer writes and Naru does not read. */
   | "old-magic"
-  /** A version that does not exist. */
+  /** An unknown magic value. */
   | "bad-magic";
 
-/** Says what stands at `position`, looking at no byte at or after `end`. */
+/** Classifies the batch at `position`. Never reads at or after `end`. */
 export function batchFrameAt(
   bytes: Uint8Array,
   position: number,
@@ -46,7 +46,7 @@ export function batchFrameAt(
   return availableBytes < lengthBytes ? "truncated" : "whole";
 }
 
-/** Total bytes of the whole batches that follow each other from `position` on. */
+/** Returns the total size of the consecutive whole batches that start at `position`. */
 export function wholeBatchesBytes(
   bytes: Uint8Array,
   position = 0,

@@ -5,8 +5,8 @@ import fc from "fast-check";
 
 import * as at from "./big-endian.ts";
 
-// Goal: shifts agree with DataView, whose reading of 64 bits is exact.
-test("numbers are written and read as DataView does", () => {
+// Goal: the shift-based accessors match DataView, which reads 64 bits exactly.
+test("integers are written and read as with DataView", () => {
   fc.assert(
     fc.property(fc.maxSafeInteger(), fc.integer(), (long, int) => {
       const bytes = new Uint8Array(14);
@@ -24,7 +24,7 @@ test("numbers are written and read as DataView does", () => {
   );
 });
 
-test("64 bits beyond the safe range are clamped, and told apart", () => {
+test("an int64 beyond the safe range is clamped, and isSafeInt64At detects it", () => {
   const edges = [2n ** 53n - 1n, 2n ** 53n, -(2n ** 53n) + 1n, -(2n ** 53n)];
   const any = fc.oneof(
     fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),

@@ -1,11 +1,11 @@
 /**
- * Numbers at fixed places of a batch, read and written with shifts: no DataView per buffer, no
- * BigInt. A 64-bit number beyond the safe range is clamped to its end, so that reading never throws
- * and never rounds to a number that looks right. `isSafeInt64At` tells the two apart.
+ * Reads and writes the fixed-position integers of a batch with shifts, which avoids a DataView per
+ * buffer and BigInt. An int64 outside the safe integer range is clamped, so a read never throws and
+ * never rounds to a plausible value. `isSafeInt64At` detects clamping.
  */
 
 const TWO_TO_32 = 4_294_967_296;
-/** The high halves that a safe integer can have: -2^21 to 2^21 - 1. */
+/** The high 32 bits of a safe integer range from -2^21 to 2^21 - 1. */
 const HIGH_HALF_MAX = 0x1f_ffff;
 
 /** Reads a signed 16-bit number. */
@@ -31,11 +31,11 @@ export function int64At(bytes: Uint8Array, at: number): number {
   return value < Number.MIN_SAFE_INTEGER ? Number.MIN_SAFE_INTEGER : value;
 }
 
-/** Whether the signed 64-bit number is one that `int64At` returns exactly. */
+/** Returns whether the int64 is a safe integer, which `int64At` reads exactly. */
 export function isSafeInt64At(bytes: Uint8Array, at: number): boolean {
   const high = int32At(bytes, at);
   if (high < -HIGH_HALF_MAX - 1 || high > HIGH_HALF_MAX) return false;
-  // -2^53 itself has this high half and a low half of 0, and is one too small.
+  // -2^53 has the lowest high half and a low half of 0, and is just outside the safe range.
   return high > -HIGH_HALF_MAX - 1 || uint32At(bytes, at + 4) > 0;
 }
 
@@ -45,7 +45,7 @@ export function putInt16(bytes: Uint8Array, at: number, value: number): void {
   bytes[at + 1] = value;
 }
 
-/** Writes the low 32 bits of a number; a CRC, being unsigned, may be passed as it is. */
+/** Writes the low 32 bits of a signed or unsigned number, such as a CRC. */
 export function putInt32(bytes: Uint8Array, at: number, value: number): void {
   bytes[at] = value >>> 24;
   bytes[at + 1] = value >>> 16;

@@ -1,9 +1,9 @@
 /**
- * Control batches, which brokers write between the records. Consumers skip them.
+ * Control batches, which brokers write to the log and consumers skip.
  *
  *   key:   version i16 = 0 │ type i16
  *   value of COMMIT and ABORT: version i16 = 0 │ coordinatorEpoch i32
- *   value of the others: a message of Kafka's schemas, whose body begins with its own version
+ *   value of other types: a message from Kafka's schemas, which starts with its own version
  */
 import { int16At, int32At, putInt16, putInt32 } from "./big-endian.ts";
 import { RecordBatchBuilder, type BatchOptions } from "./record-batch-builder.ts";
@@ -32,13 +32,13 @@ export interface ControlRecord {
   readonly value: Uint8Array;
 }
 
-/** Whether a transaction's records become visible or are passed over. */
+/** The marker that commits or aborts a transaction in a partition. */
 export interface EndTransactionMarker {
   readonly type: "COMMIT" | "ABORT";
   readonly coordinatorEpoch: number;
 }
 
-/** Builds a control batch; all its records carry the one timestamp. */
+/** Builds a control batch in which all records have the same timestamp. */
 export function buildControlBatch(
   records: readonly ControlRecord[],
   timestamp: number,
@@ -63,7 +63,7 @@ export function buildEndTransactionBatch(
   return buildControlBatch([{ type, value }], timestamp, { ...options, isTransactional: true });
 }
 
-/** The key of a control record. */
+/** Encodes the key of a control record. */
 export function controlRecordKey(type: ControlRecordType): Uint8Array {
   const key = new Uint8Array(CONTROL_KEY_BYTES);
   putInt16(key, 2, controlRecordTypes[type]);
@@ -71,15 +71,15 @@ export function controlRecordKey(type: ControlRecordType): Uint8Array {
 }
 
 /**
- * The type that a control record's key names; undefined for one from a newer Kafka, which is
- * skipped.
+ * Returns the type in a control record's key. Returns undefined for an invalid key or an unknown
+ * type from a newer Kafka, which callers skip.
  */
 export function controlRecordType(key: Uint8Array | null): ControlRecordType | undefined {
   if (key === null || key.length < CONTROL_KEY_BYTES || int16At(key, 0) < 0) return undefined;
   return names[int16At(key, 2)];
 }
 
-/** Reads the value of a COMMIT or ABORT; undefined when it is too short. */
+/** Returns the coordinator epoch of a COMMIT or ABORT value, or undefined if it is too short. */
 export function endTransactionCoordinatorEpoch(value: Uint8Array | null): number | undefined {
   if (value === null || value.length < END_TRANSACTION_VALUE_BYTES) return undefined;
   return int32At(value, 2);

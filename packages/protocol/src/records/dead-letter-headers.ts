@@ -22,10 +22,10 @@ export class DeadLetterHeaders {
       headerFamilies[0];
   }
 
-  /** Where the record stood when it failed first. */
+  /** The position of the original record, before its first failure. */
   get origin(): Origin | undefined {
     const { names, numberIn } = this.family;
-    // A dead letter of a dead letter's listener has several: the first is where it began.
+    // A record that was dead-lettered repeatedly has several origins. The first is the original.
     const topic = this.#first(names.topic)?.toString();
     if (topic === undefined) return undefined;
     const number = (name: string): number | undefined => {
@@ -40,9 +40,9 @@ export class DeadLetterHeaders {
     };
   }
 
-  /** Classes of the last error: the cause first, then those that wrapped it. */
+  /** The class names of the last error: the cause first, then its wrappers. */
   get errorNames(): string[] {
-    // Kafka Streams has "class: message" there.
+    // Kafka Streams writes "class: message" in this header.
     return this.family.names.errors.flatMap((header) => this.#last(header)?.split(": ", 1) ?? []);
   }
 

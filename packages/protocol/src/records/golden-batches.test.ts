@@ -15,7 +15,7 @@ const textOf = (bytes: Uint8Array | null): string | null =>
   bytes === null ? null : Buffer.from(bytes).toString();
 
 for (const type of types) {
-  test(`records that Kafka's client wrote with ${type} are read back`, () => {
+  test(`records that Kafka's client wrote with ${type} are decoded`, () => {
     const batch = RecordBatch.at(goldenBatch(type));
     assert.equal(batch.crcIsValid, true);
     assert.equal(batch.compressionType, type);
@@ -33,7 +33,7 @@ for (const type of types) {
   });
 }
 
-test("values of more than one block are read from every codec", () => {
+test("values that span several compression blocks are decoded with every codec", () => {
   for (const type of types.filter((name) => name !== "none")) {
     const records = readRecords(RecordBatch.at(goldenBatch(`${type}-large` as "lz4-large")));
     assert.deepEqual(
@@ -44,7 +44,7 @@ test("values of more than one block are read from every codec", () => {
   }
 });
 
-test("the builder writes byte for byte what Kafka's client wrote", () => {
+test("the builder produces the same bytes as Kafka's client", () => {
   const builder = new RecordBatchBuilder().begin({
     producerId: 4_294_967_301,
     producerEpoch: 7,
@@ -62,7 +62,7 @@ test("the builder writes byte for byte what Kafka's client wrote", () => {
   assert.deepEqual(builder.build(), goldenBatch("none"));
 });
 
-test("the marker of a commit is byte for byte Kafka's", () => {
+test("a commit marker has the same bytes as Kafka's", () => {
   const built = buildEndTransactionBatch(
     { type: "COMMIT", coordinatorEpoch: 9 },
     1_700_000_000_000,

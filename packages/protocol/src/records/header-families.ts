@@ -1,23 +1,23 @@
-/** Names of the headers in which somebody tells of dead letters, and how numbers stand there. */
+/** A framework's dead-letter header names, and its encoding of numbers. */
 export interface HeaderFamily {
   readonly names: {
     readonly topic: string;
     readonly partition: string;
     readonly offset: string;
     readonly groupId?: string;
-    /** Classes of errors: the cause first, then what it was wrapped in. */
+    /** The headers with error class names: the cause first, then its wrappers. */
     readonly errors: readonly string[];
     readonly message: string;
     readonly stack?: string;
   };
   readonly numberIn: (bytes: Buffer) => number | undefined;
-  /** A letter without key and value tells only where the record is. */
+  /** Whether a dead letter without key and value is only a pointer to the original record. */
   readonly isPlaceAlone?: true;
 }
 
-/** The headers of dead letters, by the framework that writes them. */
+/** The dead-letter headers of each supported framework. */
 export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
-  // Retry topics: ours and Spring's.
+  // The retry topics of Naru and Spring.
   {
     names: {
       topic: "kafka_original-topic",
@@ -30,7 +30,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
     },
     numberIn: bigEndian,
   },
-  // Spring's DeadLetterPublishingRecoverer, where there are no retry topics.
+  // Spring's DeadLetterPublishingRecoverer, when used without retry topics.
   {
     names: {
       topic: "kafka_dlt-original-topic",
@@ -47,7 +47,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
     },
     numberIn: bigEndian,
   },
-  // SmallRye Reactive Messaging, Quarkus's way to Kafka.
+  // SmallRye Reactive Messaging, the Kafka connector of Quarkus.
   {
     names: {
       topic: "dead-letter-topic",
@@ -82,7 +82,7 @@ export const headerFamilies: readonly [HeaderFamily, ...HeaderFamily[]] = [
     },
     numberIn: decimal,
   },
-  // A share group of Kafka 4.4 (KIP-1191). Its letters have key and value only when it is told so.
+  // Share groups in Kafka 4.4 (KIP-1191). The key and value are copied only if configured.
   {
     names: {
       topic: "__dlq.errors.topic",

@@ -1,27 +1,27 @@
 /**
- * Keys, values and header names on their way into a batch: a varint of their length (-1 for null),
- * then their bytes. Text goes out as UTF-8, written once, where it stays.
+ * Encodes record keys, values and header names as a varint length (-1 for null) followed by the
+ * bytes. Strings are encoded as UTF-8 directly into the batch.
  */
 import type { FastBuffer } from "../node-buffer.ts";
 import { putVarint, varintBytes } from "./varint.ts";
 
 type Payload = Uint8Array | string | null;
 
-/** Text up to this length is looked at here, which is faster than asking Node. */
+/** Up to this length, a JavaScript loop over a string is faster than a native call. */
 const SHORT_CHARACTERS = 32;
 
-/** The length that stands before a key or value. All of a text is read for it. */
+/** Returns the length in bytes of a key or value, or -1 for null. Scans all of a string. */
 export function payloadLength(payload: Payload): number {
   if (payload === null) return -1;
   return typeof payload === "string" ? textBytes(payload) : payload.length;
 }
 
-/** Bytes of a key or value of this length, with the length before it. */
+/** Returns the encoded size of a key or value, including its length prefix. */
 export function payloadBytes(length: number): number {
   return length < 0 ? 1 : varintBytes(length) + length;
 }
 
-/** Writes a key or value with its `payloadLength`; returns the position after it. */
+/** Writes a key or value, given its `payloadLength`. Returns the next position. */
 export function putPayload(
   bytes: FastBuffer,
   at: number,
@@ -36,7 +36,7 @@ export function putPayload(
 }
 
 function putText(bytes: FastBuffer, at: number, text: string, length: number): number {
-  // As many bytes as characters: all of it is ASCII.
+  // A string is pure ASCII if it has as many bytes as characters.
   if (length !== text.length || length > SHORT_CHARACTERS)
     return at + bytes.utf8Write(text, at, length);
   for (let index = 0; index < length; index += 1) bytes[at + index] = text.charCodeAt(index);

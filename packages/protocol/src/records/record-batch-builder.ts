@@ -14,33 +14,31 @@ export interface RecordHeader {
   readonly value: Uint8Array | null;
 }
 
-/** A header to write: text goes out as UTF-8. */
+/** A record header to write. A string value is encoded as UTF-8. */
 export interface HeaderToWrite {
   readonly key: string;
   readonly value: Uint8Array | string | null;
 }
 
-/** What a record holds beside its offset: text goes out as UTF-8. */
+/** A record to write. Strings are encoded as UTF-8. */
 export interface RecordToWrite {
   readonly timestamp: number;
   readonly key: Uint8Array | string | null;
   readonly value: Uint8Array | string | null;
   readonly headers?: readonly HeaderToWrite[] | undefined;
-  /**
-   * Offset in the log. Left out: the offset after the record before, or the batch's base offset.
-   */
+  /** The record's offset. Default: the next offset in the batch. */
   readonly offset?: number | undefined;
 }
 
 /**
- * What the header of a batch says; what is left out is -1, no or none, as a plain producer sends
- * it.
+ * The header fields of a batch. The defaults are those of a non-idempotent producer without
+ * compression.
  */
 export interface BatchOptions {
   readonly baseOffset?: number;
   readonly partitionLeaderEpoch?: number;
   readonly compression?: CompressionType;
-  /** For gzip and zstd. */
+  /** Applies only to gzip and zstd. */
   readonly compressionLevel?: number | undefined;
   readonly timestampType?: TimestampType;
   readonly producerId?: number | bigint;
@@ -48,23 +46,23 @@ export interface BatchOptions {
   readonly baseSequence?: number;
   readonly isTransactional?: boolean;
   readonly isControl?: boolean;
-  /** Stands in place of the base timestamp (KIP-534). */
+  /** Stored in place of the base timestamp (KIP-534). */
   readonly deleteHorizonMs?: number | undefined;
-  /** The last offset, where cleaning took the records at the end away. */
+  /** Overrides the last offset, for a batch whose last records were removed by compaction. */
   readonly lastOffset?: number | undefined;
-  /** The largest timestamp, where the records do not tell it: with log append time. */
+  /** Overrides the maximum timestamp of the records, for LogAppendTime. */
   readonly maxTimestamp?: number | undefined;
 }
 
 const INITIAL_BYTES = 16_384;
 
 /**
- * Builds batches one after another in a buffer that it keeps: `begin`, `append` ..., `build`. A
- * batch may be built without records, which is what cleaning leaves of a producer's last batch.
+ * Builds record batches in a reusable buffer. Call `begin`, `append` for each record, and `build`.
+ * A batch may be empty, because compaction keeps a producer's last batch without its records.
  */
 export class RecordBatchBuilder {
   #bytes: Uint8Array;
-  /** The same memory, for text. */
+  /** A Buffer view of `#bytes`, for writing strings. */
   #buffer: FastBuffer;
   #compressed = new Uint8Array(0);
   #precompressed: Uint8Array | undefined;
@@ -85,7 +83,7 @@ export class RecordBatchBuilder {
     this.#buffer = asBuffer(this.#bytes);
   }
 
-  /** Starts a batch and forgets the one before. */
+  /** Starts a new batch, and discards the previous one. */
   begin(options: BatchOptions = {}): this {
     this.#options = options;
     this.#producerId = options.producerId ?? header.NO_PRODUCER_ID;
@@ -102,7 +100,7 @@ export class RecordBatchBuilder {
     return this;
   }
 
-  /** Sets what is known only when the batch leaves: before `build`. */
+  /** Sets the producer fields, which are known only at send time. Call it before `build`. */
   setProducer(
     producer: Pick<
       BatchOptions,
@@ -115,22 +113,22 @@ export class RecordBatchBuilder {
     this.#isTransactional = producer.isTransactional ?? this.#isTransactional;
   }
 
-  /** Memory that the builder holds, used or not. */
+  /** The allocated memory, including unused capacity. */
   get capacityBytes(): number {
     return this.#bytes.length + this.#compressed.length;
   }
 
-  /** Records so far. */
+  /** The number of records appended so far. */
   get count(): number {
     return this.#count;
   }
 
-  /** Bytes of the batch if it were built now without compression. */
+  /** The current size of the batch before compression. */
   get sizeBytes(): number {
     return this.#at;
   }
 
-  /** Bytes that the batch would have with one more record, before compression. */
+  /** Returns the uncompressed size that the batch would have with one more record. */
   sizeBytesWith(record: RecordToWrite): number {
     const body =
       overheadBytes(record, this.#timestampDelta(record), this.#offsetDelta(record)) +
@@ -145,8 +143,8 @@ export class RecordBatchBuilder {
   }
 
   /**
-   * Adds a record if the batch stays within `limitBytes`, before compression; returns whether it
-   * did.
+   * Adds a record if the uncompressed batch stays within `limitBytes`. Returns whether it was
+   * added.
    */
   tryAppend(record: RecordToWrite, limitBytes: number): boolean {
     const timestampDelta = this.#timestampDelta(record);
@@ -178,23 +176,23 @@ export class RecordBatchBuilder {
     return true;
   }
 
-  /** The records so far, uncompressed: a view of the builder's buffer. */
+  /** The uncompressed records, as a view of the builder's buffer. */
   get recordsBytes(): Uint8Array {
     return this.#bytes.subarray(header.BATCH_HEADER_BYTES, this.#at);
   }
 
-  /** Changes the codec before `build`. `records` are `recordsBytes`, if compressed already. */
+  /** Changes the codec before `build`. Pass `records` if `recordsBytes` is already compressed. */
   setCompression(compression: CompressionType, records?: Uint8Array): void {
     this.#options = { ...this.#options, compression };
     this.#precompressed = records;
   }
 
-  /** The batch, in bytes of its own. */
+  /** Returns the batch as a copy. */
   build(): Uint8Array {
     return this.buildView().slice();
   }
 
-  /** The batch as a view of the builder's buffer, which holds it until `begin` or `append`. */
+  /** Returns the batch as a view of the builder's buffer, valid until `begin` or `append`. */
   buildView(): Uint8Array {
     const bytes = this.#place();
     const options = this.#options;
@@ -217,8 +215,7 @@ export class RecordBatchBuilder {
   }
 
   /**
-   * Where the finished batch goes, its records already in place: in a second buffer when
-   * compressed.
+   * Returns the batch's buffer with its records in place. A compressed batch uses a second buffer.
    */
   #place(): Uint8Array {
     const type = this.#options.compression ?? "none";
@@ -251,7 +248,7 @@ export class RecordBatchBuilder {
   }
 }
 
-/** Bytes of a record's body without its key and value. */
+/** Returns the size of a record's body, excluding its key and value. */
 function overheadBytes(record: RecordToWrite, timestampDelta: number, offsetDelta: number): number {
   const bytes = 1 + varlongBytes(timestampDelta) + varintBytes(offsetDelta);
   return bytes + (record.headers === undefined ? 1 : headersBytes(record.headers));

@@ -63,8 +63,8 @@ for (const type of types) {
   });
 }
 
-// Goal: nothing that changes on the way stays unseen, but in the fields that the CRC leaves out.
-test("any flipped bit after the CRC's place is seen by the CRC", () => {
+// Goal: corruption is detected in every field that the CRC covers.
+test("the CRC detects any flipped bit from the CRC field onwards", () => {
   fc.assert(
     fc.property(records, fc.nat(), (written, pick) => {
       const bytes = build(written);
@@ -76,7 +76,7 @@ test("any flipped bit after the CRC's place is seen by the CRC", () => {
   );
 });
 
-test("random bytes as records never throw and never loop", () => {
+test("the cursor terminates without throwing on random bytes", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       const cursor = new RecordCursor(bytes);
@@ -88,7 +88,7 @@ test("random bytes as records never throw and never loop", () => {
   );
 });
 
-test("varints take the bytes that they say, and are read back", () => {
+test("varints round-trip and have their computed size", () => {
   const long = fc.oneof(
     fc.maxSafeInteger(),
     fc.integer(),

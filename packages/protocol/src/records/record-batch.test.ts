@@ -9,7 +9,7 @@ import { goldenBatch } from "./testdata/golden-batches.ts";
 
 const LONG_MAX_VALUE = "7fffffffffffffff";
 
-test("a batch of Kafka's producer reads as it was produced", () => {
+test("a batch from Kafka's producer has the expected header fields", () => {
   const batch = RecordBatch.at(goldenBatch("none"));
   assert.equal(batch.magic, 2);
   assert.equal(batch.baseOffset, 0);
@@ -31,7 +31,7 @@ test("a batch of Kafka's producer reads as it was produced", () => {
   assert.equal(batch.crcIsValid, true);
 });
 
-test("base offset and leader epoch are set in place and lie outside the CRC", () => {
+test("setting the base offset and leader epoch in place keeps the CRC valid", () => {
   const batch = RecordBatch.at(goldenBatch("none"));
   batch.baseOffset = 9_007_199_254_740_000;
   batch.partitionLeaderEpoch = 42;
@@ -41,7 +41,7 @@ test("base offset and leader epoch are set in place and lie outside the CRC", ()
   assert.equal(batch.crcIsValid, true);
 });
 
-test("log append time sets type and largest timestamp, and leaves a valid CRC", () => {
+test("setLogAppendTime sets the timestamp type and maximum timestamp, and updates the CRC", () => {
   const batch = RecordBatch.at(goldenBatch("lz4"));
   const crcBefore = batch.crc;
   batch.setLogAppendTime(1_800_000_000_000);
@@ -53,7 +53,7 @@ test("log append time sets type and largest timestamp, and leaves a valid CRC", 
   assert.equal(batch.crcIsValid, true);
 });
 
-test("a timestamp beyond the safe range is clamped and said to be unsafe", () => {
+test("a timestamp beyond the safe range is clamped and reported as unsafe", () => {
   const bytes = goldenBatch("none");
   const batch = RecordBatch.at(bytes);
   assert.equal(batch.numbersAreSafe, true);
@@ -62,7 +62,7 @@ test("a timestamp beyond the safe range is clamped and said to be unsafe", () =>
   assert.equal(batch.numbersAreSafe, false);
 });
 
-test("batches are iterated until the first that is not whole", () => {
+test("iteration stops at the first incomplete batch", () => {
   const one = goldenBatch("none");
   const two = goldenBatch("gzip");
   const bytes = Buffer.concat([one, two, one.subarray(0, 30)]);
@@ -78,7 +78,7 @@ test("batches are iterated until the first that is not whole", () => {
   assert.equal(batchFrameAt(bytes, one.length + two.length), "truncated");
 });
 
-test("every truncation of a batch is seen as one", () => {
+test("a batch cut at any byte is reported as truncated", () => {
   const bytes = goldenBatch("none");
   for (let end = 0; end < bytes.length; end += 1) {
     assert.equal(batchFrameAt(bytes, 0, end), "truncated", `cut after ${end} bytes`);
@@ -86,7 +86,7 @@ test("every truncation of a batch is seen as one", () => {
   assert.equal(batchFrameAt(bytes, 0), "whole");
 });
 
-test("messages of magic 0 and 1 are recognised, other versions and lengths refused", () => {
+test("magic 0 and 1 are recognised as old, and invalid magic values and lengths are rejected", () => {
   const withMagic = (magic: number): Uint8Array => {
     const bytes = goldenBatch("none");
     bytes[MAGIC_AT] = magic;
@@ -106,7 +106,7 @@ test("messages of magic 0 and 1 are recognised, other versions and lengths refus
   assert.equal(batchFrameAt(withLength(-1), 0), "bad-length");
 });
 
-test("the sequence after 2147483647 is 0", () => {
+test("the sequence number wraps from 2147483647 to 0", () => {
   assert.equal(addToSequence(2_147_483_647, 1), 0);
   assert.equal(addToSequence(2_147_483_640, 39), 31);
 });

@@ -14,12 +14,12 @@ import {
   putInt64Wide,
 } from "./big-endian.ts";
 
-/** The source of a record's timestamp: the producer, or the broker at the append. */
+/** The source of a record's timestamp: the producer, or the broker at append time. */
 export type TimestampType = "CreateTime" | "LogAppendTime";
 
 /**
- * A record batch where it lies: a view of bytes that decodes a field when asked and copies nothing.
- * The header must be there; see `batch-header.ts` for its drawing and for what is not checked.
+ * A zero-copy view of a record batch, which decodes fields on access. The header must be complete.
+ * See `batch-header.ts` for the layout and for what is not validated.
  */
 export class RecordBatch {
   readonly bytes: Uint8Array;
@@ -30,7 +30,7 @@ export class RecordBatch {
     this.position = position;
   }
 
-  /** A view of the batch at `position`, unchecked: `batchFrameAt` says whether it is whole. */
+  /** Returns a view of the batch at `position`. Use `batchFrameAt` to check that it is whole. */
   static at(bytes: Uint8Array, position = 0): RecordBatch {
     return new RecordBatch(bytes, position);
   }
@@ -44,12 +44,12 @@ export class RecordBatch {
     putInt64(this.bytes, this.position + header.BASE_OFFSET_AT, offset);
   }
 
-  /** All bytes of the batch, the first 12 among them. */
+  /** The total size of the batch, including the 12-byte log overhead. */
   get lengthBytes(): number {
     return header.batchLengthBytes(this.bytes, this.position);
   }
 
-  /** Where the next batch begins. */
+  /** The position at which the next batch starts. */
   get endPosition(): number {
     return this.position + this.lengthBytes;
   }
@@ -67,17 +67,17 @@ export class RecordBatch {
     return header.batchMagic(this.bytes, this.position);
   }
 
-  /** The CRC-32C that the batch carries. */
+  /** The CRC-32C that is stored in the header. */
   get crc(): number {
     return header.batchCrc(this.bytes, this.position);
   }
 
-  /** The CRC-32C of what is there. The whole batch must be. */
+  /** Computes the CRC-32C. The whole batch must be present. */
   computeCrc(): number {
     return header.computeBatchCrc(this.bytes, this.position);
   }
 
-  /** Whether the bytes after the CRC are those it was computed from. */
+  /** Whether the stored CRC matches the computed one. */
   get crcIsValid(): boolean {
     return this.crc === this.computeCrc();
   }
@@ -86,12 +86,12 @@ export class RecordBatch {
     return header.batchAttributes(this.bytes, this.position);
   }
 
-  /** The codec's number as it stands, 0 to 7, of which 5 to 7 do not exist. */
+  /** The raw codec id, from 0 to 7. The ids 5 to 7 are unassigned. */
   get compressionCodec(): number {
     return this.attributes & header.COMPRESSION_CODEC_MASK;
   }
 
-  /** The codec's name; undefined for a number that does not exist. */
+  /** The codec's name, or undefined for an unassigned id. */
   get compressionType(): CompressionType | undefined {
     return compressionTypeOf(this.compressionCodec);
   }
@@ -126,7 +126,7 @@ export class RecordBatch {
   }
 
   /**
-   * What record timestamp deltas are counted from: the first record's time, or the delete horizon.
+   * The base of the records' timestamp deltas: the first record's timestamp, or the delete horizon.
    */
   get baseTimestamp(): number {
     return int64At(this.bytes, this.position + header.BASE_TIMESTAMP_AT);
@@ -137,8 +137,8 @@ export class RecordBatch {
   }
 
   /**
-   * When tombstones and markers of this batch may go (KIP-534); undefined before the first
-   * cleaning.
+   * When compaction may remove the batch's tombstones and markers (KIP-534). Undefined before the
+   * batch is first compacted.
    */
   get deleteHorizonMs(): number | undefined {
     return this.hasDeleteHorizon ? this.baseTimestamp : undefined;
@@ -166,7 +166,7 @@ export class RecordBatch {
     return int32At(this.bytes, this.position + header.BASE_SEQUENCE_AT);
   }
 
-  /** The sequence of the last record: after 2^31 - 1 comes 0. */
+  /** The sequence number of the last record. It wraps from 2^31 - 1 to 0. */
   get lastSequence(): number {
     const first = this.baseSequence;
     return first === header.NO_SEQUENCE ? first : addToSequence(first, this.lastOffsetDelta);
@@ -176,32 +176,31 @@ export class RecordBatch {
     return header.batchRecordCount(this.bytes, this.position);
   }
 
-  /** The records as they stand, compressed or not: a view, not a copy. */
+  /** A view of the records, which may be compressed. */
   get recordsBytes(): Uint8Array {
     return this.bytes.subarray(this.position + header.BATCH_HEADER_BYTES, this.endPosition);
   }
 
-  /** All bytes of the batch: a view, not a copy. */
+  /** A view of the whole batch. */
   get batchBytes(): Uint8Array {
     const { bytes, position, endPosition } = this;
     const isAll = position === 0 && endPosition === bytes.length;
     return isAll ? bytes : bytes.subarray(position, endPosition);
   }
 
-  /** Whether no 64-bit field was clamped. */
+  /** Whether all 64-bit fields are safe integers, so that none is clamped. */
   get numbersAreSafe(): boolean {
     return header.batchNumbersAreSafe(this.bytes, this.position);
   }
 
   /**
-   * Makes the append's time the time of every record, as `message.timestamp.type=LogAppendTime`
-   * asks.
+   * Sets the timestamp of all records to the append time (`message.timestamp.type=LogAppendTime`).
    */
   setLogAppendTime(appendTimeMs: number): void {
     this.setMaxTimestamp("LogAppendTime", appendTimeMs);
   }
 
-  /** Rewrites who numbers the records and from where, and with them the CRC. */
+  /** Sets the producer id, epoch and base sequence, and recomputes the CRC. */
   setProducer(producer: {
     readonly producerId: number | bigint;
     readonly producerEpoch: number;
@@ -213,7 +212,7 @@ export class RecordBatch {
     putInt32(this.bytes, this.position + header.CRC_AT, this.computeCrc());
   }
 
-  /** Rewrites timestamp type and largest timestamp, and with them the CRC. */
+  /** Sets the timestamp type and maximum timestamp, and recomputes the CRC. */
   setMaxTimestamp(timestampType: TimestampType, maxTimestampMs: number): void {
     const bit = timestampType === "LogAppendTime" ? header.LOG_APPEND_TIME_BIT : 0;
     const attributes = (this.attributes & ~header.LOG_APPEND_TIME_BIT) | bit;
@@ -223,14 +222,14 @@ export class RecordBatch {
   }
 }
 
-/** Sequences are 31 bits and start again at 0. */
+/** Adds to a sequence number, which wraps from 2^31 - 1 to 0. */
 export function addToSequence(sequence: number, increment: number): number {
   return (sequence + increment) % 0x8000_0000;
 }
 
 /**
- * The whole batches that follow each other from `position` on. Ends at the first that is not whole;
- * `batchFrameAt` says why. On a hot path loop over `batchFrameAt` and `batchLengthBytes` instead.
+ * Yields the consecutive whole batches that start at `position`. `batchFrameAt` gives the reason
+ * why iteration stopped. On a hot path, loop over `batchFrameAt` and `batchLengthBytes` instead.
  */
 export function* batchesIn(
   bytes: Uint8Array,
@@ -238,7 +237,7 @@ export function* batchesIn(
   end: number = bytes.length,
 ): Generator<RecordBatch, void, void> {
   for (let at = position; batchFrameAt(bytes, at, end) === "whole";) {
-    // Taken before the yield: the caller may hand the bytes on.
+    // Read the length before yielding, because the caller may transfer the buffer.
     const lengthBytes = header.batchLengthBytes(bytes, at);
     yield new RecordBatch(bytes, at);
     at += lengthBytes;

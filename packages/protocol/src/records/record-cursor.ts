@@ -1,5 +1,5 @@
 /**
- * One record after another, uncompressed, where they lie.
+ * Iterates over uncompressed records in place.
  *
  *   ┌────────┬──────┬─────────┬────────┬────────┬─────┬────────┬───────┬────────┬─ ─ ─
  *   │ length │ attr │ tsDelta │ offset │ keyLen │ key │ valLen │ value │ count  │ headers ...
@@ -7,19 +7,19 @@
  *   └────────┴──────┴─────────┴────────┴────────┴─────┴────────┴───────┴────────┴─ ─ ─
  *   header: keyLen varint (never negative), key, valueLen varint, value
  *
- * A negative length of a key or value means null (Kafka writes -1 and reads any). The attributes
- * are not used. After `next()` the fields say where the parts stand; nothing is allocated for a
- * record.
+ * A negative key or value length means null. Kafka writes -1, but accepts any negative length. The
+ * attributes are unused. After `next()`, the cursor's fields hold the positions and lengths of the
+ * record's parts. Nothing is allocated per record.
  *
- * Invariant: a record's parts fill exactly its length. Where they do not, `next()` is false and
- * `fault` says what is wrong; where the bytes just end, `fault` stays undefined.
+ * Invariant: a record's fields fill exactly its length. Otherwise, `next()` returns false and
+ * `fault` describes the error. At the regular end of the input, `fault` stays undefined.
  */
 import { VarintCursor } from "./varint.ts";
 
-/** The length that stands for null. */
+/** The length that encodes null. */
 export const NULL_LENGTH = -1;
 
-/** Walks records of an uncompressed, or by now decompressed, batch. */
+/** Iterates over the records of an uncompressed or decompressed batch. */
 export class RecordCursor {
   readonly bytes: Uint8Array;
   timestampDelta = 0;
@@ -43,7 +43,7 @@ export class RecordCursor {
     this.#end = end;
   }
 
-  /** Where the next record begins. */
+  /** The position of the next record. */
   get position(): number {
     return this.#varints.position;
   }
@@ -53,7 +53,7 @@ export class RecordCursor {
     return this.#varints.position >= this.#end;
   }
 
-  /** Goes to the next record; false at the end of the bytes and at the first damaged record. */
+  /** Advances to the next record. Returns false at the end of the input or at a corrupt record. */
   next(): boolean {
     const varints = this.#varints;
     if (this.fault !== undefined || varints.position >= this.#end) return false;
@@ -87,7 +87,7 @@ export class RecordCursor {
   #skipHeaders(recordEnd: number): boolean {
     const varints = this.#varints;
     const count = this.headerCount;
-    // A header takes two bytes at least, so that a false count cannot make a long loop.
+    // Bound the count by the remaining bytes, so that a corrupt count cannot cause a long loop.
     if (count < 0 || count > recordEnd - varints.position) {
       return this.#stop(`it has ${count} headers in ${recordEnd - varints.position} bytes`);
     }

@@ -6,7 +6,7 @@ import { RecordBatch } from "./record-batch.ts";
 
 import { findRecordErrors, type RecordRules } from "./record-errors.ts";
 
-// Texts and codes as Apache Kafka 4.3.1 answered them, with the clock at this time.
+// The expected messages and codes are responses of Apache Kafka 4.3.1, recorded at this time.
 const nowMs = 1_795_519_707_703;
 const rules: RecordRules = {
   topicPartition: "probe-0",
@@ -28,7 +28,7 @@ function batchOf(
   return RecordBatch.at(builder.build());
 }
 
-test("records within the topic's rules have no errors", () => {
+test("records that satisfy the topic's rules have no errors", () => {
   assert.equal(
     findRecordErrors(batchOf([{}, { timestamp: -1 }, { timestamp: 0 }]), rules),
     undefined,
@@ -36,7 +36,7 @@ test("records within the topic's rules have no errors", () => {
   assert.equal(findRecordErrors(batchOf([{ key: null }]), rules), undefined);
 });
 
-test("each record whose timestamp is out of range is named", () => {
+test("each record whose timestamp is out of range is reported", () => {
   const late = nowMs + 7_200_000;
   const found = findRecordErrors(batchOf([{}, { timestamp: late }]), rules);
   assert.deepEqual(found, {
@@ -56,7 +56,7 @@ test("each record whose timestamp is out of range is named", () => {
   assert.notEqual(findRecordErrors(batchOf([{ timestamp: nowMs - 1001 }]), early), undefined);
 });
 
-test("a producer that sets log append time on a topic with it is refused", () => {
+test("a batch with LogAppendTime set by the producer is rejected on a LogAppendTime topic", () => {
   const batch = batchOf([{}], { timestampType: "LogAppendTime", maxTimestamp: 1_795_519_705_997 });
   const found = findRecordErrors(batch, { ...rules, timestampType: "LogAppendTime" });
   assert.equal(found?.error, "INVALID_TIMESTAMP");
@@ -68,7 +68,7 @@ test("a producer that sets log append time on a topic with it is refused", () =>
   assert.equal(findRecordErrors(batch, rules), undefined);
 });
 
-test("records without a key are refused on a compacted topic, the first three in the text", () => {
+test("records without a key are rejected on a compacted topic, and listed in the message", () => {
   const batch = batchOf([{}, { key: null }, { key: null }]);
   const error = "Compacted topic cannot accept message without key in topic partition probe-0";
   assert.deepEqual(findRecordErrors(batch, { ...rules, requiresKeys: true }), {
@@ -84,7 +84,7 @@ test("records without a key are refused on a compacted topic, the first three in
   });
 });
 
-test("a response names a thousand records at most", () => {
+test("a response lists at most 1000 record errors", () => {
   const batch = batchOf(Array.from({ length: 1500 }, () => ({ key: null })));
   assert.equal(
     findRecordErrors(batch, { ...rules, requiresKeys: true })?.recordErrors.length,
@@ -92,7 +92,7 @@ test("a response names a thousand records at most", () => {
   );
 });
 
-test("every record of a compressed batch is named when its header is out of range", () => {
+test("all records of a compressed batch are reported if a header timestamp is out of range", () => {
   const late = nowMs + 7_200_000;
   const found = findRecordErrors(
     batchOf([{}, { timestamp: late }], { compression: "gzip" }),
@@ -107,7 +107,7 @@ test("every record of a compressed batch is named when its header is out of rang
   assert.equal(findRecordErrors(batchOf([{}, {}], { compression: "gzip" }), rules), undefined);
 });
 
-test("log append time without a timestamp is refused on every topic", () => {
+test("a LogAppendTime batch without a timestamp is also rejected on a CreateTime topic", () => {
   const batch = batchOf([{}], { timestampType: "LogAppendTime", maxTimestamp: -1 });
   assert.equal(findRecordErrors(batch, rules)?.error, "INVALID_TIMESTAMP");
 });

@@ -1,26 +1,25 @@
 /**
- * The checks of single records that depend on the topic, and Kafka's texts for them. One bad record
- * fails the whole batch. The response names every bad record (KIP-467).
+ * Record validation that depends on the topic's configuration, with Kafka's error messages. One
+ * invalid record fails the whole batch. The response lists the invalid records (KIP-467).
  */
 import { BATCH_HEADER_BYTES, NO_TIMESTAMP } from "./batch-header.ts";
 import type { RecordBatch, TimestampType } from "./record-batch.ts";
 import { RecordCursor } from "./record-cursor.ts";
 
-/** The rules of a topic for each record. */
+/** The topic settings that each record is validated against. */
 export interface RecordRules {
-  /** As Kafka's texts name the partition: `orders-3`. */
+  /** The partition as it appears in Kafka's error messages, such as `orders-3`. */
   readonly topicPartition: string;
   /** `message.timestamp.type`. */
   readonly timestampType: TimestampType;
   readonly nowMs: number;
   /**
-   * `message.timestamp.before.max.ms`: Kafka's default, 2^63 - 1, arrives clamped and means no
-   * limit.
+   * `message.timestamp.before.max.ms`. Kafka's default of 2^63 - 1 is clamped and means no limit.
    */
   readonly beforeMaxMs: number;
   /** `message.timestamp.after.max.ms`. */
   readonly afterMaxMs: number;
-  /** Whether `cleanup.policy` has `compact`. */
+  /** Whether `cleanup.policy` includes `compact`. */
   readonly requiresKeys: boolean;
 }
 
@@ -30,24 +29,21 @@ export interface RecordError {
   readonly message: string;
 }
 
-/** The response to a batch with records that break a rule. */
+/** The error response for a batch with invalid records. */
 export interface RecordErrors {
   readonly error: "INVALID_TIMESTAMP" | "INVALID_RECORD";
   readonly message: string;
   readonly recordErrors: readonly RecordError[];
 }
 
-/**
- * The most records that a response names. Kafka names all, of which there may be a hundred
- * thousand.
- */
+/** Maximum record errors in a response. Kafka lists all of them, which can be 100,000. */
 const RECORD_ERRORS_MAX = 1000;
 const ERRORS_IN_MESSAGE = 3;
 const LONG_MAX_VALUE = 9_223_372_036_854_775_807n;
 
 /**
- * The records that break a rule; undefined when none does. `records` are the decompressed ones:
- * without them only the header of a compressed batch is judged, which speaks for all its records.
+ * Returns the invalid records, or undefined if there are none. For a compressed batch, pass the
+ * decompressed `records`. Without them, only the header's timestamps are validated.
  */
 export function findRecordErrors(
   batch: RecordBatch,
@@ -83,7 +79,7 @@ export function findRecordErrors(
     : { error: "INVALID_RECORD", message: keysMessage(recordErrors), recordErrors };
 }
 
-/** The header does not say which records are out of range, so each is named. */
+/** Validates the header's timestamps. Reports all records, because the invalid ones are unknown. */
 function findHeaderErrors(batch: RecordBatch, rules: RecordRules): RecordErrors | undefined {
   const { baseTimestamp, maxTimestamp, timestampType } = batch;
   const found = timestampType === "LogAppendTime" ? [maxTimestamp] : [baseTimestamp, maxTimestamp];
@@ -125,7 +121,7 @@ function timestampError(
   return timestampText(batch, { timestamp, offset, record: describe(cursor, timestamp) }, rules);
 }
 
-/** Kafka's order: the range of a timestamp is checked before its type. */
+/** Returns the error message for a timestamp. Like Kafka, checks the range before the type. */
 function timestampText(
   batch: RecordBatch,
   found: { readonly timestamp: number; readonly offset: number; readonly record: string },
@@ -148,16 +144,13 @@ function timestampText(
   );
 }
 
-/**
- * Computed like in Kafka, with 64 bits that may wrap. BigInt is fast enough for a batch that is
- * refused.
- */
+/** Computes a bound with 64-bit overflow, like Kafka. BigInt is fast enough for an error path. */
 function boundary(nowMs: number, limitMs: number, sign: bigint): string {
   const limit = limitMs >= Number.MAX_SAFE_INTEGER ? LONG_MAX_VALUE : BigInt(limitMs);
   return `${BigInt.asIntN(64, BigInt(nowMs) + sign * limit)}`;
 }
 
-/** The record as Java prints it. */
+/** Formats a record like Java's `DefaultRecord.toString`. */
 function describe(cursor: RecordCursor, timestamp: number): string {
   const { offsetDelta, keyLength, valueLength } = cursor;
   const key = `key=${Math.max(keyLength, 0)} bytes`;

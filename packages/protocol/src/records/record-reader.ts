@@ -6,7 +6,7 @@ import type { RecordHeader } from "./record-batch-builder.ts";
 import { RecordCursor } from "./record-cursor.ts";
 import { VarintCursor } from "./varint.ts";
 
-/** A record as it is handed to a user. Key and value are views of the batch's bytes. */
+/** A decoded record. The key and value are views of the batch's bytes. */
 export interface LogRecord {
   readonly offset: number;
   readonly timestamp: number;
@@ -19,16 +19,16 @@ const NO_HEADERS: readonly RecordHeader[] = [];
 const textDecoder = new TextDecoder();
 
 /**
- * Goes over the records of a batch, opening it first when it is compressed. Each getter decodes
- * when asked. Throws CORRUPT_MESSAGE where the bytes are no records, and MESSAGE_TOO_LARGE where
- * they would decompress to more than the budget. The CRC is the caller's.
+ * Iterates over the records of a batch, and decompresses them first if necessary. Getters decode on
+ * access. Throws CORRUPT_MESSAGE for malformed records, and MESSAGE_TOO_LARGE if they would
+ * decompress to more than the budget. The caller must verify the CRC.
  */
 export class RecordReader {
   readonly batch: RecordBatch;
   readonly #cursor: RecordCursor;
   readonly #baseOffset: number;
   readonly #baseTimestamp: number;
-  /** With log append time all records have the batch's largest timestamp. */
+  /** With LogAppendTime, all records have the batch's maximum timestamp. */
   readonly #appendTime: number | undefined;
   #read = 0;
 
@@ -40,7 +40,7 @@ export class RecordReader {
     this.#appendTime = batch.timestampType === "LogAppendTime" ? batch.maxTimestamp : undefined;
   }
 
-  /** Goes to the next record; false after the last. */
+  /** Advances to the next record. Returns false after the last one. */
   next(): boolean {
     const cursor = this.#cursor;
     if (this.#read === this.batch.count) {
@@ -78,7 +78,7 @@ export class RecordReader {
     return this.firstHeaders(this.#cursor.headerCount);
   }
 
-  /** At most so many: a header takes two bytes in a record, and a hundred as an object. */
+  /** Decodes at most `countMax` headers. A two-byte header takes about 100 bytes as an object. */
   firstHeaders(countMax: number): readonly RecordHeader[] {
     const { bytes, headersAt, headerCount } = this.#cursor;
     if (headerCount === 0) return NO_HEADERS;
@@ -90,7 +90,7 @@ export class RecordReader {
   }
 }
 
-/** The records of a batch as objects. Throws as `RecordReader` does. */
+/** Decodes all records of a batch. Throws the same errors as `RecordReader`. */
 export function readRecords(batch: RecordBatch, budgetBytes?: number): LogRecord[] {
   const reader = new RecordReader(batch, budgetBytes);
   const records: LogRecord[] = [];
@@ -101,7 +101,7 @@ export function readRecords(batch: RecordBatch, budgetBytes?: number): LogRecord
   return records;
 }
 
-/** The uncompressed records of a batch: a view where they are uncompressed already. */
+/** Returns the decompressed records of a batch, or a view if it is not compressed. */
 export function openRecords(batch: RecordBatch, budgetBytes?: number): Uint8Array {
   const type = batch.compressionType;
   if (type === undefined) throw corrupt(batch, `compression codec is ${batch.compressionCodec}`);

@@ -27,7 +27,7 @@ function batchOf(
   return builder.build();
 }
 
-test("any batch that the builder makes passes, in every codec", () => {
+test("any batch from the builder is valid, with every codec", () => {
   const types = fc.constantFrom(...(Object.keys(compressionCodecs) as CompressionType[]));
   fc.assert(
     fc.property(records, types, (written, type) => {
@@ -36,7 +36,7 @@ test("any batch that the builder makes passes, in every codec", () => {
   );
 });
 
-test("every single flipped bit of a small batch is refused, but for the leader epoch's", () => {
+test("any flipped bit in a small batch is rejected, except in the leader epoch", () => {
   const bytes = batchOf([{ timestamp: 5, key: null, value: Uint8Array.of(1, 2, 3) }]);
   for (let bit = 0; bit < bytes.length * 8; bit += 1) {
     const at = bit >> 3;
@@ -51,7 +51,7 @@ test("every single flipped bit of a small batch is refused, but for the leader e
   }
 });
 
-test("every truncation is refused", () => {
+test("a truncated batch is always rejected", () => {
   fc.assert(
     fc.property(records, (written) => {
       const bytes = batchOf(written);
@@ -64,9 +64,9 @@ test("every truncation is refused", () => {
   );
 });
 
-// Goal: the walk refuses exactly what the reader cannot read. Method: damage the records and leave
-// the header as it is.
-test("the walk agrees with the reader on damaged records", () => {
+// Goal: walkRecords rejects exactly the batches that the reader cannot read.
+// Method: corrupt the records and leave the header unchanged.
+test("walkRecords agrees with the reader on corrupt records", () => {
   fc.assert(
     fc.property(records, fc.nat(), fc.integer({ min: 1, max: 255 }), (written, pick, mask) => {
       const bytes = batchOf(written);

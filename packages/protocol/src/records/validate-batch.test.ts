@@ -9,8 +9,8 @@ import { RecordBatch } from "./record-batch.ts";
 
 import { validateBatch } from "./validate-batch.ts";
 
-// Every response here, error and message, is the one that Apache Kafka 4.3.1 gave to the same bytes
-// in a raw Produce request, but for those that `validate-batch.ts` names as ours.
+// Each expected error and message is the response of Apache Kafka 4.3.1 to the same bytes in a raw
+// Produce request, except for the differences listed in `validate-batch.ts`.
 const ONE_RECORD = [16, 0, 0, 0, 2, 107, 2, 118, 0];
 
 function batchOf(records: readonly number[], count = 1, attributes = 0): Uint8Array {
@@ -60,12 +60,12 @@ test("a batch of one record is accepted, whatever its leader epoch and unused bi
   accepts(batchOf(ONE_RECORD, 1, 0x80));
 });
 
-test("a batch that is not whole is INVALID_RECORD", () => {
+test("a truncated batch is INVALID_RECORD", () => {
   for (const bytes of [0, 10, 16, 20, 65])
     refuses(batchOf(ONE_RECORD).subarray(0, bytes), "INVALID_RECORD");
 });
 
-test("an impossible length is CORRUPT_MESSAGE", () => {
+test("an invalid batch length is CORRUPT_MESSAGE", () => {
   const withLength = (length: number): Uint8Array => {
     const bytes = batchOf(ONE_RECORD);
     putInt32(bytes, header.LENGTH_AT, length);
@@ -78,7 +78,7 @@ test("an impossible length is CORRUPT_MESSAGE", () => {
   refuses(withLength(57), "CORRUPT_MESSAGE");
 });
 
-test("old versions are INVALID_RECORD, unknown ones CORRUPT_MESSAGE", () => {
+test("magic 0 and 1 are INVALID_RECORD, and an unknown magic is CORRUPT_MESSAGE", () => {
   const withMagic = (magic: number): Uint8Array =>
     changed((bytes) => (bytes[header.MAGIC_AT] = magic));
   refuses(withMagic(0), "INVALID_RECORD");
@@ -93,7 +93,7 @@ test("a wrong CRC is CORRUPT_MESSAGE", () => {
   refuses(bytes, "CORRUPT_MESSAGE");
 });
 
-test("a second batch is INVALID_RECORD, the beginning of one is ignored", () => {
+test("a second batch is INVALID_RECORD, and a partial second batch is ignored", () => {
   const one = batchOf(ONE_RECORD);
   refuses(Buffer.concat([one, one]), "INVALID_RECORD");
   refuses(Buffer.concat([one, Buffer.alloc(70)]), "CORRUPT_MESSAGE");
@@ -101,7 +101,7 @@ test("a second batch is INVALID_RECORD, the beginning of one is ignored", () => 
   accepts(Buffer.concat([one, Buffer.alloc(5)]));
 });
 
-test("base offset, count, control bit and sequence are held to the rules of a producer", () => {
+test("the base offset, count, control bit and sequence number must be valid for a producer", () => {
   refuses(
     changed((bytes) => putInt64(bytes, header.BASE_OFFSET_AT, 5)),
     "INVALID_RECORD",
@@ -130,14 +130,14 @@ test("base offset, count, control bit and sequence are held to the rules of a pr
   accepts(built({ producerId: -1, producerEpoch: 5, baseSequence: 5 }));
 });
 
-test("codecs that do not exist, and zstd from an old client, are refused", () => {
+test("unknown codecs are rejected, and so is zstd before Produce v7", () => {
   for (const codec of [5, 6, 7]) refuses(batchOf(ONE_RECORD, 1, codec), "UNKNOWN_SERVER_ERROR");
   const zstd = batchOf([...compress("zstd", Uint8Array.from(ONE_RECORD))], 1, 4);
   assert.equal(validateBatch(zstd, 6).error, "UNSUPPORTED_COMPRESSION_TYPE");
   assert.equal(validateBatch(zstd, 7).error, "NONE");
 });
 
-test("records whose lengths do not add up are INVALID_RECORD", () => {
+test("records with inconsistent lengths or counts are INVALID_RECORD", () => {
   const second = [16, 0, 0, 2, 2, 107, 2, 118, 0];
   accepts(batchOf([...ONE_RECORD, ...second], 2));
   const wrong: Record<string, readonly [readonly number[], number]> = {
@@ -163,7 +163,7 @@ test("records whose lengths do not add up are INVALID_RECORD", () => {
   }
 });
 
-test("null keys and values, with -1 or any negative length, are accepted and keys reported", () => {
+test("any negative length is accepted as a null key or value, and null keys are reported", () => {
   const nullKey = validateBatch(batchOf([14, 0, 0, 0, 1, 2, 118, 0]), 8);
   assert.deepEqual([nullKey.error, nullKey.hasNullKey], ["NONE", true]);
   assert.equal(validateBatch(batchOf([14, 0, 0, 0, 3, 2, 118, 0]), 8).hasNullKey, true);
@@ -171,7 +171,7 @@ test("null keys and values, with -1 or any negative length, are accepted and key
   accepts(batchOf([14, 0, 0, 0, 2, 107, 3, 0]));
 });
 
-test("the smallest and largest timestamp are reported, records without one left out", () => {
+test("the minimum and maximum timestamps are reported, ignoring records without a timestamp", () => {
   const builder = new RecordBatchBuilder().begin();
   for (const timestamp of [5000, -1, 7000, 3000])
     builder.append({ timestamp, key: null, value: null });
@@ -184,7 +184,7 @@ test("the smallest and largest timestamp are reported, records without one left 
   assert.deepEqual([none.minTimestamp, none.maxTimestamp], [-1, -1]);
 });
 
-test("a timestamp beyond 2^53 is INVALID_TIMESTAMP, a producer id INVALID_RECORD", () => {
+test("a timestamp beyond 2^53 is INVALID_TIMESTAMP, and such a producer id is INVALID_RECORD", () => {
   const message = "One or more records have been rejected due to invalid timestamp";
   const withHighByte = (at: number): Uint8Array => changed((bytes) => (bytes[at] = 0x7f));
   refuses(withHighByte(header.MAX_TIMESTAMP_AT), "INVALID_TIMESTAMP", message);

@@ -1,14 +1,15 @@
 /**
- * The checks of a produced batch that need no topic: those of Kafka, in its order, with its error
- * codes. Each was held against Apache Kafka 4.3.1 by raw Produce requests; where we differ:
+ * Validation of a produced batch that does not depend on the topic. The checks, their order and
+ * their error codes follow Kafka, as verified with raw Produce requests to Apache Kafka 4.3.1. Naru
+ * differs in these cases:
  *
- *   - offset deltas that do not follow each other are refused (Kafka: only when compressed)
- *   - a compressed batch is not opened here, so that damage inside is not seen (Kafka: error -1)
- *   - a timestamp or producer id beyond 2^53 is refused (Kafka takes them where the records' own
+ *   - non-consecutive offset deltas are rejected (Kafka: only if compressed)
+ *   - a compressed batch is not decompressed here, so corrupt contents go undetected (Kafka: -1)
+ *   - a timestamp or producer id beyond 2^53 is rejected (Kafka accepts it if the records' own
  *     timestamps are in range)
- *   - a damaged varint in front of a record, and a length near 2^31, are error 87 (Kafka: -1)
+ *   - a corrupt record length varint, or a length near 2^31, is error 87 (Kafka: -1)
  *
- * Size limits, timestamp ranges and keys depend on the topic: see `record-errors.ts`.
+ * Size limits, timestamp ranges and keys depend on the topic. See `record-errors.ts`.
  */
 import { compressionCodecs } from "../compression/compression-type.ts";
 import type { ErrorName } from "../errors.ts";
@@ -26,11 +27,11 @@ import { RecordBatch } from "./record-batch.ts";
 
 import { walkRecords } from "./walk-records.ts";
 
-/** The first Produce version whose sender may use zstd (KIP-110). */
+/** The first Produce version that allows zstd (KIP-110). */
 const FIRST_ZSTD_PRODUCE_VERSION = 7;
 const TIMESTAMPS_REJECTED = "One or more records have been rejected due to invalid timestamp";
 
-/** The response to a produced batch. */
+/** The result of validating a produced batch. */
 export interface BatchVerdict {
   readonly error: Extract<
     ErrorName,
@@ -41,24 +42,23 @@ export interface BatchVerdict {
     | "UNSUPPORTED_COMPRESSION_TYPE"
     | "UNKNOWN_SERVER_ERROR"
   >;
-  /** The message that Kafka sends with the error, which most errors do not have. */
+  /** The message that Kafka sends with the error. Null for most errors. */
   readonly message: string | null;
-  /** The reason for the broker's log; empty when the batch is valid. */
+  /** The reason for the broker's log. Empty if the batch is valid. */
   readonly reason: string;
   /**
-   * The timestamps of the records: smallest and largest of an uncompressed batch, what the header
-   * says of a compressed one. `maxTimestamp` is what the header should say on a topic with
-   * CreateTime.
+   * The minimum and maximum record timestamps. For a compressed batch that was not decompressed,
+   * they come from the header. On a CreateTime topic, the header should have this `maxTimestamp`.
    */
   readonly minTimestamp: number;
   readonly maxTimestamp: number;
-  /** Whether some record has no key; false for a compressed batch that was not decompressed. */
+  /** Whether any record has a null key. False for a compressed batch that was not decompressed. */
   readonly hasNullKey: boolean;
 }
 
 /**
- * Checks the records of one partition of a Produce request (version 3 or later). Bytes after the
- * batch that are not a whole second one are ignored, as Kafka does: append `batch.lengthBytes`.
+ * Validates the records of one partition in a Produce request, version 3 or later. As in Kafka, a
+ * partial second batch is ignored, so the caller must append only `batch.lengthBytes`.
  */
 export function validateBatch(records: Uint8Array, produceVersion: number): BatchVerdict {
   const frame = batchFrameAt(records, 0);
@@ -96,7 +96,7 @@ function refuseFrame(records: Uint8Array, frame: Exclude<BatchFrame, "whole">): 
   }
 }
 
-/** A Produce request has exactly one batch a partition, since version 3. */
+/** Since version 3, a Produce request has exactly one batch per partition. */
 function checkNothingFollows(batch: RecordBatch): BatchVerdict | undefined {
   switch (batchFrameAt(batch.bytes, batch.endPosition)) {
     case "truncated":
@@ -156,8 +156,8 @@ function checkNumbers(batch: RecordBatch): BatchVerdict | undefined {
 }
 
 /**
- * Checks the records of a batch whose header is right. `opened` are those of a compressed batch,
- * decompressed; without them only its header is judged.
+ * Validates the records of a batch with a valid header. For a compressed batch, pass the
+ * decompressed records as `opened`. Without them, only the header is used.
  */
 export function validateRecords(batch: RecordBatch, opened?: Uint8Array): BatchVerdict {
   const { baseTimestamp, maxTimestamp } = batch;
@@ -167,7 +167,7 @@ export function validateRecords(batch: RecordBatch, opened?: Uint8Array): BatchV
   }
   const walk = walkRecords(batch, opened);
   if (walk.fault !== undefined) return refuse("INVALID_RECORD", walk.fault);
-  // With log append time in its header, a batch's records all have the header's time.
+  // With LogAppendTime, all records have the header's maximum timestamp.
   if (batch.timestampType === "LogAppendTime") {
     return accept(maxTimestamp, Math.max(maxTimestamp, NO_TIMESTAMP), walk.hasNullKey);
   }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { VarintCursor } from "./varint.ts";
 
-test("any two bytes are read as a varint as they are as a varlong, also where they are cut off", () => {
+test("varint and varlong decode any two bytes identically, even if truncated", () => {
   const bytes = Uint8Array.of(0xff, 0, 0, 1);
   for (let pair = 0; pair <= 0xffff; pair += 1) {
     bytes.set([pair >> 8, pair & 0xff], 1);

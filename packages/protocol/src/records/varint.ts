@@ -1,29 +1,29 @@
 /**
- * The numbers inside records: zigzag varints, 7 bits a byte, lowest first, sign in the lowest bit.
- * A varint has at most 5 bytes and 32 bits, a varlong at most 10 bytes and 64 bits.
+ * Zigzag varints, as used inside records: 7 bits per byte, least significant first, with the sign
+ * in the lowest bit. A varint has at most 5 bytes and 32 bits, and a varlong 10 bytes and 64 bits.
  */
 
 const VARLONG_BYTES_MAX = 10;
 
-/** Bytes of a 32-bit number as varint. */
+/** Returns the size of a 32-bit integer as a varint. */
 export function varintBytes(value: number): number {
   const zigzag = ((value << 1) ^ (value >> 31)) >>> 0;
   if (zigzag < 0x4000) return zigzag < 0x80 ? 1 : 2;
   return Math.ceil((32 - Math.clz32(zigzag)) / 7);
 }
 
-/** Bytes of a safe integer as varlong. */
+/** Returns the size of a safe integer as a varlong. */
 export function varlongBytes(value: number): number {
   if (value === (value | 0)) return varintBytes(value);
   let bytes = 1;
-  // The first byte holds six bits of the magnitude, beside the sign.
+  // The first byte holds the sign and six bits of the magnitude.
   for (let rest = Math.floor(magnitudeOf(value) / 64); rest > 0; rest = Math.floor(rest / 128)) {
     bytes += 1;
   }
   return bytes;
 }
 
-/** Writes a 32-bit number; returns the position after it. */
+/** Writes a 32-bit integer. Returns the next position. */
 export function putVarint(bytes: Uint8Array, at: number, value: number): number {
   let rest = ((value << 1) ^ (value >> 31)) >>> 0;
   while (rest > 0x7f) {
@@ -35,7 +35,7 @@ export function putVarint(bytes: Uint8Array, at: number, value: number): number 
   return at + 1;
 }
 
-/** Writes a safe integer; returns the position after it. */
+/** Writes a safe integer. Returns the next position. */
 export function putVarlong(bytes: Uint8Array, at: number, value: number): number {
   if (value === (value | 0)) return putVarint(bytes, at, value);
   const sign = value < 0 ? 1 : 0;
@@ -52,14 +52,14 @@ export function putVarlong(bytes: Uint8Array, at: number, value: number): number
   return at + 1;
 }
 
-/** Zigzag without its sign bit: 0, 1, 2 for 0, 1, 2 and 0, 1, 2 for -1, -2, -3. */
+/** Returns the zigzag value without its sign bit. Both 0, 1, 2 and -1, -2, -3 map to 0, 1, 2. */
 function magnitudeOf(value: number): number {
   return value < 0 ? -(value + 1) : value;
 }
 
 /**
- * Reads varints one after another. It does not throw: after an end of bytes or an overlong number
- * `failed` is true and every further number is 0, so that a caller may check once a record.
+ * Reads consecutive varints without throwing. After truncated input or an overlong varint, `failed`
+ * is true and all further reads return 0, so a caller only needs to check once per record.
  */
 export class VarintCursor {
   bytes: Uint8Array;
@@ -73,10 +73,10 @@ export class VarintCursor {
     this.end = end;
   }
 
-  /** A 32-bit number. */
+  /** Reads a 32-bit varint. */
   varint(): number {
     const { bytes, position } = this;
-    // Most lengths and deltas have one or two bytes. This part is small, so that V8 inlines it.
+    // Most lengths and deltas have one or two bytes. Keep this path small, so that V8 inlines it.
     if (position + 1 >= this.end) return this.#anyVarint();
     const first = bytes[position]!;
     const second = first < 0x80 ? 0 : bytes[position + 1]!;
@@ -98,13 +98,13 @@ export class VarintCursor {
     return this.fail();
   }
 
-  /** A 64-bit number: exact in the safe range, beyond it a number that is not a safe integer. */
+  /** Reads a 64-bit varlong. A value outside the safe range yields an inexact, unsafe integer. */
   varlong(): number {
     const bytes = this.bytes;
     if (this.position >= this.end) return this.fail();
     let byte = bytes[this.position]!;
     const sign = byte & 1;
-    // The sign bit is kept apart: with it a safe integer would need 54 bits.
+    // Keep the sign bit separate, because a zigzag-encoded safe integer needs 54 bits.
     let magnitude = (byte & 0x7f) >> 1;
     let weight = 64;
     for (let count = 1; byte >= 0x80; count += 1) {
@@ -118,7 +118,7 @@ export class VarintCursor {
     return sign === 0 ? magnitude : -magnitude - 1;
   }
 
-  /** Passes over bytes; fails when there are fewer, or when the count is negative. */
+  /** Skips bytes. Sets `failed` if too few remain or the count is negative. */
   skip(count: number): void {
     if (count < 0 || count > this.end - this.position) this.fail();
     else this.position += count;

@@ -18,7 +18,7 @@ const batches = fc
     return RecordBatch.at(builder.build());
   });
 
-test("the plain walk takes usual batches, and finds what the cursor finds", () => {
+test("the fast path handles typical batches, and matches the general path", () => {
   fc.assert(
     fc.property(batches, (batch) => {
       assert.deepEqual(
@@ -29,7 +29,7 @@ test("the plain walk takes usual batches, and finds what the cursor finds", () =
   );
 });
 
-test("of a damaged batch the plain walk says nothing, or the same as the cursor", () => {
+test("on a corrupt batch, the fast path either returns undefined or matches the general path", () => {
   fc.assert(
     fc.property(
       batches,
@@ -40,7 +40,7 @@ test("of a damaged batch the plain walk says nothing, or the same as the cursor"
         for (let at = 0; at < Math.min(whole.length, 80); at += 1) {
           for (const bytes of [whole.with(at, byte), whole.subarray(0, -1 - at)]) {
             for (const head of [batch, { count: batch.count, baseTimestamp }]) {
-              // What was cut off still lies behind the end.
+              // The truncated bytes remain in the buffer, after the end position.
               const plain = walkPlainRecords(
                 head,
                 new Uint8Array(bytes.buffer),

@@ -2,26 +2,25 @@ import { BATCH_HEADER_BYTES, NO_TIMESTAMP } from "./batch-header.ts";
 import type { RecordBatch } from "./record-batch.ts";
 import { RecordCursor } from "./record-cursor.ts";
 
-/** No varint of three bytes is further from 0. */
+/** The maximum absolute value of a three-byte varint. */
 const SHORT_VARINT_LIMIT = 1_048_576;
 
-/** What a walk over the record lengths of an uncompressed batch found. */
+/** The result of scanning the records of an uncompressed batch. */
 export interface RecordWalk {
-  /** What is wrong with the records; undefined when nothing is. */
+  /** The validation error, or undefined if the records are valid. */
   readonly fault: string | undefined;
-  /** The smallest and largest timestamp, records without one left out; -1 when none has one. */
+  /** The range of timestamps, ignoring records without one. Both are -1 if no record has one. */
   readonly minTimestamp: number;
   readonly maxTimestamp: number;
   readonly hasNullKey: boolean;
 }
 
 /**
- * Walks the records of a batch without building anything: their count, lengths, header counts, and
- * that their offsets follow each other. `records` are the batch's own, or what they decompressed
- * to.
+ * Validates the record count, lengths, header counts and consecutive offsets of a batch, without
+ * allocating per record. For a compressed batch, pass the decompressed `records`.
  *
- * Kafka takes an uncompressed batch whose offset deltas are not 0, 1, 2 ... and refuses a
- * compressed one. We refuse both: such a batch would give one offset to two records.
+ * If the offset deltas are not 0, 1, 2 and so on, Kafka accepts an uncompressed batch and rejects a
+ * compressed one. Naru rejects both, because such a batch could give two records the same offset.
  */
 export function walkRecords(batch: RecordBatch, records?: Uint8Array): RecordWalk {
   const plain =
@@ -34,8 +33,8 @@ export function walkRecords(batch: RecordBatch, records?: Uint8Array): RecordWal
 type BatchHead = Pick<RecordBatch, "count" | "baseTimestamp">;
 
 /**
- * The walk over the usual batch, without a cursor: no headers, no fault, no negative timestamp and
- * no number beyond three bytes. undefined for any other.
+ * The fast path for a typical batch: valid, with no headers, no negative timestamps and no varint
+ * longer than three bytes. Returns undefined for any other batch.
  */
 export function walkPlainRecords(
   { count, baseTimestamp }: BatchHead,
@@ -45,14 +44,14 @@ export function walkPlainRecords(
 ): RecordWalk | undefined {
   let minDelta = SHORT_VARINT_LIMIT;
   let maxDelta = -SHORT_VARINT_LIMIT;
-  // Negative once a key was null.
+  // The OR of all key lengths, which is negative if any key is null.
   let keyLengths = 0;
   let at = from;
   for (let index = 0; index < count; index += 1) {
     const length = shortVarint(bytes, at);
     at += sizeOf(length);
     const end = at + valueOf(length);
-    // One byte of attributes comes first.
+    // Skip the attributes byte.
     const timestampDelta = shortVarint(bytes, at + 1);
     at += 1 + sizeOf(timestampDelta);
     const offsetDelta = shortVarint(bytes, at);
@@ -79,7 +78,7 @@ export function walkPlainRecords(
   };
 }
 
-/** A varint of up to three bytes as `zigzag << 2 | size`; negative when it is longer or cut off. */
+/** Reads a varint of up to three bytes as `zigzag << 2 | size`. Negative if longer or truncated. */
 function shortVarint(bytes: Uint8Array, at: number): number {
   const first = bytes[at]!;
   if (first < 0x80) return (first << 2) | 1;
@@ -98,7 +97,7 @@ function valueOf(varint: number): number {
   return (varint >> 3) ^ -((varint >> 2) & 1);
 }
 
-/** The walk over any batch, which also names what is wrong with it. */
+/** The general path, which handles any batch and describes validation errors. */
 export function walkAnyRecords(batch: BatchHead, bytes: Uint8Array): RecordWalk {
   const cursor = new RecordCursor(bytes);
   const count = batch.count;

@@ -1,8 +1,8 @@
 /**
- * Batches that Apache Kafka 4.3.1's own client code wrote, one per codec, as base64.
+ * Batches written by the Java client of Apache Kafka 4.3.1, one per codec, as base64.
  *
- * "none", "gzip", "snappy", "lz4", "zstd": 40 records, as `goldenRecords` says.
- * "...-large": two records, the first with a value of 75,000 bytes: more than one block of snappy and lz4.
+ * "none", "gzip", "snappy", "lz4", "zstd": the 40 records of `goldenRecords`.
+ * "...-large": two records. The first has a 75,000-byte value, which spans snappy and lz4 blocks.
  * "commit": the marker that commits a transaction.
  */
 
@@ -173,7 +173,7 @@ const golden = {
 /** The name of a golden batch. */
 export type GoldenBatchName = keyof typeof golden;
 
-/** A fresh copy of the batch, which the caller may change. */
+/** Returns a copy of a batch, which the caller may modify. */
 export function goldenBatch(name: GoldenBatchName): Uint8Array {
   return new Uint8Array(Buffer.from(golden[name], "base64"));
 }
