@@ -7,13 +7,13 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** A broken invariant: a bug in Naru, and never a mistake of a peer or user. */
+/** A broken invariant. It indicates a bug in Naru, never invalid input from a peer or user. */
 export class AssertionError extends Error {
   override readonly name = "AssertionError";
   readonly code = "ASSERTION_FAILED";
 }
 
-/** Whether it is a broken invariant, whichever copy of the package found it. */
+/** Returns whether an error is an `AssertionError`, from any copy of this package. */
 export function isAssertionError(error: unknown): error is AssertionError {
   return isError(error) && "code" in error && error.code === "ASSERTION_FAILED";
 }

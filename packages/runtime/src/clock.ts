@@ -1,40 +1,42 @@
 /** A timer that has not fired yet. */
 export interface Timer {
-  /** Does nothing once the timer has fired. */
+  /** Cancels the timer. Does nothing if it has already fired. */
   cancel(): void;
 }
 
-/** Time: wall time for timestamps, monotonic time for timeouts and delays. */
+/** Provides wall-clock time for timestamps, and monotonic time for timeouts and delays. */
 export interface Clock {
-  /** Milliseconds since 1970, whole: record timestamps and retention. May jump. */
+  /** Returns whole milliseconds since the epoch, for timestamps and retention. May jump. */
   nowMs(): number;
-  /** Milliseconds since some start, with a fraction: time-outs and latencies. Never goes back. */
+  /** Returns fractional milliseconds for timeouts and latencies. Never decreases. */
   monotonicMs(): number;
   /**
-   * Calls `callback` once, not before `delayMs` have passed. Delays of any length are kept (Node's
-   * own timers end at 2^31-1 ms). A pending timer does not keep the process alive.
+   * Calls `callback` once, after at least `delayMs`. Supports delays beyond Node's limit of 2^31-1
+   * ms. A pending timer does not keep the process alive.
    */
   schedule(delayMs: number, callback: () => void): Timer;
   /**
-   * Resolves after `delayMs`; rejects with the signal's reason when it aborts first. It keeps the
-   * process alive, because somebody waits for it.
+   * Resolves after `delayMs`, or rejects with the signal's reason if it aborts first. Keeps the
+   * process alive, because a caller is awaiting it.
    */
   after(delayMs: number, signal?: AbortSignal): Promise<void>;
   /**
-   * Keeps the process alive until the result is cancelled: for somebody who waits for what timers
-   * will bring, which do not.
+   * Keeps the process alive until the returned timer is cancelled. Use it while waiting for work
+   * that is driven by `schedule`, whose timers do not.
    */
   keepAlive(): Timer;
   /**
-   * Calls `callback` once all that is ready in this turn of the event loop has been handled: so the
-   * requests of many connections in one turn are handled together. Callbacks run in order; one that
-   * is added by a running callback runs after those that wait already, at the end of this same turn
-   * (so appends are written, then acknowledged, then sent), unless this goes on without end.
+   * Calls `callback` after all ready events of this event-loop iteration have been handled, so that
+   * requests from many connections can be batched. Callbacks run in order.
+   *
+   * A callback that is added by another runs after those already queued, in the same iteration.
+   * Appends are therefore written, acknowledged and sent in one iteration. An endless chain of
+   * callbacks continues in the next iteration.
    */
   atEndOfTurn(callback: () => void): void;
   /**
-   * The same for the next turn, which begins at once: timers, sockets and files that are ready come
-   * in between. For long work in pieces, where `schedule` would wait a millisecond each time.
+   * Like `atEndOfTurn`, but for the next event-loop iteration, so that ready timers and I/O run
+   * first. Use it to split up long work, where `schedule` would add a millisecond per step.
    * Optional: callers fall back to `schedule(0, callback)`.
    */
   atEndOfNextTurn?(callback: () => void): void;

@@ -1,9 +1,9 @@
 /**
- * The kit that defines a configuration key once: types, validation, errors, DescribeConfigs and the
- * reference pages all come from tables of these.
+ * Types for defining configuration keys. TypeScript types, validation, error messages,
+ * DescribeConfigs and the reference pages are all derived from tables of these definitions.
  */
 
-/** The types of values, by Kafka's names. */
+/** The value types, with Kafka's names. */
 export type ConfigType =
   | "boolean"
   | "string"
@@ -15,31 +15,28 @@ export type ConfigType =
   | "class"
   | "password";
 
-/**
- * What Naru does with a key (the third state is refused by name when set to other than its
- * default).
- */
+/** Naru's support for a key. A `not-yet` key is rejected unless it has its default value. */
 export type ConfigState = "has-effect" | "does-not-apply" | "not-yet";
 
 export interface ConfigDefinition {
   readonly type: ConfigType;
-  /** As Kafka writes it in a properties file; null when there is none. */
+  /** The default as written in a properties file, or null if there is none. */
   readonly default: string | null;
   readonly importance: "high" | "medium" | "low";
   readonly state: ConfigState;
-  /** What the key does in Naru, or why it does not apply, or what is missing. */
+  /** What the key does in Naru, why it does not apply, or what is not supported. */
   readonly doc: string;
-  /** The rule for its values, checked wherever a value is set. */
+  /** The validation rule, checked wherever the key is set. */
   readonly valid?: ConfigRule;
-  /**
-   * Values that Kafka allows and Naru does not serve yet. They are refused wherever a value is set.
-   */
+  /** Values that Kafka allows but Naru does not support yet. They are always rejected. */
   readonly notYetValues?: readonly string[];
-  /** May change while the broker runs (Kafka's dynamic broker configurations). */
+  /** The key's update mode, as in Kafka's dynamic broker configuration. */
   readonly dynamic?: "read-only" | "per-broker" | "cluster-wide";
-  /** Can be set while the broker runs only; in a properties file it is an unknown key. */
+  /** Whether the key can only be set dynamically. In a properties file, it is an unknown key. */
   readonly dynamicOnly?: true;
-  /** A key that Kafka does not document, and describes only when it is asked for by name. */
+  /**
+   * Whether the key is internal to Kafka: undocumented, and described only if requested by name.
+   */
   readonly internal?: true;
 }
 
@@ -47,7 +44,7 @@ export interface ConfigDefinition {
 export type ConfigTable = Readonly<Record<string, ConfigDefinition>>;
 
 export type ConfigRule =
-  /** `or` is one more value that is allowed outside the range. */
+  /** `or` is one additional allowed value outside the range. */
   | { readonly kind: "range"; readonly min?: number; readonly max?: number; readonly or?: number }
   | { readonly kind: "one-of"; readonly values: readonly string[]; readonly ignoreCase?: true }
   | { readonly kind: "list-of"; readonly values: readonly string[]; readonly nonEmpty?: true }
@@ -55,7 +52,7 @@ export type ConfigRule =
   /** `*`, or `partition:broker` pairs. */
   | { readonly kind: "replica-list" };
 
-/** `retention.ms` in files and on the wire is `retentionMs` in code. */
+/** Converts a key to its name in code, such as `retention.ms` to `retentionMs`. */
 export type CamelCase<Key extends string> = Key extends `${infer Head}.${infer Tail}`
   ? `${Head}${Capitalize<CamelCase<Tail>>}`
   : Key extends `${infer Head}_${infer Tail}`
@@ -74,7 +71,7 @@ type SetValue<Definition extends ConfigDefinition> = Definition["type"] extends 
         ? Value
         : string;
 
-/** The type of one key's value in code: a key without a default may be null. */
+/** The TypeScript type of a key's value. It includes null if the key has no default. */
 export type ConfigValue<Definition extends ConfigDefinition> =
   | SetValue<Definition>
   | (Definition["default"] extends null ? null : never);

@@ -1,9 +1,9 @@
 import type { ConfigRule } from "./config-definition.ts";
 
-/** A configuration value in code, before its key gives it a narrower type. */
+/** A parsed configuration value of any type. */
 export type AnyConfigValue = boolean | number | string | readonly string[];
 
-/** A value, and the text that Kafka would write for it. */
+/** A parsed value, and its text as Kafka would format it. */
 interface ReadValue {
   readonly value: AnyConfigValue;
   readonly text: string;
@@ -11,7 +11,7 @@ interface ReadValue {
 
 const replicaListFormat = "[partitionId]:[brokerId],[partitionId]:[brokerId],...";
 
-/** Kafka's message for a value that breaks its key's rule; undefined for a valid one. */
+/** Returns Kafka's error message if a value violates a rule, or undefined if it is valid. */
 export function brokenRule(key: string, rule: ConfigRule, read: ReadValue): string | undefined {
   switch (rule.kind) {
     case "range":

@@ -13,7 +13,7 @@ function problem(type: ConfigType, text: string, valid?: ConfigRule): string | u
 }
 
 describe("a configuration value", () => {
-  test("is read with the blanks around it removed and written as Kafka writes it", () => {
+  test("is trimmed when parsed, and formatted as in Kafka", () => {
     const cases: [ConfigType, string, unknown, string][] = [
       ["boolean", " TRUE ", true, "true"],
       ["int", " +5 ", 5, "5"],
@@ -29,12 +29,12 @@ describe("a configuration value", () => {
     }
   });
 
-  test("keeps the text of a long beyond 2^53, with the nearest safe number as its value", () => {
+  test("keeps the exact text of a long beyond 2^53, and clamps its numeric value", () => {
     const parsed = parseConfigValue("a.key", key("long"), "9223372036854775807");
     assert.deepEqual(parsed, { value: Number.MAX_SAFE_INTEGER, text: "9223372036854775807" });
   });
 
-  test("of few digits is read as it is with a zero before them", () => {
+  test("that is an integer parses identically with and without a leading zero", () => {
     for (const type of ["short", "int", "long"] as const) {
       for (const digits of ["0", "7", "32768", "999999999", "2147483648"]) {
         for (const sign of ["", "-"]) {
@@ -47,7 +47,7 @@ describe("a configuration value", () => {
     }
   });
 
-  test("outside its Java type is not a number", () => {
+  test("that does not fit its Java type is rejected as not a number", () => {
     const long = "9223372036854775808";
     const says = (text: string, type: string): string =>
       `Invalid value ${text} for configuration a.key: Not a number of type ${type}`;
@@ -59,13 +59,13 @@ describe("a configuration value", () => {
     assert.equal(problem("double", "abc"), says("abc", "DOUBLE"));
   });
 
-  test("is a boolean only when it says true or false", () => {
+  test("other than true or false is rejected as a boolean", () => {
     const says =
       "Invalid value yes for configuration a.key: Expected value to be either true or false";
     assert.equal(problem("boolean", "yes"), says);
   });
 
-  test("that breaks its rule is answered in Kafka's words", () => {
+  test("that violates its rule is rejected with Kafka's error message", () => {
     const start = (value: string): string => `Invalid value ${value} for configuration a.key: `;
     assert.equal(
       problem("int", "1000", { kind: "range", min: 1_048_576 }),
@@ -94,7 +94,7 @@ describe("a configuration value", () => {
     );
   });
 
-  test("within its rule has no problem", () => {
+  test("that satisfies its rule is accepted", () => {
     const anyCase: ConfigRule = { kind: "one-of", values: ["UPGRADE"], ignoreCase: true };
     assert.equal(problem("int", "-1", { kind: "range", min: 1, max: 9, or: -1 }), undefined);
     assert.equal(problem("list", "", { kind: "list-of", values: ["compact"] }), undefined);
@@ -104,7 +104,7 @@ describe("a configuration value", () => {
   });
 });
 
-test("doubles are written as Java writes them", () => {
+test("doubles are formatted as in Java", () => {
   const cases: [number, string][] = [
     [0, "0.0"],
     [2, "2.0"],
@@ -116,7 +116,7 @@ test("doubles are written as Java writes them", () => {
   for (const [value, text] of cases) assert.equal(formatDouble(value), text);
 });
 
-test("a table gives values under the camel-cased keys", () => {
+test("toConfigValues returns values under camel-case keys", () => {
   const table = {
     "retention.ms": { ...key("long"), type: "long", default: "5" },
     "log.dir": { ...key("string"), type: "string", default: null },

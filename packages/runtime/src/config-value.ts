@@ -6,28 +6,25 @@ import type {
 } from "./config-definition.ts";
 import { brokenRule, type AnyConfigValue } from "./config-rule.ts";
 
-/**
- * The result of reading a text: the value and its text as Kafka writes it, or Kafka's error
- * message.
- */
+/** The parsed value with its text as Kafka would format it, or Kafka's error message. */
 export type ParsedConfigValue =
   | { readonly value: AnyConfigValue; readonly text: string; readonly problem?: undefined }
   | { readonly problem: string };
 
 const INTEGER = /^[+-]?\d+$/;
-/** Most numbers: written as Kafka writes them, and surely within an int. */
+/** The fast path for common numbers, which are in canonical form and certain to fit an int. */
 const PLAIN_INT = /^(?:0|-?[1-9]\d{0,8})$/;
 const DOUBLE = /^[+-]?(?:NaN|Infinity|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?[dDfF]?)$/;
 
-/** Bits of each whole number of Java. */
+/** The width of each Java integer type. */
 const integerBits = { short: 16, int: 32, long: 64 } as const;
 
-/** `retention.ms` becomes `retentionMs`; the type of the same rule is `CamelCase`. */
+/** Converts `retention.ms` to `retentionMs`, like the type `CamelCase`. */
 export function camelCase(key: string): string {
   return key.replace(/[._](.)/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** Reads a text as its key's type, and checks it against the key's rule. */
+/** Parses text as the key's type, and validates it against the key's rule. */
 export function parseConfigValue(
   key: string,
   definition: ConfigDefinition,
@@ -40,8 +37,8 @@ export function parseConfigValue(
 }
 
 /**
- * The typed values of a whole table; `textOf` gives the text of a key, null for no value. With
- * `setKeys` it is asked for those alone, and the others have their defaults.
+ * Returns the typed values of all keys in a table. `textOf` returns a key's text, or null for no
+ * value. If `setKeys` is given, only those keys are read, and the others have their defaults.
  */
 export function toConfigValues<Table extends ConfigTable>(
   table: Table,
@@ -60,7 +57,7 @@ export function toConfigValues<Table extends ConfigTable>(
 
 type Values = Readonly<Record<string, AnyConfigValue | null>>;
 
-/** A broker has some hundred keys, nearly all at their defaults, and reads them at each change. */
+/** Cached, because a broker rereads hundreds of mostly default keys at each config change. */
 const tableDefaults = new WeakMap<ConfigTable, Values>();
 
 function defaultsOf(table: ConfigTable): Values {
@@ -129,11 +126,11 @@ function parseInteger(
   const trimmed = text.trim();
   if (type !== "short" && PLAIN_INT.test(trimmed)) return { value: Number(trimmed), text: trimmed };
   const notANumber = invalid(key, text, `Not a number of type ${type.toUpperCase()}`);
-  // 40 digits are more than any number of Java has. Longer texts are not even parsed.
+  // No Java integer has 40 digits, so longer text is rejected without parsing it.
   if (!INTEGER.test(trimmed) || trimmed.length > 40) return notANumber;
   const exact = BigInt(trimmed.replace(/^\+/, ""));
   if (BigInt.asIntN(integerBits[type], exact) !== exact) return notANumber;
-  // Kafka uses longs beyond 2^53 only for "no limit", so the nearest safe number will do.
+  // Kafka uses longs beyond 2^53 only to mean "no limit", so clamping is safe.
   const value = Math.min(Math.max(Number(exact), Number.MIN_SAFE_INTEGER), Number.MAX_SAFE_INTEGER);
   return { value, text: exact.toString() };
 }
@@ -143,7 +140,7 @@ function toDouble(trimmed: string): ParsedConfigValue {
   return { value, text: formatDouble(value) };
 }
 
-/** As Java writes a double: `2.0`, `0.5`, `1.7976931348623157E308`. */
+/** Formats a double like Java, as in `2.0`, `0.5` or `1.7976931348623157E308`. */
 export function formatDouble(value: number): string {
   const size = Math.abs(value);
   if (!Number.isFinite(value)) return String(value);

@@ -1,11 +1,11 @@
-/** A promise that is settled from outside. */
+/** A promise with its resolve and reject functions. */
 export interface Deferred<Value> {
   readonly promise: Promise<Value>;
   readonly resolve: (value: Value | PromiseLike<Value>) => void;
   readonly reject: (error: unknown) => void;
 }
 
-/** `Promise.withResolvers`, which Node 20 lacks. */
+/** Like `Promise.withResolvers`, which Node 20 lacks. */
 export function deferred<Value>(): Deferred<Value> {
   let settle!: Omit<Deferred<Value>, "promise">;
   const promise = new Promise<Value>((resolve, reject) => {

@@ -1,50 +1,50 @@
 import { isErrorNamed } from "./is-error.ts";
 
 /**
- * Files and folders. Appends and reads of what the operating system has cached are synchronous, for
- * they cost less than waiting would; what may take long (sync, unlink of a large file, cold reads)
- * returns a promise.
+ * Access to files and directories. Appends and reads from the page cache are synchronous, because
+ * they are cheaper than an asynchronous call. Operations that can be slow return a promise: sync,
+ * unlink and cold reads.
  *
- * A crash may lose bytes that were not synced, and new names, renames and unlinks whose folder was
- * not synced since.
+ * A crash may lose unsynced bytes. It may also lose creations, renames and unlinks until their
+ * directory is synced.
  *
- * Every failure is a `DiskError`. After a failed sync nothing is known about what was written since
- * the last good one: it is never tried again.
+ * Every failure is a `DiskError`. After a failed sync, the state of all data written since the last
+ * successful sync is unknown, so a sync is never retried.
  */
 export interface Disk {
-  /** True for the machine's own disk, whose files are still there after the process has ended. */
+  /** True for a real disk, whose files persist after the process exits. */
   readonly outlivesProcess?: boolean;
   /** Opens a file for reading and appending. */
   open(path: string, options: OpenOptions): DiskFile;
-  /** undefined when nothing has this name. */
+  /** Returns a file's or directory's metadata, or undefined if the path does not exist. */
   stat(path: string): DiskEntry | undefined;
-  /** The names in a folder with their kinds, sorted by name. */
+  /** Lists the entries of a directory, sorted by name. */
   list(path: string): DiskEntry[];
-  /** Creates a folder, and its parents where they are missing. */
+  /** Creates a directory and any missing parents. */
   makeFolder(path: string): void;
-  /** Replaces what `to` names. Durable once the folder has been synced. */
+  /** Renames an entry, replacing `to` if it exists. Durable once the directory is synced. */
   rename(from: string, to: string): void;
-  /** Removes a file. Off the event loop: a 256 MiB segment takes about 20 ms. */
+  /** Removes a file off the event loop, because a 256 MiB segment takes about 20 ms. */
   unlink(path: string): Promise<void>;
-  /** Removes a folder and all that is in it. */
+  /** Removes a directory recursively. */
   removeFolder(path: string): Promise<void>;
-  /** Makes the names in a folder durable. */
+  /** Makes a directory's entries durable. */
   syncFolder(path: string): Promise<void>;
   /**
-   * How much room the volume of this folder has; -1 where that is unknown, as in DescribeLogDirs.
+   * Returns the total and usable space of a path's volume. As in DescribeLogDirs, -1 is unknown.
    */
   space(path: string): DiskSpace;
-  /** A whole small file (checkpoints, properties). Fails when it is larger than `maxBytes`. */
+  /** Reads a whole small file, such as a checkpoint. Throws if it is larger than `maxBytes`. */
   readWhole(path: string, maxBytes: number): Uint8Array;
   /**
-   * Holds a lock file until `release` or the end of the process, however it ends.
-   * Fails with `code` "LOCKED" and a `hint` that names the holder where it is known.
+   * Locks a file until `release` is called or the process exits, even by a crash. If the file is
+   * already locked, throws with `code` "LOCKED" and a `hint` that names the holder, if known.
    */
   lock(path: string): DiskLock;
 }
 
 export interface OpenOptions {
-  /** "existing" fails without the file, "new" fails with it, "any" takes or makes it. */
+  /** "existing" requires the file, "new" fails if it exists, and "any" creates it if necessary. */
   readonly mode: "existing" | "new" | "any";
 }
 
@@ -54,48 +54,48 @@ export interface DiskSpace {
 }
 
 export interface DiskEntry {
-  /** The last part of the path. */
+  /** The last component of the path. */
   readonly name: string;
   readonly kind: "file" | "folder";
-  /** 0 for a folder. */
+  /** The file size, or 0 for a directory. */
   readonly bytes: number;
-  /** Wall time of the last change, in milliseconds. */
+  /** The modification time, in milliseconds since the epoch. */
   readonly modifiedMs: number;
 }
 
 export interface DiskFile {
   readonly path: string;
-  /** Where the next append lands. */
+  /** The file size, which is the position of the next append. */
   readonly bytes: number;
   /**
-   * Writes all of `chunks` at the end. On ENOSPC or any other failure the file may hold a part of
-   * them: `bytes` says how much, and the caller truncates back.
+   * Appends all of `chunks`. After ENOSPC or another failure, the file may contain a partial write.
+   * `bytes` includes that part, and the caller must truncate it.
    */
   append(chunks: readonly Uint8Array[]): void;
   /**
-   * As `append`, off the event loop. On success, `bytes` grows just before `done` is called. The
-   * chunks must stay unchanged until then. An `append` meanwhile starts at the same position, so it
-   * must begin with the same bytes. Optional: callers fall back to `append`.
+   * Like `append`, but off the event loop. On success, `bytes` grows just before `done` is called.
+   * The chunks must stay unchanged until then. A concurrent `append` starts at the same position,
+   * so it must begin with the same bytes. Optional: callers fall back to `append`.
    */
   appendInBackground?(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void;
-  /** Overwrites inside the file (a header that is set in place); may not pass its end. */
+  /** Overwrites existing bytes, such as a header. Must not write past the end of the file. */
   writeAt(bytes: Uint8Array, position: number): void;
-  /** Fills `target` from `position`; returns how many bytes there were. */
+  /** Reads into `target` from `position`. Returns the number of bytes read. */
   readAt(target: Uint8Array, position: number): number;
-  /** The same off the event loop, for what is probably not cached. */
+  /** Like `readAt`, but off the event loop, for data that is probably not in the page cache. */
   readCold(target: Uint8Array, position: number): Promise<number>;
   /**
-   * As `readAt` while the bytes seem to be in the page cache, else as `readCold`. Optional: callers
-   * fall back to `readCold`.
+   * Uses `readAt` if the bytes are likely in the page cache, and `readCold` otherwise. Optional:
+   * callers fall back to `readCold`.
    */
   readLarge?(target: Uint8Array, position: number): number | Promise<number>;
-  /** Cuts the file, or lengthens it with zero bytes. */
+  /** Truncates the file, or extends it with zeros. */
   truncate(bytes: number): void;
-  /** fdatasync: resolves when all that had been written at the call is on the disk. */
+  /** Calls fdatasync. Resolves when all bytes written before the call are durable. */
   sync(): Promise<void>;
-  /** Says that the path was renamed. The open file stays usable; only what `path` says changes. */
+  /** Updates `path` after a rename. The open file remains usable. */
   renamed(path: string): void;
-  /** Calls that are under way still finish; calls after it fail. A second close does nothing. */
+  /** Closes the file. Calls in flight complete, and later calls fail. Idempotent. */
   close(): void;
 }
 
@@ -117,12 +117,14 @@ export type DiskErrorCode =
   | "CLOSED"
   | "OTHER";
 
-/** A disk call that failed. `code` "ENOSPC" is a full disk; most others end the broker. */
+/**
+ * A failed disk operation. "ENOSPC" means that the disk is full. Most other codes stop the broker.
+ */
 export class DiskError extends Error {
   override readonly name = "DiskError";
   readonly code: DiskErrorCode;
   readonly path: string;
-  /** What an operator can do, where there is something. */
+  /** A suggested fix for the operator, if there is one. */
   readonly hint: string | undefined;
 
   constructor(
@@ -136,7 +138,7 @@ export class DiskError extends Error {
   }
 }
 
-/** Whether a disk call failed with this, whichever copy of the package made the error. */
+/** Returns whether an error is a `DiskError`, from any copy of this package. */
 export function isDiskError(error: unknown): error is DiskError {
   return isErrorNamed(error, "DiskError");
 }

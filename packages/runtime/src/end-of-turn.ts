@@ -1,10 +1,10 @@
 /**
- * The most rounds of callbacks in a turn. Writing, acknowledging and sending appends takes far
- * fewer.
+ * Maximum rounds of nested callbacks per event-loop iteration. Writing, acknowledging and sending
+ * appends takes far fewer.
  */
 const PASSES_MAX = 64;
 
-/** The callbacks that wait for the end of a turn of the event loop. */
+/** A queue of callbacks to run at the end of an event-loop iteration. */
 export class EndOfTurn {
   #callbacks: (() => void)[] = [];
   readonly #postponed: (() => void)[] = [];
@@ -17,14 +17,14 @@ export class EndOfTurn {
     this.#callbacks.push(callback);
   }
 
-  /** For a callback that is running: `callback` waits for the next `run`. */
+  /** Defers `callback` to the next `run`. Call it only from a running callback. */
   postpone(callback: () => void): void {
     this.#postponed.push(callback);
   }
 
   /**
-   * Runs the callbacks in order, and those that they add. After an exception, or when they keep
-   * adding others, the rest runs in the next turn, so that the event loop is not blocked.
+   * Runs the callbacks in order, including any that they add. After an exception or PASSES_MAX
+   * rounds, the rest stay queued for the next iteration, so that the event loop is not blocked.
    */
   run(): void {
     const callbacks = this.#callbacks;

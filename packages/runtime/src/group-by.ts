@@ -1,4 +1,4 @@
-/** The items by what `keyOf` says of each, in their order: `Map.groupBy`, which Node 20 lacks. */
+/** Groups items by key and preserves their order, like `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item) => Key,

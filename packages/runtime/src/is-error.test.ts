@@ -19,7 +19,7 @@ test("a thrown value is described by its most useful text", () => {
   }
 });
 
-test("a value that cannot be read is still an error, and a well-formed error is kept", () => {
+test("an unreadable value is converted to an error, and a well-formed error is returned unchanged", () => {
   const { proxy, revoke } = Proxy.revocable({}, {});
   revoke();
   assert.equal(messageOf(proxy), "an unreadable object");

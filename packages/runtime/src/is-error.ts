@@ -5,19 +5,19 @@
 const NAME_LENGTH_MAX = 256;
 const MESSAGE_LENGTH_MAX = 8_192;
 const STACK_LENGTH_MAX = 16_384;
-/** Causes can form a cycle. */
+/** Limits the cause chain, which can be cyclic. */
 const CAUSE_COUNT_MAX = 10;
 
 /**
- * Whether a value is an error, of any realm. Jest runs tests in a realm with an `Error` of its own;
- * the errors that Node's modules throw there are no instances of it.
+ * Returns whether a value is an error from any realm. Jest runs tests in a realm with its own
+ * `Error`, where errors from Node's modules fail `instanceof`.
  */
 export function isError(value: unknown): value is Error {
   const tag = attempt(() => Object.prototype.toString.call(value));
   return tag === "[object Error]" || tag === "[object DOMException]";
 }
 
-/** The message of a caught value: its `message`, else the value as text. */
+/** Returns the `message` of a caught value, or else the value as text. */
 export function messageOf(thrown: unknown): string {
   const message = propertyOf(thrown, "message");
   if (typeof message === "string") return message;
@@ -55,15 +55,14 @@ export function isMarkedRetriable(thrown: unknown): boolean {
 }
 
 /**
- * Whether a value is an error with this `name`. The CommonJS and the ECMAScript form of a package
- * may meet in one process, each with classes of its own: `instanceof` tells them apart, names do
- * not.
+ * Returns whether a value is an error with this `name`. Unlike `instanceof`, this works when one
+ * process loads both the CommonJS and the ES module build of a package.
  */
 export function isErrorNamed(value: unknown, name: string): value is Error {
   return isError(value) && propertyOf(value, "name") === name;
 }
 
-/** For an empty message. Node reports a failed connection as an AggregateError without one. */
+/** A fallback for an empty message, as in Node's AggregateError for a failed connection. */
 function detailsOf(thrown: unknown): string {
   const errors = attempt(() => (thrown as AggregateError).errors.map(messageOf).join("; "));
   const detail = errors || (propertyOf(thrown, "code") ?? propertyOf(thrown, "cause") ?? "");

@@ -6,7 +6,7 @@ export interface Logger {
   warn(message: string): void;
   info(message: string): void;
   debug(message: string): void;
-  /** The least severe messages that are written. Operators may change it while a broker runs. */
+  /** The minimum severity to log. Operators can change it while a broker is running. */
   level?: LogLevel;
   /** Returns a logger that attributes its messages to a component, and shares this one's level. */
   forComponent?(component: string): Logger;
@@ -17,7 +17,7 @@ export function componentLogger(logger: Logger, component: string): Logger {
   return logger.forComponent?.(component) ?? logger;
 }
 
-/** A logger that writes nothing: the default inside tests. */
+/** A logger that discards all messages. It is the default in tests. */
 export const silentLogger: Logger = {
   error() {},
   warn() {},
@@ -25,7 +25,7 @@ export const silentLogger: Logger = {
   debug() {},
 };
 
-/** Writes control characters as `\u001b`: a name that a client chose must not forge a log line. */
+/** Escapes control characters, as in `\u001b`, so that client input cannot forge a log line. */
 export function escapeControls(text: string): string {
   return text.replaceAll(
     /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu,

@@ -1,108 +1,107 @@
 import type { TlsOptions } from "./tls-options.ts";
 import type { TlsServer } from "./tls-server.ts";
 
-/** Byte streams between addresses. */
+/** Opens and accepts byte stream connections. */
 export interface Network {
-  /** Listens. Port 0 takes a free one: see `Listener.port`. */
+  /** Listens on an address. Port 0 selects a free port, which `Listener.port` reports. */
   listen(address: ListenAddress, accept: Accept): Promise<Listener>;
-  /** Connects; rejects with a `NetworkError`, or with the reason of a signal that aborts first. */
+  /** Opens a connection. Rejects with a `NetworkError`, or with the signal's reason if aborted. */
   connect(address: ConnectAddress, receiver: Receiver): Promise<Connection>;
-  /** The name by which others know this machine; its address when it has no name. */
+  /** Returns this machine's canonical host name, or its address if it has none. */
   canonicalHostName(): Promise<string>;
-  /** The IP addresses of a host name; none when it is unknown. Never rejects. */
+  /** Resolves a host name to IP addresses, or to an empty array if unknown. Never rejects. */
   addressesOf(name: string): Promise<string[]>;
-  /** How many connections and files together the process may have open; Infinity: not known. */
+  /** The process's limit on open file descriptors, or Infinity if unknown. */
   readonly descriptorsMax: number;
 }
 
 export interface ListenAddress {
-  /** Empty for all addresses of the machine, those of IPv6 included where it has any. */
+  /** An empty host listens on all interfaces, including IPv6 if available. */
   readonly host: string;
   readonly port: number;
-  /** How many connections may wait to be accepted; without it the operating system decides. */
+  /** Maximum number of connections waiting to be accepted. Default: the system's. */
   readonly backlog?: number;
 }
 
 export interface ConnectAddress {
   readonly host: string;
   readonly port: number;
-  /** Until bytes can be sent, the beginning of TLS included. */
+  /** Maximum time to connect, including the TLS handshake. */
   readonly timeoutMs: number;
   /** Encrypts the connection. */
   readonly tls?: TlsOptions;
-  /** Gives up connecting. It does nothing to a connection that is open. */
+  /** Aborts the connection attempt. Has no effect on an established connection. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Called for each new connection; what it returns receives the bytes. */
+/** Called for each accepted connection. Returns the receiver for its bytes. */
 export type Accept = (connection: Connection) => Receiver;
 
 export interface Listener {
   readonly host: string;
   readonly port: number;
-  /** Takes no new connections; those that exist stay. */
+  /** Stops accepting connections. Existing connections stay open. */
   close(): Promise<void>;
 }
 
-/** The side of a connection that its owner implements. Calls never overlap. */
+/** The callbacks that a connection's owner implements. Calls never overlap. */
 export interface Receiver {
   /**
-   * Where the next bytes should land: the free tail of a frame that is being assembled. undefined
-   * lets them land in a buffer that all connections share, so that an idle one holds none. Asked
-   * once after each `received`, and the answer stands until the next one; the first bytes of a
-   * connection always land in the shared buffer.
+   * Returns the buffer for the next read, typically the unfilled part of a frame. Undefined selects
+   * a buffer that all connections share, so that idle connections hold no memory. Called once after
+   * each `received`, and the result is used until the next one. A connection's first read always
+   * uses the shared buffer.
    */
   receiveInto(): Uint8Array | undefined;
   /**
-   * Bytes that arrived. They lie at the start of what `receiveInto` gave (the same memory), or in
-   * the shared buffer, where they are valid only until this call returns.
+   * Called with received bytes. They are a view of the start of the `receiveInto` buffer, or of the
+   * shared buffer. A view of the shared buffer is valid only during this call.
    */
   received(bytes: Uint8Array): void;
   /**
-   * All that had been written has been handed to the operating system, so its buffers may be used
-   * again. Comes after every write, once for several that went out together.
+   * Called when all written bytes have been passed to the operating system, so their buffers can be
+   * reused. Follows every write, but only once for writes that were flushed together.
    */
   drained(): void;
   /**
-   * The last call for each connection that was accepted or connected. `error` is undefined after an
-   * orderly end and after our own `destroy`. When the peer ends its half, what is queued is still
-   * sent, and then the connection is closed.
+   * The final call for every connection. `error` is undefined after a graceful close or a local
+   * `destroy`. If the peer half-closes, queued bytes are sent before the connection is closed.
    */
   closed(error: NetworkError | undefined): void;
 }
 
 export interface Connection {
-  /** Its number among the process's open files and connections; -1 where it has none. */
+  /** The file descriptor, or -1 if there is none. */
   readonly descriptor: number;
   readonly remoteHost: string;
   readonly remotePort: number;
   readonly localHost: string;
   readonly localPort: number;
-  /** Bytes written and not yet handed to the operating system. */
+  /** Bytes written but not yet passed to the operating system. */
   readonly queuedBytes: number;
   /**
-   * Queues bytes. They must not change until `drained`. Returns false when the peer reads more
-   * slowly than we write: stop until `drained`. After the end of the connection nothing is sent.
+   * Queues bytes, which must not change until `drained`. Returns false on backpressure, after which
+   * the caller should wait for `drained`. Does nothing once the connection has ended.
    */
   write(chunks: readonly Uint8Array[]): boolean;
-  /** Stops and resumes `received`: back-pressure. */
+  /** Suspends `received` calls until `resume`, to apply backpressure. */
   pause(): void;
   resume(): void;
   /**
-   * Answers the TLS handshake on an accepted connection that was paused before its first byte.
-   * Resolves to the client's verified certificate (DER), if it has shown one; the connection stays
-   * paused. Rejects with a `NetworkError`. Simulated connections have no TLS.
+   * Performs the server's TLS handshake on an accepted connection that was paused before its first
+   * byte. Resolves to the client's verified certificate (DER), if it presented one. The connection
+   * stays paused. Rejects with a `NetworkError`. Simulated connections do not support TLS.
    */
   acceptTls?(server: TlsServer): Promise<Uint8Array | undefined>;
-  /** Sends what is queued, then ends. */
+  /** Sends the queued bytes, then closes the connection. */
   end(): void;
-  /** Ends at once; queued bytes are lost. */
+  /** Closes the connection immediately, and discards queued bytes. */
   destroy(): void;
 }
 
 /**
- * A connection that failed: `code` is the operating system's (ECONNREFUSED, ECONNRESET, ...) or
- * "TIMEOUT", or "TLS" when no retry helps: an untrusted certificate, another name, no TLS there.
+ * A connection failure. `code` is a system error code such as ECONNREFUSED, "TIMEOUT" or "TLS".
+ * "TLS" is not retriable: an untrusted certificate, a host name mismatch or a plaintext port.
  */
 export class NetworkError extends Error {
   override readonly name = "NetworkError";

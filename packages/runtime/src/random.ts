@@ -1,14 +1,13 @@
 /**
- * Random numbers. Each component takes a stream of its own, so that its draws do not shift those of
- * others.
+ * A stream of random numbers. Each component forks its own, so that its draws do not affect others.
  */
 export interface Random {
-  /** A fraction, 0 <= x < 1. */
+  /** Returns a number in the range 0 <= x < 1. */
   next(): number;
-  /** A whole number, 0 <= x < `limit`; `limit` is at most 2^32. */
+  /** Returns an integer in the range 0 <= x < `limit`. `limit` must be at most 2^32. */
   integer(limit: number): number;
-  /** Fills and returns `target`. The real implementation is fit for secrets. */
+  /** Fills and returns `target`. Cryptographically secure in the Node runtime. */
   bytes(target: Uint8Array): Uint8Array;
-  /** A stream that depends only on this one's seed and on `name`. */
+  /** Returns a stream that depends only on this stream's seed and on `name`. */
   fork(name: string): Random;
 }

@@ -5,9 +5,7 @@ import type { Network } from "./network.ts";
 import type { Random } from "./random.ts";
 import type { Workers } from "./workers.ts";
 
-/**
- * The outside world. Naru reaches clocks, files, sockets and random numbers only through a Runtime.
- */
+/** Naru's only access to clocks, files, sockets, threads and randomness. */
 export interface Runtime {
   readonly clock: Clock;
   readonly crypto: Crypto;

@@ -1,8 +1,8 @@
 import type { Clock, Timer } from "./clock.ts";
 
 /**
- * A timer for the end of a peer's session. It fires after the sockets were read: in a process that
- * was stopped (SIGSTOP, a suspended machine) all timers are due before the heartbeats that wait.
+ * Schedules a session timeout that fires only after pending socket reads. When a process resumes
+ * after SIGSTOP or suspension, its timers would otherwise fire before queued heartbeats are read.
  */
 export function scheduleExpiry(clock: Clock, delayMs: number, callback: () => void): Timer {
   let isCancelled = false;

@@ -1,22 +1,22 @@
 /**
- * How a connection is encrypted. The names and their meaning are those of Node's `tls.connect`;
- * certificates and keys are PEM, as text or bytes.
+ * TLS options for a connection. Names and meanings follow Node's `tls.connect`. Certificates and
+ * keys are PEM, as text or bytes.
  */
 export interface TlsOptions {
-  /** Replaces the well-known authorities. Any certificate here is a trust anchor, root or not. */
+  /** Trusted CAs, which replace the defaults. Each certificate is a trust anchor, root or not. */
   readonly ca?: Pem | readonly Pem[] | undefined;
-  /** This side's certificate, and those that lead to its authority, for servers that ask. */
+  /** The local certificate chain, which is presented to servers that request one. */
   readonly cert?: Pem | undefined;
   readonly key?: Pem | undefined;
-  /** Certificate and key in one PKCS#12 file, instead of `cert` and `key`. It adds no trust. */
+  /** A PKCS#12 store to use instead of `cert` and `key`. Its CAs are not trusted. */
   readonly pfx?: Uint8Array | undefined;
-  /** Opens `key` or `pfx`. */
+  /** The password of `key` or `pfx`. */
   readonly passphrase?: string | undefined;
-  /** The name that the server's certificate must have, when it is not the host connected to. */
+  /** The name to expect in the server's certificate. Default: the host of the connection. */
   readonly servername?: string | undefined;
-  /** false accepts any certificate. An attacker on the way can then read and change everything. */
+  /** If false, any certificate is accepted, which allows man-in-the-middle attacks. */
   readonly rejectUnauthorized?: boolean | undefined;
-  /** false takes a certificate of a trusted authority whatever name it is for. */
+  /** If false, host name verification is skipped. The certificate must still be trusted. */
   readonly checksServerName?: boolean | undefined;
   readonly ciphers?: string | undefined;
   readonly minVersion?: TlsVersion | undefined;

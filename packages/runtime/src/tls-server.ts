@@ -1,24 +1,24 @@
 import type { TlsOptions } from "./tls-options.ts";
 
-/** The server's side of TLS. `ca` holds the authorities of clients' certificates. */
+/** TLS options for a server. `ca` has the CAs for verifying client certificates. */
 export interface TlsServerOptions extends Pick<
   TlsOptions,
   "cert" | "key" | "pfx" | "passphrase" | "ciphers" | "minVersion" | "maxVersion"
 > {
-  /** PEM. No other authority is trusted, and no well-known one. */
+  /** Trusted CAs as PEM. No other CA is trusted, including the default ones. */
   readonly ca: string | undefined;
-  /** "requested" takes a client without a certificate, and none with a bad one. */
+  /** "requested" accepts a client without a certificate, but rejects an invalid certificate. */
   readonly clientAuth: "required" | "requested" | "none";
 }
 
 /** A certificate and its key, ready for `Connection.acceptTls`. */
 export interface TlsServer {
   readonly subject: string;
-  /** As OpenSSL prints them: `DNS:localhost`, `IP Address:127.0.0.1`. */
+  /** The subject alternative names, such as `DNS:localhost` or `IP Address:127.0.0.1`. */
   readonly alternativeNames: readonly string[];
-  /** Whether this server's certificate chains to `ca`; undefined if that cannot be determined. */
+  /** Whether this server's certificate chains to `ca`, or undefined if that is unknown. */
   trustsItself(): boolean | undefined;
-  /** Wall time, in milliseconds. */
+  /** The certificate's validity period, in milliseconds since the epoch. */
   readonly validFromMs: number;
   readonly validToMs: number;
 }

@@ -1,12 +1,12 @@
 /**
- * Work off the event loop. A job is a function that a module exports by name, so that it can run on
- * a thread, or in turn with everything else in a simulation.
+ * Runs work off the event loop. A job is a named export of a module, so that it can run on a worker
+ * thread, or on the main thread in a simulation.
  */
 export interface Workers {
   /**
-   * Runs `exportName` of the module at `moduleUrl` with `input`; `transfer` moves buffers, not
-   * copies. The job has a signal that aborts with `signal`. A thread that is still busy a second
-   * later is ended, and the promise rejects.
+   * Runs a job with `input`. Buffers in `transfer` are moved instead of copied. Aborting `signal`
+   * aborts the job's own signal. If the job is still running a second later, its thread is
+   * terminated and the promise rejects.
    */
   run<Input, Output>(
     job: Job<Input, Output>,
@@ -14,28 +14,28 @@ export interface Workers {
     transfer?: ArrayBuffer[],
     signal?: AbortSignal,
   ): Promise<Awaited<Output>>;
-  /** So many threads of their own, for work that others shall not wait for. */
+  /** Creates a separate pool of `count` threads, for work that must not delay other jobs. */
   threads(count: number): Workers;
   close(): Promise<void>;
 }
 
 /**
- * A job lives in a module of its own, named `*.job.ts`, whose imports are few, and is defined as
+ * A function that can run on a worker thread. Define it in its own module, named `*.job.ts`, with
+ * few imports:
  *
  *   const moduleUrl = jobUrl("./inflate.job.ts", import.meta.url);
  *   export const inflateJob = { moduleUrl, exportName: "inflate", run: inflate };
  *
- * The same address holds in sources, in compiled files and in a bundle: where no `.ts` file is
- * there, its `.js`, `.mjs` or `.cjs` neighbour is taken. Naru's bundles therefore contain each
- * `*.job.ts` as a separate file. An application's bundle does not, and there a job runs on the main
- * thread.
+ * The same URL works in sources, compiled files and bundles. If the `.ts` file does not exist, its
+ * `.js`, `.mjs` or `.cjs` sibling is used. Naru's bundles therefore contain each `*.job.ts` as a
+ * separate file. An application's bundle does not, so its jobs run on the main thread.
  */
 export interface Job<Input, Output> {
   readonly moduleUrl: string;
   readonly exportName: string;
   /**
-   * The same function, for a runtime without threads. Input and output must survive structured
-   * clone.
+   * The job's function, for a runtime without threads. Input and output must support structured
+   * cloning.
    */
   readonly run: (input: Input, signal: AbortSignal) => Output;
 }

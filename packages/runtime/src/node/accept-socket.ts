@@ -3,31 +3,31 @@ import * as net from "node:net";
 import { NodeConnection } from "./node-connection.ts";
 import { OnRead } from "./on-read.ts";
 
-/** Makes a connection of a socket that a server accepted, paused (`pauseOnConnect`). */
+/** Wraps an accepted socket, which must be paused (`pauseOnConnect`). */
 export type AcceptSocket = (accepted: net.Socket) => NodeConnection;
 
 /**
- * Lets the bytes land in a buffer of ours. 'data' events allocate 64 KiB for each read, which costs
- * two to three times the processor time. `net.createServer` ignores `onread` (Node 20 to 26), so
- * the handle is moved to a second socket that is made with it. `_handle` is private to Node: where
- * it is missing, `acceptByData` does the same more slowly.
+ * Reads into the receiver's buffers. 'data' events allocate 64 KiB per read, which costs two to
+ * three times the CPU time. `net.createServer` ignores `onread` (Node 20 to 26), so the handle is
+ * moved to a second socket that has this option. `_handle` is private to Node. If it is missing,
+ * falls back to the slower `acceptByData`.
  */
 export function acceptOnRead(accepted: net.Socket): NodeConnection {
   const holder = accepted as unknown as { _handle: unknown };
   const handle = holder._handle;
   if (!isTcpHandle(handle)) return acceptByData(accepted);
   holder._handle = null;
-  // The server counts its open sockets; this one was only an envelope.
+  // Destroy the empty wrapper, because the server counts its open sockets.
   accepted.destroy();
   const onread = new OnRead();
-  // A handle of the private kind, which the types do not know.
+  // The `handle` option takes an internal type that Node's typings do not declare.
   const socket = new net.Socket({ handle: handle as never, onread });
   const connection = new NodeConnection(socket);
   onread.connection = connection;
   return connection;
 }
 
-/** The public way: 'data' events. */
+/** Reads through 'data' events, using only Node's public API. */
 export function acceptByData(accepted: net.Socket): NodeConnection {
   const connection = new NodeConnection(accepted);
   accepted.on("data", connection.arrived);

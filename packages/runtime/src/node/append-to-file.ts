@@ -1,8 +1,8 @@
 import fs from "node:fs";
 
 /**
- * Appends to a file that other processes may append to as well. The file is opened by its name each
- * time, so one that was moved away begins anew. Only its owner may read a new one.
+ * Appends to a file that other processes may also append to. Reopens the file each time, so it is
+ * recreated after log rotation. A new file is readable only by its owner.
  */
 export function appendToFile(path: string, text: string): void {
   fs.appendFileSync(path, text, { mode: 0o600 });

@@ -26,7 +26,7 @@ export class Asn1 {
     }
     const children: Asn1[] = [];
     let at = start;
-    // Without a length, two zero bytes end the content.
+    // An indefinite-length value ends with two zero bytes.
     while (end === undefined ? bytes[at] !== 0 || bytes[at + 1] !== 0 : at < end) {
       const child = Asn1.parse(bytes.subarray(at, end), depth + 1);
       children.push(child);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { asyncContext } from "./async-context.ts";
 
-test("work sees the context that it began in, whatever runs beside it", async () => {
+test("concurrent tasks each see the context in which they started", async () => {
   const context = asyncContext<string>("test");
   const seen = async (): Promise<string | undefined> => {
     await Promise.resolve();
@@ -12,7 +12,7 @@ test("work sees the context that it began in, whatever runs beside it", async ()
   assert.deepEqual(await Promise.all(all), ["a", "b", undefined]);
 });
 
-test("a context of the same name is the same", () => {
+test("contexts with the same name share their value", () => {
   const [one, other] = [asyncContext<string>("shared"), asyncContext<string>("shared")];
   assert.equal(
     one.run("a", () => other.get()),

@@ -2,18 +2,18 @@ import * as os from "node:os";
 
 import { nodeDns } from "./late-modules.ts";
 
-/** The lookups of the operating system, in /etc/hosts and DNS. */
+/** The operating system's name lookups, in /etc/hosts and DNS. */
 export interface NameService {
   readonly hostName: string;
-  /** Those of IPv4 first; none when the name is unknown. */
+  /** Returns the addresses with IPv4 first, or an empty array if the name is unknown. */
   addressesOf(name: string): Promise<string[]>;
   nameOf(address: string): Promise<string | undefined>;
 }
 
 /**
- * The name that the address of this machine leads back to, as Java's `getCanonicalHostName` finds
- * it: in a container the first name on its line of /etc/hosts. The address when no name leads back
- * to it, and the bare host name when that has no address.
+ * Returns the reverse lookup of this machine's address, like Java's `getCanonicalHostName`. In a
+ * container, that is the first name on its line of /etc/hosts. Returns the address if no name
+ * resolves back to it, and the plain host name if that has no address.
  */
 export async function canonicalHostName(names: NameService = systemNames()): Promise<string> {
   const [address] = await names.addressesOf(names.hostName);

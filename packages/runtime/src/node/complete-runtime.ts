@@ -3,7 +3,7 @@ import type { Workers } from "../workers.ts";
 import { canonicalHostName, systemNames } from "./canonical-host-name.ts";
 import { nodeCrypto } from "./node-crypto.ts";
 
-/** Adds the members that a runtime written for the first release lacks, without changing it. */
+/** Returns the runtime with defaults for any members that a custom runtime lacks. */
 export function completeRuntime(runtime: Runtime): Runtime {
   const { crypto = nodeCrypto } = runtime as Partial<Runtime>;
   const clock = withDefaults(runtime.clock, { keepAlive: () => ({ cancel() {} }) });
@@ -18,7 +18,7 @@ export function completeRuntime(runtime: Runtime): Runtime {
   return { clock, crypto, network, workers, disk: runtime.disk, random: runtime.random };
 }
 
-/** Methods keep `given` as their receiver, because it may have private fields. */
+/** Methods are bound to `given`, because it may have private fields. */
 function withDefaults<Part extends object>(given: Part, defaults: Partial<Part>): Part {
   if (Object.keys(defaults).every((name) => name in given)) return given;
   return new Proxy(defaults as Part, {
@@ -29,7 +29,7 @@ function withDefaults<Part extends object>(given: Part, defaults: Partial<Part>)
   });
 }
 
-/** Runs jobs on the same threads, and leaves closing them to their owner. */
+/** Returns a view of a worker pool whose `close` does nothing, because its owner closes it. */
 function shared(workers: Workers): Workers {
   return {
     run: (...job) => workers.run(...job),

@@ -1,10 +1,12 @@
 import * as fs from "node:fs";
 import type * as net from "node:net";
 
-/** `ulimit -n` of this process, which Node raises as far as it may; Infinity when not known. */
+/**
+ * Returns the process's `ulimit -n`, which Node raises to the hard limit, or Infinity if unknown.
+ */
 export function descriptorsMax(): number {
   try {
-    // Node has no call for it but a whole diagnostic report, which takes 8 ms.
+    // Node exposes this limit only in a full diagnostic report, which takes 8 ms.
     const limits = fs.readFileSync("/proc/self/limits", "utf8");
     return Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Number.POSITIVE_INFINITY);
   } catch {
@@ -12,9 +14,9 @@ export function descriptorsMax(): number {
   }
 }
 
-/** -1 where a socket has no descriptor (Windows), or none any more. */
+/** Returns a socket's file descriptor, or -1 on Windows or after the socket has closed. */
 export function descriptorOf(socket: net.Socket): number {
-  // `_handle` is private to Node; without it only the number of connections is watched.
+  // `_handle` is private to Node. Without it, callers can only track the connection count.
   const { _handle: handle } = socket as unknown as { _handle?: { fd?: number } | null };
   return handle?.fd ?? -1;
 }

@@ -1,6 +1,6 @@
 import { channel, type Channel } from "node:diagnostics_channel";
 
-/** A named place where a library tells tracers what it does; costs next to nothing unheard. */
+/** A named channel that publishes events to tracers. Almost free without subscribers. */
 export interface DiagnosticsChannel<Message> {
   readonly hasSubscribers: boolean;
   publish(message: Message): void;
@@ -8,7 +8,7 @@ export interface DiagnosticsChannel<Message> {
   unsubscribe(heard: (message: Message) => void): void;
 }
 
-/** The channel of this name in `node:diagnostics_channel`, one for the process. */
+/** Returns the process-wide `node:diagnostics_channel` channel with this name. */
 export function diagnosticsChannel<Message>(name: string): DiagnosticsChannel<Message> {
   const found: Channel = channel(name);
   return found as DiagnosticsChannel<Message>;

@@ -4,13 +4,13 @@ import { clearTimeout, setTimeout } from "./real-time.ts";
 
 export interface DownloadOptions {
   readonly maxBytes: number;
-  /** For the whole of it, the body included. */
+  /** The timeout of the whole download, including the body. */
   readonly timeoutMs: number;
-  /** Makes it a POST of this form. */
+  /** Sends this form in a POST request instead of a GET. */
   readonly form?: { readonly fields: Record<string, string>; readonly authorization: string };
 }
 
-/** Reads a small text from a `file:`, `http:` or `https:` address. It follows no redirect. */
+/** Reads a small text from a `file:`, `http:` or `https:` URL. Does not follow redirects. */
 export async function download(url: string, options: DownloadOptions): Promise<string> {
   const late = new AbortController();
   const reason = new Error(`not read within the timeout of ${options.timeoutMs} ms`);
@@ -47,7 +47,7 @@ async function open(
   };
   const { status, body } = await fetch(url, { signal, redirect: "manual", ...post }).catch(
     (cause: unknown) => {
-      // The reason stands in the cause; the error itself only says "fetch failed".
+      // The error's own message is only "fetch failed". The reason is in its cause.
       throw new Error(messageOf(toError(cause).cause ?? cause), { cause });
     },
   );

@@ -9,7 +9,7 @@ export interface Timeout {
   close(): void;
 }
 
-/** Returns whether a timer function is a fake of node:test or of Sinon. */
+/** Returns whether a timer function is a fake from node:test or Sinon. */
 export function isFake(timer: { readonly name: string }): boolean {
   return timer.name.startsWith("bound #") || "clock" in timer;
 }

@@ -84,7 +84,7 @@ function entriesOf(bytes: Uint8Array, password: string | null): Entry[] {
   return entries;
 }
 
-/** The data is a salt, the key XORed with a chain of digests, and a digest of the plain key. */
+/** Decrypts a key. The data is a salt, the key XORed with a digest chain, and the key's digest. */
 function decryptKey(encryptedKey: Buffer, password: string): Buffer {
   const info = Asn1.parse(encryptedKey);
   if (info.at(0, 0).hex !== KEY_PROTECTOR)

@@ -1,17 +1,15 @@
-// Modules of Node that most programs never need. Each is loaded at its first use, for an import
-// would cost every start some milliseconds and a megabyte or more.
+// Lazily loaded Node modules that most programs never need. Importing them would add several
+// milliseconds and at least a megabyte to every startup.
 
-/** `node:tls`: with the root certificates it takes 4 MB. */
+/** Loads `node:tls`, which takes 4 MB with its root certificates. */
 export function nodeTls(): typeof import("node:tls") {
   return process.getBuiltinModule("node:tls");
 }
 
-/** `node:dns/promises`. */
 export function nodeDns(): typeof import("node:dns/promises") {
   return process.getBuiltinModule("node:dns/promises");
 }
 
-/** `node:worker_threads`. */
 export function nodeThreads(): typeof import("node:worker_threads") {
   return process.getBuiltinModule("node:worker_threads");
 }

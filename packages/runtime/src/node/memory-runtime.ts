@@ -3,8 +3,8 @@ import type { Runtime } from "../runtime.ts";
 import { SimulatedDisk } from "../simulated/simulated-disk.ts";
 
 /**
- * The same runtime with a disk in memory, so that nothing is left at the end of the process. A
- * simulated runtime keeps its own disk, which is in memory already.
+ * Returns the runtime with an in-memory disk, so that no files remain after the process exits. A
+ * simulated runtime keeps its own disk, which is already in memory.
  */
 export function withMemoryDisk(runtime: Runtime): BuiltInRuntime {
   if (runtime.disk.outlivesProcess !== true) return runtime;

@@ -1,12 +1,12 @@
 import { nextTick } from "node:process";
 import { setImmediate } from "./real-time.ts";
 
-/** Resolves when every promise reaction that can run now has run, and those that these bring. */
+/** Resolves in the next event-loop iteration, after the microtask queue has drained. */
 export function microtasksDone(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
 
-/** The same without a turn of the event loop, when it is called from a promise reaction. */
+/** Resolves after the microtask queue drains, without yielding to I/O. Call it from a microtask. */
 export function microtasksDrained(): Promise<void> {
   return new Promise((resolve) => nextTick(resolve));
 }

@@ -7,7 +7,7 @@ import { NodeClock } from "./node-clock.ts";
 
 const clock = new NodeClock();
 
-// Node's own timers come up to a millisecond early: nearly half of those that are set like this.
+// Nearly half of Node's own timers fire up to a millisecond early when scheduled like this.
 test("no timer fires early by the monotonic clock", async () => {
   const lasted: Promise<number>[] = [];
   for (let count = 0; count < 1000; count += 1) {
@@ -19,7 +19,7 @@ test("no timer fires early by the monotonic clock", async () => {
   assert.ok(shortest >= 30, `${shortest} ms`);
 });
 
-test("Node has no warning for a delay that is over already, or beyond its longest", async () => {
+test("a negative delay and a delay above Node's maximum cause no warning", async () => {
   const warnings: Error[] = [];
   process.on("warning", (warning) => void warnings.push(warning));
   let hasFired = false;
@@ -31,7 +31,7 @@ test("Node has no warning for a delay that is over already, or beyond its longes
   timer.cancel();
 });
 
-test("a cancelled timer does not fire, an aborted wait rejects with the reason", async () => {
+test("a cancelled timer does not fire, and an aborted wait rejects with the signal's reason", async () => {
   const timer = clock.schedule(1, () => assert.fail("was cancelled"));
   timer.cancel();
   const controller = new AbortController();
@@ -42,7 +42,7 @@ test("a cancelled timer does not fire, an aborted wait rejects with the reason",
   await keepAlive(clock.after(3));
 });
 
-test("the end of a turn comes after promise reactions, in order, with what its callbacks add", async () => {
+test("atEndOfTurn callbacks run in order after microtasks, followed by the callbacks they add", async () => {
   const seen: string[] = [];
   await new Promise<void>((resolve) => {
     clock.atEndOfTurn(() => {
@@ -53,13 +53,13 @@ test("the end of a turn comes after promise reactions, in order, with what its c
     });
     clock.atEndOfTurn(() => seen.push("second"));
     void Promise.resolve().then(() => seen.push("reaction"));
-    // Promises go on when the whole turn has ended.
+    // This immediate runs after all end-of-turn callbacks.
     setImmediate(resolve);
   });
   assert.deepEqual(seen, ["reaction", "first", "second", "added"]);
 });
 
-test("the next turn comes after this one's end, and lets timers in", async () => {
+test("atEndOfNextTurn runs after atEndOfTurn callbacks and due timers", async () => {
   const seen: string[] = [];
   await new Promise<void>((resolve) => {
     clock.atEndOfNextTurn(() => resolve(void seen.push("next turn")));
@@ -72,7 +72,7 @@ test("the next turn comes after this one's end, and lets timers in", async () =>
   assert.deepEqual(seen, ["end", "timer", "next turn"]);
 });
 
-test("callbacks at the end of a turn that always add another leave the event loop to others", async () => {
+test("an endless chain of atEndOfTurn callbacks does not starve the event loop", async () => {
   let isOver = false;
   const again = (): void => {
     if (!isOver) clock.atEndOfTurn(again);
@@ -82,7 +82,7 @@ test("callbacks at the end of a turn that always add another leave the event loo
   isOver = true;
 });
 
-test("a process stays for what is awaited and for the end of a turn, not for a timer", () => {
+test("after and atEndOfTurn keep the process alive, but schedule does not", () => {
   const script = `
     import { nodeRuntime } from "@naru/runtime/node";
     const { clock } = nodeRuntime();
@@ -111,7 +111,7 @@ test("a cancelled keepAlive leaves no timer", async () => {
   assert.ok(id !== undefined && !timers.has(id));
 });
 
-/** A bare timer of ours does not keep the process alive: this does. */
+/** Keeps the process alive until a promise settles. */
 function keepAlive<Result>(wait: Promise<Result>): Promise<Result> {
   const interval = setInterval(() => {}, 1000);
   return wait.finally(() => clearInterval(interval));

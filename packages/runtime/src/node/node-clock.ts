@@ -3,10 +3,10 @@ import { EndOfTurn } from "../end-of-turn.ts";
 import type { Timeout } from "./fallback-timers.ts";
 import { clearTimeout, realMonotonicMs, realNowMs, setImmediate, setTimeout } from "./real-time.ts";
 
-/** The longest delay that Node's own timers keep; they fire at once for a longer one. */
+/** The maximum delay of Node's timers. With a longer one, they fire immediately. */
 const NODE_DELAY_MS_MAX = 2 ** 31 - 1;
 
-/** The machine's clock and the event loop's timers. */
+/** A clock that uses the system time and Node's timers. */
 export class NodeClock implements Clock {
   readonly #endOfTurn = new EndOfTurn();
   readonly #nowMs: () => number;
@@ -51,8 +51,8 @@ export class NodeClock implements Clock {
   }
 
   atEndOfTurn(callback: () => void): void {
-    // One immediate serves all callbacks of a turn: a round of its own costs 1.3 us each. It keeps
-    // the process alive, for somebody waits for what it does.
+    // All callbacks of an iteration share one immediate, because each immediate costs 1.3 us. It
+    // keeps the process alive, because callers wait for the callbacks.
     if (this.#endOfTurn.isEmpty) setImmediate(this.#runEndOfTurn);
     this.#endOfTurn.add(callback);
   }
@@ -70,7 +70,7 @@ export class NodeClock implements Clock {
   };
 }
 
-/** Fires by the monotonic clock: Node's timer alone may come up to a millisecond early. */
+/** A timer that rechecks the monotonic clock, because Node's can fire up to a millisecond early. */
 class NodeTimer implements Timer {
   readonly #dueMs: number;
   readonly #callback: () => void;

@@ -8,17 +8,17 @@ import type { NodeTlsServer } from "./node-tls-server.ts";
 import { readTlsInPlace } from "./read-tls-in-place.ts";
 import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
-/** Pieces below this are copied together: a vector of many small ones costs the kernel more. */
+/** Smaller chunks are concatenated, because a vectored write of many small chunks is slower. */
 const SMALL_BYTES = 512;
 
-/** A socket, seen as its owner sees it. */
+/** Implements `Connection` with a Node socket. */
 export class NodeConnection implements Connection {
   readonly descriptor: number;
   readonly remoteHost: string;
   readonly remotePort: number;
   readonly localHost: string;
   readonly localPort: number;
-  /** After `acceptTls` the socket around the first one. */
+  /** After `acceptTls`, the TLS socket that wraps the original one. */
   #socket: net.Socket;
   #receiver: Receiver | undefined;
   #error: NetworkError | undefined;
@@ -27,7 +27,7 @@ export class NodeConnection implements Connection {
   constructor(socket: net.Socket) {
     this.#socket = socket;
     this.descriptor = descriptorOf(socket);
-    // A peer that is gone already has no address any more.
+    // The addresses are undefined if the peer has already disconnected.
     this.remoteHost = plainHost(socket.remoteAddress ?? "unknown");
     this.remotePort = socket.remotePort ?? 0;
     this.localHost = plainHost(socket.localAddress ?? "unknown");
@@ -38,7 +38,7 @@ export class NodeConnection implements Connection {
     return this.#socket.writableLength;
   }
 
-  /** From here on the receiver is called. */
+  /** Starts delivering events to the receiver. */
   start(receiver: Receiver): void {
     this.#receiver = receiver;
     this.#socket.on("error", (error) => {
@@ -46,21 +46,21 @@ export class NodeConnection implements Connection {
       this.#error = toNetworkError(what, error, { isEstablished: true });
     });
     this.#socket.once("close", () => receiver.closed(this.#error));
-    // Without a reader of 'data' this only lets the end of the stream through.
+    // With `onread` there is no 'data' listener, so this only lets the 'end' event through.
     if (!this.#isPaused) this.#socket.resume();
   }
 
   /**
-   * Where the next bytes should land; before `start`, and for most connections, the shared buffer.
+   * Returns the buffer for the next read. It is the shared one unless the receiver supplies one.
    */
   readonly nextBuffer = (): Uint8Array => this.#receiver?.receiveInto() ?? sharedReceiveBuffer;
 
-  /** Bytes that lie at the start of what `nextBuffer` gave. */
+  /** Handles bytes that were read into the start of the buffer from `nextBuffer`. */
   readonly landed = (length: number, buffer: Uint8Array): void => {
     this.#receiver?.received(buffer.subarray(0, length));
   };
 
-  /** Bytes that lie elsewhere, where reading into a given buffer does not work. */
+  /** Handles bytes in a foreign buffer, for sockets that cannot read into `nextBuffer`. */
   readonly arrived = (bytes: Uint8Array): void => {
     let rest = bytes;
     while (rest.byteLength > 0 && !this.#socket.destroyed) {
@@ -88,21 +88,21 @@ export class NodeConnection implements Connection {
   }
 
   readonly #written = (error?: Error | null): void => {
-    // A failed write is told by `closed`, and so is one that was still queued then.
+    // `closed` reports a failed write, including one that was still queued at the close.
     const isSent = error === undefined || error === null;
     if (isSent && this.#socket.writableLength === 0) this.#receiver?.drained();
   };
 
   async acceptTls(server: TlsServer): Promise<Uint8Array | undefined> {
-    // The end of the TLS socket ends the first one, whose listener tells the receiver.
+    // Closing the TLS socket closes the original one, whose listener notifies the receiver.
     const { socket, certificate } = await (server as NodeTlsServer).accept(this.#socket);
-    // Bytes that came with the end of the handshake wait in the stream, and must go first.
+    // Bytes that arrived with the handshake are buffered in the stream. Deliver them first.
     const leaveEvents = (): void => {
       if (this.#isPaused || socket.readableLength > 0) return;
       readTlsInPlace(socket.off("data", leaveEvents), this.arrived);
     };
     this.#socket = socket.pause().on("data", this.arrived).on("data", leaveEvents);
-    // The peer's end can come in one read with its last requests, which must still be served.
+    // The peer's close can arrive in the same read as its last requests, which need responses.
     socket.allowHalfOpen = true;
     socket.once("end", () => this.#followPeersEnd());
     return certificate;
@@ -132,7 +132,7 @@ export class NodeConnection implements Connection {
   }
 }
 
-/** The same bytes in fewer pieces: neighbours that are small become one. */
+/** Concatenates adjacent small chunks. */
 function joinSmall(chunks: readonly Uint8Array[]): Uint8Array[] {
   const pieces: Uint8Array[] = [];
   for (let at = 0; at < chunks.length;) {
@@ -157,7 +157,7 @@ function joinSmall(chunks: readonly Uint8Array[]): Uint8Array[] {
   return pieces;
 }
 
-/** An IPv4 peer of a socket that listens on all addresses is written as Kafka writes it. */
+/** Strips the IPv4-mapped IPv6 prefix, so that IPv4 addresses appear as in Kafka. */
 function plainHost(address: string): string {
   return address.startsWith("::ffff:") ? address.slice("::ffff:".length) : address;
 }

@@ -5,14 +5,14 @@ import { NodeTlsServer } from "./node-tls-server.ts";
 
 const digestBytes = { sha256: 32, sha512: 64 } as const;
 
-/** OpenSSL's digests. */
+/** Implements `Crypto` with `node:crypto`. */
 export const nodeCrypto: Crypto = {
   hash: (digest, data) => createHash(digest).update(data).digest(),
   hmac: (digest, key, data) => createHmac(digest, key).update(data).digest(),
   isEqual: (a, b) => a.length === b.length && timingSafeEqual(a, b),
   tlsServer: (options) => new NodeTlsServer(options),
   pbkdf2: (digest, { password, salt, iterations }) =>
-    // Not by `promisify`: an import of node:util takes 4 MB.
+    // Avoids `promisify`, because importing node:util takes 4 MB.
     new Promise((resolve, reject) => {
       pbkdf2(password, salt, iterations, digestBytes[digest], digest, (error, key) =>
         error === null ? resolve(key) : reject(error),
@@ -20,7 +20,10 @@ export const nodeCrypto: Crypto = {
     }),
 };
 
-/** The same, without a thread: in a simulation nothing may end when the machine likes. */
+/**
+ * Like `nodeCrypto`, but without the thread pool, whose timing would break a simulation's
+ * determinism.
+ */
 export const singleThreadedCrypto: Crypto = {
   ...nodeCrypto,
   pbkdf2: async (digest, { password, salt, iterations }) =>

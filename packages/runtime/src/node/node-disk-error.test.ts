@@ -6,9 +6,9 @@ import { DiskError, isDiskError } from "../disk.ts";
 import { isError, messageOf, toError } from "../is-error.ts";
 import { osCodeOf, toDiskError } from "./node-disk-error.ts";
 
-// Goal: a broker in Jest's sandbox knows ENOENT from other failures.
-// Method: an error of another realm, as `node:fs` throws it there.
-test("an error of another realm is known by its code", () => {
+// Goal: a broker in Jest's sandbox can distinguish ENOENT from other failures.
+// Method: use an error from another realm, as `node:fs` throws it in Jest.
+test("an error from another realm is recognized by its code", () => {
   const foreign: unknown = runInNewContext(
     `Object.assign(new Error("no such file"), { code: "ENOENT" })`,
   );
@@ -22,7 +22,7 @@ test("an error of another realm is known by its code", () => {
   assert.equal(error.message, "orders-0: open failed: no such file.");
 });
 
-test("a DiskError of another copy of the package stays what it is", () => {
+test("a DiskError from another copy of the package is returned unchanged", () => {
   class OtherDiskError extends Error {
     override readonly name = "DiskError";
     readonly code = "ENOSPC";
@@ -33,7 +33,7 @@ test("a DiskError of another copy of the package stays what it is", () => {
   assert.equal(toDiskError("write", "orders-0", other), other);
 });
 
-test("a value that is no error has no code", () => {
+test("a value that is not an error has no code", () => {
   for (const value of ["text", undefined, null]) {
     assert.equal(isError(value), false);
     assert.equal(osCodeOf(value), undefined);
@@ -41,7 +41,7 @@ test("a value that is no error has no code", () => {
   }
 });
 
-test("an error of the system says what an operator can do", () => {
+test("a system error includes a hint for the operator", () => {
   for (const [osCode, code, hint] of [
     ["EROFS", "EROFS", /Mount the volume as writable/],
     ["EPERM", "EACCES", /permission on this path to the user that runs this process \(id \w+\)/],

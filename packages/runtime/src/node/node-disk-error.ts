@@ -2,7 +2,7 @@ import { DiskError, isDiskError } from "../disk.ts";
 import type { DiskErrorCode } from "../disk.ts";
 import { isError, messageOf } from "../is-error.ts";
 
-/** The operating system's codes, as far as callers tell them apart. */
+/** Maps the system error codes that callers distinguish. */
 const codes = new Map<string, DiskErrorCode>([
   ["ENOSPC", "ENOSPC"],
   ["EDQUOT", "ENOSPC"],
@@ -27,7 +27,7 @@ const hints = new Map<DiskErrorCode, string>([
   ["EMFILE", "Raise the limit of open files (ulimit -n)."],
 ]);
 
-/** The `DiskError` for a failed call of the operating system. */
+/** Converts the error of a failed system call to a `DiskError`. */
 export function toDiskError(doing: string, path: string, cause: unknown): DiskError {
   if (isDiskError(cause)) return cause;
   const osCode = osCodeOf(cause);
@@ -43,13 +43,13 @@ export function toDiskError(doing: string, path: string, cause: unknown): DiskEr
   });
 }
 
-/** The code of an error of Node's: ENOENT, EADDRINUSE, ... */
+/** Returns the `code` of a Node error, such as ENOENT or EADDRINUSE. */
 export function osCodeOf(error: unknown): string | undefined {
   if (!isError(error) || !("code" in error)) return undefined;
   return typeof error.code === "string" ? error.code : undefined;
 }
 
-/** Runs a synchronous call of the operating system; its failure becomes a `DiskError`. */
+/** Runs a synchronous system call, and converts its error to a `DiskError`. */
 export function diskCall<Result>(doing: string, path: string, call: () => Result): Result {
   try {
     return call();

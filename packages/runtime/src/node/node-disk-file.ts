@@ -7,37 +7,32 @@ import { diskCall, toDiskError } from "./node-disk-error.ts";
 import { PageCacheWatch } from "./page-cache-watch.ts";
 import { realMonotonicMs, setImmediate } from "./real-time.ts";
 
-/**
- * One write call of 2 MiB or more is often ten times slower than the same bytes in smaller calls.
- */
+/** One write of 2 MiB or more is often ten times slower than the same bytes in smaller writes. */
 const WRITE_BYTES_MAX = 1_048_576;
-/** Up to here, copying the pieces together costs less than handing each to the kernel. */
+/** Up to this total size, concatenating chunks is cheaper than a vectored write. */
 const JOINED_BYTES_MAX = 16_384;
 
-/** A close can block, so it runs on the thread pool. It holds its descriptor while it is queued. */
+/** Closes can block, so they run on the thread pool. Limited, as each holds its descriptor. */
 const QUEUED_CLOSES_MAX = 16;
 let queuedCloseCount = 0;
 
-/** Appends are synchronous, so all files can share it. */
+/** The concatenation buffer. All files share it, because appends are synchronous. */
 const joined = Buffer.allocUnsafeSlow(JOINED_BYTES_MAX);
 
-/** One for all files, as the system counts disk reads for the whole process. */
+/** Shared by all files, because the system counts disk reads per process. */
 const pageCache = new PageCacheWatch({
   monotonicMs: realMonotonicMs,
   diskReadCount: () => process.resourceUsage().fsRead,
   atEndOfTurn: setImmediate,
 });
 
-/** An open file of the operating system's. */
+/** Implements `DiskFile` with a file descriptor. */
 export class NodeDiskFile implements DiskFile {
   #path: string;
   #bytes: number;
   #descriptor: number;
   #isClosed = false;
-  /**
-   * Asynchronous calls that still use the descriptor: closed earlier, its number may name another
-   * file.
-   */
+  /** Asynchronous calls in flight. They delay the close, because the descriptor could be reused. */
   #underWay = 0;
 
   constructor(path: string, descriptor: number) {
@@ -162,7 +157,7 @@ export class NodeDiskFile implements DiskFile {
   }
 
   #appendOne(descriptor: number, chunk: Uint8Array): void {
-    // A full disk first takes a part (a short count), and only the next call says ENOSPC.
+    // A full disk first causes a short write. Only the next write fails with ENOSPC.
     let done = 0;
     while (done < chunk.byteLength) {
       const length = Math.min(chunk.byteLength - done, WRITE_BYTES_MAX);
@@ -186,7 +181,7 @@ export class NodeDiskFile implements DiskFile {
       }
       let written = fs.writevSync(descriptor, group, this.#bytes);
       this.#bytes += written;
-      // Steps over what was written: whole chunks, and perhaps a part of one.
+      // Advance past the written bytes, which may end in the middle of a chunk.
       while (at < chunks.length && written >= chunks[at]!.byteLength - skip) {
         written -= chunks[at]!.byteLength - skip;
         at += 1;

@@ -20,7 +20,7 @@ function patterned(length: number): Buffer {
   return Buffer.from(Array.from({ length }, (_, index) => (index * 7) % 256));
 }
 
-test("appends of any shape land one after the other", async () => {
+test("appends of any size and number of chunks are written consecutively", async () => {
   const file = disk.open(at("append"), { mode: "new" });
   const small = patterned(1000);
   const large = patterned(2_500_000);
@@ -37,11 +37,11 @@ test("appends of any shape land one after the other", async () => {
   assert.ok(expected.equals(disk.readWhole(at("append"), 10_000_000)));
 });
 
-test("a short write goes on where it ended, and no call is over 1 MiB", () => {
+test("a short write is resumed, and no write exceeds 1 MiB", () => {
   const file = disk.open(at("short"), { mode: "new" });
   const calls: number[] = [];
   const writev = fs.writevSync.bind(fs);
-  // As on a disk that is nearly full: a part of the first chunk, then a part of the second.
+  // Simulates the short writes of a nearly full disk.
   const stub = mock.method(
     mutableFs,
     "writevSync",
@@ -65,7 +65,7 @@ test("a short write goes on where it ended, and no call is over 1 MiB", () => {
   file.close();
 });
 
-test("reads stop at the end, in place and off the event loop", async () => {
+test("synchronous and asynchronous reads stop at the end of the file", async () => {
   const file = disk.open(at("read"), { mode: "any" });
   file.append([patterned(100)]);
   const target = Buffer.alloc(60);
@@ -81,7 +81,7 @@ test("reads stop at the end, in place and off the event loop", async () => {
   file.close();
 });
 
-test("writing inside the file and cutting it move its end as said", () => {
+test("writeAt overwrites only existing bytes, and truncate shrinks or extends the file", () => {
   const file = disk.open(at("inside"), { mode: "new" });
   file.append([Buffer.from("0123456789")]);
   file.writeAt(Buffer.from("ab"), 4);
@@ -94,7 +94,7 @@ test("writing inside the file and cutting it move its end as said", () => {
   file.close();
 });
 
-test("a file that is closed during a sync is closed after it", async () => {
+test("closing a file during a sync is deferred until the sync completes", async () => {
   const file = disk.open(at("closing"), { mode: "new" });
   file.append([Buffer.from("x")]);
   const close = mock.method(mutableFs, "close");
@@ -102,7 +102,7 @@ test("a file that is closed during a sync is closed after it", async () => {
   try {
     const sync = file.sync();
     file.close();
-    // Closed now, its number could be another file's by the time the sync runs.
+    // If it were closed now, another file could reuse the descriptor before the sync runs.
     assert.equal(close.mock.callCount(), 0);
     await sync;
     file.close();
@@ -115,7 +115,7 @@ test("a file that is closed during a sync is closed after it", async () => {
   assert.throws(() => file.append([Buffer.from("x")]), { code: "CLOSED" });
 });
 
-test("modes of opening: existing needs the file, new needs none, any takes both", () => {
+test("the open modes existing, new and any check whether the file exists", () => {
   const name = at("modes");
   assert.throws(() => disk.open(name, { mode: "existing" }), { name: "DiskError", code: "ENOENT" });
   disk.open(name, { mode: "new" }).close();
@@ -124,7 +124,7 @@ test("modes of opening: existing needs the file, new needs none, any takes both"
   disk.open(name, { mode: "any" }).close();
 });
 
-test("folders: make with parents, list by name, rename, sync, remove", async () => {
+test("directories can be created with parents, listed, renamed, synced and removed", async () => {
   disk.makeFolder(at("a/b"));
   disk.open(at("a/z"), { mode: "new" }).append([Buffer.from("zz")]);
   disk.open(at("a/Z"), { mode: "new" }).close();
@@ -142,7 +142,7 @@ test("folders: make with parents, list by name, rename, sync, remove", async () 
   await assert.rejects(disk.syncFolder(at("a")), { code: "ENOENT" });
 });
 
-test("a whole file that is larger than expected is refused", () => {
+test("readWhole rejects a file that exceeds the size limit", () => {
   disk.open(at("whole"), { mode: "new" }).append([Buffer.alloc(11)]);
   assert.throws(() => disk.readWhole(at("whole"), 10), {
     code: "TOO_LARGE",
@@ -150,12 +150,12 @@ test("a whole file that is larger than expected is refused", () => {
   });
 });
 
-test("the room of a volume is known", () => {
+test("space reports a volume's total and usable bytes", () => {
   const { totalBytes, usableBytes } = disk.space(folder);
   assert.ok(totalBytes > 0 && usableBytes > 0 && usableBytes <= totalBytes);
 });
 
-// /dev/full is Linux's device that is always full.
+// On Linux, every write to /dev/full fails with ENOSPC.
 test("a full disk is ENOSPC", { skip: !fs.existsSync("/dev/full") && "no /dev/full" }, () => {
   const file = disk.open("/dev/full", { mode: "existing" });
   assert.throws(() => file.append([Buffer.alloc(10)]), {
@@ -163,11 +163,11 @@ test("a full disk is ENOSPC", { skip: !fs.existsSync("/dev/full") && "no /dev/fu
     hint: /Free space/,
     message: /\/dev\/full: write failed: ENOSPC/,
   });
-  assert.equal(file.bytes, 0, "what was not written does not count");
+  assert.equal(file.bytes, 0, "a failed write does not change the size");
   file.close();
 });
 
-// The tool strace makes the operating system's own call fail, so that the code is the real one.
+// strace injects the failure into the system call, so Node produces a real error.
 test("a sync that fails is EIO", { skip: skipStrace() }, () => {
   const script = `
     import { nodeRuntime } from "@naru/runtime/node";
@@ -186,7 +186,7 @@ test("a sync that fails is EIO", { skip: skipStrace() }, () => {
 
 function skipStrace(): string | false {
   const isThere = spawnSync("strace", ["-qq", "-o", "/dev/null", "true"]).status === 0;
-  return isThere ? false : "strace is not here, or may not trace";
+  return isThere ? false : "strace is missing or not permitted";
 }
 
 function osError(code: string): Error {
@@ -228,7 +228,7 @@ test("a file system that cannot sync a directory is tolerated, and an I/O error 
   await assert.rejects(disk.syncFolder(folder), { code: "EIO" });
 });
 
-test("a background append lands in place, also when an append has overtaken it", async () => {
+test("a background append writes at its own position, even if a synchronous append overtakes it", async () => {
   const file = disk.open(at("background"), { mode: "new" });
   const [first, second] = [patterned(300_000), patterned(50)];
   const inBackground = (chunks: Uint8Array[]): Promise<boolean> =>

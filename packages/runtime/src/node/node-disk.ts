@@ -19,7 +19,7 @@ const openFlags = {
 const IN_USE_RETRIES_MAX = 20;
 const IN_USE_RETRY_DELAY_MS = 10;
 
-/** The operating system's files. */
+/** Implements `Disk` with the real file system. */
 export class NodeDisk implements Disk {
   readonly outlivesProcess = true;
 
@@ -36,7 +36,7 @@ export class NodeDisk implements Disk {
       const stats = fs.statSync(entry, { throwIfNoEntry: false });
       return stats === undefined ? undefined : toEntry(path.basename(entry), stats);
     } catch (error) {
-      // A part of the path is a file: nothing has this name either.
+      // A parent component is a file, so the path does not exist.
       if (osCodeOf(error) === "ENOTDIR") return undefined;
       throw toDiskError("stat", entry, error);
     }
@@ -46,7 +46,7 @@ export class NodeDisk implements Disk {
     const names = diskCall("list", folder, () => fs.readdirSync(folder)).toSorted();
     const entries: DiskEntry[] = [];
     for (const name of names) {
-      // undefined when it was unlinked between the two calls.
+      // Undefined if the entry was removed after readdir.
       const entry = this.stat(path.join(folder, name));
       if (entry !== undefined) entries.push(entry);
     }
@@ -58,7 +58,7 @@ export class NodeDisk implements Disk {
       try {
         fs.mkdirSync(folder, { recursive: true });
       } catch (error) {
-        // Node says ENOENT where the volume is read-only; the plain call says what is wrong.
+        // A recursive mkdir reports ENOENT on a read-only volume. A plain one gives the real error.
         if (osCodeOf(error) === "ENOENT") fs.mkdirSync(folder);
         throw error;
       }
@@ -92,7 +92,7 @@ export class NodeDisk implements Disk {
   }
 
   async syncFolder(folder: string): Promise<void> {
-    // Windows has no sync of a folder; NTFS keeps the order of changes to names in its journal.
+    // Windows cannot sync a directory. The NTFS journal keeps directory changes in order.
     if (process.platform === "win32") return;
     try {
       // Yarn Plug'n'Play replaces the handles of `fs.promises` with ones that cannot sync.

@@ -1,20 +1,19 @@
 import * as fs from "node:fs";
 
-/**
- * Who holds a lock file, for people to read: this process, or "process 4711 (java)". Linux only.
- */
+/** Describes the process that has a lock file open, as in "process 4711 (java)". Linux only. */
 export function findOpener(descriptor: number): string | undefined {
   const file = fs.fstatSync(descriptor, { bigint: true });
   const pids = entries("/proc").filter((name) => /^\d+$/.test(name));
   for (const pid of pids) {
     if (pid !== String(process.pid) && hasOpen(pid, file)) return describe(pid);
   }
-  // We have it open ourselves in any case, so this is left when nobody else has.
+  // The caller has the file open once, so a second descriptor means that this process holds it.
   return hasOpenTwice(file) ? `this process (${process.pid})` : undefined;
 }
 
 /**
- * The process that holds a POSIX record lock on the file, as Apache Kafka does. A line reads
+ * Finds the process that holds a POSIX record lock on the file, as Apache Kafka does. A line of
+ * /proc/locks looks like this:
  *
  *   2: POSIX  ADVISORY  WRITE 5494 fe:00:9978076 0 EOF
  */
@@ -25,14 +24,14 @@ export function findJavaHolder(descriptor: number): string | undefined {
     if (kind !== "POSIX" || pid === undefined || place === undefined) continue;
     const [major, minor, inode] = place.split(":");
     if (inode !== String(file.ino)) continue;
-    // Overlay and btrfs show another device here than to stat. Then the descriptors tell.
+    // On overlayfs and btrfs, this device differs from stat's, so also check open descriptors.
     const isSameDevice = `${major}:${minor}` === deviceName(file.dev);
     if (isSameDevice || hasOpen(pid, file)) return describe(pid);
   }
   return undefined;
 }
 
-/** Major and minor number as /proc/locks prints them: glibc's layout of a device number. */
+/** Formats a glibc device number as major:minor, as in /proc/locks. */
 function deviceName(device: bigint): string {
   const major = ((device >> 8n) & 0xfffn) | ((device >> 32n) & 0xfffff000n);
   const minor = (device & 0xffn) | ((device >> 12n) & 0xffffff00n);
@@ -64,13 +63,13 @@ function countOpen(pid: string, file: fs.BigIntStats): number {
       const open = fs.statSync(`${folder}/${name}`, { bigint: true });
       if (open.ino === file.ino && open.dev === file.dev) count += 1;
     } catch {
-      // Closed since it was listed.
+      // The descriptor was closed after it was listed.
     }
   }
   return count;
 }
 
-/** Processes of other users may not be looked into, and any may end meanwhile: then nothing. */
+/** Lists a /proc directory. Returns nothing if access is denied or the process has exited. */
 function entries(folder: string): string[] {
   try {
     return fs.readdirSync(folder);

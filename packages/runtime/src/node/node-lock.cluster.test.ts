@@ -18,7 +18,7 @@ after(() => {
   for (const child of children) child.kill("SIGKILL");
 });
 
-/** Starts a process that takes the lock, and returns the first line that it says. */
+/** Starts a process that acquires the lock, and returns its first line of output. */
 async function start(
   file: string,
   command = [process.execPath, "--conditions=@naru/source", holder],
@@ -36,7 +36,7 @@ async function kill(child: ChildProcess): Promise<void> {
   await exited;
 }
 
-test("a lock is refused to a second taker in this process until it is released", () => {
+test("a lock cannot be acquired twice in one process until it is released", () => {
   const file = path.join(folder, "own");
   const lock = lockFile(file);
   assert.throws(() => lockFile(file), {
@@ -47,10 +47,10 @@ test("a lock is refused to a second taker in this process until it is released",
   lock.release();
   lock.release();
   lockFile(file).release();
-  assert.equal(fs.existsSync(file), true, "the file stays, as Kafka leaves it");
+  assert.equal(fs.existsSync(file), true, "the lock file is kept, as in Kafka");
 });
 
-test("another process is refused and told who holds the lock, until kill -9 ends that", async () => {
+test("another process gets an error that names the holder, until kill -9 releases the lock", async () => {
   const file = path.join(folder, "other");
   const { child, said } = await start(file);
   assert.equal(said, "held");
@@ -64,7 +64,7 @@ test("another process is refused and told who holds the lock, until kill -9 ends
   lockFile(file).release();
 });
 
-test("the same folder by another path is the same lock", () => {
+test("a symbolic link to a directory shares its lock", () => {
   const real = path.join(folder, "real");
   fs.mkdirSync(real);
   fs.symlinkSync(real, path.join(folder, "link"));
@@ -74,7 +74,7 @@ test("the same folder by another path is the same lock", () => {
   lock.release();
 });
 
-test("of many processes that start at once, one holds the lock", async () => {
+test("exactly one of many concurrently starting processes acquires the lock", async () => {
   const file = path.join(folder, "race");
   const starts = await Promise.all(Array.from({ length: 6 }, () => start(file)));
   const held = starts.filter(({ said }) => said === "held");
@@ -84,10 +84,10 @@ test("of many processes that start at once, one holds the lock", async () => {
 
 const hasJava = spawnSync("java", ["-version"], { stdio: "ignore" }).status === 0;
 const skipJava =
-  process.platform !== "linux" ? "/proc/locks is Linux's" : !hasJava && "no java here";
+  process.platform !== "linux" ? "/proc/locks requires Linux" : !hasJava && "Java is not installed";
 
 test(
-  "a lock that a Java process holds is seen, until kill -9 ends it",
+  "a lock held by a Java process is detected, until kill -9 releases it",
   { skip: skipJava },
   async () => {
     const file = path.join(folder, "java");
@@ -96,13 +96,17 @@ test(
     assert.equal(said, "held");
     const message = new RegExp(`locked by process ${child.pid} \\(java\\)\\. Stop`);
     assert.throws(() => lockFile(file), { code: "LOCKED", message });
-    assert.throws(() => lockFile(file), { code: "LOCKED", message }, "our own part was given back");
+    assert.throws(
+      () => lockFile(file),
+      { code: "LOCKED", message },
+      "the socket lock was released",
+    );
     await kill(child);
     lockFile(file).release();
   },
 );
 
-test("a refused taker leaves no descriptor open", { skip: process.platform !== "linux" }, () => {
+test("a failed attempt to lock leaks no descriptor", { skip: process.platform !== "linux" }, () => {
   const file = path.join(folder, "descriptors");
   const lock = lockFile(file);
   const countBefore = fs.readdirSync("/proc/self/fd").length;

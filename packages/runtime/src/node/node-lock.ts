@@ -1,18 +1,17 @@
 /**
- * Holds `<folder>/.lock` so that the kernel itself drops it with the process, however that ends. A
- * process id that is written down is never trusted: it may be another process's by now.
+ * Locks `<directory>/.lock` so that the kernel releases the lock when the process exits, even by a
+ * crash. A stored process id is never used, because another process may have reused it.
  *
- *   Linux        A listening unix socket in the abstract namespace, named after device and inode of
- *                the folder. The kernel gives a name to one socket only, so of two that start at
- *                once one wins, whether they are processes, threads or calls of one process. Links
- *                and mounts that lead to the same folder give the same name. Apache Kafka holds the
- *                same file with a POSIX record lock, which /proc/locks shows.
- *   macOS, BSD   The descriptor of the lock file is opened with O_EXLOCK (flock). Not tried.
- *   Windows      The lock file is opened for this process alone. Not tried.
+ *   Linux        Listens on a Unix socket in the abstract namespace, named after the directory's
+ *                device and inode. Only one socket can bind a name, so exactly one process, thread
+ *                or call wins a race. Links and mounts of the same directory yield the same name.
+ *                Apache Kafka's POSIX record lock on the same file is detected in /proc/locks.
+ *   macOS, BSD   Opens the lock file with O_EXLOCK (flock). Untested.
+ *   Windows      Opens the lock file in exclusive sharing mode. Untested.
  *
- * What it does not do: keep apart containers that share a folder but no network namespace (abstract
- * sockets) or no process namespace (/proc/locks), or machines that share one. And a Java broker
- * that is started on a folder which we hold cannot see that: Node has no POSIX record locks.
+ * The lock does not protect a directory that is shared between machines, or between containers with
+ * separate network namespaces (abstract sockets) or process namespaces (/proc/locks). A Java broker
+ * cannot detect Naru's lock, because Node has no POSIX record locks.
  */
 import * as fs from "node:fs";
 import * as net from "node:net";
@@ -23,7 +22,7 @@ import type { DiskLock } from "../disk.ts";
 import { diskCall, osCodeOf, toDiskError } from "./node-disk-error.ts";
 import { findJavaHolder, findOpener } from "./node-lock-holder.ts";
 
-/** Takes the lock, or fails with code "LOCKED". The file is made where it is missing, and stays. */
+/** Acquires the lock, or throws with code "LOCKED". Creates the file, and never deletes it. */
 export function lockFile(file: string): DiskLock {
   return process.platform === "linux" ? lockBySocket(file) : lockByOpening(file);
 }
@@ -35,13 +34,13 @@ function lockBySocket(file: string): DiskLock {
   try {
     const socket = claim(abstractName(file));
     if (socket === undefined) throw lockedError(file, findOpener(descriptor));
-    // The kernel makes a reader of /proc/locks wait some milliseconds. Nobody holds a new file.
+    // Reading /proc/locks takes several milliseconds, and a new file cannot have a holder.
     const javaHolder = wasThere ? findJavaHolder(descriptor) : undefined;
     if (javaHolder !== undefined) {
       socket.close();
       throw lockedError(file, javaHolder);
     }
-    // The open descriptor is how a process that is refused finds out who we are.
+    // Keep the descriptor open, so that a competing process can identify the holder.
     return once(() => {
       socket.close();
       fs.closeSync(descriptor);
@@ -58,10 +57,10 @@ function abstractName(file: string): string {
   return `\0naru-${dev}-${ino}-${path.basename(file)}`;
 }
 
-/** undefined when the name is taken. */
+/** Binds an abstract socket. Returns undefined if the name is in use. */
 function claim(name: string): net.Server | undefined {
   const server = net.createServer((socket) => socket.destroy());
-  // Node binds at once and tells of a failure only in the next tick; `listening` knows it now.
+  // Node binds synchronously but emits a failure in the next tick, so check `listening` instead.
   server.on("error", () => {});
   server.listen({ path: name, exclusive: true });
   if (!server.listening) return undefined;
@@ -70,8 +69,7 @@ function claim(name: string): net.Server | undefined {
 
 function lockByOpening(file: string): DiskLock {
   const { O_RDWR, O_CREAT, O_NONBLOCK } = fs.constants;
-  // Constants that Node knows and does not export: libuv's UV_FS_O_EXLOCK on Windows, O_EXLOCK
-  // elsewhere.
+  // Node does not export these constants: libuv's UV_FS_O_EXLOCK on Windows, O_EXLOCK elsewhere.
   const exclusive = process.platform === "win32" ? 0x1000_0000 : 0x20 | O_NONBLOCK;
   try {
     const descriptor = fs.openSync(file, O_RDWR | O_CREAT | exclusive, 0o644);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { nodeLogger } from "./node-logger.ts";
 
-test("a message is one line with time and level, down to the level asked for", () => {
+test("each message is one line with time and level, and less severe messages are dropped", () => {
   const lines: string[] = [];
   const logger = nodeLogger("info", (line) => void lines.push(line));
   logger.error("disk\nfull");
@@ -16,7 +16,7 @@ test("a message is one line with time and level, down to the level asked for", (
   assert.match(lines[2]!, / INFO three\n$/);
 });
 
-test("a name in a message cannot move a terminal's cursor", () => {
+test("terminal control characters in a message are escaped", () => {
   let written = "";
   nodeLogger("info", (line) => void (written = line)).info("Group \u001b[1Ax\u202e is stable.");
   assert.match(written, / Group \\u001b\[1Ax\\u202e is stable/);

@@ -7,13 +7,13 @@ export const severity = { error: 0, warn: 1, info: 2, debug: 3 } as const satisf
   number
 >;
 
-/** Writes one line a message, `[iso time] LEVEL message`, down to `level`. */
+/** Creates a logger that writes `[iso time] LEVEL message` lines of `level` or higher severity. */
 export function nodeLogger(level: LogLevel, write: (line: string) => void): Logger {
   const at = (lineLevel: LogLevel) => {
     const word = lineLevel.toUpperCase();
     return (message: string): void => {
       if (severity[lineLevel] > severity[logger.level]) return;
-      // A line break in a message (a client chooses names) must not look like a line of ours.
+      // Clients choose names that appear in messages, so a line break could forge a log line.
       const line = escapeControls(message.replaceAll(/[\r\n\t]+/g, " "));
       write(`[${dateAt(realNowMs()).toISOString()}] ${word} ${line}\n`);
     };
@@ -28,7 +28,7 @@ export function nodeLogger(level: LogLevel, write: (line: string) => void): Logg
   return logger;
 }
 
-/** Warnings and errors go to the process's standard error: for a program that set no logger. */
+/** Creates the default logger, which writes warnings and errors to stderr. */
 export function stderrLogger(): Logger {
   return nodeLogger("warn", (line) => process.stderr.write(line));
 }

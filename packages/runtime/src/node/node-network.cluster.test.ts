@@ -11,7 +11,7 @@ import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
 const HOST = "127.0.0.1";
 
-/** What one end of a connection saw; `until` waits for a state of it. */
+/** Records the events of one end of a connection. `until` waits for a condition on them. */
 class Recorder implements Receiver {
   readonly pieces: Buffer[] = [];
   readonly closings: (NetworkError | undefined)[] = [];
@@ -68,7 +68,7 @@ async function startServer(network: NodeNetwork, make = () => new Recorder()): P
 }
 
 for (const receiveBy of ["onread", "data"] as const) {
-  suite(`sockets that are read by ${receiveBy}`, () => {
+  suite(`sockets in ${receiveBy} mode`, () => {
     const network = new NodeNetwork({ receiveBy });
 
     async function connect(server: Server): Promise<[Recorder, Recorder]> {
@@ -80,14 +80,14 @@ for (const receiveBy of ["onread", "data"] as const) {
       return [client, server.ends.at(-1)!];
     }
 
-    test("bytes arrive whole and in order in both directions", async () => {
+    test("bytes arrive complete and in order in both directions", async () => {
       const server = await startServer(network);
       const [client, end] = await connect(server);
       const sent = Buffer.from(Array.from({ length: 300_000 }, (_, at) => at % 251));
       const chunks = Array.from({ length: 1000 }, (_, at) =>
         sent.subarray(at * 300, at * 300 + 300),
       );
-      // Small pieces and a large one in one call.
+      // Write small chunks and a large one in one call.
       client.connection!.write([...chunks.slice(0, 500), sent.subarray(150_000)]);
       end.connection!.write(chunks);
       await Promise.all(
@@ -101,7 +101,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("the addresses of both ends are known", async () => {
+    test("a connection reports its local and remote addresses", async () => {
       const server = await startServer(network);
       const [client, end] = await connect(server);
       assert.equal(end.connection!.remoteHost, HOST);
@@ -123,13 +123,13 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("a reader that pauses makes the writer queue, and gets all when it resumes", async () => {
+    test("a paused reader causes backpressure, and receives all bytes when it resumes", async () => {
       const server = await startServer(network);
       const [client, end] = await connect(server);
       end.connection!.pause();
       const block = Buffer.alloc(1_000_000);
       let blockCount = 0;
-      // The kernel's buffers take some megabytes first.
+      // The kernel buffers several megabytes before writes start to queue.
       do {
         blockCount += 1;
         if (!client.connection!.write([block])) await turn();
@@ -144,7 +144,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("a connection that is paused while it is accepted brings nothing before it resumes", async () => {
+    test("a connection that is paused on accept delivers no bytes until it resumes", async () => {
       const end = new Recorder();
       const listener = await network.listen({ host: HOST, port: 0 }, (connection) => {
         connection.pause();
@@ -162,7 +162,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await listener.close();
     });
 
-    test("a connection that is destroyed while it is accepted is closed", async () => {
+    test("a connection that is destroyed on accept is closed", async () => {
       const end = new Recorder();
       const listener = await network.listen({ host: HOST, port: 0 }, (connection) => {
         connection.destroy();
@@ -175,7 +175,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await listener.close();
     });
 
-    test("a peer that ends its half still gets the response, and then the end", async () => {
+    test("a peer that half-closes still receives the response before the connection closes", async () => {
       const server = await startServer(network);
       const peer = net.connect({ port: server.listener.port, host: HOST, allowHalfOpen: true });
       peer.end("question");
@@ -190,7 +190,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("a reset closes the connection with the operating system's code, once", async () => {
+    test("a reset closes the connection once, with ECONNRESET", async () => {
       const server = await startServer(network);
       const peer = net.connect(server.listener.port, HOST);
       await once(peer, "connect");
@@ -206,7 +206,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("destroying a connection in the middle of its bytes ends the calls", async () => {
+    test("destroying a connection while it is receiving stops further received calls", async () => {
       const server = await startServer(network);
       const [client, end] = await connect(server);
       end.onReceived = () => end.connection!.destroy();
@@ -218,7 +218,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("bytes land in the buffer that the receiver gives, after the first read", async () => {
+    test("after the first read, bytes are read into the receiver's buffer", async () => {
       const frame = Buffer.alloc(64);
       class Assembler extends Recorder {
         override receiveInto(): Uint8Array | undefined {
@@ -243,7 +243,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("closing a listener frees its port and leaves its connections", async () => {
+    test("closing a listener frees its port and keeps its connections open", async () => {
       const server = await startServer(network);
       const [client, end] = await connect(server);
       const { port } = server.listener;
@@ -261,7 +261,7 @@ for (const receiveBy of ["onread", "data"] as const) {
   });
 }
 
-test("connecting ends with its signal, and a connection that is open stays", async () => {
+test("a signal aborts a connection attempt, but not an established connection", async () => {
   const network = new NodeNetwork({ receiveBy: "onread" });
   const { ends, listener } = await startServer(network);
   const address = { host: HOST, port: listener.port, timeoutMs: 5000 };
@@ -282,7 +282,7 @@ test("connecting ends with its signal, and a connection that is open stays", asy
   await listener.close();
 });
 
-test("a listener without a host is reached over IPv4 and IPv6", async (context) => {
+test("a listener with an empty host accepts IPv4 and IPv6 connections", async (context) => {
   const network = new NodeNetwork({ receiveBy: "onread" });
   const peers: string[] = [];
   const listener = await network.listen({ host: "", port: 0 }, (connection) => {
@@ -306,7 +306,7 @@ test("a listener without a host is reached over IPv4 and IPv6", async (context) 
   await listener.close();
 });
 
-test("all connections without a frame begun read into one shared buffer", async () => {
+test("connections without their own buffer read into one shared buffer", async () => {
   const network = new NodeNetwork({ receiveBy: "onread" });
   const views: Uint8Array[] = [];
   const server = await startServer(network, () => {
@@ -333,8 +333,8 @@ test("all connections without a frame begun read into one shared buffer", async 
   await server.listener.close();
 });
 
-// A later Node may change what is private to it.
-test("a handle without the private part is read by data events", async () => {
+// A later Node version may change its private API.
+test("a socket falls back to data events if its handle lacks the private API", async () => {
   const end = new Recorder();
   const server = net.createServer({ pauseOnConnect: true }, (socket) => {
     const { _handle: handle } = socket as unknown as { _handle: object };
@@ -351,7 +351,7 @@ test("a handle without the private part is read by data events", async () => {
   server.close();
 });
 
-/** The next turn of the event loop. */
+/** Resolves in the next event-loop iteration. */
 function turn(): Promise<void> {
   return new Promise((resolve) => void setImmediate(resolve));
 }

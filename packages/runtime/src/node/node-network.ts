@@ -20,14 +20,12 @@ import { OnRead } from "./on-read.ts";
 import { clearTimeout, setTimeout } from "./real-time.ts";
 import { openSocket, openSocketBy, type SocketFactory } from "./open-socket.ts";
 
-/** TCP sockets, without Nagle's delay, with keep-alive, as Kafka sets them. */
+/** Implements `Network` with TCP sockets. As in Kafka, TCP_NODELAY and keep-alive are enabled. */
 export class NodeNetwork implements Network {
   readonly #acceptSocket: AcceptSocket;
   readonly #socketFactory: SocketFactory | undefined;
 
-  /**
-   * `receiveBy` "data" reads with an allocation per chunk, for a Node whose private parts changed.
-   */
+  /** `receiveBy: "data"` allocates per read, but does not depend on Node's private API. */
   constructor(options: {
     receiveBy: "onread" | "data";
     socketFactory?: SocketFactory | undefined;
@@ -49,8 +47,8 @@ export class NodeNetwork implements Network {
       server.once("error", onError);
       server.listen(placeOf(address), address.backlog, () => {
         server.off("error", onError);
-        // A connection that could not be accepted (no descriptor is left) is lost, and the next one
-        // may succeed. The peer sees its connection end.
+        // Ignore accept errors, such as running out of descriptors. The peer sees a disconnect, and
+        // the next connection may succeed.
         server.on("error", () => {});
         resolve(toListener(server, address.host));
       });
@@ -113,9 +111,9 @@ export class NodeNetwork implements Network {
 }
 
 /**
- * What a server listens on. Given a host, Node looks up even a numeric address, and the expression
- * that it compiles for that takes as long as a whole later `startBroker`. `BoundSocket` spares it,
- * where Node has that.
+ * Returns the argument for `server.listen`. Given a host, Node looks up even a numeric address, and
+ * compiling the regular expression for that takes as long as a whole warm `startBroker`.
+ * `BoundSocket` avoids the lookup, in Node versions that have it.
  */
 function placeOf({ host, port }: ListenAddress): unknown {
   const { BoundSocket } = net as { BoundSocket?: new (address: net.ListenOptions) => unknown };
@@ -123,7 +121,7 @@ function placeOf({ host, port }: ListenAddress): unknown {
   try {
     return new BoundSocket({ host, port });
   } catch {
-    // `listen` meets the same error, and reports it.
+    // `listen` will fail with the same error, and report it.
     return { host, port };
   }
 }
@@ -134,7 +132,7 @@ function toListener(server: net.Server, host: string): Listener {
   return {
     host,
     port,
-    // Node's own callback waits for the connections; the port is free as soon as this returns.
+    // Skip Node's callback, which waits for open connections. The port is freed immediately.
     async close() {
       server.close();
     },

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { NodeRandom } from "./node-random.ts";
 
-test("numbers fill their range, also beyond one block of random bytes", () => {
+test("random numbers stay in range and cover it, across several blocks of random bytes", () => {
   const random = new NodeRandom();
   const seen = new Set<number>();
   for (let count = 0; count < 5000; count += 1) {

@@ -2,25 +2,25 @@ import * as crypto from "node:crypto";
 
 import type { Random } from "../random.ts";
 
-/** Taken once, so that a test that replaces the global function does not affect the broker. */
+/** Captured at import, so that a test that mocks the global function does not affect the broker. */
 const { randomFillSync } = crypto;
 
-/** Random bytes are drawn from the operating system in blocks: one call serves many numbers. */
+/** Random bytes are fetched in blocks, so that one call serves many numbers. */
 const BLOCK_BYTES = 4096;
 const TWO_TO_32 = 2 ** 32;
 
-/** Random numbers of the operating system, fit for secrets. */
+/** Cryptographically secure random numbers. */
 export class NodeRandom implements Random {
   readonly #block = new DataView(new ArrayBuffer(BLOCK_BYTES));
   #used = BLOCK_BYTES;
 
   next(): number {
-    // 53 bits: all that a number between 0 and 1 can tell apart.
+    // 53 bits, which is the precision of a double.
     return ((this.#uint32() >>> 5) * 2 ** 26 + (this.#uint32() >>> 6)) / 2 ** 53;
   }
 
   integer(limit: number): number {
-    // Values of the last, incomplete round of `limit` would make small results more likely.
+    // Rejection sampling, to avoid modulo bias.
     const fair = TWO_TO_32 - (TWO_TO_32 % limit);
     for (;;) {
       const value = this.#uint32();
@@ -32,7 +32,7 @@ export class NodeRandom implements Random {
     return randomFillSync(target);
   }
 
-  /** The operating system's stream cannot be told apart from another one: there is no seed. */
+  /** Returns this instance, because there is no seed from which to derive a separate stream. */
   fork(_name: string): Random {
     return this;
   }
@@ -43,7 +43,7 @@ export class NodeRandom implements Random {
       this.#used = 0;
     }
     const value = this.#block.getUint32(this.#used);
-    // A number that was given out is not kept: it may be a part of a secret.
+    // Erase used bytes, because they may be part of a secret.
     this.#block.setUint32(this.#used, 0);
     this.#used += 4;
     return value;

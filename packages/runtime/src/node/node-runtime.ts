@@ -9,17 +9,17 @@ import type { SocketFactory } from "./open-socket.ts";
 import { globalNowMs, realNowMs } from "./real-time.ts";
 
 export interface NodeRuntimeOptions {
-  /** Threads for work off the event loop; they start when there is work. */
+  /** Maximum number of worker threads. They start on demand. */
   readonly workerThreadCountMax?: number;
-  /** How sockets are read: see `NodeNetwork`. */
+  /** How sockets are read. See `NodeNetwork`. */
   readonly receiveBy?: "onread" | "data";
-  /** Makes the sockets of outgoing connections, their TLS included. */
+  /** Creates the sockets for outgoing connections, including any TLS. */
   readonly socketFactory?: SocketFactory | undefined;
   /** Reads the wall time from the global `Date` even if a test fakes it. Timers stay real. */
   readonly usesGlobalDate?: boolean;
 }
 
-/** The real outside world. */
+/** Creates a runtime with the real clock, disk, network and threads. */
 export function nodeRuntime(options: NodeRuntimeOptions = {}): BuiltInRuntime {
   return {
     clock: new NodeClock(options.usesGlobalDate ? globalNowMs : realNowMs),
@@ -30,7 +30,7 @@ export function nodeRuntime(options: NodeRuntimeOptions = {}): BuiltInRuntime {
       socketFactory: options.socketFactory,
     }),
     random: new NodeRandom(),
-    // One: the event loop needs the other core of a small machine.
+    // Default to one thread, because the event loop needs the other core of a small machine.
     workers: new NodeWorkers(options.workerThreadCountMax ?? 1),
   };
 }

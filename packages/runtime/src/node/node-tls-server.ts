@@ -8,21 +8,21 @@ import { nodeTls } from "./late-modules.ts";
 import { withPemKeyStore } from "./pkcs12.ts";
 import { RealDate } from "./real-time.ts";
 
-/** A connection after its handshake. */
+/** A socket that has completed its TLS handshake. */
 export interface SecuredSocket {
   readonly socket: tls.TLSSocket;
   readonly certificate: Uint8Array | undefined;
 }
 
-/** What `tls.Server` uses of a socket. If Node takes one away, every handshake fails. */
+/** The private socket API that `tls.Server` uses. If Node removes any, every handshake fails. */
 interface PrivateParts {
   readonly _handle: { verifyError(): { readonly code: string } | null };
   _releaseControl(): void;
 }
 
 /**
- * The server's side of TLS, for sockets that were accepted and counted before. `tls.Server` does
- * not do: it drops allowPartialTrustChain, and the chain that a client has sent.
+ * The server side of TLS, for sockets that are already accepted and counted. `tls.Server` is
+ * unsuitable, because it drops allowPartialTrustChain and the client's certificate chain.
  */
 export class NodeTlsServer implements TlsServer {
   readonly subject: string;
@@ -41,8 +41,8 @@ export class NodeTlsServer implements TlsServer {
     this.#authorities = certificatesIn(options.ca ?? "");
     if (clientAuth !== "none" && this.#authorities.length === 0)
       throw new Error("the truststore has no certificate");
-    // Any authority in a context makes Node parse all well-known ones, which takes 15 ms. So the
-    // key is checked without them, and a listener that needs them waits for its first client.
+    // Any CA in a context makes Node parse all default CAs, which takes 15 ms. So validate the key
+    // without CAs, and create a context with CAs only when the first client connects.
     const context = contextOf(options, []);
     if (clientAuth === "none") this.#context = context;
     this.#chain = ownChain(options);
@@ -58,7 +58,9 @@ export class NodeTlsServer implements TlsServer {
     return this.#isTrusted(this.#chain);
   }
 
-  /** Rejects with a `NetworkError`: of code "TLS", unless the client just went away. */
+  /**
+   * Performs the handshake. Rejects with a `NetworkError`, of code "TLS" unless the client left.
+   */
   async accept(plain: net.Socket): Promise<SecuredSocket> {
     const { clientAuth } = this.#options;
     this.#context ??= contextOf(this.#options, this.#authorities);
@@ -80,7 +82,7 @@ export class NodeTlsServer implements TlsServer {
       handshake.reject(new NetworkError(reason, { code, cause }));
       socket.destroy();
     });
-    // Without it errors after the handshake would be dropped.
+    // Without this call, errors after the handshake would be dropped.
     socket._releaseControl();
     await handshake.promise;
     return { socket, certificate: clientAuth === "none" ? undefined : this.#verified(socket) };
@@ -89,7 +91,7 @@ export class NodeTlsServer implements TlsServer {
   #verified(socket: tls.TLSSocket & PrivateParts): Uint8Array | undefined {
     if (socket.destroyed) throw new NetworkError("the client has left", { code: "ECONNRESET" });
     const peer = socket.getPeerCertificate();
-    // An empty object when the client has shown none.
+    // The object is empty if the client presented no certificate.
     const isShown = Object.hasOwn(peer, "raw");
     if (!isShown && this.#options.clientAuth === "requested") return undefined;
     const fault = socket._handle.verifyError();
@@ -98,7 +100,7 @@ export class NodeTlsServer implements TlsServer {
     throw new NetworkError(`the client's certificate is not trusted: ${reason}`, { code: "TLS" });
   }
 
-  /** Whether signatures lead from the first certificate of a chain to the trust store. */
+  /** Whether a chain of valid signatures links the first certificate to the trust store. */
   #isTrusted([certificate, ...issuers]: readonly X509Certificate[]): boolean {
     if (certificate === undefined) return false;
     if (this.#isVouchedFor(certificate)) return true;
@@ -119,14 +121,14 @@ function contextOf(
 ): tls.SecureContext {
   return nodeTls().createSecureContext({
     ...(options as tls.SecureContextOptions),
-    // An empty list, too, keeps Node from trusting the well-known authorities.
+    // Even an empty list stops Node from trusting its default CAs.
     ca: authorities.map(String),
-    // Without parameters OpenSSL passes over the DHE suites that an operator has named.
+    // Without DH parameters, OpenSSL ignores any configured DHE suites.
     ...(options.ciphers === undefined ? {} : { dhparam: "auto" }),
     honorCipherOrder: true,
-    // Without tickets no session is resumed, so each connection's certificate is verified anew.
+    // Disabling tickets prevents resumption, so every connection's certificate is verified.
     secureOptions: constants.SSL_OP_NO_RENEGOTIATION | constants.SSL_OP_NO_TICKET,
-    // As in Java, any certificate of the trust store ends a chain, a root or not.
+    // As in Java, any certificate in the trust store is a trust anchor, not only a root.
     allowPartialTrustChain: authorities.length > 0,
     sessionIdContext: "naru",
   });
@@ -141,11 +143,11 @@ function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): bool
   return issuer.ca && certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey);
 }
 
-/** The key's certificate and its issuers. */
+/** Returns the server's certificate chain, or an empty array if it does not match the key. */
 function ownChain({ cert, key = "", passphrase = "" }: TlsServerOptions): X509Certificate[] {
   if (cert === undefined) return [];
   const chain = certificatesIn(Buffer.from(cert).toString());
-  // OpenSSL accepts a key of another algorithm than the certificate's without an error.
+  // OpenSSL silently accepts a key whose algorithm differs from the certificate's.
   const isPair = chain[0]?.checkPrivateKey(createPrivateKey({ key: Buffer.from(key), passphrase }));
   return isPair === true ? chain : [];
 }

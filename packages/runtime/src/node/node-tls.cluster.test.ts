@@ -10,7 +10,7 @@ import type { NetworkError } from "../network.ts";
 import type { TlsOptions } from "../tls-options.ts";
 import { NodeNetwork } from "./node-network.ts";
 
-// Key and certificate, for localhost.
+// The private key and certificate for localhost.
 const pem = fs.readFileSync(path.join(import.meta.dirname, "testdata/localhost.pem"));
 const network = new NodeNetwork({ receiveBy: "onread" });
 const servers: net.Server[] = [];
@@ -26,12 +26,11 @@ async function portOf(server: net.Server): Promise<number> {
   return typeof address === "object" && address !== null ? address.port : 0;
 }
 
-/** Sends back what it gets. */
 function echo(socket: net.Socket): void {
   socket.on("error", () => {}).pipe(socket);
 }
 
-/** What comes back for `text`; rejects with the error that ended the connection. */
+/** Sends `text` and returns the echo. Rejects if the connection closes first. */
 async function talk(port: number, options: TlsOptions, text = "x", host = "localhost") {
   const { promise, resolve, reject } = Promise.withResolvers<string>();
   let received = "";
@@ -55,14 +54,14 @@ async function talk(port: number, options: TlsOptions, text = "x", host = "local
   }
 }
 
-describe("a connection with TLS", () => {
-  test("carries bytes both ways when the server's authority is trusted", async () => {
+describe("a TLS connection", () => {
+  test("transfers bytes in both directions if the server's CA is trusted", async () => {
     const port = await portOf(tls.createServer({ key: pem, cert: pem }, echo));
     const text = "0123456789".repeat(30_000);
     assert.equal(await talk(port, { ca: pem }, text), text);
   });
 
-  test("names the server, which may have several certificates", async () => {
+  test("sends the server name (SNI)", async () => {
     const names: unknown[] = [];
     const server = tls.createServer({ key: pem, cert: pem }, (socket) => {
       names.push(socket.servername);
@@ -72,7 +71,7 @@ describe("a connection with TLS", () => {
     assert.deepEqual(names, ["localhost"]);
   });
 
-  test("is refused at once where a retry would not help, and says why", async () => {
+  test("fails with code TLS and a reason if the error is not retriable", async () => {
     const port = await portOf(tls.createServer({ key: pem, cert: pem }, echo));
     const refused = (message: RegExp): object => ({ code: "TLS", message });
     await assert.rejects(talk(port, {}), refused(/signed by an untrusted certificate authority/));
@@ -86,14 +85,14 @@ describe("a connection with TLS", () => {
     await assert.rejects(talk(plain, {}), refused(/there is no TLS on that port/));
   });
 
-  test("may take any name, or any certificate, when it is told to", async () => {
+  test("can skip host name verification or certificate verification", async () => {
     const port = await portOf(tls.createServer({ key: pem, cert: pem }, echo));
     const servername = "broker.example";
     assert.equal(await talk(port, { ca: pem, servername, checksServerName: false }), "x");
     assert.equal(await talk(port, { rejectUnauthorized: false }), "x");
   });
 
-  test("shows its own certificate where one is asked for, and is told when it has none", async () => {
+  test("presents a client certificate on request, and reports a missing one", async () => {
     const options = { key: pem, cert: pem, ca: pem, requestCert: true, rejectUnauthorized: true };
     const port = await portOf(tls.createServer(options, echo).on("tlsClientError", () => {}));
     assert.equal(await talk(port, { ca: pem, key: pem, cert: pem }), "x");

@@ -15,7 +15,7 @@ const double: Job<number, number> = { moduleUrl, exportName: "double", run: jobs
 const workers = new NodeWorkers(2);
 after(() => workers.close());
 
-test("more jobs than threads all bring their results", async () => {
+test("all jobs complete when there are more jobs than threads", async () => {
   const numbers = Array.from({ length: 20 }, (_, at) => at);
   const doubled = await Promise.all(numbers.map((number) => workers.run(double, number)));
   assert.deepEqual(
@@ -31,7 +31,7 @@ test("a transferred buffer is moved, not copied", async () => {
   assert.equal(bytes.byteLength, 0);
 });
 
-test("a job's own error rejects, and so does a job that is not there", async () => {
+test("run rejects if the job throws, or if its module or export is missing", async () => {
   const failing = { moduleUrl, exportName: "fail", run: jobs.fail };
   await assert.rejects(workers.run(failing, 0), {
     name: "RangeError",
@@ -45,7 +45,7 @@ test("a job's own error rejects, and so does a job that is not there", async () 
   assert.equal(await workers.run(double, 4), 8);
 });
 
-test("a thread that ends takes only its own job with it", async () => {
+test("a thread that exits fails only its own job", async () => {
   const ending = { moduleUrl, exportName: "endThread", run: jobs.endThread };
   const results = await Promise.allSettled([
     workers.run(ending, 0),
@@ -58,7 +58,7 @@ test("a thread that ends takes only its own job with it", async () => {
   );
 });
 
-test("a job hears that it is aborted; a thread that does not listen is ended", async () => {
+test("an abort signals the job, and terminates a thread that does not respond", async () => {
   const controller = new AbortController();
   const jobOf = <Output>(exportName: string, run: Job<number, Output>["run"]) =>
     workers.run({ moduleUrl, exportName, run }, 0, [], controller.signal);
@@ -71,7 +71,7 @@ test("a job hears that it is aborted; a thread that does not listen is ended", a
   assert.equal(await workers.run(double, 4), 8);
 });
 
-test("closing rejects what is not done, and all that comes later", async () => {
+test("close rejects pending jobs and all later ones", async () => {
   const closing = new NodeWorkers(1);
   const jobsUnderWay = [closing.run(double, 1), closing.run(double, 2)];
   const results = Promise.allSettled(jobsUnderWay);
@@ -80,7 +80,7 @@ test("closing rejects what is not done, and all that comes later", async () => {
   await assert.rejects(closing.run(double, 1), /closed/);
 });
 
-test("compiled files and bundles: a job's .ts address finds its .js neighbour", async () => {
+test("a job's .ts URL resolves to the compiled file next to it", async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-workers-"));
   fs.writeFileSync(path.join(folder, "half.job.mjs"), "export const half = (value) => value / 2;");
   const half = { moduleUrl: `file://${folder}/half.job.ts`, exportName: "half", run: () => 0 };
@@ -88,7 +88,7 @@ test("compiled files and bundles: a job's .ts address finds its .js neighbour", 
   fs.rmSync(folder, { recursive: true });
 });
 
-test("a job whose file an application's bundle lacks runs on the main thread", async () => {
+test("a job whose file is missing from a bundle runs on the main thread", async () => {
   const warned = once(process, "warning");
   const bundled = { ...double, moduleUrl: jobUrl("./double.job.ts", undefined) };
   assert.equal(await workers.run(bundled, 4), 8);

@@ -7,8 +7,8 @@ import { nodeThreads } from "./late-modules.ts";
 import { setTimeout } from "./real-time.ts";
 
 /**
- * What a thread runs. It is text, not a file, so that it is there in sources and in a bundle alike.
- * It imports in a way that both kinds of module allow: the flags of the process decide which it is.
+ * The worker's code. It is a string, so that it also exists in a bundle. It uses a dynamic import,
+ * because the process's flags determine whether it runs as CommonJS or as an ES module.
  */
 const threadSource = `
 import("node:worker_threads").then(({ parentPort }) => {
@@ -33,7 +33,7 @@ import("node:worker_threads").then(({ parentPort }) => {
 });
 `;
 
-/** How long a job may go on after its signal has aborted, before its thread is ended. */
+/** How long a job may keep running after an abort, before its thread is terminated. */
 const ABORTED_JOB_MS_MAX = 1_000;
 
 interface Task {
@@ -51,7 +51,7 @@ interface Thread {
   onAbort: () => void;
 }
 
-/** A few threads that are started when there is work, one job each at a time. */
+/** A pool of worker threads that start on demand. Each runs one job at a time. */
 export class NodeWorkers implements Workers {
   readonly #threadCountMax: number;
   readonly #threads = new Set<Thread>();
@@ -121,7 +121,7 @@ export class NodeWorkers implements Workers {
         continue;
       }
       thread.task = task;
-      // A thread keeps the process alive only while somebody waits for it.
+      // A thread keeps the process alive only while it runs a job.
       thread.worker.ref();
       thread.onAbort = () => abort(thread, task);
       task.signal?.addEventListener("abort", thread.onAbort);
@@ -143,7 +143,7 @@ export class NodeWorkers implements Workers {
       else task?.resolve(reply.output as never);
       this.#assign();
     });
-    // The thread itself broke (out of memory, a reply that cannot be cloned): only its job fails.
+    // If a thread crashes (out of memory, an uncloneable reply), only its own job fails.
     thread.worker.on("error", (error) => this.#lose(thread, error));
     thread.worker.on("exit", (code) => {
       this.#lose(thread, new Error(`workers: a thread exited with code ${code} during a job.`));
@@ -162,7 +162,7 @@ export class NodeWorkers implements Workers {
 
 let hasWarnedOfMissingJobs = false;
 
-/** The fallback for an application that has bundled Naru, and so lacks the files of its jobs. */
+/** The fallback for an application that bundles Naru, and therefore lacks the job modules. */
 async function runOnMainThread<Input, Output>(
   job: Job<Input, Output>,
   input: Input,
@@ -180,7 +180,7 @@ async function runOnMainThread<Input, Output>(
   return await job.run(input, signal);
 }
 
-/** Tells the job, and ends the thread if that does not help: a busy loop hears nothing. */
+/** Signals the job, and terminates the thread if the job keeps running, as a busy loop would. */
 function abort(thread: Thread, task: Task): void {
   if (thread.task !== task) return;
   const { reason } = task.signal!;
@@ -193,8 +193,8 @@ function abort(thread: Thread, task: Task): void {
 }
 
 /**
- * The address of a module as it is here: where `name.ts` was compiled, that of its `.js`, `.mjs` or
- * `.cjs` neighbour. undefined when there is no such file.
+ * Resolves a module URL. If `name.ts` was compiled, returns its `.js`, `.mjs` or `.cjs` sibling.
+ * Returns undefined if there is no such file.
  */
 export function locateModule(moduleUrl: string): string | undefined {
   if (!moduleUrl.startsWith("file:")) return moduleUrl;

@@ -2,8 +2,8 @@ import type { NodeConnection } from "./node-connection.ts";
 import { sharedReceiveBuffer } from "./shared-receive-buffer.ts";
 
 /**
- * The `onread` option of a socket: where its bytes land, and who takes them. The socket asks for
- * the first buffer while it is being made, before there is a connection.
+ * A socket's `onread` option, which forwards to the connection. The socket's constructor requests
+ * the first buffer, before the connection exists.
  */
 export class OnRead {
   connection: NodeConnection | undefined;

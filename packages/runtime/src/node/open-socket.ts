@@ -8,21 +8,21 @@ import { nodeTls } from "./late-modules.ts";
 import type { OnRead } from "./on-read.ts";
 import { withPemKeyStore } from "./pkcs12.ts";
 
-/** A socket on its way, and the event after which its owner may use it. */
+/** A connecting socket, and the event that signals that it is ready. */
 export interface OpeningSocket {
   readonly socket: net.Socket;
   readonly readyEvent: string;
 }
 
-/** Makes a socket, through a proxy for example, and calls `onConnect` when bytes can be sent. */
+/** Creates a socket, for example through a proxy, and calls `onConnect` when it is writable. */
 export type SocketFactory = (address: ConnectAddress, onConnect: () => void) => net.Socket;
 
-/** Begins to connect with a socket of the caller's. A timeout that was set on it ends it. */
+/** Starts to connect with a custom socket. If the socket has a timeout, its expiry destroys it. */
 export function openSocketBy(factory: SocketFactory, address: ConnectAddress): OpeningSocket {
   const readyEvent = "naru:ready";
   let socket: net.Socket | undefined = undefined;
-  // The factory may call back before it has returned.
-  // Jest's fake timers replace `queueMicrotask`.
+  // Deferred, because the factory may call back synchronously. Uses a promise, because Jest's fake
+  // timers replace `queueMicrotask`.
   socket = factory(address, () => void Promise.resolve().then(() => socket?.emit(readyEvent)));
   socket.once("timeout", () =>
     socket.destroy(Object.assign(new Error("the socket timed out"), { code: "ETIMEDOUT" })),
@@ -30,14 +30,14 @@ export function openSocketBy(factory: SocketFactory, address: ConnectAddress): O
   return { socket, readyEvent };
 }
 
-/** Begins to connect; throws a `NetworkError` when a certificate or key cannot be read. */
+/** Starts to connect. Throws a `NetworkError` if a certificate or key is invalid. */
 export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSocket {
   const { host, port } = address;
   const options = { host, port, noDelay: true, keepAlive: true, onread };
   if (address.tls === undefined) return { socket: net.connect(options), readyEvent: "connect" };
   try {
     const socket = nodeTls().connect({ ...options, ...nodeTlsOptions(address.tls, host) });
-    // Of the options above these two do nothing here.
+    // `tls.connect` ignores these two options.
     socket.setNoDelay(true).setKeepAlive(true);
     return { socket, readyEvent: "secureConnect" };
   } catch (cause) {
@@ -51,7 +51,7 @@ export function nodeTlsOptions(options: TlsOptions, host: string): tls.Connectio
   const { checksServerName = true, ...given } = withPemKeyStore(options);
   const set = Object.entries(given).filter(([, value]) => value !== undefined);
   return {
-    // Node names no server unless it is told to, and a server with several certificates needs that.
+    // Node sends SNI only if `servername` is set. A server with several certificates needs it.
     ...(net.isIP(host) === 0 ? { servername: host } : {}),
     // As in Java, any certificate in the trust store is a trust anchor, not only a root.
     ...(options.ca ? { allowPartialTrustChain: true } : {}),

@@ -5,7 +5,7 @@ import { PageCacheWatch, type WatchedFile } from "./page-cache-watch.ts";
 
 const target = new Uint8Array(1_048_576);
 
-/** A process whose reads take `readMs` and `blocksEach`, and tell by their count where they ran. */
+/** A fake process whose reads cost `readMs` and `blocksEach`. The result shows where a read ran. */
 class World {
   nowMs = 0;
   readMs = 0;
@@ -27,7 +27,7 @@ class World {
     return { readAt: () => read(1), readCold: async () => read(2) };
   }
 
-  /** Reads in one turn. */
+  /** Reads the files in one event-loop iteration, and returns where each read ran. */
   async read(...files: WatchedFile[]): Promise<string[]> {
     const counts = files.map(async (file) => await this.#watch.read(file, target, 0));
     for (const end of this.#ends.splice(0)) end();
@@ -35,7 +35,7 @@ class World {
   }
 }
 
-test("the first read of a file is on a thread, and the next on the event loop", async () => {
+test("the first read of a file runs on a thread, and the next on the event loop", async () => {
   const world = new World();
   const [file, other] = [world.file(), world.file()];
   assert.deepEqual(await world.read(file), ["thread"]);
@@ -46,7 +46,7 @@ for (const [what, slow] of [
   ["from the disk", { blocksEach: 8 }],
   ["that is slow", { readMs: 51 }],
 ] as const) {
-  test(`a read ${what} sends all reads to threads, until none was for ten seconds`, async () => {
+  test(`a read ${what} moves all reads to threads, until ten seconds pass without another`, async () => {
     const world = new World();
     const [file, other] = [world.file(), world.file()];
     await world.read(file, other);
@@ -62,7 +62,7 @@ for (const [what, slow] of [
   });
 }
 
-test("one turn reads at most 4 MiB on the event loop", async () => {
+test("one event-loop iteration reads at most 4 MiB synchronously", async () => {
   const world = new World();
   const file = world.file();
   await world.read(file);

@@ -1,30 +1,30 @@
-/** After a read has waited for a disk, all large reads stay on threads for so long. */
+/** After a cache miss, all large reads run on threads for this long. */
 const COLD_MS = 10_000;
-/** A read that takes longer has waited, also where the system does not count blocks (FUSE). */
+/** A slower read counts as a cache miss, even if the system counts no blocks, as with FUSE. */
 const SLOW_READ_MS = 50;
-/** More is not read in one turn of the event loop. */
+/** Maximum bytes to read synchronously in one event-loop iteration. */
 const TURN_BYTES_MAX = 4_194_304;
 
 export interface WatchedProcess {
   monotonicMs(): number;
-  /** Grows whenever the process reads from a disk, not from the page cache (`ru_inblock`). */
+  /** Increases when the process reads from a disk instead of the page cache (`ru_inblock`). */
   diskReadCount(): number;
   atEndOfTurn(callback: () => void): void;
 }
 
-/** A file, with its two ways to read. */
+/** A file with a synchronous and an asynchronous read method. */
 export interface WatchedFile {
   readAt(target: Uint8Array, position: number): number;
   readCold(target: Uint8Array, position: number): Promise<number>;
 }
 
 /**
- * Guesses whether a large read will find its bytes in the page cache, which Node cannot ask the
- * kernel. Then it is cheaper on the event loop than on a thread: see the bench row "fetch from the
- * page cache".
+ * Predicts whether a large read will hit the page cache, which Node cannot query. A cached read is
+ * cheaper on the event loop than on a thread. See the benchmark "fetch from the page cache".
  *
- * The first read of a file is on a thread. Later ones are on the event loop, unless some read has
- * lately waited for a disk. So a wrong guess blocks the event loop for one read in `COLD_MS`.
+ * The first read of a file runs on a thread. Later reads run on the event loop, unless any read
+ * recently missed the cache. A wrong prediction thus blocks the event loop for at most one read per
+ * `COLD_MS`.
  */
 export class PageCacheWatch {
   readonly #process: WatchedProcess;

@@ -1,7 +1,7 @@
 import { createDecipheriv, createHash, getCipherInfo, pbkdf2Sync } from "node:crypto";
 import type { Asn1 } from "./asn1.ts";
 
-/** The keys of these tables are object identifiers, as the hexadecimal digits of their encoding. */
+/** Object identifiers, here and in the tables below, are given as hex of their encoding. */
 const PBES2 = "2a864886f70d01050d";
 const pbes2Ciphers: Readonly<Record<string, string>> = {
   "608648016503040102": "aes-128-cbc",

@@ -42,9 +42,9 @@ interface Bag {
   readonly attributes: readonly string[];
 }
 
-/** Key derivation is slow by design, and each connection needs the result. */
+/** Cached, because key derivation is slow by design and each connection needs the result. */
 const converted = new WeakMap<Uint8Array, { passphrase: string; store: PemKeyStore }>();
-/** A broker reads its trust stores again every few seconds. The key is a digest of the input. */
+/** Cached by a digest of the input, because a broker rereads its trust stores every few seconds. */
 const trustStores = new Map<string, readonly string[]>();
 
 /** Returns the options with `key` and `cert` in place of `pfx`. Throws if it cannot be opened. */
@@ -113,7 +113,7 @@ function verifyMac(pfx: Buffer, passphrase: string): void {
   try {
     if (hasMac) nodeTls().createSecureContext({ pfx, passphrase });
   } catch (cause) {
-    // After it has verified the MAC, Node rejects every store that has no key.
+    // Ignore other errors. After it verifies the MAC, Node rejects any store without a key.
     if (/mac verify/i.test(String(cause)))
       throw new Error("the store password is wrong, or the store is damaged", { cause });
   }

@@ -6,13 +6,12 @@ type PrivateParts = Record<symbol, unknown> & {
 };
 
 /**
- * Has an accepted TLS socket decrypt into the shared buffer. 'data' events allocate for each record
- * of 16 KiB, which costs more than the decryption. Node drops the option `onread` on such a socket,
- * so this sets the private fields that the option sets. Where they are missing it does nothing, and
- * the events go on.
+ * Makes an accepted TLS socket decrypt into the shared buffer. 'data' events allocate for each 16
+ * KiB record, which costs more than the decryption. Node ignores `onread` on such a socket, so this
+ * sets the option's private fields directly. If they are missing, 'data' events continue.
  *
- * The socket must be flowing, with nothing buffered. After a pause the records of one read still
- * come.
+ * The socket must be flowing, with nothing buffered. After a pause, the remaining records of the
+ * current read are still delivered.
  */
 export function readTlsInPlace(socket: net.Socket, arrived: (bytes: Uint8Array) => void): void {
   const parts = socket as unknown as PrivateParts;

@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 
-/** A file's bytes at once: for what a program reads before it begins, such as keys. */
+/** Reads a file synchronously. Intended for startup, such as loading keys. */
 export function readWholeFile(path: string): Uint8Array {
   return fs.readFileSync(path);
 }

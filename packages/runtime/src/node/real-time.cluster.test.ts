@@ -3,9 +3,9 @@ import { mock, test } from "node:test";
 
 import { NodeClock } from "./node-clock.ts";
 
-// Goal: a broker goes on while a test in its process has faked the timers.
-// Method: all that node:test can fake is faked, and `performance` besides; none of it is moved on.
-test("the clock goes on while the timers of the process are faked", async () => {
+// Goal: a broker keeps running while a test in its process uses fake timers.
+// Method: fake all timers that node:test supports, and `performance.now`. Never advance them.
+test("the clock keeps running while the process uses fake timers", async () => {
   const clock = new NodeClock();
   mock.timers.enable({ apis: ["Date", "setImmediate", "setInterval", "setTimeout"] });
   mock.method(performance, "now", () => 0);

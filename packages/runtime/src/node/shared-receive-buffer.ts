@@ -1,11 +1,11 @@
 /**
- * 64 KiB: as much as one read of a socket brings at most, and small enough to stay in the cache.
+ * 64 KiB, which is the maximum size of one socket read and small enough to stay in the CPU cache.
  */
 const SHARED_BYTES = 65_536;
 
 /**
- * Where the bytes of every connection land that has no frame begun. One for all: a read and the
- * call that handles it are one step of the event loop, so that no two connections use it at once.
- * It is no Buffer, because a view of one costs half as much again, and a request needs several.
+ * The read buffer of all connections that are not in the middle of a frame. Sharing is safe,
+ * because each read is handled synchronously. It is a Uint8Array, because a Buffer view costs 50%
+ * more to create, and each request needs several views.
  */
 export const sharedReceiveBuffer: Uint8Array = new Uint8Array(SHARED_BYTES);

@@ -30,14 +30,14 @@ export interface TextServer {
   close(): Promise<void>;
 }
 
-/** Connections share the process's file descriptors with the logs. */
+/** Limited, because connections share the process's file descriptors with the logs. */
 const CONNECTIONS_MAX = 64;
 const IDLE_TIMEOUT_MS = 10_000;
 const SLICE_MS = 1;
 
 /** Starts an HTTP server that responds to GET and HEAD with streamed text. */
 export async function serveText(options: TextServerOptions): Promise<TextServer> {
-  // An import would load the module at every startup.
+  // Loaded lazily, because an import would slow down every startup.
   const { createServer } = process.getBuiltinModule("node:http");
   const server = createServer({ requestTimeout: IDLE_TIMEOUT_MS }, (request, response) => {
     send(request, response, options).catch((error: unknown) => {

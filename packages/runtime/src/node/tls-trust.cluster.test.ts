@@ -83,11 +83,11 @@ describe("TLS trust", { skip: spawnSync("openssl", ["version"]).status !== 0 }, 
       assert.equal(await connect({ ca: pem(`${name}.crt`) }), "TLS", name);
   });
 
-  test("an authority is found behind another one with the same name", async () => {
+  test("a CA is found even if an earlier CA has the same subject", async () => {
     assert.equal(await connect({ ca: pem("namesake-ca.crt", "root-ca.crt") }), "connected");
   });
 
-  test("the authorities in a PKCS#12 key store are not trusted", async () => {
+  test("the CAs in a PKCS#12 key store are not trusted", async () => {
     const { pfx, passphrase } = store("secret");
     const asList = { pfx: [{ buf: pfx, passphrase }] as never };
     for (const keyStore of [{ pfx, passphrase }, asList]) {
@@ -108,13 +108,13 @@ describe("TLS trust", { skip: spawnSync("openssl", ["version"]).status !== 0 }, 
     }
   });
 
-  test("a wrong password is rejected, also after the store was opened", () => {
+  test("a wrong password is rejected, even after the store was opened with the right one", () => {
     const { pfx } = store("secret");
     withPemKeyStore({ pfx, passphrase: "secret" });
     assert.throws(() => withPemKeyStore({ pfx, passphrase: "wrong" }), /mac verify failure/);
   });
 
-  test("a damaged store is read or rejected, without a bug in the parser", () => {
+  test("a corrupt store is parsed or rejected, without an out-of-bounds error", () => {
     const { pfx } = store("", "-certpbe NONE -keypbe NONE");
     const damage = fc.array(fc.tuple(fc.nat(pfx.length - 1), fc.nat(255)), { minLength: 1 });
     const property = fc.property(damage, (changes) => {
@@ -136,7 +136,7 @@ test("ASN.1 values may have an indefinite length, and octet strings may be split
   assert.throws(() => Asn1.parse(Buffer.from("3080".repeat(100), "hex")), /nested too deeply/);
 });
 
-test("a handshake that is cut off, or fails with an internal error, is retriable", async () => {
+test("a handshake that is truncated, or fails with an internal error, is retriable", async () => {
   const INTERNAL_ERROR_ALERT = "15030300020250";
   for (const reply of ["", "16030300", INTERNAL_ERROR_ALERT]) {
     const server = net.createServer((socket) => {

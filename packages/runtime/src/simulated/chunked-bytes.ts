@@ -1,13 +1,11 @@
-/** The first chunk of a file; each further one is twice as large, up to the largest. */
+/** The size of a file's first chunk. Each further chunk doubles, up to the maximum. */
 const CHUNK_BYTES_MIN = 4096;
 const CHUNK_BYTES_MAX = 1_048_576;
 
-/**
- * The bytes of one file in memory. Growing copies nothing: a new chunk comes behind the old ones.
- */
+/** The contents of an in-memory file. It grows by adding chunks, without copying. */
 export class ChunkedBytes {
   readonly #chunks: Uint8Array[] = [];
-  /** Where each chunk begins. */
+  /** The file position of each chunk. */
   readonly #starts: number[] = [];
   #room = 0;
   #length = 0;
@@ -16,7 +14,7 @@ export class ChunkedBytes {
     return this.#length;
   }
 
-  /** Overwrites and lengthens; a gap between the old end and `position` reads as zero bytes. */
+  /** Writes at a position, and extends the file if necessary. A gap reads as zeros. */
   write(position: number, bytes: Uint8Array): void {
     const end = position + bytes.byteLength;
     this.#reserve(end);
@@ -31,7 +29,7 @@ export class ChunkedBytes {
     this.#length = Math.max(this.#length, end);
   }
 
-  /** Fills `target` as far as there are bytes, and says how many there were. */
+  /** Reads into `target` from `position`. Returns the number of bytes read. */
   read(target: Uint8Array, position: number): number {
     const bytes = Math.max(0, Math.min(target.byteLength, this.#length - position));
     let done = 0;
@@ -44,7 +42,7 @@ export class ChunkedBytes {
     return bytes;
   }
 
-  /** Cuts, or lengthens with zero bytes. */
+  /** Truncates the file, or extends it with zeros. */
   truncate(length: number): void {
     if (length > this.#length) {
       this.#reserve(length);
@@ -53,13 +51,13 @@ export class ChunkedBytes {
         this.#room = this.#starts.pop()!;
         this.#chunks.pop();
       }
-      // What lies behind the end must read as zero when the file grows over it again.
+      // Bytes past the new end must read as zeros if the file grows again.
       if (this.#room > length) this.#chunks.at(-1)!.fill(0, length - this.#starts.at(-1)!);
     }
     this.#length = length;
   }
 
-  /** All of it, in one piece. */
+  /** Returns a contiguous copy. */
   toBytes(): Uint8Array {
     const bytes = new Uint8Array(this.#length);
     this.read(bytes, 0);

@@ -1,8 +1,8 @@
 import type { DiskErrorCode } from "../disk.ts";
 
-/** One call of a disk or of a file. Reads count, too. */
+/** One operation on a disk or file, including reads. */
 export interface DiskCall {
-  /** The first call of a disk is number 1. */
+  /** The sequence number of the call, starting at 1. */
   readonly number: number;
   readonly kind: DiskCallKind;
   readonly path: string;
@@ -27,12 +27,10 @@ export type DiskCallKind =
   | "truncate"
   | "sync";
 
-/** A call by its number, or every call that a function says yes to. */
+/** Selects one call by its number, or all calls that satisfy a predicate. */
 export type DiskCallMatch = number | ((call: DiskCall) => boolean);
 
-/**
- * The machine is off: every call of its disk says so, until the disk is opened anew by `crash()`.
- */
+/** Thrown by every operation on a crashed disk. `crash()` returns a new, usable disk. */
 export class CrashError extends Error {
   override readonly name = "CrashError";
   readonly code = "CRASHED";
@@ -43,7 +41,7 @@ interface Fault {
   readonly outcome: DiskErrorCode | "crash";
 }
 
-/** Counts the calls of a disk and says which of them fail. */
+/** Counts a disk's calls, and injects faults into the matching ones. */
 export class DiskFaults {
   #callCount = 0;
   #isCrashed = false;
@@ -57,7 +55,7 @@ export class DiskFaults {
     return this.#isCrashed;
   }
 
-  /** Returns how to take the fault back. */
+  /** Adds a fault. Returns a function that removes it. */
   add(match: DiskCallMatch, outcome: DiskErrorCode | "crash"): () => void {
     const fault: Fault = { match, outcome };
     this.#faults.add(fault);
@@ -68,7 +66,7 @@ export class DiskFaults {
     this.#isCrashed = true;
   }
 
-  /** Counts the call. Returns the error that it must fail with; throws when the machine is off. */
+  /** Counts a call, and returns the error code to inject, if any. Throws after a crash. */
   next(kind: DiskCallKind, path: string): DiskErrorCode | undefined {
     this.throwIfCrashed(path);
     this.#callCount += 1;

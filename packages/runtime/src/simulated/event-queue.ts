@@ -1,15 +1,15 @@
-/** Something that will happen. */
+/** A scheduled simulation event. */
 export interface QueuedEvent {
   readonly atMs: number;
-  /** Decides among events of one time. */
+  /** Orders events that have the same time. */
   readonly tieBreak: number;
-  /** Decides among events of one tie-break: the one scheduled first. */
+  /** The scheduling order, which decides if `tieBreak` is also equal. */
   readonly number: number;
   callback: () => void;
   isCancelled: boolean;
 }
 
-/** The next event first: a binary heap by time, tie-break and number. */
+/** A priority queue of events: a binary heap ordered by time, `tieBreak` and `number`. */
 export class EventQueue {
   readonly #heap: QueuedEvent[] = [];
 
@@ -26,7 +26,7 @@ export class EventQueue {
     heap[at] = event;
   }
 
-  /** The next event that is not cancelled. */
+  /** Returns the next event that is not cancelled. */
   peek(): QueuedEvent | undefined {
     while (this.#heap[0]?.isCancelled === true) this.#removeFirst();
     return this.#heap[0];

@@ -1,9 +1,9 @@
 import type { Clock, Timer } from "../clock.ts";
 
-/** How long the first turn after a pause lasts: what has waited in the sockets is read in it. */
+/** The length of the first event-loop iteration after a pause, during which sockets are drained. */
 const FIRST_TURN_MS = 1;
 
-/** A clock as one machine has it. Nothing is due while it is paused, or after it was turned off. */
+/** One machine's view of a clock. No callbacks fire while the machine is paused or off. */
 export class MachineClock implements Clock {
   readonly #clock: Clock;
   #state: "running" | "paused" | "waking" | "off" = "running";
@@ -35,7 +35,9 @@ export class MachineClock implements Clock {
     if (this.isOn) this.#state = "paused";
   }
 
-  /** As in Node after SIGCONT: timers fire first, then sockets are read, then the turn ends. */
+  /**
+   * As in Node after SIGCONT: fires timers, then reads sockets, then runs end-of-turn callbacks.
+   */
   resume(): void {
     if (this.#state !== "paused") return;
     this.#state = "waking";
@@ -47,7 +49,7 @@ export class MachineClock implements Clock {
     });
   }
 
-  /** Moves the wall clock of this machine alone. */
+  /** Shifts the wall clock of this machine only. */
   jumpWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
   }

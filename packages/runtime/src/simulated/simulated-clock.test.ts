@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { SimulatedClock } from "./simulated-clock.ts";
 import { SimulatedRandom } from "./simulated-random.ts";
 
-test("time jumps from timer to timer and callbacks come in order of time", async () => {
+test("time jumps from timer to timer, and callbacks fire in time order", async () => {
   const clock = new SimulatedClock();
   const seen: string[] = [];
   const mark = (name: string) => () => void seen.push(`${name}@${clock.monotonicMs()}`);
@@ -17,7 +17,7 @@ test("time jumps from timer to timer and callbacks come in order of time", async
   assert.deepEqual(seen, ["five@5", "hour@3600000", `decades@${2 ** 40}`]);
 });
 
-test("advance lets exactly that much time pass", async () => {
+test("advance moves the clock by exactly the given time", async () => {
   const clock = new SimulatedClock({ startMs: 1000 });
   let fired = 0;
   const again = (): void => {
@@ -33,7 +33,7 @@ test("advance lets exactly that much time pass", async () => {
   assert.equal(fired, 4);
 });
 
-test("a promise that waits for timers is driven to its end", async () => {
+test("run advances time until a promise that waits for timers settles", async () => {
   const clock = new SimulatedClock();
   const work = async (): Promise<number> => {
     await clock.after(1000);
@@ -47,13 +47,13 @@ test("a promise that waits for timers is driven to its end", async () => {
   );
 });
 
-test("a promise that nothing will settle is called a deadlock, with the time", async () => {
+test("run reports a deadlock, with its time, if nothing can settle the promise", async () => {
   const clock = new SimulatedClock();
   clock.schedule(42, () => {});
   await assert.rejects(clock.run(new Promise(() => {})), /deadlock at 42 ms/);
 });
 
-test("a callback that throws ends the run with its error", async () => {
+test("a callback that throws fails the run with its error", async () => {
   const clock = new SimulatedClock();
   clock.schedule(1, () => {
     throw new Error("broken invariant");
@@ -61,7 +61,7 @@ test("a callback that throws ends the run with its error", async () => {
   await assert.rejects(clock.runUntilIdle(), /broken invariant/);
 });
 
-test("the seed decides the order of timers of one time, and the same seed the same order", async () => {
+test("the seed determines the order of simultaneous timers", async () => {
   const order = async (seed: number): Promise<string> => {
     const clock = new SimulatedClock({ random: new SimulatedRandom(seed) });
     let seen = "";
@@ -74,7 +74,7 @@ test("the seed decides the order of timers of one time, and the same seed the sa
   assert.equal(await order(1), orders[0]);
 });
 
-test("the end of a turn comes after promise reactions, in order, with what its callbacks add", async () => {
+test("atEndOfTurn callbacks run in order after microtasks, followed by the callbacks they add", async () => {
   const clock = new SimulatedClock();
   const seen: string[] = [];
   clock.schedule(1, () => {
@@ -90,7 +90,7 @@ test("the end of a turn comes after promise reactions, in order, with what its c
   assert.equal(clock.monotonicMs(), 1, "ending a turn takes no time");
 });
 
-test("an aborted wait rejects with the reason and leaves no timer", async () => {
+test("an aborted wait rejects with the signal's reason and cancels its timer", async () => {
   const clock = new SimulatedClock();
   const controller = new AbortController();
   const wait = clock.after(1000, controller.signal);
@@ -100,7 +100,7 @@ test("an aborted wait rejects with the reason and leaves no timer", async () => 
   assert.equal(clock.monotonicMs(), 10);
 });
 
-test("a jump of the wall clock moves no timer", async () => {
+test("a wall clock jump does not affect timers", async () => {
   const clock = new SimulatedClock({ startMs: 0 });
   let firedAtMs = 0;
   clock.schedule(10, () => void (firedAtMs = clock.nowMs()));

@@ -8,26 +8,27 @@ import type { QueuedEvent } from "./event-queue.ts";
 import { SimulatedRandom } from "./simulated-random.ts";
 import type { Trace } from "./trace.ts";
 
-/** 2026-01-01T00:00:00Z: when every simulation begins unless told otherwise. */
+/** The default start time of a simulation: 2026-01-01T00:00:00Z. */
 const START_MS = 1_767_225_600_000;
-/** A run of more events than this is taken for one that will not end. */
+/** A run with more events than this is assumed to be endless. */
 const EVENT_COUNT_MAX = 10_000_000;
 const FAST_EVENTS_PER_TURN = 1_000;
 
 export interface SimulatedClockOptions {
   readonly random?: Random;
   readonly trace?: Trace;
-  /** Wall time at the start. */
+  /** The initial wall-clock time. */
   readonly startMs?: number;
-  /** The event loop turns rarely, and not after each event. */
+  /** Yields to the real event loop only every 1,000 events, instead of after each one. */
   readonly isFast?: boolean;
 }
 
 /**
- * Time that passes only when everything waits: it jumps from one event to the next. Events of one
- * time happen in an order that the seed decides. Between two events all promise reactions run.
+ * A virtual clock that jumps from one event to the next when all tasks are waiting. The seed
+ * determines the order of simultaneous events. The microtask queue is drained between events.
  *
- * Nothing happens on its own: a test drives it with `run`, `advance`, `runUntilIdle` or `settle`.
+ * Time never advances by itself. A test drives it with `run`, `advance`, `runUntilIdle` or
+ * `settle`.
  */
 export class SimulatedClock implements Clock {
   readonly #events = new EventQueue();
@@ -92,7 +93,7 @@ export class SimulatedClock implements Clock {
     });
   }
 
-  /** A simulation ends when its test does. */
+  /** Does nothing, because a simulation ends with its test. */
   keepAlive(): Timer {
     return { cancel() {} };
   }
@@ -105,12 +106,12 @@ export class SimulatedClock implements Clock {
     this.atEndOfTurn(() => this.#endOfTurn.postpone(callback));
   }
 
-  /** Moves the wall clock, as an operator or NTP does; what is waited for does not notice. */
+  /** Shifts the wall clock, as an operator or NTP would. Timers are unaffected. */
   jumpWall(byMs: number): void {
     this.#wallOffsetMs += byMs;
   }
 
-  /** Lets time pass until the promise has settled, and returns what it brought. */
+  /** Advances time until the promise settles, and returns its result. */
   async run<Result>(promise: Promise<Result>): Promise<Result> {
     let isSettled = false;
     const settled = (): void => {
@@ -128,21 +129,19 @@ export class SimulatedClock implements Clock {
     return promise;
   }
 
-  /** Lets that much time pass, and all that happens in it. */
+  /** Advances time by `byMs`, and runs all events that become due. */
   async advance(byMs: number): Promise<void> {
     const untilMs = this.#monotonicMs + byMs;
     await this.#drive(() => (this.#hasNext(untilMs) ? "go on" : "done"));
     this.#monotonicMs = Math.max(this.#monotonicMs, untilMs);
   }
 
-  /**
-   * Lets time pass until nothing is left to happen. Never ends where a timer always sets the next.
-   */
+  /** Advances time until no events remain. A repeating timer makes it fail at the event limit. */
   runUntilIdle(): Promise<void> {
     return this.#drive(() => (this.#hasNext() ? "go on" : "done"));
   }
 
-  /** Lets happen what is due now, without letting time pass. */
+  /** Runs the events that are due now, without advancing time. */
   settle(): Promise<void> {
     return this.advance(0);
   }
@@ -183,10 +182,7 @@ export class SimulatedClock implements Clock {
     event.callback();
   }
 
-  /**
-   * What is ready at the same time may be handled in the same turn or in the next: the seed
-   * decides.
-   */
+  /** The seed determines whether simultaneous events run in the same event-loop iteration. */
   #endsTurn(next: QueuedEvent | undefined): boolean {
     if (next === undefined || next.atMs > this.#monotonicMs) return true;
     return this.#random.integer(2) === 0;

@@ -8,12 +8,9 @@ import { fingerprint } from "./trace.ts";
 import type { Trace } from "./trace.ts";
 
 const SHARED_BYTES = 65_536;
-/** A writer is told to stop when it has this much queued: Node's default for sockets. */
+/** The queue size at which `write` signals backpressure. It is Node's default for sockets. */
 const QUEUED_BYTES_MAX = 65_536;
-/**
- * What the shared buffer holds between two calls, so that a receiver that keeps a view is found
- * out.
- */
+/** Poisons the shared buffer between calls, to expose a receiver that retains a view of it. */
 const STALE_BYTE = 0xdd;
 
 const shared = new Uint8Array(SHARED_BYTES).fill(STALE_BYTE);
@@ -30,7 +27,7 @@ export interface SimulatedConnectionOptions {
   readonly latencyMsMax: number;
   readonly local: Address;
   readonly remote: Address;
-  /** True while nothing reaches the peer. */
+  /** Returns whether traffic to the peer is blocked. */
   readonly isBlocked: () => boolean;
   readonly forget: (connection: SimulatedConnection) => void;
 }
@@ -43,13 +40,13 @@ export class SimulatedConnection implements Connection {
   readonly localPort: number;
   readonly localHost: string;
   readonly #options: SimulatedConnectionOptions;
-  /** From here to the peer. */
+  /** The outgoing direction. */
   readonly #out: SimulatedPipe;
   #peer: SimulatedConnection | undefined;
   #receiver: Receiver | undefined;
   #isClosed = false;
   #hasPeerEnded = false;
-  /** We are gone, and the peer cannot hear of it yet. */
+  /** Whether this end has closed while the link is blocked, so that its reset is still pending. */
   #hasResetToSend = false;
 
   constructor(options: SimulatedConnectionOptions) {
@@ -105,7 +102,7 @@ export class SimulatedConnection implements Connection {
     this.#sendReset();
   }
 
-  /** The connection breaks: both ends see a reset, and what was under way is lost. */
+  /** Breaks the connection. Both ends see a reset, and bytes in flight are lost. */
   cut(): void {
     for (const end of [this, this.#other()]) {
       end.#out.break();
@@ -113,19 +110,22 @@ export class SimulatedConnection implements Connection {
     }
   }
 
-  /** The machine at this end is off: it learns nothing more, and its peer sees a reset. */
+  /**
+   * Simulates a crash of this end's machine. Its receiver gets no more calls, and the peer sees a
+   * reset.
+   */
   abandon(): void {
     this.#receiver = undefined;
     this.destroy();
   }
 
-  /** What was held back in this direction may arrive. */
+  /** Resumes delivery after the outgoing link is unblocked. */
   unblocked(): void {
     this.#out.unblocked();
     if (this.#hasResetToSend) this.#sendReset();
   }
 
-  /** Called with bytes of the peer's; returns how many were taken. */
+  /** Delivers bytes from the peer. Returns the number of bytes consumed. */
   receive(bytes: Uint8Array): number {
     const receiver = this.#receiver;
     if (this.#isClosed || receiver === undefined) return bytes.byteLength;
@@ -142,7 +142,9 @@ export class SimulatedConnection implements Connection {
     return landed.byteLength;
   }
 
-  /** The peer sends nothing more. As with Node's sockets, we send what is queued and end, too. */
+  /**
+   * Handles the peer's half-close. Like a Node socket, sends the queued bytes and then ends too.
+   */
   peerEnded(): void {
     this.#hasPeerEnded = true;
     this.#out.end();
@@ -162,7 +164,7 @@ export class SimulatedConnection implements Connection {
     if (this.#hasPeerEnded && this.#out.isSent) this.#close(undefined);
   }
 
-  /** By seed, the peer still gets what was under way, or the reset overtakes it. */
+  /** Sends a reset. The seed determines whether the bytes in flight are dropped. */
   #sendReset(): void {
     const { clock, random, latencyMsMax, isBlocked } = this.#options;
     const peer = this.#other();
@@ -177,9 +179,9 @@ export class SimulatedConnection implements Connection {
     if (this.#isClosed) return;
     this.#isClosed = true;
     const peer = this.#other();
-    // Until both ends are closed, something of one may still be on its way to the other.
+    // Until both ends are closed, data or a reset may still be in flight.
     if (peer.#isClosed) for (const end of [this, peer]) end.#options.forget(end);
-    // Never inside a call that the owner makes, so that calls do not overlap.
+    // Deferred, so that `closed` is never called from within one of the owner's calls.
     this.#options.clock.schedule(0, () => {
       this.#note(`closed ${error?.code ?? "in order"}`);
       this.#receiver?.closed(error);

@@ -52,7 +52,7 @@ export class SimulatedDiskCore {
     return this.#usedBytes;
   }
 
-  /** Syncs, unlinks and cold reads take so much longer, until the returned function is called. */
+  /** Adds latency to syncs, unlinks and cold reads. Returns a function that removes it. */
   slowBy(ms: number): () => void {
     this.#slowMs += ms;
     return () => {
@@ -60,7 +60,7 @@ export class SimulatedDiskCore {
     };
   }
 
-  /** How many of `bytes` more still fit. */
+  /** Returns how many of `bytes` fit in the remaining capacity. */
   fitting(inode: SimulatedInode, bytes: number): number {
     return inode.isLinked ? Math.min(bytes, this.#capacityBytes - this.#usedBytes) : bytes;
   }
@@ -69,7 +69,7 @@ export class SimulatedDiskCore {
     if (inode.isLinked) this.#usedBytes += bytes;
   }
 
-  /** The file has no name any more, so its room is free. */
+  /** Frees the space of a file that has been unlinked. */
   unlinked(inode: SimulatedInode): void {
     this.use(inode, -inode.content.length);
     inode.isLinked = false;
@@ -83,7 +83,7 @@ export class SimulatedDiskCore {
     this.#trace?.note(`disk ${event} ${path}`);
   }
 
-  /** Counts the call; returns what it must fail with. */
+  /** Counts a call, and returns the error to inject, if any. */
   enter(kind: DiskCallKind, path: string): DiskError | undefined {
     const code = this.faults.next(kind, path);
     this.note(code === undefined ? kind : `${kind} ${code}`, path);
@@ -91,8 +91,8 @@ export class SimulatedDiskCore {
   }
 
   /**
-   * A call that takes its time. `begin` runs at once and `effect` at the end; a machine that was
-   * turned off meanwhile never comes to the end.
+   * Runs an asynchronous operation. `begin` runs immediately, and `effect` after the latency. If
+   * the machine crashes in between, `effect` is skipped and the promise rejects.
    */
   later<Result>(
     kind: DiskCallKind,
@@ -112,8 +112,8 @@ export class SimulatedDiskCore {
           reject(error);
         }
       };
-      // Never in the turn of the event loop that began it: a program that makes one call after
-      // another would let nothing else happen. A timer of the machine's takes a millisecond.
+      // A volatile disk completes in the next event-loop iteration, so that back-to-back calls
+      // cannot starve other work. A real timer would add a millisecond.
       if (this.#isVolatile) void microtasksDone().then(finish);
       else {
         const delayMs = this.#latencyMs();

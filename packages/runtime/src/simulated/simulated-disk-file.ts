@@ -5,7 +5,7 @@ import { CrashError, type DiskCallKind } from "./disk-faults.ts";
 import type { SimulatedDiskCore } from "./simulated-disk-core.ts";
 import type { SimulatedInode } from "./simulated-inode.ts";
 
-/** An open file of a simulated disk. It stays usable when its name is gone. */
+/** An open file on a simulated disk. It remains usable after it is unlinked. */
 export class SimulatedDiskFile implements DiskFile {
   readonly #core: SimulatedDiskCore;
   readonly #inode: SimulatedInode;
@@ -31,7 +31,7 @@ export class SimulatedDiskFile implements DiskFile {
     const failed = this.#enter("append");
     let total = 0;
     for (const chunk of chunks) total += chunk.byteLength;
-    // A call that fails may have written a part before: the caller must cut it off.
+    // A failed append may be a partial write, which the caller must truncate.
     const wanted = failed === undefined ? total : this.#core.random.integer(total + 1);
     let left = this.#core.fitting(this.#inode, wanted);
     const isFull = left < wanted;
@@ -50,7 +50,7 @@ export class SimulatedDiskFile implements DiskFile {
   appendInBackground(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void {
     const position = this.bytes;
     const write = (failed: DiskError | undefined): boolean => {
-      // The chunks are read only now, so that a caller that has reused them is noticed.
+      // Read the chunks only now, to expose a caller that reuses them too early.
       const bytes = Buffer.concat(chunks);
       const growth = Math.max(0, position + bytes.length - this.bytes);
       if (failed !== undefined || this.#core.fitting(this.#inode, growth) < growth) return false;
@@ -59,7 +59,7 @@ export class SimulatedDiskFile implements DiskFile {
       this.#inode.modifiedMs = this.#core.nowMs();
       return true;
     };
-    // Nothing is called back on a machine that is off.
+    // After a crash, `done` is never called.
     this.#later("append", (failed) => done(write(failed))).catch((error: unknown) => {
       if (isDiskError(error)) done(false);
       else if (!(error instanceof CrashError)) throw error;

@@ -5,7 +5,7 @@ import type { Disk } from "../disk.ts";
 import { SimulatedDisk } from "./simulated-disk.ts";
 import { SimulatedRandom } from "./simulated-random.ts";
 
-/** A known answer for the disk itself: which ways of replacing a file does it let through? */
+/** The steps for replacing a file. The simulated disk must expose each unsafe variant. */
 interface Protocol {
   readonly syncsFile: boolean;
   readonly syncsFolder: boolean;
@@ -35,7 +35,9 @@ const OLD = "old".repeat(400);
 const NEW = "new".repeat(500);
 const OUTCOMES_PER_CRASH = 40;
 
-/** What is found after a crash at every call, and whether the caller had been told: done. */
+/**
+ * Crashes at each call in turn. Returns the possible contents, and whether `replace` had returned.
+ */
 async function findings(protocol: Protocol): Promise<Set<string>> {
   const found = new Set<string>();
   for (let call = 1; ; call += 1) {
@@ -52,7 +54,7 @@ async function findings(protocol: Protocol): Promise<Set<string>> {
       const what = text === OLD ? "old" : text === NEW ? "new" : "neither";
       found.add(isDone ? `done: ${what}` : what);
     }
-    // The crash would have come after the last call.
+    // `replace` completed before the crash point, so all calls are covered.
     if (isDone) return found;
   }
 }
@@ -61,24 +63,24 @@ function list(found: Set<string>): string[] {
   return [...found].toSorted((a, b) => (a < b ? -1 : 1));
 }
 
-suite("a file that is replaced while the machine crashes at any call", () => {
+suite("replacing a file with a crash at any call", () => {
   const safe: Protocol = { syncsFile: true, syncsFolder: true, renames: true };
 
-  test("write, sync, rename, sync the folder: the old one or the new one, and once done the new", async () => {
+  test("write, sync, rename and directory sync leave the old or new content, and the new once done", async () => {
     assert.deepEqual(list(await findings(safe)), ["done: new", "new", "old"]);
   });
 
-  test("without the sync of the file: a name that leads to anything", async () => {
+  test("without a file sync, a completed replacement can be corrupt", async () => {
     const found = await findings({ ...safe, syncsFile: false });
     assert.ok(found.has("done: neither"));
   });
 
-  test("without the sync of the folder: done, and undone", async () => {
+  test("without a directory sync, a completed replacement can be undone", async () => {
     const found = await findings({ ...safe, syncsFolder: false });
     assert.deepEqual(list(found), ["done: new", "done: old", "old"]);
   });
 
-  test("written in place: torn", async () => {
+  test("an in-place write can be torn", async () => {
     const found = await findings({ ...safe, renames: false });
     assert.ok(found.has("neither"));
     assert.ok(!found.has("done: neither") && !found.has("done: old"));

@@ -30,9 +30,9 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ do: fc.constant("sync" as const) }),
 );
 
-// Goal: without a crash, a file is an array of bytes. Method: the same random steps on a plain
-// array.
-test("a file that no crash meets behaves like an array of bytes", async () => {
+// Goal: without a crash, a file behaves like a byte array.
+// Method: apply the same random steps to a plain array.
+test("without a crash, a file behaves like a byte array", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 30 }), fc.boolean(), async (steps, isVolatile) => {
       const disk = new SimulatedDisk({ isVolatile });
@@ -72,8 +72,8 @@ test("a file that no crash meets behaves like an array of bytes", async () => {
   );
 });
 
-// Goal: a crash never shows bytes that were never written at that place, nor harms a synced prefix.
-test("after any appends and syncs, a crash keeps the synced prefix and invents nothing", async () => {
+// Goal: a crash never exposes bytes that were not written there, and never damages synced bytes.
+test("a crash keeps the synced prefix, and leaves only written bytes or zeros after it", async () => {
   const steps = fc.array(fc.oneof(fc.nat({ max: 3000 }), fc.constant("sync" as const)), {
     maxLength: 12,
   });

@@ -15,7 +15,7 @@ function read(disk: SimulatedDisk, path: string): Uint8Array {
   return disk.readWhole(path, 1_000_000);
 }
 
-/** Every outcome of a crash, as text, each once. */
+/** Returns the distinct outcomes of a crash over many seeds, as described by a callback. */
 function outcomes(disk: SimulatedDisk, look: (after: SimulatedDisk) => string): Set<string> {
   return new Set(SEEDS.map((seed) => look(disk.crash(new SimulatedRandom(seed)))));
 }
@@ -28,7 +28,7 @@ async function syncedFile(disk: SimulatedDisk, path: string, length: number): Pr
   return file;
 }
 
-test("what was synced, name and bytes, survives every crash", async () => {
+test("a synced file in a synced directory survives every crash", async () => {
   const disk = new SimulatedDisk();
   await syncedFile(disk, "/log", 3000);
   for (const seed of SEEDS) {
@@ -36,13 +36,13 @@ test("what was synced, name and bytes, survives every crash", async () => {
   }
 });
 
-test("bytes that were not synced are lost, kept, torn at a sector or zero, by seed", async () => {
+test("unsynced bytes are lost, kept, torn at a sector or zeroed, depending on the seed", async () => {
   const disk = new SimulatedDisk();
   const file = await syncedFile(disk, "/log", 1000);
   file.append([bytes(2000, 2)]);
   const seen = outcomes(disk, (after) => {
     const found = read(after, "/log");
-    assert.deepEqual(found.subarray(0, 1000), bytes(1000, 1), "the synced part is whole");
+    assert.deepEqual(found.subarray(0, 1000), bytes(1000, 1), "the synced part is intact");
     const tail = found.subarray(1000);
     for (let at = 1; at < tail.length; at += 1) {
       const isEdge = (1000 + at) % 512 === 0;
@@ -55,7 +55,7 @@ test("bytes that were not synced are lost, kept, torn at a sector or zero, by se
   assert.deepEqual([...seen].toSorted(), ["cut", "kept", "lost", "torn", "zero"]);
 });
 
-test("what becomes durable is what was written, not what its buffer holds later", async () => {
+test("reusing a buffer after an append does not change the file", async () => {
   const disk = new SimulatedDisk();
   const file = await syncedFile(disk, "/log", 0);
   const buffer = bytes(10, 1);
@@ -66,7 +66,7 @@ test("what becomes durable is what was written, not what its buffer holds later"
   assert.deepEqual(read(disk.crash(), "/log"), bytes(10, 1));
 });
 
-test("a file that is cut and lengthened again reads as zero where it was cut", () => {
+test("a file that is truncated and then extended reads as zeros in the truncated range", () => {
   const file = new SimulatedDisk().open("/log", { mode: "new" });
   file.append([bytes(5000, 1)]);
   file.truncate(4100);
@@ -76,7 +76,7 @@ test("a file that is cut and lengthened again reads as zero where it was cut", (
   assert.deepEqual(target, bytes(900, 0));
 });
 
-test("a file that is replaced gives its room back", () => {
+test("a file that is replaced by a rename frees its space", () => {
   const disk = new SimulatedDisk();
   disk.open("/a", { mode: "new" }).append([bytes(5, 1)]);
   disk.open("/b", { mode: "new" }).append([bytes(7, 1)]);
@@ -84,7 +84,7 @@ test("a file that is replaced gives its room back", () => {
   assert.equal(disk.usedBytes, 5);
 });
 
-test("an overwrite that was not synced may leave the old bytes, the new ones or both", async () => {
+test("an unsynced overwrite may leave the old bytes, the new bytes or a mix", async () => {
   const disk = new SimulatedDisk();
   const file = await syncedFile(disk, "/log", 1024);
   file.writeAt(bytes(1024, 2), 0);
@@ -95,7 +95,7 @@ test("an overwrite that was not synced may leave the old bytes, the new ones or 
   assert.deepEqual([...seen].toSorted(), ["11", "12", "21", "22"]);
 });
 
-test("a new name is not durable before its folder is synced, even when the file is", async () => {
+test("a new file is not durable until its directory is synced, even if the file is synced", async () => {
   const disk = new SimulatedDisk();
   const file = disk.open("/new", { mode: "new" });
   file.append([bytes(10, 1)]);
@@ -104,7 +104,7 @@ test("a new name is not durable before its folder is synced, even when the file 
   assert.deepEqual([...outcomes(disk, look)].toSorted(), ["gone", "there"]);
 });
 
-test("a rename that was not synced is done or undone, never half", async () => {
+test("an unsynced rename is atomic across a crash", async () => {
   const disk = new SimulatedDisk();
   await syncedFile(disk, "/checkpoint", 5);
   await syncedFile(disk, "/checkpoint.tmp", 7);
@@ -118,7 +118,7 @@ test("a rename that was not synced is done or undone, never half", async () => {
   assert.deepEqual([...outcomes(disk, look)].toSorted(), expected);
 });
 
-test("an unlink that was not synced may come undone, and a synced one may not", async () => {
+test("a crash can undo an unsynced unlink, but not a synced one", async () => {
   const disk = new SimulatedDisk();
   await syncedFile(disk, "/a", 1);
   await syncedFile(disk, "/b", 1);
@@ -133,7 +133,7 @@ test("an unlink that was not synced may come undone, and a synced one may not", 
   assert.deepEqual([...outcomes(disk, look)].toSorted(), ["", "b"]);
 });
 
-test("a folder sync makes durable what the names in it depend on in other folders", async () => {
+test("a directory sync also makes durable the changes in other directories that it depends on", async () => {
   const disk = new SimulatedDisk();
   disk.makeFolder("/x");
   disk.makeFolder("/y");
@@ -146,7 +146,7 @@ test("a folder sync makes durable what the names in it depend on in other folder
   assert.deepEqual([...outcomes(disk, look)], ["0 1"]);
 });
 
-test("after a failed sync the data is gone though it can be read and the next sync succeeds", async () => {
+test("a failed sync loses its data on a crash, although reads and the next sync succeed", async () => {
   const disk = new SimulatedDisk();
   const file = await syncedFile(disk, "/log", 100);
   file.append([bytes(50, 2)]);
@@ -164,7 +164,7 @@ test("after a failed sync the data is gone though it can be read and the next sy
   }
 });
 
-test("a fault at a call number hits that call once", () => {
+test("a fault with a call number fails only that call", () => {
   const disk = new SimulatedDisk();
   const file = disk.open("/log", { mode: "any" });
   disk.failAt(disk.callCount + 2, "EIO");
@@ -176,7 +176,7 @@ test("a fault at a call number hits that call once", () => {
   assert.equal(file.bytes, 20);
 });
 
-test("a fault by predicate hits every such call until it is taken back", () => {
+test("a fault with a predicate fails every matching call until it is removed", () => {
   const disk = new SimulatedDisk();
   const file = disk.open("/log", { mode: "any" });
   const heal = disk.failAt((call) => call.kind === "append" && call.path === "/log", "ENOSPC");
@@ -188,7 +188,7 @@ test("a fault by predicate hits every such call until it is taken back", () => {
   assert.equal(file.bytes, 1);
 });
 
-test("from the call at which the machine crashes on, nothing works until the disk is opened anew", async () => {
+test("after the crashAt call, every call fails until crash returns a new disk", async () => {
   const disk = new SimulatedDisk();
   const file = await syncedFile(disk, "/log", 10);
   disk.crashAt(disk.callCount + 1);
@@ -199,7 +199,7 @@ test("from the call at which the machine crashes on, nothing works until the dis
   assert.equal(read(disk.crash(), "/log").length, 10);
 });
 
-test("a full disk takes what still fits, says ENOSPC, and takes more when there is room", async () => {
+test("a full disk writes what fits, fails with ENOSPC, and recovers when space is freed", async () => {
   const disk = new SimulatedDisk({ capacityBytes: 100 });
   const log = disk.open("/log", { mode: "new" });
   const other = disk.open("/other", { mode: "new" });
@@ -222,7 +222,7 @@ test("a lock is held until it is released, and a crash frees it", () => {
   disk.crash().lock("/.lock");
 });
 
-test("a file stays usable when its name is gone or has changed", async () => {
+test("an open file remains usable after a rename or unlink", async () => {
   const disk = new SimulatedDisk();
   const file = disk.open("/a", { mode: "new" });
   disk.rename("/a", "/b");
@@ -232,7 +232,7 @@ test("a file stays usable when its name is gone or has changed", async () => {
   assert.equal(file.readAt(new Uint8Array(10), 1), 2);
 });
 
-test("open, list, read whole and remove answer as a disk does", async () => {
+test("open, list, readWhole and remove have the results and errors of a real disk", async () => {
   const disk = new SimulatedDisk();
   assert.throws(() => disk.open("/no/file", { mode: "any" }), { code: "ENOENT" });
   assert.throws(() => disk.open("/no", { mode: "existing" }), { code: "ENOENT" });
@@ -247,7 +247,7 @@ test("open, list, read whole and remove answer as a disk does", async () => {
   assert.equal(disk.usedBytes, 0);
 });
 
-test("a name that a killed process made is durable once the next one syncs its folder", async () => {
+test("a file created by a killed process is durable once the next process syncs its directory", async () => {
   const first = new SimulatedDisk();
   first.open("/made", { mode: "new" });
   const second = first.kill();

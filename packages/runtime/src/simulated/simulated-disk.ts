@@ -15,33 +15,32 @@ import type { Trace } from "./trace.ts";
 
 export interface SimulatedDiskOptions {
   /**
-   * The source of random outcomes: what a crash leaves, how much of a failed append is written, how
-   * long a sync takes.
+   * Determines the outcome of a crash, the length of a partial write, and the latency of a sync.
    */
   readonly random?: Random;
-  /** Without one, syncs resolve at once and nothing has a time. */
+  /** Without a clock, syncs complete immediately and modification times are 0. */
   readonly clock?: Clock;
   readonly trace?: Trace;
-  /** Beyond it, appends write what still fits and fail with ENOSPC. */
+  /** An append beyond this capacity writes what fits and fails with ENOSPC. */
   readonly capacityBytes?: number;
-  /** How long syncs, unlinks and cold reads take: between none and this. */
+  /** Maximum latency of syncs, unlinks and cold reads. Each takes a random time up to this. */
   readonly latencyMsMax?: number;
   /**
-   * Unsynced bytes reach the disk at this age, as on Linux after 30 s: a crash keeps the older ones
-   * and takes the younger ones. Without it, chance decides which unsynced bytes a crash keeps.
+   * The age at which unsynced bytes are written back, like Linux's 30 s. A crash keeps older bytes
+   * and loses newer ones. By default, a crash keeps a random subset of the unsynced bytes.
    */
   readonly writeBackMs?: number | undefined;
-  /** True for a disk that serves as memory: it keeps nothing that only a crash would need. */
+  /** Makes the disk plain in-memory storage, without the state needed to simulate a crash. */
   readonly isVolatile?: boolean;
 }
 
 /**
- * A disk in memory that forgets what was not synced when it crashes, and that can fail any call.
+ * An in-memory disk that can lose unsynced data in a crash, and can fail any call.
  *
  *   const disk = new SimulatedDisk({ random: new SimulatedRandom(7) });
- *   disk.crashAt(42);                             // the 42nd call and all after it: CrashError
+ *   disk.crashAt(42);                             // the 42nd and later calls throw CrashError
  *   ...
- *   const after = disk.crash();                   // what the machine finds when it is on again
+ *   const after = disk.crash();                   // the disk's contents after the reboot
  */
 export class SimulatedDisk implements Disk {
   readonly #options: SimulatedDiskOptions;
@@ -49,7 +48,7 @@ export class SimulatedDisk implements Disk {
   readonly #tree: SimulatedTree;
   readonly #locked = new Set<string>();
 
-  /** `root` is what an earlier disk left: see `crash`. */
+  /** `root` is the state left by an earlier disk. See `crash`. */
   constructor(options: SimulatedDiskOptions = {}, root?: SimulatedFolder | SimulatedTree) {
     this.#options = options;
     this.#core = new SimulatedDiskCore(options);
@@ -58,17 +57,17 @@ export class SimulatedDisk implements Disk {
     this.#tree = new SimulatedTree(this.#core, top, { isVolatile });
   }
 
-  /** How many calls there were, those of files and those that failed included. */
+  /** The number of calls on the disk and its files, including failed calls. */
   get callCount(): number {
     return this.#core.faults.callCount;
   }
 
-  /** The bytes of all files that have a name. */
+  /** The total size of all files that are not unlinked. */
   get usedBytes(): number {
     return this.#core.usedBytes;
   }
 
-  /** Files that were opened and not closed since. */
+  /** The number of open files. */
   get openFileCount(): number {
     return this.#core.openFileCount;
   }
@@ -77,25 +76,25 @@ export class SimulatedDisk implements Disk {
     return this.#core.faults.isCrashed;
   }
 
-  /** Fails the calls that match; returns how to end that. */
+  /** Fails all matching calls. Returns a function that removes the fault. */
   failAt(match: DiskCallMatch, code: DiskErrorCode): () => void {
     return this.#core.faults.add(match, code);
   }
 
-  /** Lets syncs, unlinks and cold reads take so much longer; returns how to end that. */
+  /** Adds latency to syncs, unlinks and cold reads. Returns a function that removes it. */
   slowBy(ms: number): () => void {
     return this.#core.slowBy(ms);
   }
 
-  /** Turns the machine off before the first call that matches takes effect. */
+  /** Crashes the machine just before the first matching call takes effect. */
   crashAt(match: DiskCallMatch): () => void {
     return this.#core.faults.add(match, "crash");
   }
 
   /**
-   * Turns the machine off where it is still on, and returns its disk as it may be found afterwards.
-   * Called again, with other chance, it returns another outcome of the same crash. Faults are not
-   * carried over, nor are locks; the capacity is.
+   * Crashes the machine, unless it has already crashed, and returns a possible state of the disk
+   * after the reboot. Calling it again with another `random` returns another outcome of the same
+   * crash. The new disk has the same capacity, but no faults or locks.
    */
   crash(random: Random = this.#core.random.fork("crash")): SimulatedDisk {
     assert(this.#options.isVolatile !== true, "a volatile disk cannot crash");
@@ -109,7 +108,7 @@ export class SimulatedDisk implements Disk {
     return new SimulatedDisk({ ...this.#options, random: random.fork("after") }, root);
   }
 
-  /** Ends the process that uses it, as `kill -9`: what was written is there, synced or not. */
+  /** Simulates `kill -9`, and returns the disk for the next process. Unsynced writes are kept. */
   kill(): SimulatedDisk {
     this.#core.faults.crash();
     this.#core.note("kill", "/");
@@ -171,7 +170,7 @@ export class SimulatedDisk implements Disk {
   }
 
   syncFolder(path: string): Promise<void> {
-    // What was changed before the call is covered; what changes while it runs is not.
+    // A sync covers only the changes that were made before it started.
     let covered = 0;
     let folder: SimulatedFolder | undefined;
     return this.#core.later(
@@ -207,7 +206,7 @@ export class SimulatedDisk implements Disk {
     return node.content.toBytes();
   }
 
-  /** For checkers: the synced bytes of files in a folder, by name. No fault touches it. */
+  /** Returns the synced bytes of matching files, sorted by name, for checkers. Bypasses faults. */
   syncedFiles(folder: string, names: RegExp): Uint8Array[] {
     const node = this.#tree.find(folder);
     if (node?.kind !== "folder") return [];

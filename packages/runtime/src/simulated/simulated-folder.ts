@@ -3,7 +3,7 @@ import { SimulatedInode } from "./simulated-inode.ts";
 
 export type SimulatedNode = SimulatedInode | SimulatedFolder;
 
-/** A folder: the names that programs see, and those that a crash would leave. */
+/** A directory, with its visible entries and its durable entries. */
 export class SimulatedFolder {
   readonly kind = "folder";
   readonly names = new Map<string, SimulatedNode>();
@@ -15,40 +15,40 @@ export class SimulatedFolder {
   }
 }
 
-/** A name that means something else now; undefined when it means nothing. */
+/** A change of one directory entry. `node` is undefined if the entry is removed. */
 export interface Naming {
   readonly folder: SimulatedFolder;
   readonly name: string;
   readonly node: SimulatedNode | undefined;
 }
 
-/** Namings that take effect together: a rename has two. */
+/** Entry changes that take effect atomically. A rename has two. */
 interface NameChange {
   readonly number: number;
   readonly namings: readonly Naming[];
 }
 
 /**
- * The changes of names that a crash may still take, in their order. A file system with a journal
- * keeps some first part of them; POSIX promises only what a sync of the folder covered, so a crash
- * keeps any of them here. Each is kept or lost as a whole.
+ * The ordered list of unsynced directory changes. In a crash, a journaling file system keeps a
+ * prefix of them. POSIX guarantees only what a directory sync covered, so this simulation may keep
+ * any subset. Each change is atomic.
  */
 export class UnsyncedNames {
   #changes: NameChange[] = [];
   #changeCount = 0;
   readonly #isVolatile: boolean;
 
-  /** A volatile disk never crashes, so it remembers no changes. */
+  /** A volatile disk never crashes, so it does not track changes. */
   constructor(options: { isVolatile: boolean }) {
     this.#isVolatile = options.isVolatile;
   }
 
-  /** The number of the newest change: what a sync that starts now covers. */
+  /** The number of the latest change. A sync that starts now covers all changes up to it. */
   get changeCount(): number {
     return this.#changeCount;
   }
 
-  /** Changes what programs see, at once. */
+  /** Applies a change to the visible entries immediately. */
   change(namings: readonly Naming[]): void {
     for (const { folder, name, node } of namings) set(folder.names, name, node);
     if (this.#isVolatile) return;
@@ -57,7 +57,7 @@ export class UnsyncedNames {
   }
 
   /**
-   * Makes durable the folder's changes up to this number, and the earlier ones that they depend on.
+   * Makes the directory's changes up to `upTo` durable, with the earlier changes they depend on.
    */
   synced(folder: SimulatedFolder, upTo: number): void {
     const folders = new Set([folder]);
@@ -74,7 +74,7 @@ export class UnsyncedNames {
     this.#changes = this.#changes.filter((change) => !durable.has(change));
   }
 
-  /** The tree of names and files after a crash, by chance. Nothing of the old one is changed. */
+  /** Returns a random outcome of a crash as a new tree, and leaves the old tree unchanged. */
   afterCrash(root: SimulatedFolder, random: Random): SimulatedFolder {
     const outcome = random.integer(4);
     const prefix = random.integer(this.#changes.length + 1);
@@ -87,7 +87,9 @@ export class UnsyncedNames {
   }
 }
 
-/** The tree after a crash, with its files as written back at `untilMs`. All names are kept. */
+/**
+ * Returns the tree after a crash, with all entries, and with files as written back by `untilMs`.
+ */
 export function writtenBack(folder: SimulatedFolder, untilMs: number): SimulatedFolder {
   const copy = new SimulatedFolder(folder.modifiedMs);
   for (const [name, node] of folder.names) {
@@ -102,7 +104,7 @@ export function writtenBack(folder: SimulatedFolder, untilMs: number): Simulated
   return copy;
 }
 
-/** Copies what a crash leaves. */
+/** Copies the directories and files that survive a crash. */
 class Survivors {
   readonly #kept: readonly NameChange[];
   readonly #random: Random;

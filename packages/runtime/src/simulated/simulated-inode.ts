@@ -1,35 +1,33 @@
 import type { Random } from "../random.ts";
 import { ChunkedBytes } from "./chunked-bytes.ts";
 
-/** What a disk writes as a whole or not at all. */
+/** The unit of atomic writes. */
 const SECTOR_BYTES = 512;
-/**
- * What a file system hands out: a file's last block may be there with zero bytes in place of data.
- */
+/** The allocation unit. After a crash, a file's last block may be allocated but contain zeros. */
 const BLOCK_BYTES = 4096;
 
-/** A change of a file that a crash may still take. */
+/** An unsynced change of a file. */
 type Change = { readonly number: number; readonly atMs: number } & (
   | { readonly kind: "write"; position: number; bytes: Uint8Array }
   | { readonly kind: "truncate"; length: number }
 );
 
 /**
- * A file without its name: what programs see, and what a crash would leave.
+ * A file's contents, both as visible to reads and as durable on disk.
  *
- *   content              what reads see
- *   durable + unsynced   the same, as what is on the disk and the changes since, in their order
+ *   content              the bytes that reads return
+ *   durable + unsynced   the same bytes, as the durable state plus the ordered changes since
  *
- * After a failed sync the unsynced changes are gone while `content` still shows them, and the next
- * sync succeeds: so it is on Linux, and why a sync is never tried again.
+ * As on Linux, a failed sync discards the unsynced changes while `content` still shows them, and
+ * the next sync succeeds. This is why a sync must never be retried.
  */
 export class SimulatedInode {
   readonly kind = "file";
   readonly content: ChunkedBytes;
   modifiedMs: number;
-  /** Names lead here, so its bytes count against the capacity. */
+  /** Whether a directory entry refers to the file, so that it counts against the capacity. */
   isLinked = true;
-  /** undefined in a disk that never crashes. */
+  /** Undefined on a volatile disk, which never crashes. */
   readonly #durable: ChunkedBytes | undefined;
   #unsynced: Change[] = [];
   #changeCount = 0;
@@ -40,7 +38,7 @@ export class SimulatedInode {
     this.#durable = options.isVolatile ? undefined : this.content.copy();
   }
 
-  /** The number of the newest change: what a sync that starts now covers. */
+  /** The number of the latest change. A sync that starts now covers all changes up to it. */
   get changeCount(): number {
     return this.#changeCount;
   }
@@ -49,7 +47,7 @@ export class SimulatedInode {
     this.content.write(position, bytes);
     if (this.#durable === undefined) return;
     this.#changeCount += 1;
-    // A copy, also of a Buffer (whose slice is a view): the caller may use its memory again.
+    // Copy, because the caller may reuse its memory. A Buffer's `slice` would only be a view.
     const copy = new Uint8Array(bytes);
     this.#unsynced.push({ number: this.#changeCount, atMs, kind: "write", position, bytes: copy });
   }
@@ -65,7 +63,7 @@ export class SimulatedInode {
     for (const change of this.#take(upTo)) apply(this.#durable!, change);
   }
 
-  /** The bytes that no crash takes. */
+  /** The bytes that survive any crash. */
   get syncedContent(): ChunkedBytes {
     return this.#durable ?? this.content;
   }
@@ -74,14 +72,14 @@ export class SimulatedInode {
     this.#take(upTo);
   }
 
-  /** The file after a crash, when the system had written back all changes made before `untilMs`. */
+  /** Returns the contents after a crash, if all changes up to `untilMs` were written back. */
   writtenBack(untilMs: number): ChunkedBytes {
     const image = (this.#durable ?? new ChunkedBytes()).copy();
     for (const change of this.#unsynced) if (change.atMs <= untilMs) apply(image, change);
     return image;
   }
 
-  /** What is left after a crash, by chance. */
+  /** Returns a random outcome of a crash. */
   afterCrash(random: Random): ChunkedBytes {
     const image = (this.#durable ?? new ChunkedBytes()).copy();
     const changes = this.#unsynced;
@@ -90,7 +88,7 @@ export class SimulatedInode {
     if (outcome === 1) {
       for (const change of changes) apply(image, change);
     } else if (outcome === 2) {
-      // In their order up to some change, of which a part arrived.
+      // Keep a prefix of the changes, and tear the next one.
       const whole = random.integer(changes.length);
       for (const change of changes.slice(0, whole)) apply(image, change);
       tear(image, changes[whole]!, random);
@@ -105,7 +103,7 @@ export class SimulatedInode {
     return image;
   }
 
-  /** A file's length may be on the disk before its bytes are: then they read as zero. */
+  /** Simulates a file size that became durable before its data, which then reads as zeros. */
   #lengthen(image: ChunkedBytes, random: Random): void {
     const length = image.length;
     if (length >= this.content.length) return;
@@ -127,7 +125,7 @@ function apply(image: ChunkedBytes, change: Change): void {
   else image.write(change.position, change.bytes);
 }
 
-/** Any of the sectors that a write touches; of a truncation all or nothing. */
+/** Applies a random subset of a write's sectors. A truncation is atomic. */
 function tear(image: ChunkedBytes, change: Change, random: Random): void {
   if (change.kind === "truncate") {
     if (random.integer(2) === 0) image.truncate(change.length);

@@ -21,7 +21,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ do: fc.constant("sync" as const), folder: fc.constantFrom(...FOLDERS) }),
 );
 
-/** Each name and the number of bytes that tells its file from all others. */
+/** Returns the size of each existing file. Sizes are unique, so they identify the files. */
 function look(disk: SimulatedDisk): Map<string, number> {
   const found = new Map<string, number>();
   for (const each of NAMES) {
@@ -38,7 +38,7 @@ async function start(): Promise<SimulatedDisk> {
   return disk;
 }
 
-/** Does the steps that make sense on the disk and on a plain map, which is returned. */
+/** Applies the valid steps to both the disk and a model map, and returns the map. */
 async function follow(disk: SimulatedDisk, steps: readonly Step[]): Promise<Map<string, number>> {
   const model = new Map<string, number>();
   let fileCount = 0;
@@ -67,7 +67,7 @@ function byName([a]: [string, number], [b]: [string, number]): number {
   return NAMES.indexOf(a) - NAMES.indexOf(b);
 }
 
-test("names behave like a map, and survive a crash once their folders are synced", async () => {
+test("directory entries behave like a map, and survive a crash once their directories are synced", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
       const disk = await start();
@@ -78,9 +78,9 @@ test("names behave like a map, and survive a crash once their folders are synced
   );
 });
 
-// Goal: what one folder's sync promised is not taken back by changes that were never synced.
-// Method: any changes, then one sync, then a crash; only the names in that folder are looked at.
-test("a synced folder survives whatever is left unsynced elsewhere", async () => {
+// Goal: unsynced changes elsewhere cannot undo a directory's sync.
+// Method: make random changes, sync one directory, crash, and check only that directory.
+test("a synced directory survives a crash regardless of unsynced changes elsewhere", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(step, { maxLength: 25 }),

@@ -5,7 +5,7 @@ import type { Connection, Network, NetworkError, Receiver } from "../network.ts"
 import { simulatedRuntime } from "./simulated-runtime.ts";
 import type { SimulatedRuntime } from "./simulated-runtime.ts";
 
-/** What one end of a connection saw. */
+/** Records the events of one end of a connection. */
 class Recorder implements Receiver {
   readonly pieces: Uint8Array[] = [];
   drainedCount = 0;
@@ -63,7 +63,7 @@ function text(words: string): Uint8Array[] {
   return [Buffer.from(words)];
 }
 
-test("bytes arrive in order and whole, cut up by the seed", async () => {
+test("bytes arrive complete and in order, in chunks that depend on the seed", async () => {
   const cuts = new Set<string>();
   for (let seed = 0; seed < 20; seed += 1) {
     const sim = simulatedRuntime({ seed });
@@ -78,7 +78,7 @@ test("bytes arrive in order and whole, cut up by the seed", async () => {
   assert.equal(cuts.size, 20);
 });
 
-test("bytes land in the receiver's own buffer when it gives one", async () => {
+test("bytes are read into the receiver's buffer if it supplies one", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const frame = new Uint8Array(10);
   class Assembler extends Recorder {
@@ -98,7 +98,7 @@ test("bytes land in the receiver's own buffer when it gives one", async () => {
   assert.equal(Buffer.from(frame).toString(), "0123456789");
 });
 
-test("a view of the shared buffer that is kept after the call reads as garbage", async () => {
+test("a view of the shared buffer that is retained after the call reads as garbage", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const views: Uint8Array[] = [];
   class Keeper extends Recorder {
@@ -112,7 +112,7 @@ test("a view of the shared buffer that is kept after the call reads as garbage",
   assert.equal(Buffer.concat(views).includes("s"), false);
 });
 
-test("a paused reader stops the writer, and nothing is lost when it resumes", async () => {
+test("a paused reader causes backpressure, and nothing is lost when it resumes", async () => {
   const sim = simulatedRuntime({ seed: 3 });
   const { client, server, atServer } = await local(sim);
   server.pause();
@@ -120,14 +120,14 @@ test("a paused reader stops the writer, and nothing is lost when it resumes", as
   let blockCount = 1;
   for (; client.write([block]) || blockCount < 20; blockCount += 1) await sim.clock.advance(100);
   assert.equal(atServer.pieces.length, 0);
-  assert.ok(client.queuedBytes > 0, "the window is full, the rest waits here");
+  assert.ok(client.queuedBytes > 0, "the window is full, so the writer queues");
   server.resume();
   await sim.clock.runUntilIdle();
   assert.equal(client.queuedBytes, 0);
   assert.equal(atServer.bytes().length, blockCount * block.length);
 });
 
-test("an end sends what is queued, then both ends close in order, once", async () => {
+test("end sends the queued bytes, then both ends close gracefully, once", async () => {
   const sim = simulatedRuntime({ seed: 4 });
   const { client, server, atServer, atClient } = await local(sim);
   client.write(text("last words"));
@@ -140,7 +140,7 @@ test("an end sends what is queued, then both ends close in order, once", async (
   assert.deepEqual([atServer.closings, atClient.closings], [[undefined], [undefined]]);
 });
 
-test("a destroyed connection closes in order here and with a reset there", async () => {
+test("destroy closes the local end without an error, and resets the peer", async () => {
   const sim = simulatedRuntime({ seed: 5 });
   const { client, atServer, atClient } = await local(sim);
   client.destroy();
@@ -154,7 +154,7 @@ test("a destroyed connection closes in order here and with a reset there", async
   );
 });
 
-test("a cut connection loses what was under way and resets both ends", async () => {
+test("a cut connection loses the bytes in flight and resets both ends", async () => {
   const sim = simulatedRuntime({ seed: 6, networkLatencyMsMax: 50 });
   const { client, atServer, atClient } = await local(sim);
   client.write(text("lost"));
@@ -166,7 +166,7 @@ test("a cut connection loses what was under way and resets both ends", async () 
   assert.deepEqual(codes, ["ECONNRESET", "ECONNRESET"]);
 });
 
-test("a block of one direction holds back only that one, until it is healed", async () => {
+test("a one-way block delays only that direction, until it is healed", async () => {
   const sim = simulatedRuntime({ seed: 7 });
   const [a, b] = [sim.node("a"), sim.node("b")];
   const pair = await connect(sim, { from: a.network, to: b.network, host: "b" });
@@ -182,7 +182,7 @@ test("a block of one direction holds back only that one, until it is healed", as
 });
 
 for (const ending of ["end", "destroy"] as const) {
-  test(`a block also holds back that a peer is gone (${ending})`, async () => {
+  test(`a block also delays the notification that the peer has closed (${ending})`, async () => {
     const sim = simulatedRuntime({ seed: 10 });
     const [a, b] = [sim.node("a"), sim.node("b")];
     const pair = await connect(sim, { from: a.network, to: b.network, host: "b" });
@@ -202,7 +202,7 @@ for (const ending of ["end", "destroy"] as const) {
   });
 }
 
-test("connecting fails as a socket does: refused without a listener, timed out in a partition", async () => {
+test("connect is refused without a listener, times out in a partition, and can be aborted", async () => {
   const sim = simulatedRuntime({ seed: 8 });
   const [a, b] = [sim.node("a"), sim.node("b")];
   const address = { host: "b", port: 9092, timeoutMs: 500 };
@@ -227,11 +227,11 @@ test("connecting fails as a socket does: refused without a listener, timed out i
   await sim.run(a.network.connect(address, new Recorder()));
 });
 
-test("a machine that crashes resets its peers, fires no timer, and finds only synced data again", async () => {
+test("a crashed machine resets its peers, fires no timers, and keeps its synced data", async () => {
   const sim = simulatedRuntime({ seed: 9 });
   const [a, b] = [sim.node("a"), sim.node("b")];
   const pair = await connect(sim, { from: a.network, to: b.network, host: "b" });
-  b.clock.schedule(1000, () => assert.fail("a timer of a machine that is off"));
+  b.clock.schedule(1000, () => assert.fail("a timer fired on a crashed machine"));
   const file = b.disk.open("/log", { mode: "new" });
   file.append(text("synced"));
   await sim.run(Promise.all([file.sync(), b.disk.syncFolder("/")]));
@@ -241,7 +241,7 @@ test("a machine that crashes resets its peers, fires no timer, and finds only sy
     pair.atClient.closings.map((error) => error?.code),
     ["ECONNRESET"],
   );
-  assert.deepEqual(pair.atServer.closings, [], "the dead hear nothing");
+  assert.deepEqual(pair.atServer.closings, [], "a crashed machine gets no callbacks");
   assert.equal(Buffer.from(after.disk.readWhole("/log", 100)).toString(), "synced");
   await assert.rejects(
     b.network.listen({ host: "b", port: 1 }, () => new Recorder()),

@@ -15,21 +15,21 @@ import type { Address } from "./simulated-connection.ts";
 import type { Trace } from "./trace.ts";
 
 const FIRST_FREE_PORT = 40_000;
-/** Names of the machine itself, and of all its addresses. */
+/** Host names that refer to the local machine, including the wildcard addresses. */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""]);
 
 export interface SimulatedNetworkOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly trace?: Trace;
-  /** How long bytes travel: between none and this. */
+  /** Maximum one-way latency. Each delivery takes a random time up to this. */
   readonly latencyMsMax?: number;
 }
 
 /**
- * Machines by name, and byte streams between them: delayed, cut up anew, cut off, and held back in
- * one or both directions. Within a connection bytes arrive in order; between connections the seed
- * decides.
+ * A network of named machines. Byte streams can be delayed, split into new chunks, reset, and
+ * blocked in one or both directions. Bytes arrive in order within a connection. The seed determines
+ * the order across connections.
  */
 export class SimulatedNetwork {
   readonly #options: SimulatedNetworkOptions & { readonly latencyMsMax: number };
@@ -37,10 +37,10 @@ export class SimulatedNetwork {
   readonly #connections = new Set<SimulatedConnection>();
   readonly #blocked = new Set<string>();
   readonly #silent = new WeakSet<SimulatedConnection>();
-  /** Machines whose program is paused: connections are accepted, and nothing is read. */
+  /** Paused machines, which accept connections but do not read. */
   readonly #paused = new Set<string>();
   readonly #unplugged = new Set<string>();
-  /** Attempts at a connection that wait for a link. */
+  /** Connection attempts that are waiting for a blocked link. */
   readonly #attempts = new Set<() => void>();
   #nextPort = FIRST_FREE_PORT;
 
@@ -48,7 +48,7 @@ export class SimulatedNetwork {
     this.#options = { latencyMsMax: 2, ...options };
   }
 
-  /** The network as the machine of this name sees it. Any other name leads to itself. */
+  /** Returns the `Network` of the machine with this name. Every host name resolves to itself. */
   host(name: string): Network {
     return {
       listen: (address, accept) => this.#listen(name, address, accept),
@@ -59,13 +59,13 @@ export class SimulatedNetwork {
     };
   }
 
-  /** Holds back all that goes from one machine to another: once for each direction. */
+  /** Blocks traffic from one machine to another, in that direction only. */
   block(from: string, to: string): void {
     this.#options.trace?.note(`net block ${from} ${to}`);
     this.#blocked.add(link(from, to));
   }
 
-  /** Nothing gets through between the two groups, in either direction. */
+  /** Blocks traffic between two groups of machines in both directions. */
   partition(one: readonly string[], other: readonly string[]): void {
     for (const a of one) {
       for (const b of other) {
@@ -75,14 +75,14 @@ export class SimulatedNetwork {
     }
   }
 
-  /** All links carry again. What was held back arrives: TCP had repeated it meanwhile. */
+  /** Unblocks all links. Blocked bytes are delivered, as TCP would retransmit them. */
   heal(): void {
     this.#options.trace?.note("net heal");
     this.#blocked.clear();
     this.#carry();
   }
 
-  /** Nothing is read on this machine until `resume`. */
+  /** Stops a machine from reading until `resume`. */
   pause(host: string): void {
     this.#paused.add(host);
   }
@@ -91,12 +91,12 @@ export class SimulatedNetwork {
     if (this.#paused.delete(host)) this.#carry();
   }
 
-  /** A machine without power neither resets nor refuses, until a program on it uses the network. */
+  /** Makes a machine drop all packets, without resets, until a program on it uses the network. */
   unplug(host: string): void {
     this.#unplugged.add(host);
   }
 
-  /** Resets the connections between two machines, those of one machine to itself included. */
+  /** Resets the connections between two machines, which may be the same machine. */
   cut(a: string, b: string): void {
     for (const connection of this.#connections) {
       if (connection.localHost === a && connection.remoteHost === b) connection.cut();
@@ -115,7 +115,7 @@ export class SimulatedNetwork {
     }
   }
 
-  /** The machine is off: its listeners and connections are gone. */
+  /** Removes a machine's listeners, and resets its connections. */
   crash(host: string): void {
     this.resume(host);
     for (const key of this.#listeners.keys()) {
@@ -183,7 +183,7 @@ export class SimulatedNetwork {
         fail("TLS", "the simulated network has no TLS");
         return;
       }
-      // Asks, until the way there and the way back are free.
+      // Retried until the link is unblocked in both directions.
       const arrive = (): void => {
         if (!isWaiting) return;
         if (this.#isBlocked(from, to) || this.#isBlocked(to, from)) {

@@ -19,7 +19,7 @@ export interface SimulatedNodeParts {
   readonly random: Random;
 }
 
-/** One machine of a simulation: the world as the programs on it see it. */
+/** One simulated machine, which is the runtime of the programs that run on it. */
 export class SimulatedNode implements Runtime {
   readonly name: string;
   readonly clock: MachineClock;
@@ -44,20 +44,20 @@ export class SimulatedNode implements Runtime {
   }
 
   /**
-   * Turns the machine off: its timers never fire, its peers see resets, every disk call fails.
-   * Returns the same machine when it is on again, with what its disk kept.
+   * Crashes the machine. Its timers never fire, its peers see resets, and its disk calls fail.
+   * Returns the rebooted machine, with the data that survived on its disk.
    */
   crash(): SimulatedNode {
     return this.#off(() => this.disk.crash());
   }
 
-  /** As `crash`, and its peers hear nothing until it runs again. */
+  /** Like `crash`, but peers see no reset until the machine is running again. */
   losePower(): SimulatedNode {
     this.#parts.network.unplug(this.name);
     return this.crash();
   }
 
-  /** As SIGSTOP: no timer fires and nothing is read, while connections are still accepted. */
+  /** Simulates SIGSTOP. Timers and reads are suspended, but connections are still accepted. */
   pause(): void {
     this.clock.pause();
     this.#parts.network.pause(this.name);
@@ -68,7 +68,7 @@ export class SimulatedNode implements Runtime {
     this.clock.resume();
   }
 
-  /** Ends the programs on it, as `kill -9`: the disk keeps all that was written. */
+  /** Simulates `kill -9` of the machine's programs. The disk keeps all written data. */
   kill(): SimulatedNode {
     return this.#off(() => this.disk.kill());
   }

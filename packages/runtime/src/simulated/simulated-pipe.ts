@@ -1,7 +1,7 @@
 import type { Clock } from "../clock.ts";
 import type { Random } from "../random.ts";
 
-/** How much is under way or unread in one direction: a socket's buffers, sending and receiving. */
+/** Maximum bytes in flight or unread in one direction. Models the send and receive buffers. */
 const WINDOW_BYTES = 262_144;
 const PIECE_BYTES_MAX = 65_536;
 
@@ -9,22 +9,21 @@ export interface PipeOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly latencyMsMax: number;
-  /** True while the network carries nothing in this direction. */
+  /** Returns whether this direction is blocked. */
   readonly isBlocked: () => boolean;
-  /** Returns how many of the bytes were taken; the rest is delivered next. */
+  /** Returns the number of bytes consumed. The rest is delivered later. */
   readonly deliver: (bytes: Uint8Array) => number;
   readonly ended: () => void;
-  /** The end of the stream is on its way. */
+  /** Called when the end of the stream has been sent. */
   readonly endSent: () => void;
-  /** All that was written is on its way, or has arrived. */
+  /** Called when all written bytes have left the queue. */
   readonly drained: () => void;
 }
 
 /**
- * One direction of a connection: bytes arrive in the order they were written, later, and cut up in
- * another way.
+ * One direction of a connection. Bytes arrive in order, after a delay and in different chunks.
  *
- *   write -> queue (the writer's memory) -> wire (copied, with a time of arrival) -> deliver
+ *   write -> queue (the writer's memory) -> wire (copied, with an arrival time) -> deliver
  */
 export class SimulatedPipe {
   readonly #options: PipeOptions;
@@ -33,7 +32,7 @@ export class SimulatedPipe {
   #queuedBytes = 0;
   #wireBytes = 0;
   #lastArriveMs = 0;
-  /** "asked": an end was queued. "sent": it is on the wire. "arrived": the reader knows. */
+  /** The end of the stream: queued ("asked"), in flight ("sent") or delivered ("arrived"). */
   #end: "none" | "asked" | "sent" | "arrived" = "none";
   #isPaused = false;
   #isBroken = false;
@@ -50,7 +49,7 @@ export class SimulatedPipe {
     return this.#end !== "none";
   }
 
-  /** The end of the stream has been handed over: the writer has nothing left to do. */
+  /** Whether the end of the stream has been sent, so that the writer is finished. */
   get isSent(): boolean {
     return this.#end === "sent" || this.#end === "arrived";
   }
@@ -81,18 +80,18 @@ export class SimulatedPipe {
     this.#later(this.#arrive);
   }
 
-  /** The network carries again: what was held back arrives. */
+  /** Resumes delivery after the link is unblocked. */
   unblocked(): void {
     this.#later(this.#arrive);
   }
 
-  /** What is not under way yet is lost. */
+  /** Discards the bytes that have not been sent yet. */
   dropQueue(): void {
     this.#queue.length = 0;
     this.#queuedBytes = 0;
   }
 
-  /** Nothing arrives any more. */
+  /** Discards all bytes, and stops delivery permanently. */
   break(): void {
     this.#isBroken = true;
     this.#wire.length = 0;
@@ -104,8 +103,7 @@ export class SimulatedPipe {
     const hadQueue = this.#queuedBytes > 0;
     while (this.#queue.length > 0 && this.#wireBytes < WINDOW_BYTES) {
       const first = this.#queue[0]!;
-      // The copy comes this late on purpose: a writer that changes its buffer too early is found
-      // out.
+      // Copy as late as possible, to expose a writer that modifies its buffer too early.
       const bytes = first.slice(0, this.#pieceBytes());
       if (bytes.byteLength === first.byteLength) this.#queue.shift();
       else this.#queue[0] = first.subarray(bytes.byteLength);
@@ -135,14 +133,14 @@ export class SimulatedPipe {
     const { clock, isBlocked, deliver, ended } = this.#options;
     if (this.#isBroken || this.#isPaused || isBlocked()) return;
     const first = this.#wire[0];
-    // Subtracting and adding times again loses the last bit, so a hair's breadth counts as arrived.
+    // The tolerance absorbs floating-point rounding in the arrival time.
     if (first === undefined || first.arriveMs > clock.monotonicMs() + 1e-6) return;
     if (first.bytes.byteLength > 0) {
       const taken = deliver(first.bytes);
       this.#wireBytes -= taken;
       first.bytes = first.bytes.subarray(taken);
       if (first.bytes.byteLength === 0) this.#wire.shift();
-      // Several may have been held back; each arrives in an event of its own.
+      // Several chunks may be due after a block. Deliver each in its own event.
       if (this.#wire.length > 0) this.#later(this.#arrive);
       if (this.#queue.length > 0) this.#later(this.#send);
       return;
@@ -156,7 +154,7 @@ export class SimulatedPipe {
     this.#options.clock.schedule(0, what);
   }
 
-  /** Mostly large pieces, at times a few bytes: a frame may be cut anywhere. */
+  /** Returns a random chunk size, sometimes only a few bytes, so that frames split anywhere. */
   #pieceBytes(): number {
     const { random } = this.#options;
     const isTiny = random.integer(8) === 0;

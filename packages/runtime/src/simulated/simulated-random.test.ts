@@ -7,12 +7,12 @@ function draws(random: SimulatedRandom): number[] {
   return Array.from({ length: 8 }, () => random.integer(1000));
 }
 
-test("the same seed draws the same numbers, another seed others", () => {
+test("the same seed yields the same numbers, and another seed yields different ones", () => {
   assert.deepEqual(draws(new SimulatedRandom(1)), draws(new SimulatedRandom(1)));
   assert.notDeepEqual(draws(new SimulatedRandom(1)), draws(new SimulatedRandom(2)));
 });
 
-test("a fork depends on seed and name, not on what was drawn before", () => {
+test("a fork depends only on the seed and the name, not on earlier draws", () => {
   const fresh = new SimulatedRandom(1);
   const used = new SimulatedRandom(1);
   draws(used);
@@ -20,8 +20,8 @@ test("a fork depends on seed and name, not on what was drawn before", () => {
   assert.notDeepEqual(draws(fresh.fork("disk")), draws(fresh.fork("network")));
 });
 
-// A rough look only: each of 16 values comes about as often, fractions fill their range.
-test("numbers spread over their range", () => {
+// A rough check only: 16 values are about equally frequent, and fractions cover their range.
+test("numbers are roughly uniform over their range", () => {
   const random = new SimulatedRandom("spread");
   const counts = Array.from({ length: 16 }, () => 0);
   for (let at = 0; at < 16_000; at += 1) counts[random.integer(16)]! += 1;
@@ -32,8 +32,8 @@ test("numbers spread over their range", () => {
   assert.equal(new Set(random.bytes(new Uint8Array(1000))).size > 200, true);
 });
 
-test("the reference sequence of xoshiro128** comes out", () => {
-  // Written out by hand from the definition, as a second opinion on the bit arithmetic.
+test("the generator matches a reference implementation of xoshiro128**", () => {
+  // An independent BigInt implementation of the definition, to check the bit arithmetic.
   const state = [1, 2, 3, 4].map((word) => BigInt(word));
   const mask = 0xffff_ffffn;
   const rotate = (value: bigint, bits: bigint) =>

@@ -2,9 +2,7 @@ import type { Random } from "../random.ts";
 
 const TWO_TO_32 = 2 ** 32;
 
-/**
- * Chance that a seed decides: the generator xoshiro128**, its state filled from a hash of the seed.
- */
+/** A seeded xoshiro128** generator. Its initial state is a hash of the seed. */
 export class SimulatedRandom implements Random {
   readonly #seed: string;
   readonly #state: Uint32Array;
@@ -14,7 +12,7 @@ export class SimulatedRandom implements Random {
     this.#state = state;
   }
 
-  /** A stream that begins at this state of the generator: to compare with its reference. */
+  /** Creates a stream with a given generator state, for comparison with a reference. */
   static fromState(words: readonly [number, number, number, number]): SimulatedRandom {
     return new SimulatedRandom(words.join(), Uint32Array.from(words));
   }
@@ -24,8 +22,7 @@ export class SimulatedRandom implements Random {
   }
 
   integer(limit: number): number {
-    // One draw, always: a second one for fairness would make a stream's length depend on its
-    // values.
+    // Always one draw. With rejection sampling, the number of draws would depend on their values.
     return Math.floor((this.#uint32() / TWO_TO_32) * limit);
   }
 
@@ -34,7 +31,7 @@ export class SimulatedRandom implements Random {
     return target;
   }
 
-  /** What was drawn from this stream does not matter to the new one. */
+  /** Returns a new stream that is independent of earlier draws from this one. */
   fork(name: string): SimulatedRandom {
     return new SimulatedRandom(`${this.#seed}/${name}`);
   }
@@ -57,9 +54,7 @@ function rotateLeft(value: number, bits: number): number {
   return (value << bits) | (value >>> (32 - bits));
 }
 
-/**
- * Four words that differ in about half of their bits for seeds that differ in one. Never all zero.
- */
+/** Hashes a seed to four well-mixed words, which are never all zero. */
 function stateOf(seed: string): Uint32Array {
   let hash = 0x811c_9dc5;
   for (let at = 0; at < seed.length; at += 1) {
@@ -68,7 +63,7 @@ function stateOf(seed: string): Uint32Array {
   }
   const state = new Uint32Array(4);
   for (let at = 0; at < state.length; at += 1) {
-    // The finishing steps of MurmurHash3 over a counter.
+    // The MurmurHash3 finalizer, applied to a counter.
     hash = (hash + 0x9e37_79b9) | 0;
     let word = Math.imul(hash ^ (hash >>> 16), 0x85eb_ca6b);
     word = Math.imul(word ^ (word >>> 13), 0xc2b2_ae35);

@@ -5,7 +5,7 @@ import type { Connection, Receiver } from "../network.ts";
 import { simulatedRuntime } from "./simulated-runtime.ts";
 import type { SimulatedRuntime } from "./simulated-runtime.ts";
 
-/** Answers each piece that arrives with what it wrote to its disk. */
+/** Starts a server that appends each chunk to a file, syncs, and replies with the file size. */
 async function serve(sim: SimulatedRuntime): Promise<number> {
   const server = sim.node("server");
   const file = server.disk.open("/log", { mode: "new" });
@@ -22,7 +22,7 @@ async function serve(sim: SimulatedRuntime): Promise<number> {
   return (await server.network.listen({ host: "server", port: 9092 }, accept)).port;
 }
 
-/** A script that touches everything: timers, disk, network, chance, workers, a partition. */
+/** A scenario that uses timers, disk, network, randomness, workers and a network partition. */
 async function script(sim: SimulatedRuntime): Promise<void> {
   const port = await serve(sim);
   const double = { moduleUrl: "test:", exportName: "double", run: (value: number) => value * 2 };
@@ -53,11 +53,11 @@ async function history(seed: number): Promise<string> {
   const sim = simulatedRuntime({ seed });
   await sim.run(script(sim));
   await sim.clock.runUntilIdle();
-  assert.ok(sim.trace.count > 100, "the trace saw the run");
+  assert.ok(sim.trace.count > 100, "the run was traced");
   return sim.trace.hash();
 }
 
-test("one seed, one history: two runs have the same trace, another seed has another", async () => {
+test("two runs with the same seed have the same trace, and other seeds differ", async () => {
   const hashes = new Set<string>();
   for (let seed = 0; seed < 10; seed += 1) {
     const hash = await history(seed);
@@ -67,7 +67,7 @@ test("one seed, one history: two runs have the same trace, another seed has anot
   assert.equal(hashes.size, 10);
 });
 
-test("the trace tells two histories apart by the bytes that arrive", async () => {
+test("the trace depends on the received bytes", async () => {
   const run = async (byte: number): Promise<string> => {
     const sim = simulatedRuntime({ seed: 1 });
     const port = await serve(sim);
@@ -82,7 +82,7 @@ test("the trace tells two histories apart by the bytes that arrive", async () =>
   assert.notEqual(await run(1), await run(2));
 });
 
-test("a sync takes its time, and covers only what was written before it", async () => {
+test("a sync takes time, and covers only the bytes written before it started", async () => {
   const sim = simulatedRuntime({ seed: 2, diskLatencyMsMax: 100 });
   const file = sim.disk.open("/log", { mode: "new" });
   await sim.run(sim.disk.syncFolder("/"));
@@ -101,7 +101,7 @@ test("a sync takes its time, and covers only what was written before it", async 
   assert.deepEqual(lengths, new Set([1, 2]));
 });
 
-test("a folder's sync covers only the names that were there before it", async () => {
+test("a directory sync covers only the entries that existed before it started", async () => {
   const sim = simulatedRuntime({ seed: 2, diskLatencyMsMax: 100 });
   sim.disk.open("/before", { mode: "new" });
   const sync = sim.disk.syncFolder("/");
@@ -115,7 +115,7 @@ test("a folder's sync covers only the names that were there before it", async ()
   assert.deepEqual(found, new Set(["before", "after before"]));
 });
 
-test("a sync during which the machine crashes never says that it is done", async () => {
+test("a sync in flight during a crash rejects", async () => {
   const sim = simulatedRuntime({ seed: 4, diskLatencyMsMax: 100 });
   const file = sim.disk.open("/log", { mode: "new" });
   file.append([Uint8Array.of(1)]);
@@ -124,7 +124,7 @@ test("a sync during which the machine crashes never says that it is done", async
   await assert.rejects(sim.run(sync), { name: "CrashError" });
 });
 
-test("a job gets a copy of its input, and its failure rejects", async () => {
+test("a job gets a copy of its input, and run rejects if the job throws", async () => {
   const sim = simulatedRuntime({ seed: 3 });
   const input = { values: [1, 2, 3] };
   const job = {

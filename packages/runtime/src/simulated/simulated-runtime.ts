@@ -7,38 +7,38 @@ import { SimulatedRandom } from "./simulated-random.ts";
 import { Trace } from "./trace.ts";
 
 export interface SimulatedRuntimeOptions {
-  /** One seed, one history. Print it first, so that a failure can be run again. */
+  /** Determines the whole run. Print it first, so that a failure can be reproduced. */
   readonly seed: number | string;
-  /** Wall time at the start. */
+  /** The initial wall-clock time. */
   readonly startMs?: number;
-  /** How long syncs, unlinks and cold reads take: between none and this. */
+  /** Maximum latency of syncs, unlinks and cold reads. Each takes a random time up to this. */
   readonly diskLatencyMsMax?: number;
   readonly diskCapacityBytes?: number;
-  /** The age at which unsynced bytes survive a crash; without it chance decides. */
+  /** The age at which unsynced bytes survive a crash. By default, survival is random. */
   readonly diskWriteBackMs?: number | undefined;
-  /** How long bytes travel: between none and this. */
+  /** Maximum one-way network latency. Each delivery takes a random time up to this. */
   readonly networkLatencyMsMax?: number;
-  /** For long runs of programs that use nothing but their runtime. `trace` stays empty. */
+  /** Speeds up long runs of programs that do no I/O outside the runtime. `trace` stays empty. */
   readonly isFast?: boolean;
-  /** Sees each event, to find the first one that differs between two runs. */
+  /** Called for each event. Use it to find where two runs diverge. */
   readonly onEvent?: (event: string) => void;
 }
 
-/** A world that runs in one process on one seed. It is itself the machine named "localhost". */
+/** A deterministic simulation in one process. It is also the runtime of the machine "localhost". */
 export interface SimulatedRuntime extends Runtime {
   readonly clock: SimulatedClock;
   readonly disk: SimulatedDisk;
   readonly random: SimulatedRandom;
-  /** All machines' network: partitions and cuts. */
+  /** The network between all machines, for injecting partitions and resets. */
   readonly links: SimulatedNetwork;
   readonly trace: Trace;
-  /** A further machine, with a disk of its own, that others reach by its name. */
+  /** Creates another machine with its own disk, which others can reach by its name. */
   node(name: string): SimulatedNode;
-  /** Lets time pass until a promise, or a program, has settled; says so when it never will. */
+  /** Advances time until a promise or async function settles. Rejects on a deadlock. */
   run<Result>(program: Promise<Result> | (() => Promise<Result>)): Promise<Result>;
 }
 
-/** The simulated outside world: `await sim.run(startSomething(sim))`. */
+/** Creates a simulated runtime. Use it as `await sim.run(startSomething(sim))`. */
 export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRuntime {
   const random = new SimulatedRandom(options.seed);
   const trace = new Trace(options.onEvent);
@@ -59,7 +59,7 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
   });
   const counts = new Map<string, number>();
   const node = (name: string): SimulatedNode => {
-    // A machine that replaces another of its name must not draw the same ids.
+    // A machine that replaces one with the same name must not generate the same ids.
     const count = counts.get(name) ?? 0;
     counts.set(name, count + 1);
     const ownRandom = random.fork(`node ${name}${"'".repeat(count)}`);

@@ -4,13 +4,13 @@ import type { SimulatedDiskCore } from "./simulated-disk-core.ts";
 import { SimulatedFolder, UnsyncedNames } from "./simulated-folder.ts";
 import type { Naming, SimulatedNode } from "./simulated-folder.ts";
 
-/** Paths: which name in which folder leads to what. */
+/** The directory tree of a simulated disk, which resolves paths to files and directories. */
 export class SimulatedTree {
   readonly #core: SimulatedDiskCore;
   readonly root: SimulatedFolder;
   readonly #unsynced: UnsyncedNames;
 
-  /** `left` is the root after a crash, or the tree of a killed process with its unsynced names. */
+  /** `left` is the root after a crash, or a killed process's tree with its unsynced changes. */
   constructor(
     core: SimulatedDiskCore,
     left: SimulatedFolder | SimulatedTree,
@@ -22,7 +22,7 @@ export class SimulatedTree {
     countBytes(this.root, core);
   }
 
-  /** The number of the newest change of a name. */
+  /** The number of the latest directory change. */
   get changeCount(): number {
     return this.#unsynced.changeCount;
   }
@@ -48,7 +48,7 @@ export class SimulatedTree {
     return node;
   }
 
-  /** Gives a node a name that nothing has. */
+  /** Adds a node at a path that does not exist yet. */
   put(path: string, node: SimulatedNode): void {
     this.#change([this.#naming(path, node)]);
   }
@@ -83,7 +83,7 @@ export class SimulatedTree {
     if (node.kind === "file") this.#core.unlinked(node);
   }
 
-  /** One name after the other, as a crash in the middle would show. */
+  /** Removes the entries one by one, so that a crash can leave a partial result. */
   removeFolder(path: string): void {
     for (const [name, node] of this.folder(path).names) {
       if (node.kind === "folder") this.removeFolder(`${path}/${name}`);
@@ -92,7 +92,7 @@ export class SimulatedTree {
     this.remove(path);
   }
 
-  /** Makes the names in this folder durable as they were after the change of this number. */
+  /** Makes the directory's changes durable, up to change number `upTo`. */
   syncNames(folder: SimulatedFolder, upTo: number): void {
     this.#unsynced.synced(folder, upTo);
   }

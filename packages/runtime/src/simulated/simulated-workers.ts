@@ -2,10 +2,10 @@ import type { Clock } from "../clock.ts";
 import type { Random } from "../random.ts";
 import type { Job, Workers } from "../workers.ts";
 
-/** How long a job takes at most, in simulated time. */
+/** Maximum duration of a job, in simulated time. */
 const JOB_MS_MAX = 20;
 
-/** Runs jobs in turn with everything else, after a time that the seed decides. */
+/** Runs jobs on the main thread, after a delay that the seed determines. */
 export class SimulatedWorkers implements Workers {
   readonly #clock: Clock;
   readonly #random: Random;
@@ -24,7 +24,7 @@ export class SimulatedWorkers implements Workers {
   ): Promise<Awaited<Output>> {
     return new Promise((resolve, reject) => {
       if (this.#isClosed) throw new Error("workers: cannot run a job because the pool is closed.");
-      // Input and output cross as between threads: nothing is shared, and what was moved is gone.
+      // Clone and transfer values as between real threads, so that no memory is shared.
       const arrived = structuredClone(input, { transfer });
       this.#clock.schedule(this.#random.next() * JOB_MS_MAX, () => {
         if (this.#isClosed) {

@@ -1,6 +1,6 @@
 /**
- * A running hash of everything that happens in a simulation, in order. Two runs of one seed must
- * end with the same one; where they do not, something reached past the runtime.
+ * A running hash of all events of a simulation. Two runs with the same seed must have the same
+ * hash. A difference means that some code bypassed the runtime.
  */
 export class Trace {
   #low = 0x811c_9dc5;
@@ -8,12 +8,12 @@ export class Trace {
   #count = 0;
   readonly #onEvent: ((event: string) => void) | undefined;
 
-  /** `onEvent` sees each event: to find the first one that differs between two runs. */
+  /** `onEvent` is called for each event. Use it to find where two runs diverge. */
   constructor(onEvent?: (event: string) => void) {
     this.#onEvent = onEvent;
   }
 
-  /** How many events there were. */
+  /** The number of events so far. */
   get count(): number {
     return this.#count;
   }
@@ -29,14 +29,14 @@ export class Trace {
     this.#onEvent?.(event);
   }
 
-  /** The same for the same events in the same order. */
+  /** Returns a hash of the events and their order. */
   hash(): string {
     const word = (value: number) => (value >>> 0).toString(16).padStart(8, "0");
     return word(this.#high) + word(this.#low);
   }
 }
 
-/** A short fingerprint of bytes, for an event's text. */
+/** Returns a short hash of bytes, for use in an event's text. */
 export function fingerprint(chunks: readonly Uint8Array[]): string {
   let hash = 0x811c_9dc5;
   for (const chunk of chunks) {

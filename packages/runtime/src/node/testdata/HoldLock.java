@@ -2,7 +2,7 @@ import java.io.File;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 
-/** A process of a test: takes a lock the way a Java broker does, says so, and waits to be ended. */
+/** Test process: acquires a lock like a Java broker, prints the result, and waits to be killed. */
 public class HoldLock {
     public static void main(String[] arguments) throws Exception {
         FileChannel channel = FileChannel.open(

@@ -1,9 +1,9 @@
-/** A job of a test. */
+/** A job for the worker tests. */
 export function double(value: number): number {
   return value * 2;
 }
 
-/** Takes the bytes and gives them back. */
+/** Returns the first byte of a transferred buffer. */
 export function firstByte(bytes: Uint8Array): number {
   return bytes[0]!;
 }
@@ -16,7 +16,7 @@ export function endThread(): never {
   process.exit(3);
 }
 
-/** Ends with the reason for which it was aborted. */
+/** Waits for the abort, and resolves to its reason. */
 export function waitForAbort(_input: number, signal: AbortSignal): Promise<string> {
   return new Promise((resolve) => {
     signal.addEventListener("abort", () => resolve(String(signal.reason)), { once: true });

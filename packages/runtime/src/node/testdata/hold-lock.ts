@@ -1,4 +1,4 @@
-// A process of a test: takes the lock, says how that went, and then waits to be ended.
+// Test process: tries to acquire the lock, prints the result, and waits to be killed.
 import { NodeDisk } from "../node-disk.ts";
 
 try {
