@@ -10,7 +10,7 @@ const machines = {
 };
 
 for (const [kind, machineOf] of Object.entries(machines)) {
-  test(`a consumer on a killed machine ${kind} stays a member until its session ends`, async () => {
+  test(`a consumer on a killed machine ${kind} stays a member until its session times out`, async () => {
     await using cluster = await startCluster({ time: "virtual", brokers: 1 });
     await cluster.createTopic("orders");
     const options = { bootstrapServers: cluster.bootstrapServers, logger: silentLogger };

@@ -13,22 +13,22 @@ const refusals: readonly [ClusterOptions, RegExp][] = [
 ];
 
 for (const [options, message] of refusals) {
-  test(`a cluster with ${JSON.stringify(options)} is refused`, () =>
+  test(`a cluster with ${JSON.stringify(options)} is rejected`, () =>
     assert.rejects(startCluster(options), { message }));
 }
 
-test("a side that the cluster does not have cannot be cut off", () =>
+test("disconnect rejects an unknown node", () =>
   withShop({}, async ({ cluster }) => {
     assert.throws(() => cluster.disconnect([0], [1]), /found 0, expected 1, 2, 3, "controller"/);
   }));
 
-test("the values of a missing topic are an error, and do not create it", () =>
+test("values rejects for a missing topic, and does not create it", () =>
   withShop({}, async ({ cluster, kafka }) => {
     await assert.rejects(cluster.values("odrers"), { code: "UNKNOWN_TOPIC_OR_PARTITION" });
     assert.equal((await kafka.admin().listTopics()).length, 1);
   }));
 
-test("a broker that is started twice at once runs once", () =>
+test("two concurrent starts of a broker start it only once", () =>
   withShop({}, async ({ cluster, untilInSync }) => {
     const broker = cluster.brokers[0]!;
     await broker.kill();
@@ -36,7 +36,7 @@ test("a broker that is started twice at once runs once", () =>
     await untilInSync(3);
   }));
 
-test("a broker that is killed while it starts ends that start, and starts again", () =>
+test("killing a broker during startup rejects the start, and the broker can be restarted", () =>
   withShop({}, async ({ cluster, untilInSync }) => {
     const broker = cluster.brokers[0]!;
     await broker.kill();
@@ -46,7 +46,7 @@ test("a broker that is killed while it starts ends that start, and starts again"
     await untilInSync(3);
   }));
 
-test("a broker that is stopped while it starts does not run on", () =>
+test("a broker that is stopped during startup does not keep running", () =>
   withShop({}, async ({ cluster }) => {
     const broker = cluster.brokers[0]!;
     await broker.kill();

@@ -10,7 +10,7 @@ export interface ClusterNodeOptions {
   readonly port: number;
   readonly machine: Machine;
   readonly start: (machine: Machine) => Promise<Program>;
-  /** Lets time pass in a virtual cluster. */
+  /** Runs an operation, and advances time for it in a virtual cluster. */
   readonly drive: <Result>(program: () => Promise<Result>) => Promise<Result>;
   readonly note: (event: string) => void;
 }
@@ -83,7 +83,7 @@ export class ClusterNode {
 
   async end(): Promise<void> {
     this.resume();
-    // A failed start is told to its own caller.
+    // A failed start is reported to the caller of `start`.
     if (this.#starting !== undefined) await this.#starting.promise.catch(() => {});
     const program = this.#program;
     this.#program = undefined;

@@ -34,10 +34,10 @@ export interface ClusterOptions extends TestKitOptions {
 
 type Config = Readonly<Record<string, string | number | boolean>>;
 
-/** The node id of the controller, which runs apart from the brokers. */
+/** The node id of the controller, which is a separate node from the brokers. */
 export const CONTROLLER_ID = 100;
 
-/** Throws for an option that cannot be served, or would have no effect. */
+/** Throws if an option is invalid or would have no effect. */
 export function checkOptions(options: ClusterOptions): void {
   const problem = wrongValue(options) ?? withoutEffect(options);
   if (problem !== undefined) throw new TypeError(problem);
@@ -65,7 +65,7 @@ function withoutEffect(options: ClusterOptions): string | undefined {
   return "writeBackMs: power loss cannot be simulated on real files. Omit writeBackMs or dataDir.";
 }
 
-/** Replicas and settings that fit this number of brokers. */
+/** Returns replication settings for a cluster with this many brokers. */
 export function clusterConfig(brokers: number): Config {
   const replicas = Math.min(3, brokers);
   const inSync = replicas < 3 ? 1 : 2;
@@ -85,7 +85,7 @@ export function clusterConfig(brokers: number): Config {
   };
 }
 
-/** A test does not wait for nine seconds until a broker counts as dead. */
+/** Short timeouts, so that a test need not wait nine seconds for a broker's session to expire. */
 export const impatientConfig: Config = {
   "broker.heartbeat.interval.ms": 100,
   "broker.session.timeout.ms": 600,

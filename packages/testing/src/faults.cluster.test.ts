@@ -6,7 +6,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 import { freePorts } from "./free-ports.ts";
 import { withShop } from "./shop-rig.test.ts";
 
-test("a broker on real files is killed and starts again; it cannot lose power", async (context) => {
+test("a broker on real files can be killed and restarted, but cannot lose power", async (context) => {
   const dataDir = fs.mkdtempSync(`${os.tmpdir()}/naru-cluster-`);
   context.after(() => fs.rmSync(dataDir, { recursive: true }));
   await withShop({ time: "real", dataDir }, async ({ cluster, order, untilInSync }) => {
@@ -20,7 +20,7 @@ test("a broker on real files is killed and starts again; it cannot lose power", 
   });
 });
 
-test("a cut one way lets a record in and holds its acknowledgement", () =>
+test("a one-way partition lets a record be written, but delays its acknowledgement", () =>
   withShop(
     { time: "real", config: { "broker.session.timeout.ms": 60_000 } },
     async ({ cluster, order }) => {
@@ -35,7 +35,7 @@ test("a cut one way lets a record in and holds its acknowledgement", () =>
     },
   ));
 
-test("a port is not given twice, though nobody listens on it", async () => {
+test("a reserved port is not allocated twice, even while no broker listens on it", async () => {
   const runtime = nodeRuntime();
   const same = {
     ...runtime,

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withShop } from "./shop-rig.test.ts";
 
-test("a broker whose disk the test has broken stops, heals, and is no failure at the close", () =>
+test("a broker stops on an injected disk failure, recovers on heal, and does not fail close", () =>
   withShop({}, async ({ cluster, order, untilInSync }) => {
     const follower = cluster.brokers[1]!;
     follower.disk.fail();
@@ -12,7 +12,7 @@ test("a broker whose disk the test has broken stops, heals, and is no failure at
     await untilInSync(3);
   }));
 
-test("a cut from the clients holds for a client's machine, and a resume does not end it", () =>
+test("a partition from the clients blocks a client machine, even across a pause and resume", () =>
   withShop({}, async ({ cluster, order }) => {
     cluster.disconnect([1, 2, 3], ["clients"]);
     cluster.controller.pause();
@@ -24,7 +24,7 @@ test("a cut from the clients holds for a client's machine, and a resume does not
     await ordering;
   }));
 
-test("the state comes from brokers that hear the controller", () =>
+test("the cluster state comes from brokers that can reach the controller", () =>
   withShop({}, async ({ cluster, untilLedBy }) => {
     cluster.disconnect([1], ["controller"]);
     await untilLedBy(2);
@@ -36,7 +36,7 @@ test("the state comes from brokers that hear the controller", () =>
     );
   }));
 
-test("a controller that was paused for longer than a session fences nobody", () =>
+test("a controller that was paused for longer than the session timeout fences no broker", () =>
   withShop({}, async ({ cluster, kafka }) => {
     await cluster.createTopic("each", { replicasAssignments: [[1], [2], [3]] });
     cluster.controller.pause();

@@ -1,9 +1,9 @@
-// Finds out whether a group member has started to fetch a partition, and from which offset.
+// Determines whether a group member has started to fetch a partition, and from which offset.
 //
 // A Fetch request names neither a group nor a member, and clients often share a default client ID.
 // A connection can belong to a member if it has the member's client ID, first fetched the partition
 // after the group's first assignment, and last fetched it after the member's latest assignment.
-// Each owner of the partition needs a connection of its own.
+// Each owner of the partition must match a different connection.
 //
 // Not detected: a consumer without a group that has a member's client ID and starts to fetch the
 // same partition between that member's assignment and its first fetch.
@@ -28,7 +28,7 @@ interface Reader {
 
 /** Records the assignments and fetches that the brokers of a test receive. */
 export class FetchTracker {
-  /** By connection ID, and then by partition name. */
+  /** Keyed by connection ID, and then by partition name. */
   readonly #readers = new Map<string, Map<string, Reader>>();
   readonly #groupAssignedTimes = new Map<string, number>();
   readonly #memberAssignedTimes = new Map<string, number>();
@@ -72,8 +72,8 @@ export class FetchTracker {
   }
 
   /**
-   * Returns the offset at which each of a partition's owners started to fetch, or undefined if one
-   * of them has not. Of owners that cannot be told apart, the first gets the lowest offset.
+   * Returns the offset at which each of a partition's owners started to fetch, or undefined if any
+   * has not started. Among indistinguishable owners, the first gets the lowest offset.
    */
   startOffsets(partitionName: string, owners: readonly Owner[]): Map<Owner, number> | undefined {
     const readers = [...this.#readers.values()]
@@ -106,7 +106,10 @@ export class FetchTracker {
   }
 }
 
-/** Naru's consumer sends these on a second connection, which must not count as another member. */
+/**
+ * Detects the extra fetches that Naru's consumer sends on a second connection. That connection must
+ * not count as another member.
+ */
 function isSideFetch({ sessionEpoch, minBytes, maxWaitMs }: FetchRequest): boolean {
   return sessionEpoch === -1 && minBytes === 0 && maxWaitMs === 0;
 }

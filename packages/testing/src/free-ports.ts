@@ -1,8 +1,8 @@
 import { isErrorNamed, type Listener, type Network, type Runtime } from "@naru/runtime";
 
 /**
- * Below the range from which systems take ports for outgoing connections: a broker that starts
- * again must find its port free.
+ * Below the ephemeral port range, so that an outgoing connection cannot take the port of a broker
+ * that is restarting.
  */
 const FIRST = 20_000;
 const PAIRS = 6_000;
@@ -35,7 +35,7 @@ export async function freePorts({ network, random }: Runtime, count: number): Pr
   throw new Error(`found ${claims.length} free ports from ${FIRST} on, expected ${count}.`);
 }
 
-/** undefined when the port is taken. */
+/** Returns undefined if the port is in use. */
 async function listen(network: Network, port: number): Promise<Listener | undefined> {
   try {
     return await network.listen({ host: "127.0.0.1", port }, (connection) => {

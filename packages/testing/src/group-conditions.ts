@@ -39,7 +39,9 @@ function whyNotAssigned(progress: GroupProgress, group: Group): string | undefin
   return `Group ${groupId} has no partitions. Check that a consumer is running and that its topics exist.`;
 }
 
-/** Checks whether groups have processed all records. One instance serves the polls of one wait. */
+/**
+ * Checks whether groups have processed all records. One instance is reused for all polls of a wait.
+ */
 export class ConsumedCondition {
   readonly #groupIds: readonly string[];
   /** Descriptions of the records that earlier polls found, by position. */

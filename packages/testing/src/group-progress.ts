@@ -61,7 +61,7 @@ export class GroupProgress {
     return [...new Set(topics)].filter((topic) => !assigned.includes(topic));
   }
 
-  /** Explains that a group has no members, and lists those that have. */
+  /** Returns a message that a group has no members, with a list of the groups that do. */
   noMembers(groupId: string): string {
     const others = this.groups
       .filter(({ members }) => members.length > 0)
@@ -86,7 +86,7 @@ export class GroupProgress {
   /** Returns where a group started to fetch a partition, or undefined if it has not started. */
   startOffset(group: Group, partition: TopicPartition): number | undefined {
     if (group.isShare) return committedOffset(group, partition);
-    // After a newer assignment, a fetch could be that of an owner that this snapshot lacks.
+    // After a newer assignment, a fetch could come from an owner that is not in this snapshot.
     if (this.#brokers.fetches.time !== this.#time) return undefined;
     // A group that has committed has read something, so it probably started at a lower offset.
     const rank = (each: Group): number =>

@@ -8,7 +8,7 @@ interface Holding {
   readonly ended: () => void;
 }
 
-/** Hands bytes on, or keeps them while the link or the machine is held. */
+/** A receiver that buffers incoming bytes while the link is blocked or the machine is paused. */
 export class HeldReceiver implements Receiver {
   readonly #receiver: Receiver;
   readonly #holding: Holding;
@@ -20,7 +20,7 @@ export class HeldReceiver implements Receiver {
   }
 
   receiveInto(): Uint8Array | undefined {
-    // What may be held must not lie where the receiver expects it.
+    // Bytes may have to be buffered, so they cannot be read directly into the receiver's buffer.
     return undefined;
   }
 
@@ -77,7 +77,7 @@ export class HeldReceiver implements Receiver {
   }
 }
 
-/** Keeps what is written while the link is cut, for a peer whose receiver is not ours to hold. */
+/** Buffers writes while the link is blocked, for a peer that does not use a `HeldReceiver`. */
 export function withHeldWrites(
   connection: Connection,
   { isHeld, onceHealed }: Pick<Holding, "isHeld" | "onceHealed">,

@@ -1,4 +1,4 @@
-/** The same object, with `around` in the place of each method. `call` runs the real one. */
+/** Returns a proxy that routes each method call through `around`. `call` runs the original. */
 export function intercept<Target extends object>(
   target: Target,
   around: (method: keyof Target, call: () => unknown, parameters: readonly unknown[]) => unknown,

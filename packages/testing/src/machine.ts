@@ -1,36 +1,36 @@
 import type { Runtime } from "@naru/runtime";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 
-/** A machine of a test cluster: the world as the program on it sees it, and what may befall it. */
+/** A machine in a test cluster, with the runtime for its program and methods to inject faults. */
 export interface Machine {
   readonly name: string;
   readonly runtime: Runtime;
-  /** In memory; undefined for real files. */
+  /** The in-memory disk, or undefined with real files. */
   readonly disk: SimulatedDisk | undefined;
-  /** Ends the program, as `kill -9`. Returns the machine on which it may start again. */
+  /** Simulates `kill -9`. Returns the machine on which to restart the program. */
   kill(): Machine;
-  /** The same, and what was not synced is gone. */
+  /** Like `kill`, but also discards unsynced data. */
   losePower(): Machine;
-  /** Nothing happens on it until `resume`, as after SIGSTOP. */
+  /** Freezes the machine until `resume`, like SIGSTOP. */
   pause(): void;
   resume(): void;
 }
 
-/** What all machines have in common. */
+/** The environment that all machines share, in real or virtual time. */
 export interface World {
   readonly runtime: Runtime;
   machine(name: string): Machine;
-  /** Holds back what goes from one side to another, until `heal`. */
+  /** Blocks traffic from one side to another, until `heal`. */
   block(from: string, to: string): void;
   heal(): void;
 }
 
-/** The side of the application's clients, whichever machine they run on. */
+/** The side that includes all of the application's client machines. */
 export const CLIENTS = "clients";
-/** The machine from which the cluster's own methods ask. No cut reaches it. */
+/** The machine of the cluster's own client. Network partitions do not affect it. */
 export const OBSERVER = "observer";
 
-/** The name by which `block` knows a machine. */
+/** Returns the side that a machine belongs to, for `block`. */
 export function sideOf(machine: string): string {
   return machine === OBSERVER || /^(controller|broker-\d+)$/.test(machine) ? machine : CLIENTS;
 }

@@ -8,7 +8,7 @@ import { startCluster } from "./index.ts";
 
 const CLUSTERS = 100;
 const WARM = 20;
-/** What V8 keeps of compiled code and its own tables may grow a little. */
+/** Allows for some growth of V8's compiled code and internal tables. */
 const GROWTH_BYTES_MAX = 10 * 2 ** 20;
 
 v8.setFlagsFromString("--expose-gc");
@@ -21,9 +21,9 @@ async function live(): Promise<void> {
   await kafka.producer().send({ topic: "orders", value: "a pen" });
 }
 
-/** Sockets, timers and the like that keep a process alive, and bytes that are in use. */
+/** Returns the active resources, such as sockets and timers, and the memory in use. */
 async function left(): Promise<{ resources: string[]; bytes: number }> {
-  // Sockets say that they have closed in the next turns of the event loop.
+  // Sockets finish closing in the next few event-loop iterations.
   for (let turn = 0; turn < 10; turn += 1) await setTimeout(0);
   // V8 frees array buffers on another thread after a collection. The next one waits for that.
   collect();
@@ -32,7 +32,7 @@ async function left(): Promise<{ resources: string[]; bytes: number }> {
   return { resources: process.getActiveResourcesInfo(), bytes: heapUsed + arrayBuffers };
 }
 
-test("a hundred clusters leave no socket, timer or memory behind", async () => {
+test("a hundred clusters leak no sockets, timers or memory", async () => {
   for (let count = 0; count < WARM; count += 1) await live();
   const before = await left();
   for (let count = WARM; count < CLUSTERS; count += 1) await live();

@@ -32,7 +32,7 @@ test("acks=all waits for a slow disk, until the cluster is healed", () =>
     assert.ok((await order("a lamp")) < 500);
   }));
 
-test("a follower whose disk is full leaves the others to go on, and comes back", () =>
+test("writes continue while a follower's disk is full, and the follower rejoins the ISR after heal", () =>
   withShop(async (cluster, order) => {
     const leader = await cluster.leader("orders", 0);
     const follower = cluster.brokers.find((each) => each !== leader)!;

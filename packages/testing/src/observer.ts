@@ -4,19 +4,19 @@ import { ClusterState } from "./cluster-state.ts";
 import { intercept } from "./intercept.ts";
 import { OWN_CLIENT_ID } from "./request-interceptor.ts";
 
-/** How long one look at the cluster may take. */
+/** The timeout of each request for the cluster state. */
 const LOOK_TIMEOUT_MS = 1_000;
 
-/** The client of the cluster's own methods. It keeps away from brokers that would tell old news. */
+/** The client behind the cluster's own methods. It avoids brokers whose metadata may be stale. */
 export class Observer {
   readonly #runtime: Runtime;
   readonly #sasl: KafkaOptions["sasl"];
   readonly #informed: () => readonly string[];
-  /** By the brokers that each may reach. */
+  /** Keyed by the broker addresses that each client may connect to. */
   readonly #clients = new Map<string, Kafka>();
   readonly #producers = new Map<Kafka, Producer>();
 
-  /** `informed` gives the addresses of the brokers that follow the controller now. */
+  /** `informed` returns the addresses of the brokers whose metadata is current. */
   constructor(runtime: Runtime, sasl: KafkaOptions["sasl"], informed: () => readonly string[]) {
     this.#sasl = sasl;
     this.#runtime = runtime;

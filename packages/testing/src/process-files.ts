@@ -2,7 +2,7 @@ import type { Disk, DiskFile, DiskLock } from "@naru/runtime";
 import { CrashError } from "@naru/runtime/simulated";
 import { intercept } from "./intercept.ts";
 
-/** Real files as a process has them: when it is killed its locks and descriptors are free. */
+/** Tracks a simulated process's real files and locks, and releases them when it is killed. */
 export class ProcessFiles {
   readonly disk: Disk;
   readonly #files = new Set<DiskFile>();

@@ -22,7 +22,7 @@ interface Disks {
 export class RealWorld implements World {
   readonly runtime: Runtime;
   readonly #disks: Disks;
-  /** Which machine listens on a port of this process, or connects from it. */
+  /** The machine that owns each listening or outgoing port. */
   readonly #ports = new Map<number, string>();
   readonly #blocked = new Set<string>();
   #waiting: (() => void)[] = [];
@@ -50,7 +50,7 @@ export class RealWorld implements World {
     this.goOn();
   }
 
-  /** Whether bytes do not arrive. A number stands for the program behind that port. */
+  /** Whether traffic is blocked between two ends, given as machine names or ports. */
   isBlocked(from: string | number, to: string | number): boolean {
     if (this.#blocked.size === 0) return false;
     const side = (end: string | number): string =>
@@ -58,7 +58,7 @@ export class RealWorld implements World {
     return this.#blocked.has(`${side(from)} ${side(to)}`);
   }
 
-  /** Calls back when a fault has ended: whoever was held looks again. */
+  /** Calls `callback` when any fault ends. The caller must recheck whether it is still blocked. */
   onceHealed(callback: () => void): void {
     this.#waiting.push(callback);
   }
@@ -67,7 +67,7 @@ export class RealWorld implements World {
     this.#ports.set(port, name);
   }
 
-  /** A fault has ended. */
+  /** Notifies the `onceHealed` callbacks that a fault has ended. */
   goOn(): void {
     for (const callback of this.#waiting.splice(0)) callback();
   }
@@ -130,7 +130,7 @@ class RealMachine implements Machine {
     return new RealMachine(this.#world, this.name, disk);
   }
 
-  /** Waits while the link is cut, as the repeated first packet of a connection does. */
+  /** Waits while the link is blocked, like TCP retransmitting its SYN. */
   async #untilReachable({ host, port, timeoutMs, signal }: ConnectAddress): Promise<void> {
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     while (this.#world.isBlocked(this.name, port) || this.#world.isBlocked(port, this.name)) {

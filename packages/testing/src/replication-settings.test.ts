@@ -4,7 +4,7 @@ import { withShop, type Shop } from "./shop-rig.test.ts";
 
 const ORDERS = { topic: "orders", partition: 0 };
 
-test("default.replication.factor holds for topics that are made by writing to them", () =>
+test("default.replication.factor applies to auto-created topics", () =>
   withShop({ config: { "default.replication.factor": 2 } }, async ({ kafka }) => {
     await kafka.producer().send({ topic: "new", value: "first" });
     const { partitions } = await kafka.admin().describeTopic("new");
@@ -15,7 +15,7 @@ test("default.replication.factor holds for topics that are made by writing to th
     );
   }));
 
-/** Broker 3 lacks an acknowledged record, and is the only one that runs. */
+/** Leaves broker 3, which lacks an acknowledged record, as the only running broker. */
 async function onlyStaleReplica({ cluster, order, untilLedBy }: Shop): Promise<void> {
   await order("on all");
   await cluster.brokers[2]!.kill();
@@ -26,14 +26,14 @@ async function onlyStaleReplica({ cluster, order, untilLedBy }: Shop): Promise<v
   await untilLedBy(undefined);
 }
 
-test("without unclean elections a partition waits for a replica that has everything", () =>
+test("without unclean leader election, a partition waits for a replica with all records", () =>
   withShop({}, async (shop) => {
     await onlyStaleReplica(shop);
     await shop.cluster.brokers[1]!.start();
     assert.deepEqual(await shop.cluster.values("orders"), ["on all", "on two"]);
   }));
 
-test("unclean elections, switched on after the failure, serve and lose what the replica lacks", () =>
+test("enabling unclean leader election after the failure elects the stale replica and loses records", () =>
   withShop({ config: { "unclean.leader.election.interval.ms": 1_000 } }, async (shop) => {
     await onlyStaleReplica(shop);
     const set = { "unclean.leader.election.enable": "true" };
@@ -60,7 +60,7 @@ for (const [flush, leader] of [
     }));
 }
 
-test("a broker that started on a full disk stays eligible once it has had room", () =>
+test("a broker that started on a full disk stays eligible after space has been freed", () =>
   withShop({}, async ({ cluster, untilInSync, untilLedBy }) => {
     const second = cluster.brokers[1]!;
     await second.stop();
@@ -76,7 +76,7 @@ test("a broker that started on a full disk stays eligible once it has had room",
     await untilLedBy(2);
   }));
 
-test("six brokers in three racks: a rack loses power under load, and nothing is lost", () =>
+test("no record is lost when one of three racks loses power under load", () =>
   withShop({ brokers: 6, racks: ["a", "b", "c"] }, async ({ cluster, kafka }) => {
     await cluster.createTopic("flights", { numPartitions: 12 });
     const { partitions } = await kafka.admin().describeTopic("flights");
@@ -106,7 +106,7 @@ test("a new leader acknowledges without waiting for its followers' long polls", 
     },
   ));
 
-test("a new leader tells no end below the one that its predecessor told", () =>
+test("a new leader never reports an end offset below that of its predecessor", () =>
   withShop({}, async ({ cluster, kafka, order, untilLedBy }) => {
     cluster.disconnect([2], [3]);
     await order("book");
@@ -118,7 +118,7 @@ test("a new leader tells no end below the one that its predecessor told", () =>
     assert.equal((await asking)[0]?.offset, 1);
   }));
 
-test("with ELR the cluster has one min.insync.replicas", () =>
+test("with ELR, min.insync.replicas cannot be set per broker", () =>
   withShop({}, async ({ kafka }) => {
     const alteration = { type: "broker", name: "1", set: { "min.insync.replicas": "1" } } as const;
     await assert.rejects(

@@ -45,7 +45,7 @@ const faultApis: Readonly<Record<FaultApi, { hasGroup?: true; fields?: Partition
   DeleteTopics: {},
 };
 
-/** Fails matching requests with an error, or without one, drops their responses. */
+/** Fails matching requests with an error. Without an error, drops their responses instead. */
 export class RequestFault implements Fault {
   count = 0;
   readonly #filter: RequestFilter;
@@ -87,7 +87,7 @@ export class RequestFault implements Fault {
     );
   }
 
-  /** Completes a watched request, unless it has no matching partition. */
+  /** Applies the fault to a matching request. Returns undefined if no partition matches. */
   fire(request: InterceptedRequest): { readonly result: unknown } | undefined {
     const { api, topic, partition } = this.#filter;
     const { fields } = faultApis[api];

@@ -34,7 +34,7 @@ interface RebalancedGroup {
 
 interface InterceptorOptions {
   readonly rejectsUnknownKeys: boolean;
-  /** Returns the limit on the wait of a fetch with this `fetch.min.bytes`. */
+  /** Returns the maximum wait for a fetch with this `fetch.min.bytes`. */
   readonly fetchMaxWaitMs: (minBytes: number) => number;
 }
 

@@ -27,10 +27,10 @@ export interface ClusterParts {
   readonly controller: ClusterNode;
   readonly hostOf: (node: ClusterNode) => string;
   readonly drive: <Result>(program: () => Promise<Result>) => Promise<Result>;
-  /** What happened so far, with its time. */
+  /** The timestamped events so far. */
   readonly timeline: readonly string[];
   readonly note: (event: string) => void;
-  /** Ends what the cluster has of the process. */
+  /** Releases the cluster's ports and worker threads. */
   readonly release: () => Promise<void>;
   readonly time: VirtualTime | undefined;
   readonly security: TestSecurity | undefined;
@@ -193,7 +193,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
   async #close(): Promise<void> {
     this.#endFaults();
     await this.session.close(async () => {
-      // Without a controller a clean stop would wait ten seconds for it.
+      // Without a controller, a graceful shutdown would wait ten seconds for it.
       await Promise.all(
         this.brokers.map((each) => (this.controller.isRunning ? each.end() : each.kill())),
       );

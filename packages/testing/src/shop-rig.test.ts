@@ -11,7 +11,7 @@ export interface Shop {
   readonly untilInSync: (count: number) => Promise<void>;
 }
 
-/** Runs a story with a cluster, in virtual time unless the options say otherwise. */
+/** Runs a scenario against a cluster, in virtual time by default. */
 export async function withShop(
   options: ClusterOptions,
   story: (shop: Shop) => Promise<void>,

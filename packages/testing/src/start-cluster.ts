@@ -28,7 +28,7 @@ interface Place {
   readonly world: World;
   readonly drive: Drive;
   readonly time: VirtualTime | undefined;
-  /** Of the brokers, then of the controller; none in a simulated world. */
+  /** The brokers' ports, followed by the controller's. Empty in virtual time. */
   readonly ports: readonly number[];
   readonly release: () => Promise<void>;
 }
@@ -122,7 +122,7 @@ function timelineOf(clock: Clock): Pick<ClusterParts, "timeline" | "note"> {
   return { timeline, note };
 }
 
-/** By default, a cluster limits a fetch wait only if that does not change what a consumer gets. */
+/** By default, a cluster limits the fetch wait only if that does not change what is fetched. */
 function interceptorOf({ time, fetchMaxWaitMs }: ClusterOptions): RequestInterceptor {
   return new RequestInterceptor({
     rejectsUnknownKeys: false,
@@ -131,7 +131,7 @@ function interceptorOf({ time, fetchMaxWaitMs }: ClusterOptions): RequestInterce
   });
 }
 
-/** A start that fails leaves nothing behind. */
+/** Starts all nodes. Closes the cluster if any of them fails to start. */
 async function begin(cluster: RunningCluster, options: ClusterOptions): Promise<Cluster> {
   try {
     await cluster.controller.begin();

@@ -8,7 +8,7 @@ export interface TestKitOptions {
   readonly topics?: readonly (string | Topic | NewTopic)[] | undefined;
   /** Starts a schema registry at `schemaRegistryUrl`. */
   readonly schemaRegistry?: boolean | undefined;
-  /** Default timeout of the waits. Default: 4,000, or 60,000 in virtual time. */
+  /** Default timeout of the wait methods. Default: 4,000, or 60,000 in virtual time. */
   readonly timeoutMs?: number | undefined;
   /**
    * Maximum time that a consumer's fetch waits for records. Default: 20. By default, a cluster
@@ -17,7 +17,7 @@ export interface TestKitOptions {
   readonly fetchMaxWaitMs?: number | undefined;
 }
 
-/** Options for a wait. */
+/** Options for the wait methods. */
 export interface WaitOptions {
   /** Overrides the `timeoutMs` of the broker or cluster. */
   readonly timeoutMs?: number | undefined;

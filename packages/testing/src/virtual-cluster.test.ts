@@ -5,7 +5,7 @@ import { silentLogger } from "@naru/runtime";
 import { startCluster } from "./index.ts";
 import { withShop } from "./shop-rig.test.ts";
 
-test("in virtual time a cluster lives with Kafka's own time-outs", async () => {
+test("a cluster in virtual time fails over with Kafka's default timeouts", async () => {
   const cluster = await startCluster({ time: "virtual", seed: 7 });
   await cluster.createTopic("orders", { numPartitions: 1 });
   const { bootstrapServers } = cluster;
@@ -25,14 +25,14 @@ test("in virtual time a cluster lives with Kafka's own time-outs", async () => {
   await cluster.close();
 });
 
-test("a producer leaves a silent leader after one request.timeout.ms of virtual time", () =>
+test("a producer abandons an unresponsive leader after one request.timeout.ms of virtual time", () =>
   withShop({}, async ({ cluster, order }) => {
     await order("a pen");
     await cluster.brokers[0]!.losePower();
     assert.notEqual(await Promise.race([order("a book"), cluster.advance(32_000)]), undefined);
   }));
 
-test("time passes for calls that are awaited together, whichever ends first", async () => {
+test("virtual time advances for concurrent calls, whichever completes first", async () => {
   await using cluster = await startCluster({ time: "virtual" });
   await Promise.all(cluster.brokers.map((broker) => broker.stop()));
   await Promise.all([cluster.advance(1), ...cluster.brokers.map((broker) => broker.start())]);
@@ -40,14 +40,14 @@ test("time passes for calls that are awaited together, whichever ends first", as
   assert.deepEqual(await cluster.values("orders"), []);
 });
 
-test("the logs of a new topic wait for a slow disk together", () =>
+test("the logs of a new topic are created concurrently on a slow disk", () =>
   withShop({}, async ({ cluster, kafka }) => {
     for (const { disk } of cluster.brokers) disk.slow(100);
     const creating = kafka.admin().createTopic({ name: "wide", numPartitions: 32 });
     assert.notEqual(await Promise.race([creating, cluster.advance(32 * 100)]), undefined);
   }));
 
-test("a group of the consumer protocol gets its assignments after the clock was set back", () =>
+test("a consumer-protocol group gets its assignments after the clock is set back", () =>
   withShop({}, async ({ cluster, kafka, order }) => {
     await order("book");
     for (const pattern of ["orders", "ord.*"]) {

@@ -1,12 +1,12 @@
 import type { SimulatedClock } from "@naru/runtime/simulated";
 
 /**
- * Lets the time of a virtual cluster pass while any of its calls is under way. The clock takes one
- * driver at a time: a call that finds one waits, and takes over if that one ends first.
+ * Advances virtual time while any call on the cluster is in progress. Only one caller can drive the
+ * clock at a time. Other calls wait, and one takes over if the driver finishes first.
  */
 export class VirtualTime {
   readonly #clock: SimulatedClock;
-  /** Resolves when the present driver has ended. */
+  /** Resolves when the current driver finishes. */
   #driver: Promise<void> | undefined;
 
   constructor(clock: SimulatedClock) {
@@ -14,7 +14,7 @@ export class VirtualTime {
   }
 
   async run<Result>(program: () => Promise<Result>): Promise<Result> {
-    // The program begins a moment later, so that calls inside it find this one as their driver.
+    // Start the program in a microtask, so that nested calls see this call as the driver.
     if (this.#driver === undefined)
       return this.#drive(this.#clock.run(Promise.resolve().then(program)));
     const work = program();

@@ -2,7 +2,7 @@ import type { Runtime } from "@naru/runtime";
 import type { SimulatedDisk, SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
 import { sideOf, type Machine, type World } from "./machine.ts";
 
-/** Machines of a simulated world, where time passes only when everything waits. */
+/** Simulated machines in virtual time, which advances only when all tasks are waiting. */
 export class VirtualWorld implements World {
   readonly runtime: Runtime;
   readonly #sim: SimulatedRuntime;

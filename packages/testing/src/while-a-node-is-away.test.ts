@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withShop } from "./shop-rig.test.ts";
 
-test("without the controller a new producer writes, and a topic is made once it is back", () =>
+test("without the controller, a new producer can write, but no topic can be created", () =>
   withShop({}, async ({ cluster, order }) => {
     await cluster.controller.kill();
     await order("book");
@@ -12,7 +12,7 @@ test("without the controller a new producer writes, and a topic is made once it 
     await cluster.createTopic("later");
   }));
 
-test("a broker that dies without the controller stops acks=all until the controller is back", () =>
+test("a broker failure while the controller is down blocks acks=all until the controller returns", () =>
   withShop({}, async ({ cluster, order }) => {
     await cluster.controller.kill();
     await cluster.brokers[2]!.kill();
@@ -24,7 +24,7 @@ test("a broker that dies without the controller stops acks=all until the control
   }));
 
 for (const fault of ["kill", "pause"] as const) {
-  test(`a topic is deleted and made again during a ${fault}: the broker serves the new one`, () =>
+  test(`a broker serves the new topic if a topic was recreated during its ${fault}`, () =>
     withShop({}, async ({ cluster, kafka, order, untilInSync }) => {
       await order("old");
       await cluster.brokers[1]![fault]();
@@ -39,7 +39,7 @@ for (const fault of ["kill", "pause"] as const) {
     }));
 }
 
-test("a follower whose records have expired meanwhile begins at its leader's start", () =>
+test("a follower whose records expired while it was down resumes at the leader's log start offset", () =>
   withShop(
     { config: { "log.retention.check.interval.ms": 1_000 } },
     async ({ cluster, order, untilInSync }) => {
@@ -56,7 +56,7 @@ test("a follower whose records have expired meanwhile begins at its leader's sta
     },
   ));
 
-test("the first group of a cluster begins while a broker is down", () =>
+test("a cluster's first consumer group can start while a broker is down", () =>
   withShop({}, async ({ cluster, kafka, order }) => {
     await cluster.brokers[0]!.kill();
     await order("book");
@@ -78,7 +78,7 @@ for (const [isControlled, leader] of [
     "controlled.shutdown.enable": isControlled,
     "naru.fence.on.lost.connection": false,
   };
-  test(`with controlled.shutdown.enable=${isControlled} broker ${leader} leads right after 1 stops`, () =>
+  test(`with controlled.shutdown.enable=${isControlled}, broker ${leader} leads right after broker 1 stops`, () =>
     withShop({ config }, async ({ cluster }) => {
       await cluster.brokers[0]!.stop();
       await cluster.until((state) => state.topic("orders").partitions[0]?.leader === leader, {

@@ -67,14 +67,14 @@ for (const [name, start] of Object.entries(services)) {
     assert.equal((await broker.records("parcels")).length, 3);
   };
 
-  test(`${name}: a chain of groups and a second group on one topic, with one client ID`, async () => {
+  test(`${name}: the waits cover chained groups and two groups on one topic, with one client ID`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
       await using broker = await startPatientBroker({ topics });
       await runChain(broker, seed);
     }
   });
 
-  test(`${name}: the same chain on a cluster`, async () => {
+  test(`${name}: the waits cover chained groups on a cluster`, async () => {
     const config = {
       "broker.session.timeout.ms": PATIENT_MS,
       "replica.lag.time.max.ms": PATIENT_MS,

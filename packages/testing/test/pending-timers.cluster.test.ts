@@ -12,7 +12,7 @@ const SEEDS = 3;
 /** Closing a simulated connection takes a network delay. */
 const SOCKET_CLOSE_MS = 20;
 
-/** Has an error for each pending timer, whose stack shows who scheduled it. */
+/** One error per pending timer, whose stack shows where it was scheduled. */
 const pending = new Set<Error>();
 const schedule = Reflect.get(SimulatedClock.prototype, "schedule");
 SimulatedClock.prototype.schedule = function (delayMs, callback) {

@@ -86,7 +86,7 @@ test("the fetch wait is limited, unless the option lifts the limit", async () =>
   }
 });
 
-test("a broker names no client after all have disconnected, and ends its waits", async () => {
+test("connectedClients is empty after all clients disconnect, and close rejects pending waits", async () => {
   await using broker = await startPatientBroker({ topics: ["orders"] });
   {
     await using _first = await services.KafkaJS(billing(broker));
@@ -101,7 +101,7 @@ test("a broker names no client after all have disconnected, and ends its waits",
   assert.deepEqual(await broker.connectedClients(), []);
 });
 
-test("closing a test broker ends a flush that is in progress", { timeout: 25_000 }, async () => {
+test("closing a test broker fails a flush that is in progress", { timeout: 25_000 }, async () => {
   await using broker = await startPatientBroker({ topics: ["orders"] });
   const kafka = new Kafka({ ...broker.clientOptions(), logger });
   broker.failNext({ api: "Produce", error: "NOT_ENOUGH_REPLICAS", times: Infinity });

@@ -60,7 +60,7 @@ test("fetches of other consumers with the same client ID do not make a group rea
   await broker.waitForGroup("billing");
 });
 
-test("records before the latest offset at which a group started need no commit", async () => {
+test("a group that started at the latest offset need not commit earlier records", async () => {
   await using broker = await startPatientBroker({ topics });
   await broker.send(book);
   await using _service = await services.KafkaJS(billing(broker));
@@ -69,7 +69,7 @@ test("records before the latest offset at which a group started need no commit",
 });
 
 for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
-  test(`${name}: a group that has left is judged by its offsets`, async () => {
+  test(`${name}: the wait uses the stored offsets of a group without members`, async () => {
     await using broker = await startPatientBroker({ topics });
     {
       await using _service = await services[name](billing(broker));
