@@ -109,9 +109,9 @@ export class BrokerConnection implements Receiver {
   /** Requests held until authentication completes. Undefined if none is in progress. */
   #held: Uint8Array[][] | undefined;
   /** Aborts authentication when the connection closes, even while it waits for a token. */
-  #endLogin: ((error: Error) => void) | undefined;
+  #abortLogin: ((error: Error) => void) | undefined;
   /** Whether the broker has responded to any request other than ApiVersions. */
-  #isServed = false;
+  #hasResponded = false;
   #hasAuthenticated = false;
   #renewAtMs = Number.POSITIVE_INFINITY;
   /** The broker mutes this connection until then, because a quota was exceeded (KIP-219). */
@@ -146,7 +146,7 @@ export class BrokerConnection implements Receiver {
     } catch (error) {
       signal?.throwIfAborted();
       const expected = "could not connect. Check that a Kafka broker is listening at this address.";
-      throw brokenBy(error, connection.#name, `${expected} ${messageOf(error)}`);
+      throw connectionFailure(error, connection.#name, `${expected} ${messageOf(error)}`);
     }
     return connection;
   }
@@ -194,7 +194,7 @@ export class BrokerConnection implements Receiver {
       chunks = this.#frame(call, { correlationId, version, request });
     } catch (error) {
       writer.reset();
-      return Promise.reject(this.#named(error));
+      return Promise.reject(this.#withBrokerAddress(error));
     }
     if (this.#held === undefined || options.isLogin === true) this.#connection?.write(chunks);
     else this.#held.push(chunks);
@@ -205,18 +205,18 @@ export class BrokerConnection implements Receiver {
         sent: this.#sentRequest(call.api, version, correlationId, options),
         headerVersion: responseHeaderVersion(call.api, version),
         timer: this.#options.runtime.clock.schedule(timeoutMs, () =>
-          this.#late(correlationId, timeoutMs),
+          this.#onTimeout(correlationId, timeoutMs),
         ),
         onSent: options.isUnanswered === true ? () => resolve(undefined as Response) : undefined,
         onResponse: (reader) => {
           const answer = call.decode(reader, version);
-          this.#heedThrottle(answer);
+          this.#recordThrottle(answer);
           resolve(answer);
         },
         fail: reject,
       });
     });
-    if (requests.hasSubscribers) this.#tell(response, call.api.name, version);
+    if (requests.hasSubscribers) this.#publishDiagnostics(response, call.api.name, version);
     return response;
   }
 
@@ -233,16 +233,16 @@ export class BrokerConnection implements Receiver {
     const held: Uint8Array[][] = [];
     this.#held = held;
     const beganMs = runtime.clock.monotonicMs();
-    const late = (): void =>
+    const onTimeout = (): void =>
       this.#fail(
         new TimeoutError(
           `${this.#name}: authentication did not complete within ${loginTimeoutMs} ms.`,
         ),
       );
-    const timer = runtime.clock.schedule(loginTimeoutMs, late);
+    const timer = runtime.clock.schedule(loginTimeoutMs, onTimeout);
     try {
       const sessionMs = await new Promise<number>((resolve, reject) => {
-        this.#endLogin = reject;
+        this.#abortLogin = reject;
         const ask: SendRequest = (call, request) => this.request(call, request, { isLogin: true });
         authenticate(sasl, runtime, ask, this.address).then(resolve, reject);
       });
@@ -266,7 +266,7 @@ export class BrokerConnection implements Receiver {
    * whose principal has changed. Invalid credentials then fail on the next connection.
    */
   #authenticationError(cause: unknown): Error {
-    if (!this.#hasAuthenticated && !isConnectionError(cause)) return this.#named(cause);
+    if (!this.#hasAuthenticated && !isConnectionError(cause)) return this.#withBrokerAddress(cause);
     const what = this.#hasAuthenticated ? "re-authentication failed: " : "";
     const broker = this.#name;
     return new ConnectionError(`${broker}: ${what}${messageOf(cause)}`, { cause, broker });
@@ -293,7 +293,7 @@ export class BrokerConnection implements Receiver {
   }
 
   /** Publishes the request's duration and error on the diagnostics channel. */
-  #tell(response: Promise<unknown>, api: string, version: number): void {
+  #publishDiagnostics(response: Promise<unknown>, api: string, version: number): void {
     const { clock } = this.#options.runtime;
     const beganMs = clock.monotonicMs();
     const broker = this.#name;
@@ -317,7 +317,7 @@ export class BrokerConnection implements Receiver {
     try {
       this.#frames.add(bytes);
     } catch (error) {
-      this.#fail(brokenBy(error, this.#name, messageOf(error)));
+      this.#fail(connectionFailure(error, this.#name, messageOf(error)));
     }
   }
 
@@ -332,14 +332,14 @@ export class BrokerConnection implements Receiver {
   }
 
   closed(error: NetworkError | undefined): void {
-    const why = error === undefined ? this.#whyEnded() : error.message;
-    this.#fail(brokenBy(error, this.#name, why));
+    const why = error === undefined ? this.#disconnectReason() : error.message;
+    this.#fail(connectionFailure(error, this.#name, why));
   }
 
   /** Describes the disconnect. Kafka disconnects an unauthenticated client without a response. */
-  #whyEnded(): string {
+  #disconnectReason(): string {
     const [first] = this.#waiting.values();
-    if (first === undefined || this.#isServed || this.#options.sasl !== undefined) {
+    if (first === undefined || this.#hasResponded || this.#options.sasl !== undefined) {
       return "the broker closed the connection.";
     }
     return (
@@ -353,7 +353,7 @@ export class BrokerConnection implements Receiver {
   }
 
   /** Adds the broker's address to a `ProtocolError`. */
-  #named(error: unknown): Error {
+  #withBrokerAddress(error: unknown): Error {
     if (isProtocolError(error)) {
       return new ProtocolError(error.code, `${this.#name}: ${error.message}`, {
         cause: error.cause,
@@ -398,7 +398,7 @@ export class BrokerConnection implements Receiver {
     decodeResponseHeader(reader, waiting.headerVersion);
     this.#waiting.delete(correlationId);
     waiting.timer.cancel();
-    this.#isServed ||= waiting.name !== apis.ApiVersions.name;
+    this.#hasResponded ||= waiting.name !== apis.ApiVersions.name;
     try {
       waiting.onResponse(reader);
     } catch (error) {
@@ -407,7 +407,7 @@ export class BrokerConnection implements Receiver {
     if (waiting.sent !== undefined) this.#options.watch?.answered(waiting.sent, frame.length);
   }
 
-  #heedThrottle(response: unknown): void {
+  #recordThrottle(response: unknown): void {
     if (typeof response !== "object" || response === null || !("throttleTimeMs" in response))
       return;
     const untilMs = this.#options.runtime.clock.monotonicMs() + Number(response.throttleTimeMs);
@@ -418,13 +418,13 @@ export class BrokerConnection implements Receiver {
    * Closes the connection. If the broker is throttling, the timeout counts from the end of the
    * throttle instead.
    */
-  #late(correlationId: number, timeoutMs: number): void {
+  #onTimeout(correlationId: number, timeoutMs: number): void {
     const waiting = this.#waiting.get(correlationId);
     if (waiting === undefined) return;
     const { clock } = this.#options.runtime;
     const restMs = this.#throttledUntilMs + timeoutMs - clock.monotonicMs();
     if (restMs > 0) {
-      waiting.timer = clock.schedule(restMs, () => this.#late(correlationId, timeoutMs));
+      waiting.timer = clock.schedule(restMs, () => this.#onTimeout(correlationId, timeoutMs));
       return;
     }
     const error = new TimeoutError(
@@ -441,7 +441,7 @@ export class BrokerConnection implements Receiver {
     if (this.#error !== undefined) return;
     this.#error = error;
     this.#connection?.destroy();
-    this.#endLogin?.(error);
+    this.#abortLogin?.(error);
     for (const waiting of this.#waiting.values()) {
       waiting.timer.cancel();
       waiting.fail(error);
@@ -465,7 +465,11 @@ export class BrokerConnection implements Receiver {
 }
 
 /** Wraps a connection failure. A TLS failure gets its own class, because it is not retriable. */
-function brokenBy(cause: unknown, broker: string, what: string): ConnectionError | TlsError {
+function connectionFailure(
+  cause: unknown,
+  broker: string,
+  what: string,
+): ConnectionError | TlsError {
   const isTls = isError(cause) && "code" in cause && cause.code === "TLS";
   return new (isTls ? TlsError : ConnectionError)(`${broker}: ${what}`, { cause, broker });
 }

@@ -31,13 +31,13 @@ export class FetchSession {
   #sessionId = 0;
   #epoch = 0;
   /** The partitions in the broker's session cache, keyed by `topicId partition`. */
-  #remembered = new Map<string, FetchedFrom>();
+  #cached = new Map<string, FetchedFrom>();
 
   /** Returns the session fields and partitions of the next fetch request. */
   next(partitions: readonly FetchedFrom[]): SessionPart {
     const wanted = new Map(partitions.map((each) => [keyOf(each), each]));
-    const before = this.#remembered;
-    this.#remembered = wanted;
+    const before = this.#cached;
+    this.#cached = wanted;
     const session = { sessionId: this.#sessionId, sessionEpoch: this.#epoch };
     if (this.#epoch === 0) return { ...session, topics: byTopic(partitions) };
     const changed = partitions.filter((each) => !isSame(each, before.get(keyOf(each))));

@@ -22,14 +22,14 @@ export const apiVersionsCall = apiCall(
   // A broker that does not support the request's version responds with version 0.
   (reader, version): ApiVersionsResponse => {
     const isOld = version > 0 && reader.peekInt16("errorCode") === codeOf("UNSUPPORTED_VERSION");
-    return isOld ? decodeRefusal(reader) : decodeApiVersionsResponse(reader, version);
+    return isOld ? decodeVersionError(reader) : decodeApiVersionsResponse(reader, version);
   },
 );
 
 /**
  * Treats the malformed API list of librdkafka's mock broker as empty, so the retry uses version 0.
  */
-function decodeRefusal(reader: Reader): ApiVersionsResponse {
+function decodeVersionError(reader: Reader): ApiVersionsResponse {
   try {
     return decodeApiVersionsResponse(reader, 0);
   } catch {

@@ -21,7 +21,7 @@ export async function openConnection(
   signal?.addEventListener("abort", onAbort);
   try {
     signal?.throwIfAborted();
-    await learnVersions(connection);
+    await negotiateVersions(connection);
     await connection.logIn();
     return connection;
   } catch (error) {
@@ -33,7 +33,7 @@ export async function openConnection(
 }
 
 /** Negotiates API versions. Failures are retriable, because a proxy or broker may be starting. */
-async function learnVersions(connection: BrokerConnection): Promise<void> {
+async function negotiateVersions(connection: BrokerConnection): Promise<void> {
   const broker = `${connection.address.host}:${connection.address.port}`;
   const failure = (reason: string, cause?: Error): Error =>
     new ConnectionError(`${broker}: ApiVersions failed: ${reason}`, { cause, broker });

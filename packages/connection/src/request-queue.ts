@@ -44,11 +44,11 @@ export class RequestQueue {
     try {
       return await send();
     } finally {
-      this.#passOn();
+      this.#releaseSlot();
     }
   }
 
-  #passOn(): void {
+  #releaseSlot(): void {
     const next = this.#queued.shift();
     if (next === undefined) {
       this.#freeCount += 1;

@@ -49,7 +49,7 @@ export async function authenticate(
 ): Promise<number> {
   const problem = "converse" in sasl ? undefined : problemOf(sasl);
   if (problem !== undefined) throw loginError(problem);
-  await shakeHands(sasl.mechanism, ask);
+  await handshake(sasl.mechanism, ask);
   let sessionMs = 0;
   const exchange: Exchange = async (authBytes) => {
     const response = await ask(authenticateCall, { authBytes });
@@ -67,7 +67,7 @@ export async function authenticate(
   return sessionMs;
 }
 
-async function shakeHands(mechanism: string, ask: SendRequest): Promise<void> {
+async function handshake(mechanism: string, ask: SendRequest): Promise<void> {
   const { errorCode, mechanisms } = await ask(handshakeCall, { mechanism });
   const error = errorByCode(errorCode);
   if (error === "NONE") return;

@@ -38,12 +38,12 @@ export async function scramLogin(
     ...challenge,
   });
   const withoutProof = `c=${toBase64(bytesOf(GS2_HEADER))},r=${challenge.nonce}`;
-  const talk = bytesOf(`${clientFirst},${serverFirst},${withoutProof}`);
-  const proof = proofOf(crypto, { digest, saltedPassword, talk });
+  const authMessage = bytesOf(`${clientFirst},${serverFirst},${withoutProof}`);
+  const proof = proofOf(crypto, { digest, saltedPassword, authMessage });
   const serverFinal = textOf(await exchange(bytesOf(`${withoutProof},p=${toBase64(proof)}`)));
 
   const serverKey = crypto.hmac(digest, saltedPassword, bytesOf("Server Key"));
-  const signature = toBase64(crypto.hmac(digest, serverKey, talk));
+  const signature = toBase64(crypto.hmac(digest, serverKey, authMessage));
   if (serverFinal !== `v=${signature}`) {
     throw loginError(
       `${mechanism}: the server did not prove that it knows the password. It is not the ` +
@@ -85,11 +85,11 @@ function proofOf(
   {
     digest,
     saltedPassword,
-    talk,
-  }: { digest: DigestName; saltedPassword: Uint8Array; talk: Uint8Array },
+    authMessage,
+  }: { digest: DigestName; saltedPassword: Uint8Array; authMessage: Uint8Array },
 ): Uint8Array {
   const clientKey = crypto.hmac(digest, saltedPassword, bytesOf("Client Key"));
-  const signature = crypto.hmac(digest, crypto.hash(digest, clientKey), talk);
+  const signature = crypto.hmac(digest, crypto.hash(digest, clientKey), authMessage);
   return clientKey.map((byte, index) => byte ^ (signature[index] ?? 0));
 }
 

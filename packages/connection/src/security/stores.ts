@@ -60,7 +60,7 @@ export class StoreReader {
   checkTypes(types: { readonly keystore: string; readonly truststore: string }): void {
     for (const [store, type] of Object.entries(types)) {
       if (!/^(PEM|PKCS12|JKS)$/i.test(type))
-        this.#refuse(`ssl.${store}.type`, `found ${type}, expected PEM, PKCS12 or JKS.`);
+        this.#addProblem(`ssl.${store}.type`, `found ${type}, expected PEM, PKCS12 or JKS.`);
     }
   }
 
@@ -96,7 +96,7 @@ export class StoreReader {
       if (certificates.length === 0) throw new Error("the store has no trusted certificate");
       return certificates.join("");
     } catch (error) {
-      this.#refuse(key, `${path} cannot be opened: ${messageOf(error)}.`, [
+      this.#addProblem(key, `${path} cannot be opened: ${messageOf(error)}.`, [
         "Check ssl.truststore.password, or convert the store to PEM with:",
         `keytool -list -rfc -keystore ${path} > ca.pem`,
       ]);
@@ -124,13 +124,13 @@ export class StoreReader {
         try {
           return readJksKey(bytes, { password, keyPassword });
         } catch (error) {
-          this.#refuse(key, `${path} cannot be opened: ${messageOf(error)}.`, [
+          this.#addProblem(key, `${path} cannot be opened: ${messageOf(error)}.`, [
             "Check ssl.keystore.password and ssl.key.password.",
           ]);
           return {};
         }
       case "jceks":
-        this.#refuse(
+        this.#addProblem(
           key,
           `${path} is a JCEKS key store, expected PKCS#12, JKS or PEM. Convert it with:`,
           [
@@ -146,9 +146,9 @@ export class StoreReader {
     try {
       const text = typeof content === "string" ? content : decodeText(content, name);
       if (/-----BEGIN [^]+-----END /.test(text)) return normalizePem(text);
-      this.#refuse(key, `${name} has no complete PEM block, from -----BEGIN to -----END.`);
+      this.#addProblem(key, `${name} has no complete PEM block, from -----BEGIN to -----END.`);
     } catch (error) {
-      this.#refuse(key, messageOf(error));
+      this.#addProblem(key, messageOf(error));
     }
     return undefined;
   }
@@ -158,12 +158,12 @@ export class StoreReader {
     try {
       return this.#readFile(path);
     } catch (error) {
-      this.#refuse(key, `${path} cannot be read: ${messageOf(error)}`);
+      this.#addProblem(key, `${path} cannot be read: ${messageOf(error)}`);
       return undefined;
     }
   }
 
-  #refuse(key: string, problem: string, command: readonly string[] = []): void {
+  #addProblem(key: string, problem: string, command: readonly string[] = []): void {
     this.#problems.push({ key, problem: [`${key}: ${problem}`, ...command].join(" ") });
   }
 }
