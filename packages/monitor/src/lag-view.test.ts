@@ -8,8 +8,8 @@ import { ClusterState } from "./state/cluster-state.ts";
 /** Returns a view of a stalled group that consumes `orders` and is also assigned `payroll`. */
 function viewOf(type: string, topics: string[]): LagView {
   const model = new ModelledGroup({ retentionMs: Infinity });
-  model.live(1, KEEPING_UP);
-  const summary = model.live(5, { in: 100, out: 0 });
+  model.simulate(1, KEEPING_UP);
+  const summary = model.simulate(5, { in: 100, out: 0 });
   model.group.type = type;
   const payroll = { ...summary.topics[0]!, topic: "payroll" };
   model.group.summary = { ...summary, topics: [...summary.topics, payroll] };

@@ -26,12 +26,12 @@ export interface ViewedGroup {
  */
 export class LagView {
   readonly #watched: ClusterState;
-  readonly #lookedMs: number;
+  readonly #polledMs: number;
   readonly #sight: Sight | undefined;
 
   constructor(watched: ClusterState, lookedMs: number, sight?: Sight) {
     this.#watched = watched;
-    this.#lookedMs = lookedMs;
+    this.#polledMs = lookedMs;
     this.#sight = sight;
   }
 
@@ -100,7 +100,7 @@ export class LagView {
     // Recompute the summary, because its totals and reason would reveal hidden topics.
     const summary = this.#isWhole(group)
       ? group.summary
-      : { ...summarize(group, this.#positionsOf(group), this.#lookedMs), lostRecords: 0 };
+      : { ...summarize(group, this.#positionsOf(group), this.#polledMs), lostRecords: 0 };
     const visible = this.#seesMembers(group) ? summary : { ...summary, memberCount: 0 };
     if (visible.cause.kind !== "openTransaction") return visible;
     // Transactional ids have their own ACLs.

@@ -65,7 +65,7 @@ export class ModelledGroup {
     this.group.isAnswered = true;
     this.group.followedSinceMs = isFollowed ? START_MS : undefined;
     this.#join(0);
-    this.#look();
+    this.#poll();
   }
 
   get nowMs(): number {
@@ -73,12 +73,12 @@ export class ModelledGroup {
   }
 
   /** The alerts so far, each in the form `began behind`. */
-  get told(): string[] {
+  get alertLog(): string[] {
     return this.alerts.map(({ change, summary }) => `${change} ${summary?.health}`);
   }
 
   /** Simulates traffic for `minutes`, and returns the summary of the last poll. */
-  live(minutes: number, traffic: Traffic): GroupSummary {
+  simulate(minutes: number, traffic: Traffic): GroupSummary {
     const { commitEverySeconds = 5, members = this.#truths.length } = traffic;
     const rateOf = (rates: Traffic["in"], index: number): number =>
       typeof rates === "number" ? rates : rates[index]!;
@@ -92,7 +92,7 @@ export class ModelledGroup {
         if ((this.#second + 2) % commitEverySeconds === 0)
           this.#commit(index, traffic.metadata?.(this.#second) ?? "");
       }
-      if (this.#second % 10 === 0) this.#look();
+      if (this.#second % 10 === 0) this.#poll();
     }
     return this.group.summary!;
   }
@@ -117,7 +117,7 @@ export class ModelledGroup {
       this.group.positionIn(this.topic.logs[index]!).committed(commit, this.nowMs);
   }
 
-  #look(): void {
+  #poll(): void {
     const { group, nowMs } = this;
     for (const log of this.topic.logs) {
       const { end, offset, metadata } = this.#truths[log.view.index]!;

@@ -48,7 +48,7 @@ export class Monitor implements AsyncDisposable {
   #status: MonitorStatus = { isUp: false, updatedMs: null, lookMs: 0, failure: null, notices: [] };
   #history: History | undefined;
   #historyClusterId: string | null | undefined;
-  #looked = deferred<void>();
+  #polled = deferred<void>();
   /** Interrupts the wait between polls. Undefined during a poll. */
   #pause: AbortController | undefined;
 
@@ -110,14 +110,14 @@ export class Monitor implements AsyncDisposable {
 
   /** Resolves when the next poll succeeds or fails, or when the monitor is closed. */
   nextLook(): Promise<void> {
-    return this.#looked.promise;
+    return this.#polled.promise;
   }
 
   /** Polls immediately, including topics and members. Resolves when the poll completes. */
   async refresh(): Promise<void> {
     // A poll in progress may have missed the caller's latest change.
     if (this.#pause === undefined) await this.nextLook();
-    this.#collector.surveyNext();
+    this.#collector.requestFullRefresh();
     this.#pause?.abort();
     await this.nextLook();
   }
@@ -149,30 +149,30 @@ export class Monitor implements AsyncDisposable {
     const { signal } = this.#closing;
     while (!signal.aborted) {
       const beganMs = this.clock.monotonicMs();
-      await this.#look(beganMs).catch((error: unknown) => this.#failed(error));
+      await this.#poll(beganMs).catch((error: unknown) => this.#failed(error));
       if (signal.aborted) break;
       this.#alerting.review(this.#watched, this.#status);
       this.#pause = new AbortController();
-      this.#looked.resolve();
-      this.#looked = deferred();
+      this.#polled.resolve();
+      this.#polled = deferred();
       const leftMs = beganMs + this.settings.intervalMs - this.clock.monotonicMs();
       await this.clock.after(Math.max(0, leftMs), this.#pause.signal).catch(() => {});
       this.#pause = undefined;
     }
-    this.#looked.resolve();
+    this.#polled.resolve();
     await this.#alerting.close();
     this.#history?.close();
     await this.#parts.release();
   }
 
-  async #look(beganMs: number): Promise<void> {
-    const look = await this.#collector.poll();
+  async #poll(beganMs: number): Promise<void> {
+    const poll = await this.#collector.poll();
     this.#openHistory();
     this.#alerting.restoreLives(this.#watched);
-    const updatedMs = await this.#judge(look);
+    const updatedMs = await this.#evaluate(poll);
     if (this.#status.failure !== null) this.logger.warn("the cluster is reachable again.");
     const notices = [
-      ...look.notices,
+      ...poll.notices,
       ...this.#collector.notices,
       ...(this.#history?.notices ?? []),
     ];
@@ -190,28 +190,28 @@ export class Monitor implements AsyncDisposable {
     this.#parts.afterLook(this.view(), this.#closing.signal);
   }
 
-  async #judge(look: Poll): Promise<number> {
-    const { moment } = look;
-    const { nowMs } = moment;
+  async #evaluate(poll: Poll): Promise<number> {
+    const { context } = poll;
+    const { nowMs } = context;
     const spanMs = Math.max(0, nowMs - (this.#status.updatedMs ?? nowMs));
     const rows: HistoryRow[] = [];
     for (const group of this.#watched.groups.values()) {
-      const progress = evaluateGroup(group, moment);
+      const progress = evaluateGroup(group, context);
       if (group.summary !== undefined)
         rows.push(
           ...historyRows(group.summary, progress, { spanMs, rebalances: group.newRebalances }),
         );
       group.newRebalances = 0;
-      if (rows.length >= HISTORY_ROWS_PER_TURN) await this.#record(look, nowMs, rows.splice(0));
-      await look.worked(group.positions.size);
+      if (rows.length >= HISTORY_ROWS_PER_TURN) await this.#record(poll, nowMs, rows.splice(0));
+      await poll.yieldIfBusy(group.positions.size);
     }
-    await this.#record(look, nowMs, rows);
-    while (this.#history?.trim(nowMs) === true) await look.worked(Infinity);
+    await this.#record(poll, nowMs, rows);
+    while (this.#history?.trim(nowMs) === true) await poll.yieldIfBusy(Infinity);
     return nowMs;
   }
 
-  async #record(look: Poll, timeMs: number, rows: readonly HistoryRow[]): Promise<void> {
-    await look.worked(Infinity);
+  async #record(poll: Poll, timeMs: number, rows: readonly HistoryRow[]): Promise<void> {
+    await poll.yieldIfBusy(Infinity);
     this.#history?.add(timeMs, rows);
   }
 
@@ -232,7 +232,7 @@ export class Monitor implements AsyncDisposable {
     this.#historyClusterId = clusterId;
     this.#history?.close();
     this.#history = this.#parts.openHistory(clusterId);
-    this.#alerting.keepIn(this.#history);
+    this.#alerting.attachHistory(this.#history);
   }
 
   #warnOnce(text: string): void {

@@ -27,13 +27,13 @@ async function start(
 }
 
 /** Creates the groups `old0`, `old1` and so on, and waits until their commits are not recent. */
-async function abandon(stage: LagFixture, groupCount: number, partitionCount = 1): Promise<void> {
-  await stage.create(partitionCount);
-  await stage.write(1);
+async function abandon(fixture: LagFixture, groupCount: number, partitionCount = 1): Promise<void> {
+  await fixture.create(partitionCount);
+  await fixture.write(1);
   for (let index = 0; index < groupCount; index += 1)
     for (let partition = 0; partition < partitionCount; partition += 1)
-      await stage.commit(0, { groupId: `old${index}`, partition });
-  await stage.kafka.runtime.clock.after(11 * MINUTE_MS);
+      await fixture.commit(0, { groupId: `old${index}`, partition });
+  await fixture.kafka.runtime.clock.after(11 * MINUTE_MS);
 }
 
 const idsOf = (monitor: Monitor): string[] =>
@@ -44,9 +44,9 @@ const idsOf = (monitor: Monitor): string[] =>
 const warningsOf = ({ status }: Monitor): string[] => warningTexts(status);
 
 test("excluded groups are not monitored, and do not count against the limit", () =>
-  withSimulatedFixture(async (stage) => {
-    await abandon(stage, 12);
-    await using monitor = await start(stage, {
+  withSimulatedFixture(async (fixture) => {
+    await abandon(fixture, 12);
+    await using monitor = await start(fixture, {
       includeGroups: ["old1*"],
       excludeGroups: ["*0"],
       maxGroups: 3,
@@ -55,28 +55,28 @@ test("excluded groups are not monitored, and do not count against the limit", ()
   }));
 
 test("a warning precedes the limit, and a skipped group is monitored once capacity is free", () =>
-  withSimulatedFixture(async (stage) => {
-    await abandon(stage, 4);
-    await using monitor = await start(stage, { maxGroups: 5 });
+  withSimulatedFixture(async (fixture) => {
+    await abandon(fixture, 4);
+    await using monitor = await start(fixture, { maxGroups: 5 });
     assert.match(warningsOf(monitor).join(), /^The monitor is near its group limit of 5\./);
-    for (const groupId of ["a", "b"]) await stage.commit(0, { groupId });
+    for (const groupId of ["a", "b"]) await fixture.commit(0, { groupId });
     await monitor.refresh();
     assert.match(warningsOf(monitor).join(), /^The monitor has reached its group limit of 5,/);
     assert.deepEqual(monitor.status.groupLimit, { limit: "5", isReached: true });
     const translation = { ...english, groupLimit: () => "translated" };
     assert.deepEqual(warningTexts(monitor.status, translation), ["translated"]);
     assert.deepEqual([idsOf(monitor).length, monitor.status.skippedGroupCount], [5, 1]);
-    await stage.admin.deleteConsumerGroups(["old0", "old1", "old2"]);
+    await fixture.admin.deleteConsumerGroups(["old0", "old1", "old2"]);
     for (let polls = 0; polls < 2; polls += 1) await monitor.refresh();
     assert.deepEqual([idsOf(monitor), warningsOf(monitor)], [["a", "b", "old3"], []]);
   }));
 
 test("groups that have members or that commit displace abandoned groups", () =>
-  withSimulatedFixture(async (stage) => {
-    await abandon(stage, 5);
-    await using monitor = await start(stage, { maxGroups: 2 });
-    await stage.join();
-    await stage.commit(0, { groupId: "flink" });
+  withSimulatedFixture(async (fixture) => {
+    await abandon(fixture, 5);
+    await using monitor = await start(fixture, { maxGroups: 2 });
+    await fixture.join();
+    await fixture.commit(0, { groupId: "flink" });
     for (let polls = 0; polls < 2; polls += 1) await monitor.refresh();
     assert.deepEqual(idsOf(monitor), ["flink", "orders"]);
     assert.equal(monitor.group("flink")?.lag, 1);
@@ -87,9 +87,9 @@ for (const [partitionCount, groupCount] of [
   [10, 7],
 ])
   test(`a fixed heap size admits ${groupCount} groups of ${partitionCount} partitions, from the first poll`, () =>
-    withSimulatedFixture(async (stage) => {
-      await abandon(stage, 20, partitionCount);
-      await using monitor = await start(stage, {}, { heapBytes: 100_000 });
+    withSimulatedFixture(async (fixture) => {
+      await abandon(fixture, 20, partitionCount);
+      await using monitor = await start(fixture, {}, { heapBytes: 100_000 });
       const first = idsOf(monitor);
       assert.equal(first.length, groupCount);
       await monitor.refresh();
@@ -97,8 +97,8 @@ for (const [partitionCount, groupCount] of [
     }));
 
 test("a history with more groups than the limit loads, and a skipped group's alert does not resolve", () =>
-  withSimulatedFixture(async (stage, { clock }) => {
-    await abandon(stage, 5);
+  withSimulatedFixture(async (fixture, { clock }) => {
+    await abandon(fixture, 5);
     const history = Object.assign(new HistoryFile(IN_MEMORY, { intervalMs: MINUTE_MS }), {
       close() {},
     });
@@ -109,17 +109,17 @@ test("a history with more groups than the limit loads, and a skipped group's ale
         { name: "", send: async ({ alerts }) => void resolutions.push(alerts[0]!.isOver) },
       ],
     };
-    const unlimited = await start(stage, {}, parts);
+    const unlimited = await start(fixture, {}, parts);
     for (let minutes = 0; minutes < 70; minutes += 1) {
-      await stage.commit(1, { groupId: "service" });
+      await fixture.commit(1, { groupId: "service" });
       await clock.after(MINUTE_MS);
     }
-    await stage.write(1);
+    await fixture.write(1);
     await clock.after(30 * MINUTE_MS);
     await unlimited.close();
     assert.deepEqual(resolutions, [false]);
 
-    await using monitor = await start(stage, { maxGroups: 1 }, parts);
+    await using monitor = await start(fixture, { maxGroups: 1 }, parts);
     assert.notDeepEqual(idsOf(monitor), ["service"]);
     await monitor.refresh();
     assert.deepEqual([idsOf(monitor), resolutions], [["service"], [false]]);

@@ -45,35 +45,35 @@ function masked(text: string): string {
 }
 
 test("each path returns its golden response, and DELETE hides a group until its next commit", () =>
-  withSimulatedFixture(async (stage) => {
-    await stage.create(2);
-    await stage.write(9);
-    for (const offset of [2, 4]) await stage.commit(offset);
-    await stage.watch();
-    await stage.monitor.nextLook();
+  withSimulatedFixture(async (fixture) => {
+    await fixture.create(2);
+    await fixture.write(9);
+    for (const offset of [2, 4]) await fixture.commit(offset);
+    await fixture.watch();
+    await fixture.monitor.nextLook();
     let text = "";
     for (const request of requests) {
       const [method = "", path = ""] = request.split(" ");
-      const response = await stage.request(path, method);
+      const response = await fixture.request(path, method);
       text += `${request}\n${response.status} ${response.headers.get("content-type")}\n${masked(await response.text())}\n\n`;
     }
     if (process.env["UPDATE_GOLDEN"] === "1") fs.writeFileSync(golden, text);
     assert.equal(text, fs.readFileSync(golden, "utf8"));
-    await stage.monitor.nextLook();
+    await fixture.monitor.nextLook();
     assert.deepEqual(
-      [stage.monitor.groups(), (await stage.admin.listConsumerGroupOffsets("orders")).length],
+      [fixture.monitor.groups(), (await fixture.admin.listConsumerGroupOffsets("orders")).length],
       [[], 1],
     );
-    await stage.commit(5);
-    await stage.until(({ lag }) => lag === 4);
+    await fixture.commit(5);
+    await fixture.until(({ lag }) => lag === 4);
   }));
 
 test("a token is required except for health probes, and read-only mode rejects DELETE", () =>
-  withSimulatedFixture(async (stage) => {
-    await stage.create();
-    await stage.commit(0);
-    await stage.watch();
-    const app = monitorApp(stage.monitor, { token: "right", readOnly: true });
+  withSimulatedFixture(async (fixture) => {
+    await fixture.create();
+    await fixture.commit(0);
+    await fixture.watch();
+    const app = monitorApp(fixture.monitor, { token: "right", readOnly: true });
     const cases = [
       ["GET", "/metrics", "wrong", 401],
       ["GET", "/v3/kafka", "", 401],
@@ -91,11 +91,11 @@ test("a token is required except for health probes, and read-only mode rejects D
   }));
 
 test("an unknown path returns an HTML page to browsers, and Burrow's JSON error to other clients", () =>
-  withSimulatedFixture(async (stage) => {
-    await stage.create();
-    await stage.commit(0);
-    await stage.watch();
-    const app = monitorApp(stage.monitor, {});
+  withSimulatedFixture(async (fixture) => {
+    await fixture.create();
+    await fixture.commit(0);
+    await fixture.watch();
+    const app = monitorApp(fixture.monitor, {});
     const typeOf = async (path: string, accept: string): Promise<string> => {
       const response = await app.request(path, { headers: { host: "localhost", accept } });
       assert.equal(response.status, 404);

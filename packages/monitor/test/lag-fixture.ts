@@ -4,7 +4,7 @@ import { startMonitor, type GroupLag, type Monitor, type MonitorOptions } from "
 import { monitorApp } from "@naru/monitor/server";
 
 /** More polls than any scenario needs, even on a busy machine. */
-const LOOKS_MAX = 200;
+const POLLS_MAX = 200;
 
 /** A topic and a group with the same name. Works with any broker, in real or virtual time. */
 export class LagFixture implements AsyncDisposable {
@@ -56,7 +56,7 @@ export class LagFixture implements AsyncDisposable {
         return await this.admin.alterConsumerGroupOffsets(groupId, offsets);
       } catch (error) {
         // In Apache Kafka, a broker sees a new topic shortly after the controller has responded.
-        if (tries === LOOKS_MAX || !String(error).includes("UNKNOWN_TOPIC_OR_PARTITION"))
+        if (tries === POLLS_MAX || !String(error).includes("UNKNOWN_TOPIC_OR_PARTITION"))
           throw error;
         await this.kafka.runtime.clock.after(100);
       }
@@ -80,7 +80,7 @@ export class LagFixture implements AsyncDisposable {
 
   /** Polls until the group satisfies a condition, and returns the group. */
   async until(holds: (group: GroupLag) => boolean): Promise<GroupLag> {
-    for (let looks = 0; looks < LOOKS_MAX; looks += 1) {
+    for (let polls = 0; polls < POLLS_MAX; polls += 1) {
       const group = this.monitor.group(this.name);
       if (group !== undefined && holds(group)) return group;
       await this.monitor.nextLook();

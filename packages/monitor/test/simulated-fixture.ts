@@ -4,7 +4,7 @@ import { LagFixture } from "./lag-fixture.ts";
 
 /** Runs a test against a broker in simulated time, with a fixture named `orders`. */
 export async function withSimulatedFixture(
-  program: (stage: LagFixture, sim: SimulatedRuntime) => Promise<void>,
+  program: (fixture: LagFixture, sim: SimulatedRuntime) => Promise<void>,
 ): Promise<void> {
   const sim = simulatedRuntime({ seed: 1 });
   await sim.run(async () => {
@@ -13,7 +13,7 @@ export async function withSimulatedFixture(
       "transaction.state.log.num.partitions": 1,
       "group.initial.rebalance.delay.ms": 0,
     });
-    await using stage = new LagFixture(clientOn(sim.node("client")), "orders");
-    await program(stage, sim);
+    await using fixture = new LagFixture(clientOn(sim.node("client")), "orders");
+    await program(fixture, sim);
   });
 }

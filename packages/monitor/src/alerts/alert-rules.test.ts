@@ -7,9 +7,9 @@ import { AlertRules } from "./alert-rules.ts";
 
 test("a group that falls behind raises one alert, which resolves when the group recovers", () => {
   const model = new ModelledGroup();
-  model.live(60, { in: 120, out: 90 });
-  model.live(60, { in: 120, out: 180 });
-  assert.deepEqual(model.told, ["began behind", "over ok"]);
+  model.simulate(60, { in: 120, out: 90 });
+  model.simulate(60, { in: 120, out: 180 });
+  assert.deepEqual(model.alertLog, ["began behind", "over ok"]);
   assert.deepEqual(
     model.alerts.map(({ minute }) => minute),
     [14, 88],
@@ -19,10 +19,13 @@ test("a group that falls behind raises one alert, which resolves when the group 
 test("a crash raises an alert after seven minutes regardless of retention, and one reminder", () => {
   const model = new ModelledGroup();
   const brief = new ModelledGroup({ retentionMs: HOUR_MS });
-  for (const each of [model, brief]) each.live(70, KEEPING_UP);
-  model.live(600, GONE);
-  brief.live(8, GONE);
-  assert.deepEqual([model.told, brief.told], [["began down", "reminder down"], ["began losing"]]);
+  for (const each of [model, brief]) each.simulate(70, KEEPING_UP);
+  model.simulate(600, GONE);
+  brief.simulate(8, GONE);
+  assert.deepEqual(
+    [model.alertLog, brief.alertLog],
+    [["began down", "reminder down"], ["began losing"]],
+  );
   assert.deepEqual(
     model.alerts.map(({ minute }) => minute),
     [77, 317],
@@ -31,40 +34,40 @@ test("a crash raises an alert after seven minutes regardless of retention, and o
 
 test("a worse health state escalates the alert, and lost records escalate it immediately", () => {
   const model = new ModelledGroup();
-  model.live(20, { in: 120, out: 90 });
-  model.live(10, { in: 120, out: 0 });
+  model.simulate(20, { in: 120, out: 90 });
+  model.simulate(10, { in: 120, out: 0 });
   model.topic.logs[0]!.startOffset = 120_000;
-  model.live(1 / 6, { in: 120, out: 0 });
-  assert.deepEqual(model.told, ["began behind", "worse stalled", "worse losing"]);
+  model.simulate(1 / 6, { in: 120, out: 0 });
+  assert.deepEqual(model.alertLog, ["began behind", "worse stalled", "worse losing"]);
 });
 
 test("deployments and hourly peaks raise no alert", () => {
   const model = new ModelledGroup();
   for (const minutes of [1.5, 4]) {
-    model.live(65, KEEPING_UP);
-    model.live(minutes, GONE);
-    model.live(20, { in: 100, out: 150 });
-    model.live(5, { in: 400, out: 150 });
-    model.live(30, { in: 100, out: 150 });
+    model.simulate(65, KEEPING_UP);
+    model.simulate(minutes, GONE);
+    model.simulate(20, { in: 100, out: 150 });
+    model.simulate(5, { in: 400, out: 150 });
+    model.simulate(30, { in: 100, out: 150 });
   }
-  assert.deepEqual(model.told, []);
+  assert.deepEqual(model.alertLog, []);
 });
 
 test("a nightly job and a group that was never seen active are down, but raise no alert", () => {
   const model = new ModelledGroup();
-  assert.equal(model.live(120, GONE).health, "down");
+  assert.equal(model.simulate(120, GONE).health, "down");
   for (let night = 0; night < 2; night += 1) {
-    model.live(30, { in: 100, out: 1_200 });
-    assert.equal(model.live(300, GONE).health, "down");
+    model.simulate(30, { in: 100, out: 1_200 });
+    assert.equal(model.simulate(300, GONE).health, "down");
   }
-  assert.deepEqual(model.told, []);
+  assert.deepEqual(model.alertLog, []);
 });
 
 /** Polls every 10 s for 30 minutes. Returns `second: change group, ...` for each message. */
 function messagesOf(healthsAt: (second: number) => Record<string, Health> | undefined): string[] {
-  const summary = new ModelledGroup().live(1, KEEPING_UP);
+  const summary = new ModelledGroup().simulate(1, KEEPING_UP);
   const rules = new AlertRules();
-  return Array.from({ length: 180 }, (_, look) => look * 10).flatMap((second) => {
+  return Array.from({ length: 180 }, (_, poll) => poll * 10).flatMap((second) => {
     const found = healthsAt(second);
     const groups = Object.entries(found ?? {}).map(([groupId, health]) => ({
       summary: { ...summary, groupId, health },

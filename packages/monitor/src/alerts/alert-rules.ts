@@ -13,17 +13,17 @@ import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { isLongLived, type Life } from "../state/group-state.ts";
 
 /** How long a health state, or a worse one, must persist before an alert fires. */
-const lastsMs = {
+const pendingMs = {
   losing: 10 * MINUTE_MS,
   down: 5 * MINUTE_MS,
   stalled: 5 * MINUTE_MS,
   behind: 10 * MINUTE_MS,
 } as const;
-type Trouble = keyof typeof lastsMs;
-const SILENCE_LASTS_MS = 2 * MINUTE_MS;
+type UnhealthyState = keyof typeof pendingMs;
+const UNREACHABLE_PENDING_MS = 2 * MINUTE_MS;
 const REMINDER_AFTER_MS = 4 * HOUR_MS;
 /** Alerts that are due within this time are batched. Also the minimum time between messages. */
-const TOGETHER_MS = MINUTE_MS;
+const BATCH_WINDOW_MS = MINUTE_MS;
 /** Lost records rank as more severe than any health state. */
 const LOST_RANK = -1;
 
@@ -38,7 +38,7 @@ export interface Alert {
 }
 
 /** An unresolved alert. It is stored as JSON, so that it is not sent again after a restart. */
-export interface Told {
+export interface SentAlert {
   readonly sinceMs: number;
   /** The rank of the worst health state that was reported. Lower is worse. */
   readonly rank: number;
@@ -52,7 +52,7 @@ export interface AlertedGroup {
 }
 
 /** The groups that a poll found, and whether the list is complete. Undefined if the poll failed. */
-export type Sighting =
+export type PollResult =
   | {
       readonly groups: readonly AlertedGroup[];
       readonly isComplete: boolean;
@@ -67,32 +67,35 @@ interface Candidate extends Alert {
 }
 
 export class AlertRules {
-  readonly told = new Map<string | null, Told>();
+  readonly sent = new Map<string | null, SentAlert>();
   /**
    * For each group and health state, since when the group has been in that state or a worse one.
    */
-  #since = new Map<string, Partial<Record<Trouble, number>>>();
-  #silentSinceMs: number | undefined;
+  #since = new Map<string, Partial<Record<UnhealthyState, number>>>();
+  #unreachableSinceMs: number | undefined;
   #quietUntilMs = 0;
   #lossQuietUntilMs = 0;
 
   /** Returns the alerts to send now, as one message. */
-  review(sighting: Sighting, nowMs: number): Alert[] {
-    const candidates = [...this.#ofCluster(sighting, nowMs), ...this.#ofGroups(sighting, nowMs)];
+  review(result: PollResult, nowMs: number): Alert[] {
+    const candidates = [
+      ...this.#reviewCluster(result, nowMs),
+      ...this.#reviewGroups(result, nowMs),
+    ];
     const isLoss = candidates.some(
       ({ rank, change }) => rank === LOST_RANK && (change === "began" || change === "worse"),
     );
     if (nowMs < (isLoss ? this.#lossQuietUntilMs : this.#quietUntilMs)) return [];
     if (!candidates.some(({ dueMs }) => dueMs <= nowMs)) return [];
-    this.#quietUntilMs = nowMs + TOGETHER_MS;
+    this.#quietUntilMs = nowMs + BATCH_WINDOW_MS;
     if (isLoss) this.#lossQuietUntilMs = this.#quietUntilMs;
     const due = candidates
-      .filter(({ dueMs }) => dueMs <= nowMs + TOGETHER_MS)
+      .filter(({ dueMs }) => dueMs <= nowMs + BATCH_WINDOW_MS)
       .sort((a, b) => a.rank - b.rank);
     return due.map(({ change, groupId, sinceMs, summary, rank }) => {
-      if (change === "over") this.told.delete(groupId);
+      if (change === "over") this.sent.delete(groupId);
       else
-        this.told.set(groupId, {
+        this.sent.set(groupId, {
           sinceMs,
           rank,
           remindMs: change === "reminder" ? null : nowMs + REMINDER_AFTER_MS,
@@ -101,80 +104,80 @@ export class AlertRules {
     });
   }
 
-  #ofCluster(sighting: Sighting, nowMs: number): Candidate[] {
+  #reviewCluster(result: PollResult, nowMs: number): Candidate[] {
     const subject = { groupId: null, summary: undefined };
-    if (sighting !== undefined) {
-      this.#silentSinceMs = undefined;
-      return this.#over(subject);
+    if (result !== undefined) {
+      this.#unreachableSinceMs = undefined;
+      return this.#resolve(subject);
     }
-    const sinceMs = (this.#silentSinceMs ??= nowMs);
-    return this.#lasting({ ...subject, sinceMs, rank: 0, dueMs: sinceMs + SILENCE_LASTS_MS });
+    const sinceMs = (this.#unreachableSinceMs ??= nowMs);
+    return this.#fire({ ...subject, sinceMs, rank: 0, dueMs: sinceMs + UNREACHABLE_PENDING_MS });
   }
 
-  #ofGroups(sighting: Sighting, nowMs: number): Candidate[] {
-    if (sighting === undefined) {
+  #reviewGroups(result: PollResult, nowMs: number): Candidate[] {
+    if (result === undefined) {
       // One failed poll must not reset the timers, or a flaky network would suppress all alerts.
-      if (nowMs - this.#silentSinceMs! >= SILENCE_LASTS_MS) this.#since.clear();
+      if (nowMs - this.#unreachableSinceMs! >= UNREACHABLE_PENDING_MS) this.#since.clear();
       return [];
     }
     const before = this.#since;
     this.#since = new Map();
-    const candidates = sighting.groups.flatMap((group) =>
-      this.#ofGroup(group, before.get(group.summary.groupId) ?? {}, nowMs),
+    const candidates = result.groups.flatMap((group) =>
+      this.#reviewGroup(group, before.get(group.summary.groupId) ?? {}, nowMs),
     );
-    if (!sighting.isComplete) return candidates;
-    const present = new Set(sighting.groups.map(({ summary }) => summary.groupId));
-    const gone = [...this.told.keys()].filter(
-      (groupId) => groupId !== null && !present.has(groupId) && !sighting.skipped?.has(groupId),
+    if (!result.isComplete) return candidates;
+    const present = new Set(result.groups.map(({ summary }) => summary.groupId));
+    const gone = [...this.sent.keys()].filter(
+      (groupId) => groupId !== null && !present.has(groupId) && !result.skipped?.has(groupId),
     );
     return [
       ...candidates,
-      ...gone.flatMap((groupId) => this.#over({ groupId, summary: undefined })),
+      ...gone.flatMap((groupId) => this.#resolve({ groupId, summary: undefined })),
     ];
   }
 
-  #ofGroup(
+  #reviewGroup(
     { summary, life }: AlertedGroup,
-    before: Partial<Record<Trouble, number>>,
+    before: Partial<Record<UnhealthyState, number>>,
     nowMs: number,
   ): Candidate[] {
     const { groupId, health } = summary;
-    if (health === "ok" || health === "abandoned") return this.#over({ groupId, summary });
+    if (health === "ok" || health === "abandoned") return this.#resolve({ groupId, summary });
     if (health === "unknown") this.#since.set(groupId, before);
-    if (!isTrouble(health) || !(this.told.has(groupId) || mayAlert(health, life))) return [];
+    if (!isTrouble(health) || !(this.sent.has(groupId) || mayAlert(health, life))) return [];
     const rank = healths.indexOf(health);
     const held = healths.slice(rank).filter(isTrouble);
     const since = Object.fromEntries(held.map((each) => [each, before[each] ?? nowMs]));
     this.#since.set(groupId, since);
     const subject = { groupId, summary, sinceMs: since["behind"]! };
     if (summary.cause.kind === "recordsLost")
-      return this.#lasting({ ...subject, rank: LOST_RANK, dueMs: nowMs });
+      return this.#fire({ ...subject, rank: LOST_RANK, dueMs: nowMs });
     // A stalled or down group keeps its shorter delay when it is also at risk of losing records.
-    const waitMs = standsStill(summary, life) ? lastsMs.stalled : lastsMs[health];
+    const waitMs = standsStill(summary, life) ? pendingMs.stalled : pendingMs[health];
     // A worse health state has its own delay, which must not postpone the first alert.
-    const latestMs = this.told.has(groupId) ? Infinity : subject.sinceMs + lastsMs.behind;
-    return this.#lasting({ ...subject, rank, dueMs: Math.min(since[health]! + waitMs, latestMs) });
+    const latestMs = this.sent.has(groupId) ? Infinity : subject.sinceMs + pendingMs.behind;
+    return this.#fire({ ...subject, rank, dueMs: Math.min(since[health]! + waitMs, latestMs) });
   }
 
-  #lasting(trouble: Omit<Candidate, "change">): Candidate[] {
-    const told = this.told.get(trouble.groupId);
-    if (told === undefined) return [{ ...trouble, change: "began" }];
-    const { sinceMs, rank, remindMs } = told;
-    if (trouble.rank < rank) return [{ ...trouble, sinceMs, change: "worse" }];
+  #fire(candidate: Omit<Candidate, "change">): Candidate[] {
+    const sent = this.sent.get(candidate.groupId);
+    if (sent === undefined) return [{ ...candidate, change: "began" }];
+    const { sinceMs, rank, remindMs } = sent;
+    if (candidate.rank < rank) return [{ ...candidate, sinceMs, change: "worse" }];
     return remindMs === null
       ? []
-      : [{ ...trouble, sinceMs, rank, change: "reminder", dueMs: remindMs }];
+      : [{ ...candidate, sinceMs, rank, change: "reminder", dueMs: remindMs }];
   }
 
-  #over(subject: Pick<Alert, "groupId" | "summary">): Candidate[] {
-    const told = this.told.get(subject.groupId);
-    return told === undefined
+  #resolve(subject: Pick<Alert, "groupId" | "summary">): Candidate[] {
+    const sent = this.sent.get(subject.groupId);
+    return sent === undefined
       ? []
-      : [{ ...subject, sinceMs: told.sinceMs, rank: healths.length, change: "over", dueMs: 0 }];
+      : [{ ...subject, sinceMs: sent.sinceMs, rank: healths.length, change: "over", dueMs: 0 }];
   }
 }
 
-function mayAlert(health: Trouble, life: Life | undefined): boolean {
+function mayAlert(health: UnhealthyState, life: Life | undefined): boolean {
   return life !== undefined && (health !== "down" || isLongLived(life));
 }
 

@@ -28,8 +28,8 @@ async function run(
   history?: HistoryFile,
 ): Promise<void> {
   const model = new ModelledGroup({ retentionMs: Infinity });
-  model.live(1, KEEPING_UP);
-  model.live(3, { in: 100, out: 0 });
+  model.simulate(1, KEEPING_UP);
+  model.simulate(3, { in: 100, out: 0 });
   const watched = new ClusterState();
   watched.groups.set("billing", model.group);
   const sim = simulatedRuntime({ seed: 1, startMs: model.nowMs });
@@ -39,7 +39,7 @@ async function run(
     clock: sim.clock,
     logger: silentLogger,
   });
-  alerting.keepIn(history);
+  alerting.attachHistory(history);
   await sim.run(async () => {
     for (let minute = 0; minute < 10; minute += 1) {
       alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
@@ -95,7 +95,7 @@ test("a Slack message has the group, start time, reason, next step and link, and
 
 test("the commit interval of a group that rarely commits is restored after a restart", () => {
   const history = new HistoryFile(IN_MEMORY, { intervalMs: 10_000 });
-  const toldInOneRun = (): string[] => {
+  const alertsOfOneRun = (): string[] => {
     const model = new ModelledGroup();
     const watched = new ClusterState();
     watched.groups.set("billing", model.group);
@@ -106,14 +106,14 @@ test("the commit interval of a group that rarely commits is restored after a res
       clock,
       logger: silentLogger,
     });
-    alerting.keepIn(history);
+    alerting.attachHistory(history);
     alerting.restoreLives(watched);
-    model.live(50, { ...KEEPING_UP, commitEverySeconds: 900 });
+    model.simulate(50, { ...KEEPING_UP, commitEverySeconds: 900 });
     alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
-    return model.told;
+    return model.alertLog;
   };
-  assert.equal(toldInOneRun()[0], "began stalled");
-  assert.deepEqual(toldInOneRun(), []);
+  assert.equal(alertsOfOneRun()[0], "began stalled");
+  assert.deepEqual(alertsOfOneRun(), []);
 });
 
 test("the webhook reports resolved only when the last stalled group has recovered", async () => {
@@ -133,10 +133,10 @@ test("the webhook reports resolved only when the last stalled group has recovere
       clock: sim.clock,
       logger: silentLogger,
     });
-    alerting.keepIn(history);
+    alerting.attachHistory(history);
     for (let minute = 0; minute < minutes; minute += 1) {
       for (const [groupId, model] of Object.entries(models)) {
-        const summary = model.live(1, { in: 100, out: stalled.includes(groupId) ? 0 : 10_000 });
+        const summary = model.simulate(1, { in: 100, out: stalled.includes(groupId) ? 0 : 10_000 });
         watched.groups.set(
           groupId,
           Object.assign(model.group, { groupId, summary: { ...summary, groupId } }),

@@ -12,7 +12,7 @@ import {
   type AlertMessage,
   type AlertText,
 } from "./alert-message.ts";
-import { AlertRules, type Told } from "./alert-rules.ts";
+import { AlertRules, type SentAlert } from "./alert-rules.ts";
 
 /** Retries for about an hour, so that a rejected message does not block later ones forever. */
 const RETRY = { initialMs: SECOND_MS, maxMs: 5 * MINUTE_MS, tries: 20 };
@@ -27,7 +27,7 @@ export interface Receiver {
 }
 
 /** A group's last active period, with the longest typical commit interval of its partitions. */
-type KeptLife = Life & { readonly usualGapMs: number };
+type StoredLife = Life & { readonly usualGapMs: number };
 
 interface AlertingParts {
   readonly settings: MonitorSettings;
@@ -45,11 +45,11 @@ export class Alerting {
   readonly #closing = new AbortController();
   #history: History | undefined;
   /** Active periods from an earlier run, kept until their groups are monitored. */
-  #lives = new Map<string, KeptLife>();
+  #lives = new Map<string, StoredLife>();
   /** The last text sent for each alert that is not resolved. */
   #firing = new Map<string | null, AlertText>();
-  #livesKeptMs = 0;
-  #madeCount = 0;
+  #livesStoredMs = 0;
+  #queuedCount = 0;
   #deliveredCount = 0;
 
   constructor(parts: AlertingParts) {
@@ -63,11 +63,11 @@ export class Alerting {
   }
 
   /** Restores the alert state of an earlier run from a history, and stores future state there. */
-  keepIn(history: History | undefined): void {
+  attachHistory(history: History | undefined): void {
     this.#history = history;
-    this.#lives = new Map(JSON.parse(history?.kept("lives") ?? "[]") as [string, KeptLife][]);
-    const told = JSON.parse(history?.kept("alerts") ?? "[]") as [string | null, Told][];
-    for (const [groupId, each] of told) this.#rules.told.set(groupId, each);
+    this.#lives = new Map(JSON.parse(history?.kept("lives") ?? "[]") as [string, StoredLife][]);
+    const sent = JSON.parse(history?.kept("alerts") ?? "[]") as [string | null, SentAlert][];
+    for (const [groupId, each] of sent) this.#rules.sent.set(groupId, each);
   }
 
   /**
@@ -91,8 +91,8 @@ export class Alerting {
     const { clock, settings } = this.#parts;
     const nowMs = clock.nowMs();
     const all = [...watched.groups.values()];
-    if (isUp && nowMs - this.#livesKeptMs >= MINUTE_MS) {
-      this.#livesKeptMs = nowMs;
+    if (isUp && nowMs - this.#livesStoredMs >= MINUTE_MS) {
+      this.#livesStoredMs = nowMs;
       const lives = all.flatMap(({ groupId, life, usualGapMs }) =>
         life === undefined ? [] : [[groupId, { ...life, usualGapMs }]],
       );
@@ -109,7 +109,7 @@ export class Alerting {
     if (alerts.length === 0) return;
     const { clusterName, publicUrl } = settings;
     const changed = alerts.map((alert) => alertText(alert, failure));
-    const unchanged = [...this.#rules.told]
+    const unchanged = [...this.#rules.sent]
       .filter(([groupId]) => !changed.some((alert) => alert.groupId === groupId))
       .map(
         ([groupId, { sinceMs }]) =>
@@ -128,8 +128,8 @@ export class Alerting {
   }
 
   #send(message: AlertMessage): void {
-    const told = JSON.stringify([...this.#rules.told]);
-    const number = (this.#madeCount += 1);
+    const sent = JSON.stringify([...this.#rules.sent]);
+    const number = (this.#queuedCount += 1);
     for (const queue of this.#queues) {
       queue.length += 1;
       queue.tail = queue.tail.then(async () => {
@@ -142,7 +142,7 @@ export class Alerting {
           );
         if (!isDelivered || number <= this.#deliveredCount) return;
         this.#deliveredCount = number;
-        this.#history?.keep("alerts", told);
+        this.#history?.keep("alerts", sent);
       });
     }
   }

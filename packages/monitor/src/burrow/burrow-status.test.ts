@@ -12,7 +12,7 @@ const vectors = `
 10 10 10 10 | 0 5 5 5    | 15       | 5   | 250 | OK     | a repeated offset whose lag was 0 once
 10 20 30 40 | 5 6 7 8    | 48       | 8   | 421 | STOP   | no commit for longer than the window
 10 20 30 40 | 5 6 7 8    | 48       | 8   | 420 | WARN   | no commit for exactly the window
-10 20 30 40 | 0 0 0 0    | 39 40 44 | 4   | 999 | OK     | no commit after reaching a recent end offset
+10 20 30 40 | 0 0 0 0    | 39 40 44 | 4   | 999 | OK     | no commit after reaching a recent end
 40 30 20 25 | 5 15 25 20 | 45       | 20  | 250 | REWIND | a rewind
 40 30 35 40 | 5 15 10 5  | 45       | 5   | 250 | OK     | a rewind that was recovered
 40 30 45 20 | 5 15 5 30  | 50       | 30  | 250 | OK     | a second rewind

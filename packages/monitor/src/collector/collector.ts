@@ -18,8 +18,8 @@ import { readShareOffsets } from "./share-offsets.ts";
 import { readRecordSizes, readTopicLimits } from "./topic-limits.ts";
 
 /** Members, topics and configurations are fetched every minute or sixth poll, and on a change. */
-const POLLS_PER_SURVEY_MAX = 6;
-const FETCHES_PER_LOOK = 8;
+const POLLS_PER_FULL_REFRESH_MAX = 6;
+const FETCHES_PER_POLL = 8;
 /** A higher limit for the first poll, because `naru lag --once` has no second one. */
 const FETCHES_AT_FIRST_POLL = 64;
 const MARKERS_LIKELY = 2;
@@ -41,8 +41,8 @@ export class Collector {
   readonly #unreadable = new Set<string>();
   readonly #configured = new Set<TopicState>();
   #groupLimit: GroupLimitWarning | undefined;
-  #lookCount = 0;
-  #isSurveyDue = true;
+  #pollCount = 0;
+  #isFullRefreshDue = true;
 
   constructor(parts: CollectorParts) {
     this.#parts = parts;
@@ -61,8 +61,8 @@ export class Collector {
   }
 
   /** Makes the next poll also fetch topics, members and configurations. */
-  surveyNext(): void {
-    this.#isSurveyDue = true;
+  requestFullRefresh(): void {
+    this.#isFullRefreshDue = true;
   }
 
   /**
@@ -74,61 +74,62 @@ export class Collector {
   async poll(): Promise<Poll> {
     const poll = new Poll({ ...this.#parts, onDenied: (right) => this.#deny(right) });
     const { watched } = poll;
-    const looksPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#parts.intervalMs));
-    const isSurvey =
-      this.#isSurveyDue || this.#lookCount % Math.min(looksPerMinute, POLLS_PER_SURVEY_MAX) === 0;
+    const pollsPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#parts.intervalMs));
+    const isFullRefresh =
+      this.#isFullRefreshDue ||
+      this.#pollCount % Math.min(pollsPerMinute, POLLS_PER_FULL_REFRESH_MAX) === 0;
     // If this poll fails, the next one starts with a metadata refresh.
-    this.#isSurveyDue = true;
-    await (isSurvey ? this.#survey(poll) : this.#glance(poll));
-    this.#isSurveyDue = false;
+    this.#isFullRefreshDue = true;
+    await (isFullRefresh ? this.#fullRefresh(poll) : this.#quickRefresh(poll));
+    this.#isFullRefreshDue = false;
     this.#groupLimit = await selectGroups(poll, this.#parts);
     poll.isMetadataStale = false;
     // Reading `__consumer_offsets` and computing Burrow's per-commit lag both need an end offset.
     if (watched.logs.some(({ ends, view }) => ends.sinceMs === undefined && view.leaderId >= 0))
       await readEndOffsets(poll);
-    if (isSurvey || !this.#commitLog.isDenied) await this.#commitLog.follow(poll);
+    if (isFullRefresh || !this.#commitLog.isDenied) await this.#commitLog.follow(poll);
     await readCommittedOffsets(poll);
     await readEndOffsets(poll);
     await readShareOffsets(poll);
     await readMembers(
       poll,
-      [...watched.groups.values()].filter(({ hasChanged }) => isSurvey || hasChanged),
+      [...watched.groups.values()].filter(({ hasChanged }) => isFullRefresh || hasChanged),
     );
     await this.#pollDetails(poll);
-    this.#lookCount += 1;
-    this.#isSurveyDue ||= poll.isMetadataStale;
+    this.#pollCount += 1;
+    this.#isFullRefreshDue ||= poll.isMetadataStale;
     return poll;
   }
 
-  async #survey(poll: Poll): Promise<void> {
+  async #fullRefresh(poll: Poll): Promise<void> {
     for (const known of [this.#denials, this.#unreadable, this.#configured]) known.clear();
     await readMetadata(poll);
     await listGroups(poll, this.#parts.isIncluded);
     await readStartOffsets(poll, poll.watched.logs);
   }
 
-  async #glance(poll: Poll): Promise<void> {
+  async #quickRefresh(poll: Poll): Promise<void> {
     const { watched } = poll;
     const skippedCount = watched.skipped.size;
     await listGroups(poll, this.#parts.isIncluded);
     await readStartOffsets(poll, watched.logs);
     // A new group often reads a new topic.
-    if (poll.isMetadataStale || watched.skipped.size > skippedCount) await this.#survey(poll);
+    if (poll.isMetadataStale || watched.skipped.size > skippedCount) await this.#fullRefresh(poll);
   }
 
   /** Fetches what only some partitions need: configurations, record ages and open transactions. */
   async #pollDetails(poll: Poll): Promise<void> {
-    const { topics, unmarked, unprobed, standing } = await doubtsOf(poll);
+    const { topics, unmarked, unprobed, standing } = await neededLookups(poll);
     const unconfigured = [...topics].filter((topic) => !this.#configured.has(topic));
     for (const topic of unconfigured) this.#configured.add(topic);
     await readTopicLimits(poll, unconfigured);
     await markAges(poll, unmarked, [
-      poll.moment.lateAfterMs,
+      poll.context.lateAfterMs,
       ...markedAgesMs,
       ...this.#parts.agesMs,
     ]);
     const readable = unprobed.filter(({ log }) => !this.#unreadable.has(log.topic.name));
-    const fetchCount = this.#lookCount === 0 ? FETCHES_AT_FIRST_POLL : FETCHES_PER_LOOK;
+    const fetchCount = this.#pollCount === 0 ? FETCHES_AT_FIRST_POLL : FETCHES_PER_POLL;
     for (const topic of await probe(poll, readable, fetchCount)) this.#unreadable.add(topic);
     await readOpenTransactions(poll, standing);
     await readRecordSizes(poll, unconfigured);
@@ -143,15 +144,15 @@ async function readMetadata(poll: Poll): Promise<void> {
   const { watched, cluster } = poll;
   try {
     const view = await poll.withTimeout(cluster.refresh(null));
-    await poll.worked(Infinity);
-    watched.update(view, poll.moment.nowMs);
+    await poll.yieldIfBusy(Infinity);
+    watched.update(view, poll.context.nowMs);
   } catch (error) {
     // One broker may hang while the others respond, so continue with the cached metadata.
     if (watched.brokers.size === 0) throw error;
   }
 }
 
-interface Doubts {
+interface Lookups {
   /** The topics that at least one group consumes. */
   readonly topics: Set<TopicState>;
   readonly unmarked: Map<PartitionState, number>;
@@ -160,31 +161,31 @@ interface Doubts {
   readonly standing: Position[];
 }
 
-async function doubtsOf(poll: Poll): Promise<Doubts> {
-  const doubts: Doubts = { topics: new Set(), unmarked: new Map(), unprobed: [], standing: [] };
+async function neededLookups(poll: Poll): Promise<Lookups> {
+  const lookups: Lookups = { topics: new Set(), unmarked: new Map(), unprobed: [], standing: [] };
   const groups = [...poll.watched.groups.values()].sort((a, b) =>
     worstFirst(a.summary ?? unknownFigures, b.summary ?? unknownFigures),
   );
   for (const { positions } of groups) {
-    const { moment } = poll;
+    const { context } = poll;
     for (const position of positions.values()) {
-      doubts.topics.add(position.log.topic);
+      lookups.topics.add(position.log.topic);
       if (position.offset !== null && position.log.endOffset !== null)
-        addDoubts(doubts, position, moment);
+        addLookups(lookups, position, context);
     }
-    await poll.worked(positions.size);
+    await poll.yieldIfBusy(positions.size);
   }
-  const { unprobed } = doubts;
+  const { unprobed } = lookups;
   return {
-    ...doubts,
+    ...lookups,
     unprobed: [...unprobed.filter((each) => !each.probe), ...unprobed.filter((each) => each.probe)],
   };
 }
 
-function addDoubts(
-  doubts: Doubts,
+function addLookups(
+  lookups: Lookups,
   position: Position,
-  { nowMs, lateAfterMs }: Poll["moment"],
+  { nowMs, lateAfterMs }: Poll["context"],
 ): void {
   const { log, found } = position;
   const offset = oldestUnreadOffset(position);
@@ -192,12 +193,12 @@ function addDoubts(
   if (unread <= 0) return;
   const { ms, isLonger } = timeLag(position, nowMs);
   if (isLonger && log.marks.length === 0)
-    doubts.unmarked.set(log, Math.min(offset, doubts.unmarked.get(log) ?? offset));
+    lookups.unmarked.set(log, Math.min(offset, lookups.unmarked.get(log) ?? offset));
   const isSuspect =
     isLonger || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STANDSTILL_AFTER_MS));
   const stands = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
-  if (stands) doubts.standing.push(position);
-  if ((stands || isLonger) && isUnprobed(position, nowMs)) doubts.unprobed.push(position);
+  if (stands) lookups.standing.push(position);
+  if ((stands || isLonger) && isUnprobed(position, nowMs)) lookups.unprobed.push(position);
 }
 
 /**

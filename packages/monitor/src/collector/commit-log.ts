@@ -13,11 +13,11 @@ import type { PartitionState } from "../state/topic-state.ts";
 import { byLeader, listOffsets } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
 
-const BACK_MS = 10 * MINUTE_MS;
+const LOOKBACK_MS = 10 * MINUTE_MS;
 /** Maximum backlog over all partitions. A reader that is further behind skips to recent commits. */
 const BACKLOG_RECORDS_MAX = 500_000;
 const FETCH_BYTES = 262_144;
-const FETCHES_PER_LOOK_MAX = 256;
+const FETCHES_PER_POLL_MAX = 256;
 /** Record types: 0 and 1 are offset commits, 2 is classic and 3 is consumer group metadata. */
 const LAST_TYPE_READ = 3;
 
@@ -40,7 +40,7 @@ export class CommitLog {
     const { topics, groups } = poll.watched;
     const logs = topics.get(OFFSETS_TOPIC)?.logs ?? [];
     this.isDenied = logs.length === 0 && groups.size > 0;
-    await this.#place(poll, logs);
+    await this.#initializeCursors(poll, logs);
     await poll.byBroker(
       logs.filter((log) => this.#cursors.has(log)),
       byLeader,
@@ -55,9 +55,9 @@ export class CommitLog {
     }
   }
 
-  async #place(poll: Poll, logs: readonly PartitionState[]): Promise<void> {
-    const { nowMs } = poll.moment;
-    const sinceMs = Math.max(0, nowMs - BACK_MS);
+  async #initializeCursors(poll: Poll, logs: readonly PartitionState[]): Promise<void> {
+    const { nowMs } = poll.context;
+    const sinceMs = Math.max(0, nowMs - LOOKBACK_MS);
     const unplaced = logs.filter((log) => !this.#cursors.has(log) && log.endOffset !== null);
     await listOffsets(poll, unplaced, { timestamp: sinceMs }, (log, offset) => {
       this.#cursors.set(log, {
@@ -78,7 +78,7 @@ export class CommitLog {
 
   async #read(poll: Poll, nodeId: number, logs: readonly PartitionState[]): Promise<void> {
     let open = logs;
-    for (let count = 0; count < FETCHES_PER_LOOK_MAX && open.length > 0; count += 1) {
+    for (let count = 0; count < FETCHES_PER_POLL_MAX && open.length > 0; count += 1) {
       const places = open.map((log) => ({
         topic: OFFSETS_TOPIC,
         partition: log.view.index,
@@ -91,16 +91,16 @@ export class CommitLog {
         isCommitted: true,
       };
       const next: PartitionState[] = [];
-      for (const fetched of (await poll.ask(nodeId, fetchBatchesCall, request)) ?? []) {
+      for (const fetched of (await poll.send(nodeId, fetchBatchesCall, request)) ?? []) {
         const log = open.find(({ view }) => view.index === fetched.partition);
-        if (log !== undefined && (await this.#take(poll, log, fetched))) next.push(log);
+        if (log !== undefined && (await this.#replayFetched(poll, log, fetched))) next.push(log);
       }
       open = next;
     }
   }
 
   /** Replays fetched batches. Returns whether the partition has more records. */
-  async #take(poll: Poll, log: PartitionState, fetched: FetchedBatches): Promise<boolean> {
+  async #replayFetched(poll: Poll, log: PartitionState, fetched: FetchedBatches): Promise<boolean> {
     if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") this.isDenied = true;
     if (fetched.error === "OFFSET_OUT_OF_RANGE") this.#cursors.delete(log);
     if (fetched.error !== "NONE") return false;
@@ -108,7 +108,7 @@ export class CommitLog {
     for (const batch of fetched.batches) {
       if (!batch.isControl && !fetched.aborted.has(batch)) replayBatch(poll, batch);
       cursor.offset = batch.nextOffset;
-      await poll.worked(batch.count);
+      await poll.yieldIfBusy(batch.count);
     }
     const hasMore = cursor.offset < fetched.lastStableOffset;
     // A transaction that has been open since the last poll hides the commits that follow it.
@@ -118,7 +118,7 @@ export class CommitLog {
 }
 
 function replayBatch(poll: Poll, batch: RecordBatch): void {
-  const { nowMs } = poll.moment;
+  const { nowMs } = poll.context;
   try {
     const reader = new RecordReader(batch);
     while (reader.next()) {
@@ -151,13 +151,13 @@ function replay(
       ?.positionIn(log)
       .committed({ offset, metadata, timeMs }, nowMs);
   } else if (record.type === "GroupMetadata") {
-    takeEpoch(watched.groups.get(record.key.group), { epoch: record.value!.generation, timeMs });
+    applyEpoch(watched.groups.get(record.key.group), { epoch: record.value!.generation, timeMs });
   } else if (record.type === "ConsumerGroupMetadata") {
-    takeEpoch(watched.groups.get(record.key.groupId), { epoch: record.value!.epoch, timeMs });
+    applyEpoch(watched.groups.get(record.key.groupId), { epoch: record.value!.epoch, timeMs });
   }
 }
 
-function takeEpoch(
+function applyEpoch(
   group: GroupState | undefined,
   { epoch, timeMs }: { epoch: number; timeMs: number },
 ): void {

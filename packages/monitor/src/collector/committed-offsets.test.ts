@@ -24,7 +24,7 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
   for (const id of ["huge", "plain"])
     watched.groups.set(id, Object.assign(new GroupState(id, 0), { coordinatorId: 1 }));
   const cluster = { runtime, requestNode } as unknown as Cluster;
-  const look = new Poll({
+  const poll = new Poll({
     cluster,
     watched,
     signal: new AbortController().signal,
@@ -32,10 +32,10 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
     lateAfterMs: 1,
     onDenied: assert.fail,
   });
-  await runtime.run(readCommittedOffsets(look));
+  await runtime.run(readCommittedOffsets(poll));
   assert.deepEqual(
     Array.from(watched.groups.values(), ({ isAnswered }) => isAnswered),
     [false, true],
   );
-  assert.equal(look.isAway(1), false);
+  assert.equal(poll.isUnreachable(1), false);
 });

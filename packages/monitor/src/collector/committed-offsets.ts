@@ -10,17 +10,18 @@ import type { Poll } from "./poll.ts";
 export async function readCommittedOffsets(poll: Poll): Promise<void> {
   const read = async (nodeId: number, own: GroupState[]): Promise<void> => {
     const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
-    const response = await poll.ask(nodeId, offsetFetchCall, { groups });
-    if (response === undefined && own.length > 1 && !poll.isAway(nodeId)) {
+    const response = await poll.send(nodeId, offsetFetchCall, { groups });
+    if (response === undefined && own.length > 1 && !poll.isUnreachable(nodeId)) {
       // Any client can commit an offset above 2^53, which makes the whole response undecodable.
       for (const group of own) await read(nodeId, [group]);
       return;
     }
     for (const group of own) {
-      const told = response?.groups.find(({ groupId }) => groupId === group.groupId);
+      const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
       group.isAnswered =
-        told !== undefined && poll.isGranted(told.errorCode, "DESCRIBE on group", group.groupId);
-      if (group.isAnswered) dropOthers(poll, group, take(poll, group, told!));
+        described !== undefined &&
+        poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId);
+      if (group.isAnswered) dropOthers(poll, group, take(poll, group, described!));
     }
   };
   const committing = [...poll.watched.groups.values()].filter((group) => !group.isShareGroup);
@@ -30,16 +31,16 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
 function take(
   poll: Poll,
   group: GroupState,
-  told: OffsetFetchResponse["groups"][number],
+  described: OffsetFetchResponse["groups"][number],
 ): Position[] {
-  const { moment } = poll;
+  const { context } = poll;
   const pace = {
-    stepMs: trendStepMs(moment),
-    intervalMs: moment.intervalMs,
+    stepMs: trendStepMs(context),
+    intervalMs: context.intervalMs,
     followedSinceMs: group.followedSinceMs,
   };
   const positions: Position[] = [];
-  for (const { name, partitions } of told.topics) {
+  for (const { name, partitions } of described.topics) {
     const logs = poll.watched.topics.get(name)?.logs ?? [];
     for (const { partitionIndex, committedOffset: offset, metadata } of partitions) {
       const log = logs[partitionIndex];
@@ -48,7 +49,7 @@ function take(
       const position = group.positionIn(log);
       // The partition is new to the group, so its owner must be fetched.
       if (position.offset === null && position.member === null) group.hasChanged = true;
-      position.seen({ offset, metadata: metadata ?? "", timeMs: moment.nowMs }, pace);
+      position.seen({ offset, metadata: metadata ?? "", timeMs: context.nowMs }, pace);
       positions.push(position);
     }
   }

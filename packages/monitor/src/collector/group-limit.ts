@@ -41,7 +41,7 @@ export async function selectGroups(
   limits: GroupLimits,
 ): Promise<GroupLimitWarning | undefined> {
   const { watched } = poll;
-  const { nowMs } = poll.moment;
+  const { nowMs } = poll.context;
   const candidates = [...watched.groups.values(), ...watched.skipped.values()].sort(
     (a, b) => priorityOf(a, nowMs) - priorityOf(b, nowMs),
   );
@@ -56,7 +56,7 @@ export async function selectGroups(
   for (const group of candidates.slice(0, count)) {
     if (group instanceof GroupState) continue;
     admit(watched, group, nowMs);
-    await poll.worked(0);
+    await poll.yieldIfBusy(0);
   }
   if (usedShare < WARNING_SHARE) return undefined;
   return {
@@ -104,11 +104,11 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
   );
   await poll.byBroker(unmeasured, byCoordinator, async (nodeId, own) => {
     const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
-    const response = await poll.ask(nodeId, offsetFetchCall, { groups });
+    const response = await poll.send(nodeId, offsetFetchCall, { groups });
     for (const group of own) {
       const { topics = [], errorCode = 0 } =
         response?.groups.find(({ groupId }) => groupId === group.groupId) ?? {};
-      if (poll.isAway(nodeId) || errorByCode(errorCode).includes("COORDINATOR")) {
+      if (poll.isUnreachable(nodeId) || errorByCode(errorCode).includes("COORDINATOR")) {
         poll.watched.skipped.delete(group.groupId);
         poll.watched.isListed = false;
         continue;

@@ -28,7 +28,7 @@ export async function listGroups(
   const { watched } = poll;
   const nodeIds = [...watched.brokers.keys()];
   const responses = await Promise.all(
-    nodeIds.map((nodeId) => poll.ask(nodeId, listGroupsCall, {})),
+    nodeIds.map((nodeId) => poll.send(nodeId, listGroupsCall, {})),
   );
   if (responses.every((response) => response === undefined)) {
     throw [...poll.failures.values()][0] ?? new Error("the cluster metadata lists no brokers.");

@@ -37,7 +37,7 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
     joined.filter(({ type }) => type === "consumer"),
     byCoordinator,
     async (nodeId, own) => {
-      const response = await poll.ask(nodeId, consumerGroupDescribeCall, {
+      const response = await poll.send(nodeId, consumerGroupDescribeCall, {
         includeAuthorizedOperations: false,
         groupIds: own.map(({ groupId }) => groupId),
       });
@@ -48,7 +48,7 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
     joined.filter(({ isShareGroup }) => isShareGroup),
     byCoordinator,
     async (nodeId, own) => {
-      const response = await poll.ask(nodeId, shareGroupDescribeCall, {
+      const response = await poll.send(nodeId, shareGroupDescribeCall, {
         includeAuthorizedOperations: false,
         groupIds: own.map(({ groupId }) => groupId),
       });
@@ -59,7 +59,7 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
     joined.filter(({ type }) => type === "classic" || type === ""),
     byCoordinator,
     async (nodeId, own) => {
-      const response = await poll.ask(nodeId, describeGroupsCall, {
+      const response = await poll.send(nodeId, describeGroupsCall, {
         groups: own.map(({ groupId }) => groupId),
       });
       for (const group of response?.groups ?? []) take(group, readableMembersOf(group));
@@ -85,7 +85,7 @@ function assign(poll: Poll, group: GroupState, described: readonly AssignedMembe
     described.length === before.size && described.every(({ memberId }) => before.has(memberId));
   // Without access to `__consumer_offsets`, infer a rebalance from a change of members.
   if (!isSame && group.followedSinceMs === undefined && group.summary !== undefined)
-    group.rebalanced(poll.moment.nowMs);
+    group.rebalanced(poll.context.nowMs);
   for (const position of group.positions.values()) position.member = null;
   group.hasChanged = false;
   group.isAssigned =

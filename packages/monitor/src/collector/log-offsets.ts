@@ -31,8 +31,8 @@ export async function listOffsets(
       }),
     );
     const request = { replicaId: -1, isolationLevel: isCommitted ? 1 : 0, topics };
-    const response = await poll.ask(nodeId, listOffsetsCall, request);
-    const { nowMs } = poll.moment;
+    const response = await poll.send(nodeId, listOffsetsCall, request);
+    const { nowMs } = poll.context;
     for (const { name, partitions } of response?.topics ?? []) {
       for (const { partitionIndex, errorCode, offset } of partitions) {
         const log = poll.watched.log(name, partitionIndex);
@@ -55,15 +55,15 @@ export async function readStartOffsets(poll: Poll, logs: readonly PartitionState
 
 /** Fetches the end offsets of all partitions. */
 export async function readEndOffsets(poll: Poll): Promise<void> {
-  const untold = new Set(poll.watched.logs);
-  const toleranceMs = poll.moment.intervalMs / 2;
-  await listOffsets(poll, untold, { timestamp: LATEST }, (log, offset, timeMs) => {
+  const missing = new Set(poll.watched.logs);
+  const toleranceMs = poll.context.intervalMs / 2;
+  await listOffsets(poll, missing, { timestamp: LATEST }, (log, offset, timeMs) => {
     if (offset < (log.endOffset ?? 0)) poll.isMetadataStale = true;
     log.endOffset = offset;
     log.ends.add({ timeMs, offset }, toleranceMs);
-    untold.delete(log);
+    missing.delete(log);
   });
-  for (const log of untold) log.endOffset = null;
+  for (const log of missing) log.endOffset = null;
 }
 
 /**
@@ -77,7 +77,7 @@ export async function markAges(
 ): Promise<void> {
   let logs = [...oldest.keys()];
   for (const ageMs of new Set(agesMs.toSorted((a, b) => a - b))) {
-    const timeMs = Math.max(0, poll.moment.nowMs - ageMs - 1);
+    const timeMs = Math.max(0, poll.context.nowMs - ageMs - 1);
     const older: PartitionState[] = [];
     await listOffsets(poll, logs, { timestamp: timeMs }, (log, found) => {
       // -1 means that no record is newer than the timestamp.

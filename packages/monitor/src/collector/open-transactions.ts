@@ -4,7 +4,7 @@ import type { PartitionState } from "../state/topic-state.ts";
 import { LATEST, listOffsets } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
 
-const OWNERS_PER_LOOK_MAX = 10;
+const OWNERS_PER_POLL_MAX = 10;
 
 /** Finds out whether an open transaction blocks these positions, and which producer owns it. */
 export async function readOpenTransactions(
@@ -24,7 +24,7 @@ export async function readOpenTransactions(
   const holding = new Set(
     standing.filter((each) => stable.get(each.log) === each.nextRecordOffset).map(({ log }) => log),
   );
-  const named = [...holding].slice(0, OWNERS_PER_LOOK_MAX).map(async (log) => {
+  const named = [...holding].slice(0, OWNERS_PER_POLL_MAX).map(async (log) => {
     const offset = stable.get(log)!;
     log.openTransaction = { offset, owner: await ownerOf(poll, log, offset) };
   });

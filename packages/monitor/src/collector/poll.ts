@@ -39,7 +39,7 @@ export class Poll {
     this.#parts = parts;
   }
 
-  get moment(): EvaluationContext {
+  get context(): EvaluationContext {
     const { intervalMs, lateAfterMs } = this.#parts;
     return { nowMs: this.cluster.runtime.clock.nowMs(), intervalMs, lateAfterMs };
   }
@@ -52,20 +52,20 @@ export class Poll {
   }
 
   /** Whether a broker is unreachable. An unsupported API or an invalid response does not count. */
-  isAway(nodeId: number): boolean {
+  isUnreachable(nodeId: number): boolean {
     const failure: (Error & { code?: string }) | undefined = this.failures.get(nodeId);
     if (failure === undefined) return nodeId < 0;
     return failure.code !== "UNSUPPORTED_VERSION" && !isDecodeError(failure);
   }
 
   /** Returns a broker's response, or undefined if the broker fails or has already failed. */
-  async ask<Request, Response>(
+  async send<Request, Response>(
     nodeId: number,
     call: ApiCall<Request, Response>,
     request: Request,
   ): Promise<Response | undefined> {
     this.#parts.signal.throwIfAborted();
-    if (this.isAway(nodeId)) return undefined;
+    if (this.isUnreachable(nodeId)) return undefined;
     try {
       return await this.withTimeout(this.cluster.requestNode(nodeId, call, request));
     } catch (error) {
@@ -89,10 +89,10 @@ export class Poll {
   async byBroker<Item>(
     items: Iterable<Item>,
     { brokerOf, size }: { readonly brokerOf: (item: Item) => number; readonly size: number },
-    ask: (nodeId: number, items: Item[]) => Promise<void>,
+    send: (nodeId: number, items: Item[]) => Promise<void>,
   ): Promise<void> {
     const each = Array.from(groupBy(items, brokerOf), async ([nodeId, own]) => {
-      for (let at = 0; at < own.length; at += size) await ask(nodeId, own.slice(at, at + size));
+      for (let at = 0; at < own.length; at += size) await send(nodeId, own.slice(at, at + size));
     });
     await Promise.all(each);
   }
@@ -106,7 +106,7 @@ export class Poll {
   }
 
   /** Counts processed positions, and periodically yields to the event loop. */
-  async worked(positionCount: number): Promise<void> {
+  async yieldIfBusy(positionCount: number): Promise<void> {
     this.#workCount += positionCount + 1;
     if (this.#workCount < POSITIONS_PER_TURN) return;
     this.#workCount = 0;

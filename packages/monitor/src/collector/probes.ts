@@ -58,7 +58,7 @@ async function fetchAt(
     const isHidden = (each: Position): boolean =>
       isCommitted && oldestUnreadOffset(each) >= fetched.lastStableOffset;
     if (!isHidden(all[0]!))
-      return take(all, fetched, { ...poll.moment, isCommitted, isFirst: all[0]!.log === first });
+      return take(all, fetched, { ...poll.context, isCommitted, isFirst: all[0]!.log === first });
     unstable.push(...all.filter(isHidden));
     return all.filter((each) => !isHidden(each));
   };
@@ -78,7 +78,7 @@ async function fetchAt(
         partitionMaxBytes: PARTITION_BYTES,
         maxBytes: 4_096 * PARTITION_BYTES,
       };
-      for (const fetched of (await poll.ask(nodeId, fetchBatchesCall, request)) ?? []) {
+      for (const fetched of (await poll.send(nodeId, fetchBatchesCall, request)) ?? []) {
         const log = poll.watched.log(fetched.topic, fetched.partition)!;
         const isRead = poll.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
         if (fetched.error === "TOPIC_AUTHORIZATION_FAILED") denied.add(fetched.topic);
@@ -104,7 +104,7 @@ function take(
     isCommitted,
     nowMs,
     intervalMs,
-  }: Poll["moment"] & { isFirst: boolean; isCommitted: boolean },
+  }: Poll["context"] & { isFirst: boolean; isCommitted: boolean },
 ): Position[] {
   const { log } = positions[0]!;
   const offset = oldestUnreadOffset(positions[0]!);

@@ -23,7 +23,7 @@ export async function readShareOffsets(poll: Poll): Promise<void> {
   const shareGroups = [...poll.watched.groups.values()].filter((group) => group.isShareGroup);
   await poll.byBroker(shareGroups, byCoordinator, async (nodeId, own) => {
     const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
-    const response = await poll.ask(nodeId, describeShareGroupOffsetsCall, { groups });
+    const response = await poll.send(nodeId, describeShareGroupOffsetsCall, { groups });
     for (const group of own) {
       const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
       group.isAnswered =
@@ -38,8 +38,8 @@ export async function readShareOffsets(poll: Poll): Promise<void> {
 }
 
 function updatePositions(poll: Poll, group: GroupState, { topics }: DescribedGroup): Position[] {
-  const { moment } = poll;
-  const pace = { ...moment, stepMs: trendStepMs(moment), followedSinceMs: undefined };
+  const { context } = poll;
+  const pace = { ...context, stepMs: trendStepMs(context), followedSinceMs: undefined };
   return topics.flatMap(({ topicName, partitions }) =>
     partitions.flatMap((progress) => {
       const log = poll.watched.log(topicName, progress.partitionIndex);
@@ -49,7 +49,7 @@ function updatePositions(poll: Poll, group: GroupState, { topics }: DescribedGro
       if (position.offset === null && position.member === null) group.hasChanged = true;
       const offset = offsetOf(position, progress);
       position.shareFinishedOffset = finishedOffsetOf(position, { ...progress, offset });
-      position.seen({ offset, metadata: "", timeMs: moment.nowMs }, pace);
+      position.seen({ offset, metadata: "", timeMs: context.nowMs }, pace);
       position.shareStartOffset = progress.startOffset;
       return position;
     }),

@@ -25,7 +25,7 @@ export async function readTopicLimits(poll: Poll, topics: readonly TopicState[])
       resourceName: name,
       configurationKeys,
     }));
-    const response = await poll.ask(nodeId, describeConfigsCall, { resources });
+    const response = await poll.send(nodeId, describeConfigsCall, { resources });
     for (const { resourceName, errorCode, configs } of response?.results ?? []) {
       const topic = poll.watched.topics.get(resourceName);
       if (
@@ -63,7 +63,7 @@ export async function readRecordSizes(poll: Poll, topics: readonly TopicState[])
       groupBy(own, ({ topic }) => topic.name),
       ([topic, logs]) => ({ topic, partitions: logs.map(({ view }) => view.index) }),
     );
-    const response = await poll.ask(nodeId, describeLogDirsCall, { topics: asked });
+    const response = await poll.send(nodeId, describeLogDirsCall, { topics: asked });
     if (response === undefined || !poll.isGranted(response.errorCode, "DESCRIBE on", "the cluster"))
       return;
     for (const { name, partitions } of response.results.flatMap((folder) => folder.topics)) {

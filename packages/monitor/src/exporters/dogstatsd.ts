@@ -18,16 +18,16 @@ import {
 /** Datadog's recommended UDP payload size, which fits in an Ethernet frame. */
 const DATAGRAM_BYTES_MAX = 1_432;
 
-function lagFamilies<Thing>(
-  source: Source<Thing>,
-  tagsOf: (thing: Thing) => Labels,
-  figuresOf: (thing: Thing) => LagFigures,
+function lagFamilies<Item>(
+  source: Source<Item>,
+  tagsOf: (item: Item) => Labels,
+  figuresOf: (item: Item) => LagFigures,
 ): Family[] {
   return families(source, tagsOf, {
-    "kafka.consumer_lag": ["Lag in records.", (thing) => figuresOf(thing).lag],
+    "kafka.consumer_lag": ["Lag in records.", (item) => figuresOf(item).lag],
     "kafka.estimated_consumer_lag": [
       "Age of the oldest unconsumed record, in seconds.",
-      (thing) => seconds(figuresOf(thing).waitingMs),
+      (item) => seconds(figuresOf(item).waitingMs),
     ],
   });
 }

@@ -34,8 +34,8 @@ const withUncommitted: Source<{
   found: Pick<PartitionLag, "topic" | "partition" | "lag" | "committedOffset">;
 }> = {
   detail: "partition",
-  *things(view) {
-    for (const read of eachGroupTopic.things(view)) {
+  *items(view) {
+    for (const read of eachGroupTopic.items(view)) {
       const { group } = read;
       for (const { found } of read.positions) yield { group, found };
       for (const log of uncommittedLogs(read)) {
@@ -59,7 +59,7 @@ export const kafkaExporterFamilies: readonly Family[] = [
     kafka_brokers: ["Brokers in the cluster.", (view) => view.brokers.size],
   }),
   ...families(
-    { detail: "group", things: (view) => view.brokers.values() },
+    { detail: "group", items: (view) => view.brokers.values() },
     ({ nodeId, host, port }) => ({ id: nodeId, address: `${host}:${port}` }),
     {
       kafka_broker_info: ["1 for each broker.", () => 1],
@@ -123,7 +123,7 @@ export const kafkaExporterFamilies: readonly Family[] = [
   }),
 ];
 
-const NOBODY = { host: "unknown", memberId: "unknown", clientId: "unknown" };
+const NO_MEMBER = { host: "unknown", memberId: "unknown", clientId: "unknown" };
 
 /** The metrics of kafka-lag-exporter, then Naru's own. All have a `cluster_name` label. */
 export const namedClusterFamilies: readonly Family[] = [
@@ -134,7 +134,7 @@ export const namedClusterFamilies: readonly Family[] = [
   ...families(
     eachGroupPartition,
     ({ group, found: { topic, partition, member } }) => {
-      const { host, memberId, clientId } = member ?? NOBODY;
+      const { host, memberId, clientId } = member ?? NO_MEMBER;
       return {
         group,
         topic,
@@ -157,7 +157,7 @@ export const namedClusterFamilies: readonly Family[] = [
     kafka_consumergroup_group_topic_sum_lag: ["Lag in a topic.", ({ found }) => found.lag],
   }),
   ...families(
-    { detail: "group", things: (view) => view.viewedGroups() },
+    { detail: "group", items: (view) => view.viewedGroups() },
     ({ summary }) => ({ group: summary.groupId }),
     {
       kafka_consumergroup_group_max_lag: [
@@ -193,7 +193,7 @@ export const namedClusterFamilies: readonly Family[] = [
   ...families(
     {
       detail: "group",
-      things: (view) =>
+      items: (view) =>
         view.summaries().flatMap((summary) => healths.map((health) => ({ summary, health }))),
     },
     ({ summary, health }) => ({ group: summary.groupId, health }),

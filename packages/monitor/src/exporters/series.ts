@@ -17,30 +17,30 @@ export interface Family {
 }
 
 /** Lists the items to export, such as topics or partitions, and has their detail level. */
-export interface Source<Thing> {
+export interface Source<Item> {
   readonly detail: Detail;
-  things(view: LagView): Iterable<Thing>;
+  items(view: LagView): Iterable<Item>;
 }
 
 /** The help text and value function of each metric. A null value omits the series. */
-type Values<Thing> = Readonly<
-  Record<string, readonly [help: string, valueOf: (thing: Thing) => number | null]>
+type Values<Item> = Readonly<
+  Record<string, readonly [help: string, valueOf: (item: Item) => number | null]>
 >;
 
 /** Creates metric families that share a source and labels. */
-export function families<Thing>(
-  source: Source<Thing>,
-  labelsOf: (thing: Thing) => Labels,
-  values: Values<Thing>,
+export function families<Item>(
+  source: Source<Item>,
+  labelsOf: (item: Item) => Labels,
+  values: Values<Item>,
 ): Family[] {
   return Object.entries(values).map(([name, [help, valueOf]]) => ({
     name,
     help,
     detail: source.detail,
     *samples(view) {
-      for (const thing of source.things(view)) {
-        const value = valueOf(thing);
-        if (value !== null) yield [labelsOf(thing), value];
+      for (const item of source.items(view)) {
+        const value = valueOf(item);
+        if (value !== null) yield [labelsOf(item), value];
       }
     },
   }));
@@ -62,15 +62,15 @@ export function startOffsetOf(log: PartitionState): number | null {
   return log.endOffset === null ? null : log.startOffset;
 }
 
-export const wholeCluster: Source<LagView> = { detail: "group", things: (view) => [view] };
-export const eachTopic: Source<TopicState> = { detail: "topic", things: (view) => view.topics() };
+export const wholeCluster: Source<LagView> = { detail: "group", items: (view) => [view] };
+export const eachTopic: Source<TopicState> = { detail: "topic", items: (view) => view.topics() };
 export const eachLog: Source<PartitionState> = {
   detail: "partition",
-  things: (view) => view.topics().flatMap(({ logs }) => logs),
+  items: (view) => view.topics().flatMap(({ logs }) => logs),
 };
 export const eachGroup: Source<GroupSummary> = {
   detail: "group",
-  things: (view) => view.summaries(),
+  items: (view) => view.summaries(),
 };
 
 export function logLabels({ topic, view }: PartitionState): Labels {
@@ -87,7 +87,7 @@ export interface GroupTopic {
 /** Each topic in which a group has a known lag. */
 export const eachGroupTopic: Source<GroupTopic> = {
   detail: "topic",
-  *things(view) {
+  *items(view) {
     for (const { summary, positions: all } of view.viewedGroups()) {
       const byTopic = groupBy(
         all.filter(({ found }) => found.committedOffset !== null),
@@ -114,7 +114,7 @@ export interface GroupPartition {
 /** Each partition in which a group has a known lag. */
 export const eachGroupPartition: Source<GroupPartition> = {
   detail: "partition",
-  *things(view) {
+  *items(view) {
     for (const { summary, positions } of view.viewedGroups()) {
       for (const { found } of positions)
         if (found.lag !== null) yield { group: summary.groupId, found };

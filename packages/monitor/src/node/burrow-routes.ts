@@ -36,15 +36,15 @@ export function burrowRoutes(
   const viewOf = (c: Context<Admitted>): LagView | undefined =>
     c.req.param("cluster") === clusterName ? monitor.view(c.get("sight")) : undefined;
   app.get("/kafka", (c) =>
-    answer(c, { message: "cluster list returned", clusters: [clusterName] }),
+    respond(c, { message: "cluster list returned", clusters: [clusterName] }),
   );
   for (const [path, [what, missing, fieldsOf]] of Object.entries(lookUps)) {
     app.get(path, (c) => {
       const view = viewOf(c);
       const fields = view && fieldsOf(view, c.req.param("name") ?? "", monitor);
       if (fields === undefined)
-        return answer(c, { error: true, message: `${missing} not found` }, 404);
-      return answer(c, { message: `${what} returned`, ...fields });
+        return respond(c, { error: true, message: `${missing} not found` }, 404);
+      return respond(c, { message: `${what} returned`, ...fields });
     });
   }
   for (const kind of ["status", "lag"]) {
@@ -56,7 +56,7 @@ export function burrowRoutes(
         nowMs: (monitor.status.updatedMs ?? 0) - monitor.status.lookMs,
         showsAll: kind === "lag",
       });
-      return answer(
+      return respond(
         c,
         { message: "consumer status returned", status: { cluster, group, ...status } },
         positions === undefined ? 404 : 200,
@@ -69,15 +69,15 @@ export function burrowRoutes(
     (c) => {
       // Forgetting a group silences its alerts for all users, and no Kafka ACL covers that.
       if (readOnly || c.get("sight") !== undefined)
-        return answer(c, { error: true, message: "changes are forbidden" }, 403);
+        return respond(c, { error: true, message: "changes are forbidden" }, 403);
       if (viewOf(c) !== undefined) monitor.forget(c.req.param("group"), c.req.param("topic"));
-      return answer(c, { message: "consumer group removed" });
+      return respond(c, { message: "consumer group removed" });
     },
   );
   return app;
 }
 
-function answer(c: Context, fields: object, status: 200 | 403 | 404 = 200): Response {
+function respond(c: Context, fields: object, status: 200 | 403 | 404 = 200): Response {
   return c.json(
     { error: false, ...fields, request: { url: c.req.path, host: hostname() } },
     status,

@@ -96,8 +96,8 @@ export class HistoryFile implements History {
     this.close();
     this.#notices.delete("historyShared");
     try {
-      if (this.#file !== IN_MEMORY) this.#claim();
-      if (isDamaged && !this.#isShared) this.#putAside();
+      if (this.#file !== IN_MEMORY) this.#acquireLock();
+      if (isDamaged && !this.#isShared) this.#quarantine();
       this.#tables = this.#tablesIn(this.#file);
     } catch (error) {
       // The other monitor may not have created the tables yet.
@@ -108,7 +108,7 @@ export class HistoryFile implements History {
     }
   }
 
-  #claim(): void {
+  #acquireLock(): void {
     const folder = path.dirname(path.resolve(this.#file));
     if (isInDataFolder(folder)) throw new Error("it is inside a broker's data directory");
     fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -121,7 +121,7 @@ export class HistoryFile implements History {
     }
   }
 
-  #putAside(): void {
+  #quarantine(): void {
     const aside = `${this.#file}.damaged`;
     fs.renameSync(this.#file, aside);
     for (const ending of ["-wal", "-shm"]) fs.rmSync(this.#file + ending, { force: true });

@@ -1,8 +1,8 @@
 import { unescape } from "node:querystring";
 import { isError, messageOf, type Clock } from "@naru/runtime";
 
-const ANSWER_MS_MAX = 10_000;
-const ANSWER_BYTES_MAX = 4 * 1_048_576;
+const RESPONSE_MS_MAX = 10_000;
+const RESPONSE_BYTES_MAX = 4 * 1_048_576;
 
 export interface HttpRequest {
   /** Any `user:password@` in the URL is sent with Basic authentication. */
@@ -16,8 +16,8 @@ export interface HttpRequest {
 /** Returns the body of a successful response. Errors omit the URL, which can contain secrets. */
 export async function httpRequest({ url, body, clock, signal }: HttpRequest): Promise<string> {
   const late = new AbortController();
-  const timer = clock.schedule(ANSWER_MS_MAX, () =>
-    late.abort(new Error(`no response within ${ANSWER_MS_MAX / 1_000} s`)),
+  const timer = clock.schedule(RESPONSE_MS_MAX, () =>
+    late.abort(new Error(`no response within ${RESPONSE_MS_MAX / 1_000} s`)),
   );
   try {
     const { address, headers } = withoutLogin(url);
@@ -61,8 +61,8 @@ async function textOf({ body }: Response): Promise<string> {
   let bytes = 0;
   for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
     bytes += chunk.length;
-    if (bytes > ANSWER_BYTES_MAX)
-      throw new Error(`the response is larger than ${ANSWER_BYTES_MAX} bytes`);
+    if (bytes > RESPONSE_BYTES_MAX)
+      throw new Error(`the response is larger than ${RESPONSE_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString();

@@ -137,7 +137,7 @@ export function monitorApp(
   });
   app.get("/metrics", (c) => {
     const text = prometheusText(monitor.view(c.get("sight")), monitor.status, monitor.settings);
-    return c.body(ReadableStream.from(inTurns(text, monitor.clock)), 200, {
+    return c.body(ReadableStream.from(yieldBetweenChunks(text, monitor.clock)), 200, {
       "content-type": "text/plain; version=0.0.4; charset=utf-8",
     });
   });
@@ -161,7 +161,10 @@ function notFoundPage(home: string): ReturnType<typeof html> {
 }
 
 /** Yields one chunk per event-loop iteration, so that other requests are not blocked. */
-async function* inTurns(pieces: Iterable<string>, clock: Clock): AsyncGenerator<Uint8Array> {
+async function* yieldBetweenChunks(
+  pieces: Iterable<string>,
+  clock: Clock,
+): AsyncGenerator<Uint8Array> {
   for (const piece of pieces) {
     yield Buffer.from(piece);
     await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));

@@ -3,7 +3,7 @@ import { isTrouble, worstFirst, type Cause, type LagFigures, type Member } from 
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import type { Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { isLeftOver, lostRecordsOf, patienceMs } from "./health.ts";
+import { isLeftOver, lostRecordsOf, graceMs } from "./health.ts";
 
 const REBALANCES_WITHIN_MS = 10 * MINUTE_MS;
 const REBALANCES_MANY = 5;
@@ -11,7 +11,7 @@ const REBALANCES_MANY = 5;
 const HOT_FACTOR = 3;
 /** A slow member commits at less than this fraction of the other members' rate. */
 const SLOW_SHARE = 0.8;
-const RECREATED_TOLD_MS = HOUR_MS;
+const RECREATED_REPORTED_MS = HOUR_MS;
 
 interface Case {
   readonly group: GroupState;
@@ -51,7 +51,7 @@ const noMembers: Rule = ({ group, figures, nowMs }, worst) =>
 const justStopped: Rule = ({ group, figures, positions, nowMs }) =>
   !group.hasMembers &&
   (figures.unread ?? 0) > 0 &&
-  positions.every((each) => nowMs - each.committedMs > patienceMs(each, 0))
+  positions.every((each) => nowMs - each.committedMs > graceMs(each, 0))
     ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
     : undefined;
 
@@ -86,7 +86,7 @@ const standsStill: Rule = ({ group, nowMs }, worst) => {
     commits:
       group.followedSinceMs === undefined
         ? null
-        : nowMs - worst.committedMs <= patienceMs(worst, MINUTE_MS),
+        : nowMs - worst.committedMs <= graceMs(worst, MINUTE_MS),
   };
 };
 
@@ -150,7 +150,7 @@ const fewInSync: Rule = ({ positions }) => {
 
 const topicRecreated: Rule = ({ positions, nowMs }) => {
   const found = positions.find(
-    ({ log }) => nowMs - (log.topic.recreatedMs ?? -Infinity) < RECREATED_TOLD_MS,
+    ({ log }) => nowMs - (log.topic.recreatedMs ?? -Infinity) < RECREATED_REPORTED_MS,
   );
   return found && { kind: "topicRecreated", topic: found.log.topic.name };
 };
@@ -194,7 +194,7 @@ const rules = {
  * zero, where the advice to add members would be wrong.
  */
 function pauseMsMax(position: Position): number {
-  return patienceMs(position, position.found.recordsPerSecond?.out === 0 ? 0 : MINUTE_MS);
+  return graceMs(position, position.found.recordsPerSecond?.out === 0 ? 0 : MINUTE_MS);
 }
 
 function sum(positions: readonly Position[], rate: "in" | "out"): number {

@@ -17,7 +17,7 @@ for (const isFollowed of [true, false]) {
 
     test(`waiting time, trend and forecasts are accurate with ${how}`, () => {
       const model = new ModelledGroup({ isFollowed, retentionMs: 4 * HOUR_MS });
-      const behind = model.live(80, { in: 120, out: 90, commitEverySeconds });
+      const behind = model.simulate(80, { in: 120, out: 90, commitEverySeconds });
       assert.equal(behind.health, "behind");
       assertNear(behind.waitingMs, 20 * MINUTE_MS, 10_000);
       assertNear(behind.recordsPerSecond!.in - behind.recordsPerSecond!.out, 30, 1.5);
@@ -27,7 +27,7 @@ for (const isFollowed of [true, false]) {
         behind.reason,
         /^120 records\/s are produced and 90 records\/s are committed\. .* records in 14 h/,
       );
-      const better = model.live(25, { in: 120, out: 140, commitEverySeconds });
+      const better = model.simulate(25, { in: 120, out: 140, commitEverySeconds });
       assert.equal(better.health, "catchingUp");
       assertNear(better.caughtUpInMs, 95 * MINUTE_MS, 9.5 * MINUTE_MS);
     });
@@ -35,10 +35,10 @@ for (const isFollowed of [true, false]) {
     test(`a group that keeps up is ok and raises no alert with ${how}`, () => {
       for (const members of [0, 1]) {
         const model = new ModelledGroup({ isFollowed });
-        model.live(16, { ...KEEPING_UP, commitEverySeconds, members });
+        model.simulate(16, { ...KEEPING_UP, commitEverySeconds, members });
         model.healths.clear();
-        model.live(70, { ...KEEPING_UP, commitEverySeconds, members });
-        assert.deepEqual([[...model.healths], model.told], [["ok"], []]);
+        model.simulate(70, { ...KEEPING_UP, commitEverySeconds, members });
+        assert.deepEqual([[...model.healths], model.alertLog], [["ok"], []]);
       }
     });
   }
@@ -47,24 +47,24 @@ for (const isFollowed of [true, false]) {
 test("one good commit in ten does not hide an hour of growing lag", () => {
   const model = new ModelledGroup();
   for (let round = 0; round < 6; round += 1) {
-    model.live(9, { in: 100, out: 70, commitEverySeconds: 60 });
-    model.live(1, { in: 100, out: 250, commitEverySeconds: 60 });
+    model.simulate(9, { in: 100, out: 70, commitEverySeconds: 60 });
+    model.simulate(1, { in: 100, out: 250, commitEverySeconds: 60 });
   }
-  assert.deepEqual([[...model.healths], model.told], [["ok", "behind"], ["began behind"]]);
+  assert.deepEqual([[...model.healths], model.alertLog], [["ok", "behind"], ["began behind"]]);
 });
 
 test("the waiting time of a record after hours without traffic counts from its arrival", () => {
   const model = new ModelledGroup();
-  model.live(180, { in: 0, out: 0 });
-  model.live(1 / 6, { in: 1, out: 0 });
-  assertNear(model.live(120, { in: 0, out: 0 }).waitingMs, 2 * HOUR_MS + 9_000, 10_000);
+  model.simulate(180, { in: 0, out: 0 });
+  model.simulate(1 / 6, { in: 1, out: 0 });
+  assertNear(model.simulate(120, { in: 0, out: 0 }).waitingMs, 2 * HOUR_MS + 9_000, 10_000);
 });
 
 test("a stalled group's reason states whether it is committing, if commits are observable", () => {
   const reasonOf = (isFollowed: boolean, commitEverySeconds: number): string => {
     const model = new ModelledGroup({ isFollowed, retentionMs: Infinity });
-    model.live(2, KEEPING_UP);
-    const { health, reason, recordsPerSecond } = model.live(3, {
+    model.simulate(2, KEEPING_UP);
+    const { health, reason, recordsPerSecond } = model.simulate(3, {
       in: 100,
       out: 0,
       commitEverySeconds,
@@ -80,7 +80,7 @@ test("a stalled group's reason states whether it is committing, if commits are o
 test("a commit that changes only its metadata counts as progress", () => {
   for (const isFollowed of [true, false]) {
     assert.equal(
-      new ModelledGroup({ isFollowed }).live(5, { in: 100, out: 0, metadata: String }).health,
+      new ModelledGroup({ isFollowed }).simulate(5, { in: 100, out: 0, metadata: String }).health,
       "behind",
     );
   }
@@ -88,29 +88,29 @@ test("a commit that changes only its metadata counts as progress", () => {
 
 test("infrequent records do not inflate a group's typical commit interval", () => {
   const model = new ModelledGroup({ isFollowed: false });
-  model.live(125, { in: 1 / 1_800, out: 1 });
-  assert.equal(model.live(30, { in: 1 / 1_800, out: 0 }).health, "stalled");
+  model.simulate(125, { in: 1 / 1_800, out: 1 });
+  assert.equal(model.simulate(30, { in: 1 / 1_800, out: 0 }).health, "stalled");
 });
 
 test("the reason names a hot partition, a slow member, idle members and too few replicas", () => {
   const three = (): ModelledGroup => new ModelledGroup({ partitions: 3 });
-  assert.deepEqual(three().live(9, { in: [10, 80, 10], out: 50 }).cause, {
+  assert.deepEqual(three().simulate(9, { in: [10, 80, 10], out: 50 }).cause, {
     kind: "hotPartition",
     partition: "orders-1",
     percent: 80,
   });
   assert.match(
-    three().live(9, { in: 50, out: [99, 99, 20] }).reason,
+    three().simulate(9, { in: 50, out: [99, 99, 20] }).reason,
     /^Member c2 .* commits 20 records\/s per partition, while the others commit 50\./,
   );
-  assert.deepEqual(three().live(9, { in: 50, out: 20, members: 5 }).cause, {
+  assert.deepEqual(three().simulate(9, { in: 50, out: 20, members: 5 }).cause, {
     kind: "idleMembers",
     members: 5,
     partitions: 3,
   });
-  assert.equal(three().live(9, { in: 50, out: 20 }).cause.kind, "rates");
+  assert.equal(three().simulate(9, { in: 50, out: 20 }).cause.kind, "rates");
   assert.equal(
-    new ModelledGroup({ minInSyncReplicas: 2 }).live(1, KEEPING_UP).cause.kind,
+    new ModelledGroup({ minInSyncReplicas: 2 }).simulate(1, KEEPING_UP).cause.kind,
     "fewInSync",
   );
 });
@@ -118,26 +118,26 @@ test("the reason names a hot partition, a slow member, idle members and too few 
 test("retention.bytes is used to forecast data loss, and a compacted topic has no forecast", () => {
   const model = new ModelledGroup({ retentionBytes: 12_600_000 });
   model.topic.logs[0]!.bytesPerRecord = 100;
-  const found = model.live(10, { in: 120, out: 90 });
+  const found = model.simulate(10, { in: 120, out: 90 });
   assert.equal(found.health, "losing");
   assertNear(found.firstLossInMs, HOUR_MS, 6 * MINUTE_MS);
   const compacted = new ModelledGroup({ deletes: false, retentionMs: MINUTE_MS });
-  assert.equal(compacted.live(10, { in: 120, out: 90 }).firstLossInMs, null);
+  assert.equal(compacted.simulate(10, { in: 120, out: 90 }).firstLossInMs, null);
 });
 
 test("lost records are counted once", () => {
   const model = new ModelledGroup();
-  model.live(1, GONE);
+  model.simulate(1, GONE);
   for (const startOffset of [500, 500, 800]) {
     model.topic.logs[0]!.startOffset = startOffset;
-    assert.equal(model.live(1, GONE).lostRecords, startOffset);
+    assert.equal(model.simulate(1, GONE).lostRecords, startOffset);
   }
 });
 
 test("a group that is down for three days is abandoned, even while it is losing records", () => {
   const model = new ModelledGroup();
-  model.live(1, KEEPING_UP);
-  model.live(1, GONE);
+  model.simulate(1, KEEPING_UP);
+  model.simulate(1, GONE);
   model.topic.logs[0]!.startOffset = 9_000;
   const healthAfter = (days: number): string => {
     evaluateGroup(model.group, {
@@ -152,23 +152,27 @@ test("a group that is down for three days is abandoned, even while it is losing 
 
 test("progress made before the first poll does not count towards the commit rate", () => {
   const model = new ModelledGroup({ isFollowed: false });
-  model.live(1 / 6, { in: 3_000, out: 2_700, commitEverySeconds: 12 });
-  const { recordsPerSecond } = model.live(15, { in: 100, out: 90, commitEverySeconds: 300 });
+  model.simulate(1 / 6, { in: 3_000, out: 2_700, commitEverySeconds: 12 });
+  const { recordsPerSecond } = model.simulate(15, { in: 100, out: 90, commitEverySeconds: 300 });
   assertNear(recordsPerSecond!.out, 90, 1);
 });
 
 test("two good minutes after a long growth in lag do not count as catching up", () => {
   const model = new ModelledGroup();
-  model.live(20, { in: 100, out: 70, commitEverySeconds: 60 });
-  assert.equal(model.live(2, { in: 100, out: 130, commitEverySeconds: 60 }).health, "behind");
+  model.simulate(20, { in: 100, out: 70, commitEverySeconds: 60 });
+  assert.equal(model.simulate(2, { in: 100, out: 130, commitEverySeconds: 60 }).health, "behind");
 });
 
 test("a group without members that has unconsumed records is not reported as keeping up", () => {
   const model = new ModelledGroup();
-  assert.equal(model.live(5, KEEPING_UP).reason, "The group is keeping up.");
-  const stopped = model.live(0.5, GONE);
+  assert.equal(model.simulate(5, KEEPING_UP).reason, "The group is keeping up.");
+  const stopped = model.simulate(0.5, GONE);
   assert.deepEqual([stopped.health, stopped.cause.kind], ["ok", "noMembers"]);
   // Flink commits without being a member.
-  const flink = new ModelledGroup().live(20, { ...KEEPING_UP, members: 0, commitEverySeconds: 60 });
+  const flink = new ModelledGroup().simulate(20, {
+    ...KEEPING_UP,
+    members: 0,
+    commitEverySeconds: 60,
+  });
   assert.equal(flink.cause.kind, "keepsUp");
 });

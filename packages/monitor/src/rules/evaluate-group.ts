@@ -1,7 +1,7 @@
 import { HOUR_MS } from "../time-units.ts";
 import type { Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { judgePosition, lostRecordsOf, patienceMs } from "./health.ts";
+import { evaluatePosition, lostRecordsOf, graceMs } from "./health.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import { summarize } from "./summary.ts";
 
@@ -11,26 +11,26 @@ const RECENT_LAGS = 30;
 export type Progress = Map<string, { in: number; out: number }>;
 
 /** Evaluates a group after a poll, and stores the results in its positions and its summary. */
-export function evaluateGroup(group: GroupState, moment: EvaluationContext): Progress {
+export function evaluateGroup(group: GroupState, context: EvaluationContext): Progress {
   const positions = [...group.positions.values()].filter(({ isForgotten }) => !isForgotten);
   const progress: Progress = new Map();
   if (positions.length === 0 && group.positions.size > 0) {
     group.summary = undefined;
     return progress;
   }
-  noteLife(group, positions, moment);
+  noteLife(group, positions, context);
   for (const position of positions) {
     const { found, log } = position;
     addProgress(progress, position);
-    position.judged(judgePosition(position, group, moment));
+    position.judged(evaluatePosition(position, group, context));
     if (group.isShareGroup) found.member = null;
-    if (found.unread === 0) position.caughtUpMs = moment.nowMs;
+    if (found.unread === 0) position.caughtUpMs = context.nowMs;
     if (found.health === "losing" && log.startOffset > position.lostBelow) {
       group.lostRecords += Math.min(lostRecordsOf(position), log.startOffset - position.lostBelow);
       position.lostBelow = log.startOffset;
     }
   }
-  const summary = summarize(group, positions, moment.nowMs);
+  const summary = summarize(group, positions, context.nowMs);
   const before = group.summary?.recentLags ?? [];
   const recentLags =
     summary.lag === null ? before : [...before.slice(1 - RECENT_LAGS), summary.lag];
@@ -47,7 +47,7 @@ function noteLife(
   for (const position of positions) {
     // The one-hour cap keeps the runs of a nightly job from merging into one active period.
     if (position.committedMs > 0)
-      group.wasAlive(position.committedMs, Math.min(HOUR_MS, patienceMs(position)));
+      group.wasAlive(position.committedMs, Math.min(HOUR_MS, graceMs(position)));
   }
 }
 

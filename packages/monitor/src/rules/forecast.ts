@@ -21,7 +21,7 @@ interface Backlog {
 export function caughtUpInMs(unread: number, rates: Rates | null): number | null {
   if (unread === 0) return 0;
   if (rates === null || rates.out <= rates.in * (1 + RATE_NOISE)) return null;
-  return inSight((unread * 1_000) / (rates.out - rates.in));
+  return withinHorizon((unread * 1_000) / (rates.out - rates.in));
 }
 
 /**
@@ -33,7 +33,9 @@ export function firstLossInMs(backlog: Backlog, log: PartitionState): number | n
   if (!deletes) return null;
   const keptRecords =
     log.bytesPerRecord === undefined ? Infinity : retentionBytes / log.bytesPerRecord;
-  return inSight(Math.min(tooOldInMs(backlog, retentionMs), tooManyInMs(backlog, keptRecords)));
+  return withinHorizon(
+    Math.min(tooOldInMs(backlog, retentionMs), tooManyInMs(backlog, keptRecords)),
+  );
 }
 
 /**
@@ -59,6 +61,6 @@ function isGrowing(rates: Rates): boolean {
   return rates.in > rates.out * (1 + RATE_NOISE);
 }
 
-function inSight(ms: number): number | null {
+function withinHorizon(ms: number): number | null {
   return ms <= HORIZON_MS ? Math.round(ms) : null;
 }

@@ -13,7 +13,7 @@ const LOSING_WITHIN_MS = 6 * HOUR_MS;
 const STANDING = { in: 0, out: 0 };
 
 /** Returns `limitMs`, or three typical commit intervals if that is longer. */
-export function patienceMs(position: Position, limitMs = STANDSTILL_AFTER_MS): number {
+export function graceMs(position: Position, limitMs = STANDSTILL_AFTER_MS): number {
   return Math.max(limitMs, 3 * position.usualGapMs);
 }
 
@@ -28,28 +28,26 @@ export function lostRecordsOf({ log, nextRecordOffset }: Position): number {
 /** Whether the partition is no longer assigned to any member, and receives no commits. */
 export function isLeftOver(position: Position, group: GroupState, nowMs: number): boolean {
   return (
-    group.isAssigned &&
-    position.member === null &&
-    nowMs - position.committedMs > patienceMs(position)
+    group.isAssigned && position.member === null && nowMs - position.committedMs > graceMs(position)
   );
 }
 
 /** Whether the group has no members and has been inactive for longer than usual. */
 export function isSilent(position: Position, group: GroupState, nowMs: number): boolean {
-  return !group.hasMembers && nowMs - (group.life?.untilMs ?? 0) > patienceMs(position);
+  return !group.hasMembers && nowMs - (group.life?.untilMs ?? 0) > graceMs(position);
 }
 
 /** Computes a group's lag, waiting time, trend, forecast and health for one partition. */
-export function judgePosition(
+export function evaluatePosition(
   position: Position,
   group: GroupState,
-  moment: EvaluationContext,
+  context: EvaluationContext,
 ): LagFigures {
   const { offset, log } = position;
   if (offset === null || log.endOffset === null || !group.isAnswered) return unknownFigures;
-  const waiting = timeLag(position, moment.nowMs);
+  const waiting = timeLag(position, context.nowMs);
   const unread = Math.max(0, log.endOffset - Math.max(offset, oldestUnreadOffset(position)));
-  const rates = ratesOf(position, moment);
+  const rates = ratesOf(position, context);
   const found = {
     health: "ok" as Health,
     lag: Math.max(0, log.endOffset - offset),
@@ -60,13 +58,13 @@ export function judgePosition(
     caughtUpInMs: caughtUpInMs(unread, rates),
     firstLossInMs: null as number | null,
   };
-  if (isLeftOver(position, group, moment.nowMs))
+  if (isLeftOver(position, group, context.nowMs))
     return { ...found, health: "abandoned", unread: 0 };
-  if (isAbandoned(position, group, { ...moment, waitingMs: waiting.ms }))
+  if (isAbandoned(position, group, { ...context, waitingMs: waiting.ms }))
     return { ...found, health: "abandoned" };
   if (lostRecordsOf(position) > 0) return { ...found, health: "losing", firstLossInMs: 0 };
-  found.health = paceOf(position, group, found, moment);
-  return waiting.ms > patienceMs(position, moment.lateAfterMs)
+  found.health = paceOf(position, group, found, context);
+  return waiting.ms > graceMs(position, context.lateAfterMs)
     ? withForecast(found, position)
     : found;
 }
@@ -79,20 +77,18 @@ function paceOf(
   found: Known,
   { nowMs, lateAfterMs }: EvaluationContext,
 ): Health {
-  const limitMs = patienceMs(position);
+  const limitMs = graceMs(position);
   if (found.waitingMs > limitMs) {
     if (isSilent(position, group, nowMs)) return "down";
     if (nowMs - position.movedMs > limitMs) return standstillOf(position, group, nowMs);
   }
-  if (found.waitingMs <= patienceMs(position, lateAfterMs)) return "ok";
+  if (found.waitingMs <= graceMs(position, lateAfterMs)) return "ok";
   return found.caughtUpInMs === null ? "behind" : "catchingUp";
 }
 
 /** A group without members, such as a Flink job, is stalled rather than down while it commits. */
 function standstillOf(position: Position, group: GroupState, nowMs: number): Health {
-  return group.hasMembers || nowMs - position.committedMs <= patienceMs(position)
-    ? "stalled"
-    : "down";
+  return group.hasMembers || nowMs - position.committedMs <= graceMs(position) ? "stalled" : "down";
 }
 
 function withForecast(found: Known, { log }: Position): LagFigures {

@@ -15,13 +15,13 @@ const TURNING_STEPS = 3;
  */
 export function ratesOf(
   position: Position,
-  moment: EvaluationContext,
+  context: EvaluationContext,
 ): LagFigures["recordsPerSecond"] {
   const { moves, log, usualGapMs } = position;
-  const { nowMs, intervalMs } = moment;
-  const isFirstLook = position.found.committedOffset === null;
-  if (isFirstLook || nowMs - moves.at(0, TIME) < intervalMs / 2) return null;
-  const stepMs = trendStepMs(moment);
+  const { nowMs, intervalMs } = context;
+  const isFirstPoll = position.found.committedOffset === null;
+  if (isFirstPoll || nowMs - moves.at(0, TIME) < intervalMs / 2) return null;
+  const stepMs = trendStepMs(context);
   const windowMs = (TREND_STEPS + 0.5) * Math.max(stepMs, usualGapMs);
   const lastMs = moves.at(-1, TIME);
   if (moves.length === 1 || nowMs - lastMs > Math.max(stepMs, 3 * usualGapMs)) {

@@ -167,23 +167,23 @@ export class Position {
    */
   seen(
     now: Commit,
-    look: { stepMs: number; intervalMs: number; followedSinceMs: number | undefined },
+    poll: { stepMs: number; intervalMs: number; followedSinceMs: number | undefined },
   ): void {
     const { offset, timeMs } = now;
     if (this.#commits.length === 0) {
-      this.movedMs = look.followedSinceMs ?? timeMs;
+      this.movedMs = poll.followedSinceMs ?? timeMs;
       this.#remember({ ...now, timeMs: this.movedMs }, timeMs);
-    } else if (look.followedSinceMs === undefined && this.#differs(now)) {
+    } else if (poll.followedSinceMs === undefined && this.#differs(now)) {
       this.committed(now, timeMs);
     }
     if (offset === this.offset) return;
     if (this.offset === null) {
-      this.#addMove({ offset, timeMs }, look.stepMs);
+      this.#addMove({ offset, timeMs }, poll.stepMs);
       this.#presumeMarker(offset);
     } else {
       // Prefer the commit's timestamp to the poll's, but bound it in case of broker clock skew.
-      this.movedMs = this.#differs(now) ? timeMs : Math.max(this.movedMs, timeMs - look.intervalMs);
-      this.#addMove({ offset, timeMs: this.movedMs }, look.stepMs);
+      this.movedMs = this.#differs(now) ? timeMs : Math.max(this.movedMs, timeMs - poll.intervalMs);
+      this.#addMove({ offset, timeMs: this.movedMs }, poll.stepMs);
     }
     this.offset = offset;
   }
