@@ -13,7 +13,7 @@ import fc from "fast-check";
 import { allMessages } from "../src/generated/all-messages.ts";
 import { Writer } from "../src/writer.ts";
 import { loadSchemas } from "./load.ts";
-import { emptiestMessage, messageArbitrary } from "./message-arbitrary.ts";
+import { minimalMessage, messageArbitrary } from "./message-arbitrary.ts";
 import type { Message } from "./schema.ts";
 
 export interface KafkaClassesOptions {
@@ -53,7 +53,7 @@ function sampleLines({ messagesPerVersion, seed }: KafkaClassesOptions): string[
         numRuns: messagesPerVersion,
         seed,
       });
-      const values = [emptiestMessage(message, version).draft, ...random];
+      const values = [minimalMessage(message, version).draft, ...random];
       return values.map((value) => line(message, version, value));
     });
 }

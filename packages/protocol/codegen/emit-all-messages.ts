@@ -1,16 +1,16 @@
 /** Generates `all-messages.ts`, which imports every message for tests and tools. */
-import { banner, livingMessages } from "./emit-file.ts";
+import { banner, currentMessages } from "./emit-file.ts";
 import { linesOf } from "./record-entries.ts";
 import type { Message, SchemaFile } from "./schema.ts";
 
 export function emitAllMessages(files: readonly SchemaFile[]): string {
-  const living = files
-    .map((file) => ({ file: file.name, messages: livingMessages(file) }))
+  const current = files
+    .map((file) => ({ file: file.name, messages: currentMessages(file) }))
     .filter(({ messages }) => messages.length > 0);
-  const all = living.flatMap(({ messages }) => messages);
+  const all = current.flatMap(({ messages }) => messages);
   return `${banner("schema")}import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
-${linesOf(living, ({ file, messages }) => importFunctions(file, messages))}
+${linesOf(current, ({ file, messages }) => importFunctions(file, messages))}
 
 /** The codec of one message, for selecting it at run time. */
 export interface MessageCodec {

@@ -8,13 +8,13 @@ export function emitApis(files: readonly SchemaFile[]): string {
     .flatMap((file) => file.messages)
     .filter((message) => message.kind === "request")
     .toSorted((a, b) => a.key! - b.key!);
-  const living = requests.filter((request) => !isEmpty(request.versions));
+  const current = requests.filter((request) => !isEmpty(request.versions));
   const removed = requests.filter((request) => isEmpty(request.versions));
   return `${banner("schema/api")}import type { ApiDefinition } from "../api-definition.ts";
 
 /** All Kafka APIs by name, in key order. */
 export const apis = {
-${living.map(emitApi).join("\n")}
+${current.map(emitApi).join("\n")}
 } as const satisfies Record<string, ApiDefinition>;
 
 /** The name of an API, such as "Fetch". */

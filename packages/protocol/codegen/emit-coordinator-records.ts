@@ -81,7 +81,7 @@ export function ${group}RecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Decodes a record. Throws DecodeError for an unknown type or version. See ${group}RecordTypeId. */
+/** Decodes a record. An unknown type or version throws DecodeError. See ${group}RecordTypeId. */
 export function decode${name}Record(key: Uint8Array, value: Uint8Array | null): ${name}Record {
   const keys = new Reader(key);
   const typeId = keys.int16("type");

@@ -38,13 +38,13 @@ export function banner(from: string): string {
 }
 
 /** Returns the messages that have at least one version, which excludes removed APIs. */
-export function livingMessages(file: SchemaFile): Message[] {
+export function currentMessages(file: SchemaFile): Message[] {
   return file.messages.filter((message) => !isEmpty(message.versions));
 }
 
 /** Returns the unformatted TypeScript for one schema file. */
 export function emitFile(file: SchemaFile): string {
-  const body = livingMessages(file).map(emitMessage).join("\n");
+  const body = currentMessages(file).map(emitMessage).join("\n");
   return `${banner(`schema/${file.group}/${file.name}.schema`)}${emitImports(body)}\n${body}`;
 }
 

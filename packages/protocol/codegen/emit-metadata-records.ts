@@ -48,7 +48,7 @@ function emitDecoder(entries: readonly Entry[]): string {
     ({ message: { name, key } }) =>
       `case ${key}:\nreturn { type: "${name}", apiKey, version, record: decode${name}(reader, version) };`,
   );
-  return `/** Decodes a record. Throws DecodeError for an unknown type or version, or trailing bytes. */
+  return `/** Decodes a record. An unknown type or version, or extra bytes, throw DecodeError. */
 export function decodeMetadataRecord(bytes: Uint8Array): MetadataRecord {
   const reader = new Reader(bytes);
   const { apiKey, version } = readMetadataRecordFrame(reader);

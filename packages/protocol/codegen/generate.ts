@@ -7,7 +7,7 @@ import * as path from "node:path";
 import { emitAllMessages } from "./emit-all-messages.ts";
 import { emitApis } from "./emit-apis.ts";
 import { emitCoordinatorRecords } from "./emit-coordinator-records.ts";
-import { emitFile, livingMessages } from "./emit-file.ts";
+import { emitFile, currentMessages } from "./emit-file.ts";
 import { emitMetadataRecords } from "./emit-metadata-records.ts";
 import { loadSchemas } from "./load.ts";
 import type { SchemaFile } from "./schema.ts";
@@ -18,7 +18,7 @@ export const generatedFolder = path.join(import.meta.dirname, "../src/generated"
 export function generateSources(files: readonly SchemaFile[]): Map<string, string> {
   const sources = new Map<string, string>();
   for (const file of files) {
-    if (livingMessages(file).length === 0) continue;
+    if (currentMessages(file).length === 0) continue;
     const name = `${file.name}.ts`;
     if (sources.has(name)) throw new Error(`${file.group}/${name}: a second file of that name.`);
     sources.set(name, emitFile(file));

@@ -55,7 +55,7 @@ export function messageArbitrary(message: Message, version: number): fc.Arbitrar
 
 function structArbitrary(message: Message, struct: Struct, version: number): fc.Arbitrary<Values> {
   const shape: Record<string, fc.Arbitrary<unknown>> = {};
-  for (const field of livingFields(message, struct)) {
+  for (const field of currentFields(message, struct)) {
     shape[field.name] = contains(field.versions, version)
       ? fieldArbitrary(message, field, version)
       : fc.constant(fieldDefault(message, field));
@@ -91,13 +91,13 @@ function elementArbitrary(message: Message, field: Field, version: number): fc.A
 }
 
 /** Returns a draft without any optional field, and the message that it must decode to. */
-export function emptiestMessage(
+export function minimalMessage(
   message: Message,
   version: number,
 ): { draft: Values; decoded: Values } {
   const draft: Values = {};
   const decoded: Values = {};
-  for (const field of livingFields(message, message)) {
+  for (const field of currentFields(message, message)) {
     decoded[field.name] = fieldDefault(message, field);
     const optional =
       field.default !== undefined ||
@@ -116,7 +116,7 @@ export function emptiestMessage(
 }
 
 /** Returns the fields that exist in at least one version of the message. */
-export function livingFields(message: Message, struct: Struct): Field[] {
+export function currentFields(message: Message, struct: Struct): Field[] {
   return struct.fields.filter((field) => !isEmpty(intersect(field.versions, message.versions)));
 }
 
@@ -162,7 +162,7 @@ function emptyValue(message: Message, field: Field): unknown {
   if (field.array) return [];
   if ("struct" in field.type) {
     const struct = message.structs.get(field.type.struct)!;
-    const values = livingFields(message, struct).map((inner): [string, unknown] => [
+    const values = currentFields(message, struct).map((inner): [string, unknown] => [
       inner.name,
       fieldDefault(message, inner),
     ]);

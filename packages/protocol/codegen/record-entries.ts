@@ -1,4 +1,4 @@
-import { livingMessages } from "./emit-file.ts";
+import { currentMessages } from "./emit-file.ts";
 import type { Message, SchemaFile } from "./schema.ts";
 
 /** A message and the generated file that holds its code. */
@@ -11,7 +11,7 @@ export interface Entry {
 export function entriesOf(files: readonly SchemaFile[], group: string): Entry[] {
   return files
     .filter((file) => file.group === group)
-    .flatMap((file) => livingMessages(file).map((message) => ({ file: file.name, message })))
+    .flatMap((file) => currentMessages(file).map((message) => ({ file: file.name, message })))
     .toSorted((a, b) => a.message.key! - b.message.key!);
 }
 

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 
 import { loadSchemas } from "../codegen/load.ts";
-import { emptiestMessage, messageArbitrary, plain } from "../codegen/message-arbitrary.ts";
+import { minimalMessage, messageArbitrary, plain } from "../codegen/message-arbitrary.ts";
 import { contains, type Message } from "../codegen/schema.ts";
 import { DecodeError } from "./decode-error.ts";
 import { allMessages, type MessageCodec } from "./generated/all-messages.ts";
@@ -122,7 +122,7 @@ function withoutTags(message: Message, value: object): object {
   const rest = Object.entries(value).filter(
     ([name]) => !tagged.some((field) => field.name === name),
   );
-  const empty = emptiestMessage(message, message.versions.high).decoded;
+  const empty = minimalMessage(message, message.versions.high).decoded;
   return {
     ...Object.fromEntries(rest),
     ...pick(

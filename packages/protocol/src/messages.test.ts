@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { loadSchemas } from "../codegen/load.ts";
-import { emptiestMessage, livingFields, otherValue, plain } from "../codegen/message-arbitrary.ts";
+import { minimalMessage, currentFields, otherValue, plain } from "../codegen/message-arbitrary.ts";
 import { contains, type Message } from "../codegen/schema.ts";
 import { DecodeError } from "./decode-error.ts";
 import { allMessages } from "./generated/all-messages.ts";
@@ -44,7 +44,7 @@ function forEachVersion(check: (message: Message, version: number) => void): voi
 test("a field omitted from a draft decodes as its default", () => {
   forEachVersion((message, version) => {
     const codec = codecs.get(message.name)!;
-    const { draft, decoded } = emptiestMessage(message, version);
+    const { draft, decoded } = minimalMessage(message, version);
     const bytes = bytesOf((writer) => codec.encode(writer, draft as never, version));
     const found = codec.decode(new Reader(bytes), version);
     assert.deepEqual(plain(found), plain(decoded), `${message.name} v${version}`);
@@ -54,9 +54,9 @@ test("a field omitted from a draft decodes as its default", () => {
 test("setting a non-ignorable field that the version lacks throws an error with the field name", () => {
   let tried = 0;
   forEachVersion((message, version) => {
-    for (const field of livingFields(message, message)) {
+    for (const field of currentFields(message, message)) {
       if (field.ignorable || contains(field.versions, version)) continue;
-      const { draft } = emptiestMessage(message, version);
+      const { draft } = minimalMessage(message, version);
       const value = { ...draft, [field.name]: otherValue(message, field) };
       const encode = () => codecs.get(message.name)!.encode(new Writer(), value as never, version);
       const expected = `${message.name} v${version}: ${field.name}: it is set, but`;
@@ -71,10 +71,10 @@ test("setting a non-ignorable field that the version lacks throws an error with 
 
 test("an ignorable field that the version lacks is omitted", () => {
   forEachVersion((message, version) => {
-    const { draft } = emptiestMessage(message, version);
+    const { draft } = minimalMessage(message, version);
     const codec = codecs.get(message.name)!;
     const bytes = bytesOf((writer) => codec.encode(writer, draft as never, version));
-    for (const field of livingFields(message, message)) {
+    for (const field of currentFields(message, message)) {
       if (!field.ignorable || contains(field.versions, version)) continue;
       const value = { ...draft, [field.name]: otherValue(message, field) };
       const found = bytesOf((writer) => codec.encode(writer, value as never, version));

@@ -14,7 +14,7 @@
 import { DecodeError } from "./decode-error.ts";
 import { INT64_MAX_SENTINEL, STRING_BYTES_MAX } from "./field-limits.ts";
 import { asBuffer } from "./node-buffer.ts";
-import { textAt, uuidAt } from "./recent-texts.ts";
+import { textAt, uuidAt } from "./string-cache.ts";
 import { NO_UNKNOWN_TAGS, type UnknownTaggedField } from "./tagged-fields.ts";
 
 /** The default maximum number of array elements that one reader decodes. */

@@ -8,9 +8,9 @@ import { RecordBatch } from "../records/record-batch.ts";
 import { goldenBatch } from "../records/testdata/golden-batches.ts";
 import { decompress } from "./compression.ts";
 import { compressLz4, decompressLz4 } from "./lz4-codec.ts";
-import { compressLz4Block, openLz4Blocks } from "./lz4-in-javascript.ts";
+import { compressLz4Block, decompressLz4Blocks } from "./lz4-in-javascript.ts";
 import { loadLz4 } from "./native-module.ts";
-import { compressSnappyBlock, openSnappyBlock } from "./snappy-block.ts";
+import { compressSnappyBlock, decompressSnappyBlock } from "./snappy-block.ts";
 
 // Goal: the JavaScript codecs interoperate with other implementations.
 // Method: compress with JavaScript and decompress with the native module, and the reverse.
@@ -19,7 +19,7 @@ const codecs = {
   lz4: {
     ours: {
       compress: (bytes: Uint8Array) => compressLz4(bytes, compressLz4Block),
-      open: (bytes: Uint8Array) => openLz4(bytes, openLz4Blocks),
+      open: (bytes: Uint8Array) => openLz4(bytes, decompressLz4Blocks),
     },
     native: {
       compress: (bytes: Uint8Array) => compressLz4(bytes),
@@ -27,7 +27,7 @@ const codecs = {
     },
   },
   snappy: {
-    ours: { compress: compressSnappyBlock, open: openSnappyBlock },
+    ours: { compress: compressSnappyBlock, open: decompressSnappyBlock },
     native: {
       compress: (bytes: Uint8Array) => snappy.compressSync(bytes),
       open: (bytes: Uint8Array) => snappy.uncompressSync(bytes) as Buffer,
@@ -35,8 +35,8 @@ const codecs = {
   },
 } as const;
 
-function openLz4(bytes: Uint8Array, openFrame?: typeof openLz4Blocks): Uint8Array {
-  const opened = decompressLz4(bytes, 10_000_000, openFrame);
+function openLz4(bytes: Uint8Array, decompressFrame?: typeof decompressLz4Blocks): Uint8Array {
+  const opened = decompressLz4(bytes, 10_000_000, decompressFrame);
   if (!opened.ok) throw new Error(opened.reason);
   return opened.bytes;
 }

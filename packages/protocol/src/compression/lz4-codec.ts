@@ -15,7 +15,7 @@
  */
 import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
 import { type Lz4Block, lz4ContentBytes } from "./lz4-block-size.ts";
-import { compressLz4Block, openLz4Blocks } from "./lz4-in-javascript.ts";
+import { compressLz4Block, decompressLz4Blocks } from "./lz4-in-javascript.ts";
 import { loadLz4 } from "./native-module.ts";
 
 const MAGIC = 0x184d_2204;
@@ -66,22 +66,22 @@ function blockCompressor(): (content: Uint8Array) => Uint8Array {
 export function decompressLz4(
   bytes: Uint8Array,
   budgetBytes: number,
-  openFrame = frameOpener(),
+  decompressFrame = frameDecompressor(),
 ): Decompressed {
   const frame = measureFrame(bytes, budgetBytes);
   if (typeof frame === "string") return damaged(`lz4: ${frame}`);
   if (frame.contentBytes > budgetBytes) return overBudget(`${frame.contentBytes}`, budgetBytes);
   try {
-    return { ok: true, bytes: openFrame(bytes.subarray(0, frame.frameBytes), frame.blocks) };
+    return { ok: true, bytes: decompressFrame(bytes.subarray(0, frame.frameBytes), frame.blocks) };
   } catch (error) {
     return damaged(`lz4: ${(error as Error).message}`);
   }
 }
 
-function frameOpener(): (frame: Uint8Array, blocks: readonly Lz4Block[]) => Uint8Array {
+function frameDecompressor(): (frame: Uint8Array, blocks: readonly Lz4Block[]) => Uint8Array {
   const native = loadLz4();
   return native === undefined
-    ? openLz4Blocks
+    ? decompressLz4Blocks
     : (frame) => native.decompressFrameSync(asBuffer(frame));
 }
 

@@ -11,7 +11,7 @@
  */
 import { type Lz4Block, lz4ContentBytes } from "./lz4-block-size.ts";
 import { findMatches, MATCH_BYTES_MIN } from "./matches.ts";
-import { failBlock, OpenedBytes } from "./opened-bytes.ts";
+import { failBlock, OutputBuffer } from "./output-buffer.ts";
 
 const LONG_LENGTH = 15;
 const DISTANCE_BYTES = 2;
@@ -43,16 +43,16 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
  * Decompresses the blocks of a frame. A match may refer to earlier blocks. Frame checksums are not
  * verified, because the record batch has its own CRC.
  */
-export function openLz4Blocks(frame: Uint8Array, blocks: readonly Lz4Block[]): Uint8Array {
-  const opened = new OpenedBytes(lz4ContentBytes(frame, blocks));
+export function decompressLz4Blocks(frame: Uint8Array, blocks: readonly Lz4Block[]): Uint8Array {
+  const output = new OutputBuffer(lz4ContentBytes(frame, blocks));
   for (const { at, end, isStored } of blocks) {
-    if (isStored) opened.addLiterals(frame, at, end - at);
-    else openBlock(frame.subarray(at, end), opened);
+    if (isStored) output.addLiterals(frame, at, end - at);
+    else decompressBlock(frame.subarray(at, end), output);
   }
-  return opened.complete();
+  return output.complete();
 }
 
-function openBlock(block: Uint8Array, opened: OpenedBytes): void {
+function decompressBlock(block: Uint8Array, output: OutputBuffer): void {
   let at = 0;
   const next = (): number => {
     at += 1;
@@ -67,11 +67,11 @@ function openBlock(block: Uint8Array, opened: OpenedBytes): void {
   for (;;) {
     const token = next();
     const literals = length(token >> 4);
-    opened.addLiterals(block, at, literals);
+    output.addLiterals(block, at, literals);
     at += literals;
     if (at === block.length) return;
     const distance = next() | (next() << 8);
-    opened.addMatch(distance, length(token & 0x0f) + MATCH_BYTES_MIN);
+    output.addMatch(distance, length(token & 0x0f) + MATCH_BYTES_MIN);
   }
 }
 

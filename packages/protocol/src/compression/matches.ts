@@ -9,9 +9,9 @@ const LITERALS_AT_END = 5;
 const NO_MATCH_AT_END = 12;
 const HASH_BITS = 13;
 /** The step size grows with every 2^6 bytes without a match, to skip incompressible data faster. */
-const PATIENCE_BITS = 6;
+const SKIP_BITS = 6;
 
-const lastPlaces = new Uint16Array(2 ** HASH_BITS);
+const lastPositions = new Uint16Array(2 ** HASH_BITS);
 
 /** Receives a run of literals, followed by a match of `bytes` bytes at `distance` bytes back. */
 export type OnMatch = (
@@ -27,7 +27,7 @@ export type OnMatch = (
  */
 export function findMatches(bytes: Uint8Array, onMatch: OnMatch): number {
   // Position 0 needs no special case, because every candidate's bytes are compared.
-  lastPlaces.fill(0);
+  lastPositions.fill(0);
   const matchEnd = bytes.length - LITERALS_AT_END;
   const searchEnd = bytes.length - NO_MATCH_AT_END;
   let literalsAt = 0;
@@ -35,10 +35,10 @@ export function findMatches(bytes: Uint8Array, onMatch: OnMatch): number {
   while (at <= searchEnd) {
     const word = wordAt(bytes, at);
     const hash = Math.imul(word, 0x9e37_79b1) >>> (32 - HASH_BITS);
-    const earlier = lastPlaces[hash]!;
-    lastPlaces[hash] = at;
+    const earlier = lastPositions[hash]!;
+    lastPositions[hash] = at;
     if (wordAt(bytes, earlier) !== word) {
-      at += 1 + ((at - literalsAt) >> PATIENCE_BITS);
+      at += 1 + ((at - literalsAt) >> SKIP_BITS);
       continue;
     }
     let end = at + MATCH_BYTES_MIN;

@@ -10,7 +10,7 @@
  *   11  match: 7-2 length - 1, distance LE32
  */
 import { findMatches } from "./matches.ts";
-import { failBlock, OpenedBytes } from "./opened-bytes.ts";
+import { failBlock, OutputBuffer } from "./output-buffer.ts";
 
 const LITERALS_IN_TAG_MAX = 60;
 const MATCH_IN_TAG_MAX = 64;
@@ -58,8 +58,8 @@ export function snappyBlockBytes(block: Uint8Array): number | undefined {
 }
 
 /** Decompresses one block. Throws if it is corrupt. */
-export function openSnappyBlock(block: Uint8Array): Uint8Array {
-  const opened = new OpenedBytes(snappyBlockBytes(block) ?? failBlock("it does not say its size"));
+export function decompressSnappyBlock(block: Uint8Array): Uint8Array {
+  const output = new OutputBuffer(snappyBlockBytes(block) ?? failBlock("it does not say its size"));
   let at = block.findIndex((byte) => byte < 0x80) + 1;
   const littleEndian = (count: number): number => {
     if (count > block.length - at) failBlock("it is cut off");
@@ -76,22 +76,22 @@ export function openSnappyBlock(block: Uint8Array): Uint8Array {
       case 0b00: {
         const isLong = inTag > LITERALS_IN_TAG_MAX;
         const count = isLong ? littleEndian(inTag - LITERALS_IN_TAG_MAX) + 1 : inTag;
-        opened.addLiterals(block, at, count);
+        output.addLiterals(block, at, count);
         at += count;
         break;
       }
       case 0b01:
-        opened.addMatch(((tag >> 5) << 8) | littleEndian(1), ((tag >> 2) & 0b111) + 4);
+        output.addMatch(((tag >> 5) << 8) | littleEndian(1), ((tag >> 2) & 0b111) + 4);
         break;
       case 0b10:
-        opened.addMatch(littleEndian(2), inTag);
+        output.addMatch(littleEndian(2), inTag);
         break;
       case 0b11:
-        opened.addMatch(littleEndian(4), inTag);
+        output.addMatch(littleEndian(4), inTag);
         break;
     }
   }
-  return opened.complete();
+  return output.complete();
 }
 
 function writeLiteralsTag(block: Uint8Array, at: number, lessOne: number): number {

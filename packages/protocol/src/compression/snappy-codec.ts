@@ -11,7 +11,7 @@
  * later block is skipped, because streams may be concatenated. The only checksum is the batch's.
  */
 import { damaged, overBudget, type Decompressed } from "./decompressed.ts";
-import { compressSnappyBlock, openSnappyBlock, snappyBlockBytes } from "./snappy-block.ts";
+import { compressSnappyBlock, decompressSnappyBlock, snappyBlockBytes } from "./snappy-block.ts";
 
 /** 0x82, "SNAPPY", 0, then version 1 and lowest compatible version 1, each 32 bits. */
 const HEADER = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1);
@@ -58,15 +58,15 @@ export function decompressSnappy(bytes: Uint8Array, budgetBytes: number): Decomp
 }
 
 function open(blocks: readonly Uint8Array[], totalBytes: number): Uint8Array {
-  if (blocks.length === 1) return openSnappyBlock(blocks[0]!);
-  const opened = new Uint8Array(totalBytes);
+  if (blocks.length === 1) return decompressSnappyBlock(blocks[0]!);
+  const output = new Uint8Array(totalBytes);
   let at = 0;
   for (const block of blocks) {
-    const part = openSnappyBlock(block);
-    opened.set(part, at);
+    const part = decompressSnappyBlock(block);
+    output.set(part, at);
     at += part.length;
   }
-  return opened;
+  return output;
 }
 
 /** Splits a framed stream into blocks, or returns an error message. */

@@ -40,7 +40,9 @@ export function decompressGzip(bytes: Uint8Array, budgetBytes: number): Decompre
  */
 export function decompressZstd(bytes: Uint8Array, budgetBytes: number): Decompressed {
   demandZstd();
-  return withinBudget(budgetBytes, (maxOutputLength) => openZstdFrames(bytes, maxOutputLength));
+  return withinBudget(budgetBytes, (maxOutputLength) =>
+    decompressZstdFrames(bytes, maxOutputLength),
+  );
 }
 
 function demandZstd(): void {
@@ -52,22 +54,22 @@ function demandZstd(): void {
 }
 
 /** Decompresses frame by frame, because node:zlib silently stops after the first one. */
-function openZstdFrames(bytes: Uint8Array, maxOutputLength: number): Uint8Array {
+function decompressZstdFrames(bytes: Uint8Array, maxOutputLength: number): Uint8Array {
   const parts: Uint8Array[] = [];
   let at = 0;
-  let openedBytes = 0;
+  let outputBytes = 0;
   do {
     if (parts.length === ZSTD_FRAMES_MAX)
       throw new Error(`zstd: more than ${ZSTD_FRAMES_MAX} frames`);
     const { buffer, engine } = zlib.zstdDecompressSync(bytes.subarray(at), {
-      maxOutputLength: Math.max(maxOutputLength - openedBytes, 1),
+      maxOutputLength: Math.max(maxOutputLength - outputBytes, 1),
       info: true,
     }) as unknown as { buffer: Uint8Array; engine: { bytesWritten: number } };
     parts.push(buffer);
-    openedBytes += buffer.length;
+    outputBytes += buffer.length;
     at += engine.bytesWritten;
   } while (at < bytes.length);
-  return parts.length === 1 ? parts[0]! : Buffer.concat(parts, openedBytes);
+  return parts.length === 1 ? parts[0]! : Buffer.concat(parts, outputBytes);
 }
 
 function withinBudget(budgetBytes: number, open: (maxBytes: number) => Uint8Array): Decompressed {

@@ -548,7 +548,7 @@ export function groupRecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Decodes a record. Throws DecodeError for an unknown type or version. See groupRecordTypeId. */
+/** Decodes a record. An unknown type or version throws DecodeError. See groupRecordTypeId. */
 export function decodeGroupRecord(key: Uint8Array, value: Uint8Array | null): GroupRecord {
   const keys = new Reader(key);
   const typeId = keys.int16("type");

@@ -319,7 +319,7 @@ export const metadataRecordTypes = {
   UnregisterControllerRecord: { apiKey: 29, minVersion: 0, maxVersion: 0 },
 } as const;
 
-/** Decodes a record. Throws DecodeError for an unknown type or version, or trailing bytes. */
+/** Decodes a record. An unknown type or version, or extra bytes, throw DecodeError. */
 export function decodeMetadataRecord(bytes: Uint8Array): MetadataRecord {
   const reader = new Reader(bytes);
   const { apiKey, version } = readMetadataRecordFrame(reader);

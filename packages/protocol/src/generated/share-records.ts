@@ -68,7 +68,7 @@ export function shareRecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Decodes a record. Throws DecodeError for an unknown type or version. See shareRecordTypeId. */
+/** Decodes a record. An unknown type or version throws DecodeError. See shareRecordTypeId. */
 export function decodeShareRecord(key: Uint8Array, value: Uint8Array | null): ShareRecord {
   const keys = new Reader(key);
   const typeId = keys.int16("type");

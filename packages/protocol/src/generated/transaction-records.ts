@@ -42,7 +42,7 @@ export function transactionRecordTypeId(key: Uint8Array): number {
   return new Reader(key).int16("type");
 }
 
-/** Decodes a record. Throws DecodeError for an unknown type or version. See transactionRecordTypeId. */
+/** Decodes a record. An unknown type or version throws DecodeError. See transactionRecordTypeId. */
 export function decodeTransactionRecord(
   key: Uint8Array,
   value: Uint8Array | null,

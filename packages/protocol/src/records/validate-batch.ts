@@ -62,26 +62,26 @@ export interface BatchVerdict {
  */
 export function validateBatch(records: Uint8Array, produceVersion: number): BatchVerdict {
   const frame = batchFrameAt(records, 0);
-  if (frame !== "whole") return refuseFrame(records, frame);
+  if (frame !== "whole") return rejectFrame(records, frame);
   const batch = RecordBatch.at(records, 0);
-  const refusal =
+  const rejection =
     checkNothingFollows(batch) ??
     checkCompression(batch, produceVersion) ??
     checkCrc(batch) ??
     checkHeader(batch) ??
     checkNumbers(batch);
-  return refusal ?? validateRecords(batch);
+  return rejection ?? validateRecords(batch);
 }
 
-function refuseFrame(records: Uint8Array, frame: Exclude<BatchFrame, "whole">): BatchVerdict {
+function rejectFrame(records: Uint8Array, frame: Exclude<BatchFrame, "whole">): BatchVerdict {
   switch (frame) {
     case "truncated":
-      return refuse("INVALID_RECORD", `${records.length} bytes hold no whole batch`);
+      return reject("INVALID_RECORD", `${records.length} bytes hold no whole batch`);
     case "old-magic":
-      return refuse("INVALID_RECORD", `magic is ${batchMagic(records, 0)}, expected 2`);
+      return reject("INVALID_RECORD", `magic is ${batchMagic(records, 0)}, expected 2`);
     case "bad-magic": {
       const magic = batchMagic(records, 0);
-      return refuse(
+      return reject(
         "CORRUPT_MESSAGE",
         `magic is ${magic}`,
         `Invalid magic found in record: ${magic}`,
@@ -91,7 +91,7 @@ function refuseFrame(records: Uint8Array, frame: Exclude<BatchFrame, "whole">): 
       const length = batchLengthBytes(records, 0) - LOG_OVERHEAD_BYTES;
       const message =
         length < 14 ? `Record size ${length} is less than the minimum record overhead (14)` : null;
-      return refuse("CORRUPT_MESSAGE", `batch length is ${length}, expected at least 49`, message);
+      return reject("CORRUPT_MESSAGE", `batch length is ${length}, expected at least 49`, message);
     }
   }
 }
@@ -103,21 +103,21 @@ function checkNothingFollows(batch: RecordBatch): BatchVerdict | undefined {
       return undefined;
     case "whole":
     case "old-magic":
-      return refuse("INVALID_RECORD", "more than one batch, expected one");
+      return reject("INVALID_RECORD", "more than one batch, expected one");
     case "bad-length":
     case "bad-magic":
-      return refuse("CORRUPT_MESSAGE", "the bytes after the batch are no batch");
+      return reject("CORRUPT_MESSAGE", "the bytes after the batch are no batch");
   }
 }
 
 function checkCompression(batch: RecordBatch, produceVersion: number): BatchVerdict | undefined {
   const codec = batch.compressionCodec;
   if (codec > compressionCodecs.zstd) {
-    return refuse("UNKNOWN_SERVER_ERROR", `compression codec is ${codec}, expected 0 to 4`);
+    return reject("UNKNOWN_SERVER_ERROR", `compression codec is ${codec}, expected 0 to 4`);
   }
   if (codec === compressionCodecs.zstd && produceVersion < FIRST_ZSTD_PRODUCE_VERSION) {
     const reason = `zstd in a Produce request of version ${produceVersion}, expected 7 or later`;
-    return refuse("UNSUPPORTED_COMPRESSION_TYPE", reason);
+    return reject("UNSUPPORTED_COMPRESSION_TYPE", reason);
   }
   return undefined;
 }
@@ -126,21 +126,21 @@ function checkCrc(batch: RecordBatch): BatchVerdict | undefined {
   const computed = batch.computeCrc();
   if (batch.crc === computed) return undefined;
   const hex = (crc: number): string => `0x${crc.toString(16).padStart(8, "0")}`;
-  return refuse("CORRUPT_MESSAGE", `CRC is ${hex(batch.crc)}, expected ${hex(computed)}`);
+  return reject("CORRUPT_MESSAGE", `CRC is ${hex(batch.crc)}, expected ${hex(computed)}`);
 }
 
 function checkHeader(batch: RecordBatch): BatchVerdict | undefined {
   const { baseOffset, count, lastOffsetDelta, producerId, baseSequence } = batch;
   if (baseOffset !== 0) {
-    return refuse("INVALID_RECORD", `base offset is ${baseOffset}, expected 0 from a producer`);
+    return reject("INVALID_RECORD", `base offset is ${baseOffset}, expected 0 from a producer`);
   }
   if (count <= 0 || lastOffsetDelta !== count - 1) {
     const found = `count is ${count} and last offset delta ${lastOffsetDelta}`;
-    return refuse("INVALID_RECORD", `${found}, expected a count of delta + 1`);
+    return reject("INVALID_RECORD", `${found}, expected a count of delta + 1`);
   }
-  if (batch.isControl) return refuse("INVALID_RECORD", "a producer may not write control batches");
+  if (batch.isControl) return reject("INVALID_RECORD", "a producer may not write control batches");
   if (producerId > NO_PRODUCER_ID && baseSequence < 0) {
-    return refuse(
+    return reject(
       "INVALID_RECORD",
       `base sequence is ${baseSequence} with producer id ${producerId}`,
     );
@@ -151,8 +151,8 @@ function checkHeader(batch: RecordBatch): BatchVerdict | undefined {
 function checkNumbers(batch: RecordBatch): BatchVerdict | undefined {
   if (batch.numbersAreSafe) return undefined;
   return isSafeInt64At(batch.bytes, batch.position + PRODUCER_ID_AT)
-    ? refuse("INVALID_TIMESTAMP", "a timestamp is beyond 2^53", TIMESTAMPS_REJECTED)
-    : refuse("INVALID_RECORD", "the producer id is beyond 2^53");
+    ? reject("INVALID_TIMESTAMP", "a timestamp is beyond 2^53", TIMESTAMPS_REJECTED)
+    : reject("INVALID_RECORD", "the producer id is beyond 2^53");
 }
 
 /**
@@ -166,13 +166,13 @@ export function validateRecords(batch: RecordBatch, opened?: Uint8Array): BatchV
     return accept(minTimestamp, Math.max(maxTimestamp, NO_TIMESTAMP), false);
   }
   const walk = walkRecords(batch, opened);
-  if (walk.fault !== undefined) return refuse("INVALID_RECORD", walk.fault);
+  if (walk.fault !== undefined) return reject("INVALID_RECORD", walk.fault);
   // With LogAppendTime, all records have the header's maximum timestamp.
   if (batch.timestampType === "LogAppendTime") {
     return accept(maxTimestamp, Math.max(maxTimestamp, NO_TIMESTAMP), walk.hasNullKey);
   }
   if (!Number.isSafeInteger(walk.minTimestamp) || !Number.isSafeInteger(walk.maxTimestamp)) {
-    return refuse("INVALID_TIMESTAMP", "a record's timestamp is beyond 2^53", TIMESTAMPS_REJECTED);
+    return reject("INVALID_TIMESTAMP", "a record's timestamp is beyond 2^53", TIMESTAMPS_REJECTED);
   }
   return accept(walk.minTimestamp, Math.max(walk.maxTimestamp, NO_TIMESTAMP), walk.hasNullKey);
 }
@@ -181,7 +181,7 @@ function accept(minTimestamp: number, maxTimestamp: number, hasNullKey: boolean)
   return { error: "NONE", message: null, reason: "", minTimestamp, maxTimestamp, hasNullKey };
 }
 
-function refuse(
+function reject(
   error: BatchVerdict["error"],
   reason: string,
   message: string | null = null,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { textAt, uuidAt } from "./recent-texts.ts";
+import { textAt, uuidAt } from "./string-cache.ts";
 
 /** Few distinct bytes, so that strings repeat and collide. "Aa" and "BB" have the same hash. */
 const byte = fc.constantFrom(0x00, 0x41, 0x42, 0x61, 0xa9, 0xc3, 0xe9);

@@ -2,7 +2,7 @@
 const LOOP_BYTES_MAX = 32;
 
 /** The output buffer of the JavaScript decompressors. Throws on an invalid length or distance. */
-export class OpenedBytes {
+export class OutputBuffer {
   readonly #bytes: Uint8Array;
   #end = 0;
 
