@@ -30,7 +30,7 @@ export function acceptOnRead(accepted: net.Socket): NodeConnection {
 /** Reads through 'data' events, using only Node's public API. */
 export function acceptByData(accepted: net.Socket): NodeConnection {
   const connection = new NodeConnection(accepted);
-  accepted.on("data", connection.arrived);
+  accepted.on("data", connection.onData);
   return connection;
 }
 

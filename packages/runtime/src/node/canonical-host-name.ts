@@ -1,6 +1,6 @@
 import * as os from "node:os";
 
-import { nodeDns } from "./late-modules.ts";
+import { nodeDns } from "./lazy-modules.ts";
 
 /** The operating system's name lookups, in /etc/hosts and DNS. */
 export interface NameService {

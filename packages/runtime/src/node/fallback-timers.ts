@@ -1,7 +1,7 @@
 // Timers for a process whose `node:timers` was faked before Naru was imported, which leaves no
 // reference to the real functions. Socket timeouts and message ports are not faked.
 import { Socket } from "node:net";
-import { nodeThreads } from "./late-modules.ts";
+import { nodeThreads } from "./lazy-modules.ts";
 
 /** The part of `NodeJS.Timeout` that Naru uses. */
 export interface Timeout {

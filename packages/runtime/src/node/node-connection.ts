@@ -56,12 +56,12 @@ export class NodeConnection implements Connection {
   readonly nextBuffer = (): Uint8Array => this.#receiver?.receiveInto() ?? sharedReceiveBuffer;
 
   /** Handles bytes that were read into the start of the buffer from `nextBuffer`. */
-  readonly landed = (length: number, buffer: Uint8Array): void => {
+  readonly onRead = (length: number, buffer: Uint8Array): void => {
     this.#receiver?.received(buffer.subarray(0, length));
   };
 
   /** Handles bytes in a foreign buffer, for sockets that cannot read into `nextBuffer`. */
-  readonly arrived = (bytes: Uint8Array): void => {
+  readonly onData = (bytes: Uint8Array): void => {
     let rest = bytes;
     while (rest.byteLength > 0 && !this.#socket.destroyed) {
       const target = this.#receiver?.receiveInto();
@@ -97,18 +97,18 @@ export class NodeConnection implements Connection {
     // Closing the TLS socket closes the original one, whose listener notifies the receiver.
     const { socket, certificate } = await (server as NodeTlsServer).accept(this.#socket);
     // Bytes that arrived with the handshake are buffered in the stream. Deliver them first.
-    const leaveEvents = (): void => {
+    const switchToInPlaceReads = (): void => {
       if (this.#isPaused || socket.readableLength > 0) return;
-      readTlsInPlace(socket.off("data", leaveEvents), this.arrived);
+      readTlsInPlace(socket.off("data", switchToInPlaceReads), this.onData);
     };
-    this.#socket = socket.pause().on("data", this.arrived).on("data", leaveEvents);
+    this.#socket = socket.pause().on("data", this.onData).on("data", switchToInPlaceReads);
     // The peer's close can arrive in the same read as its last requests, which need responses.
     socket.allowHalfOpen = true;
-    socket.once("end", () => this.#followPeersEnd());
+    socket.once("end", () => this.#endIfPeerEnded());
     return certificate;
   }
 
-  #followPeersEnd(): void {
+  #endIfPeerEnded(): void {
     if (!this.#isPaused && this.#socket.readableEnded) this.#socket.end();
   }
 
@@ -120,7 +120,7 @@ export class NodeConnection implements Connection {
   resume(): void {
     this.#isPaused = false;
     this.#socket.resume();
-    this.#followPeersEnd();
+    this.#endIfPeerEnded();
   }
 
   end(): void {

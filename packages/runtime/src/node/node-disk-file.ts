@@ -33,7 +33,7 @@ export class NodeDiskFile implements DiskFile {
   #descriptor: number;
   #isClosed = false;
   /** Asynchronous calls in flight. They delay the close, because the descriptor could be reused. */
-  #underWay = 0;
+  #inFlightCount = 0;
 
   constructor(path: string, descriptor: number) {
     this.#path = path;
@@ -194,9 +194,9 @@ export class NodeDiskFile implements DiskFile {
   #async<Result>(doing: string, start: AsyncCall<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
       const descriptor = this.#open();
-      this.#underWay += 1;
+      this.#inFlightCount += 1;
       start(descriptor, (error, result) => {
-        this.#underWay -= 1;
+        this.#inFlightCount -= 1;
         this.#closeIfIdle();
         if (error === null) resolve(result as Result);
         else reject(toDiskError(doing, this.#path, error));
@@ -205,7 +205,7 @@ export class NodeDiskFile implements DiskFile {
   }
 
   #closeIfIdle(): void {
-    if (!this.#isClosed || this.#underWay > 0 || this.#descriptor === -1) return;
+    if (!this.#isClosed || this.#inFlightCount > 0 || this.#descriptor === -1) return;
     closeDescriptor(this.#descriptor);
     this.#descriptor = -1;
   }

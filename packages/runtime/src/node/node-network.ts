@@ -45,7 +45,7 @@ export class NodeNetwork implements Network {
         reject(toNetworkError(`cannot listen on ${address.host}:${address.port}`, error));
       };
       server.once("error", onError);
-      server.listen(placeOf(address), address.backlog, () => {
+      server.listen(listenTargetOf(address), address.backlog, () => {
         server.off("error", onError);
         // Ignore accept errors, such as running out of descriptors. The peer sees a disconnect, and
         // the next connection may succeed.
@@ -115,7 +115,7 @@ export class NodeNetwork implements Network {
  * compiling the regular expression for that takes as long as a whole warm `startBroker`.
  * `BoundSocket` avoids the lookup, in Node versions that have it.
  */
-function placeOf({ host, port }: ListenAddress): unknown {
+function listenTargetOf({ host, port }: ListenAddress): unknown {
   const { BoundSocket } = net as { BoundSocket?: new (address: net.ListenOptions) => unknown };
   if (BoundSocket === undefined || !net.isIPv4(host)) return { host, port };
   try {

@@ -4,7 +4,7 @@ import type * as tls from "node:tls";
 import { deferred } from "../deferred.ts";
 import { NetworkError } from "../network.ts";
 import type { TlsServer, TlsServerOptions } from "../tls-server.ts";
-import { nodeTls } from "./late-modules.ts";
+import { nodeTls } from "./lazy-modules.ts";
 import { withPemKeyStore } from "./pkcs12.ts";
 import { RealDate } from "./real-time.ts";
 
@@ -92,10 +92,10 @@ export class NodeTlsServer implements TlsServer {
     if (socket.destroyed) throw new NetworkError("the client has left", { code: "ECONNRESET" });
     const peer = socket.getPeerCertificate();
     // The object is empty if the client presented no certificate.
-    const isShown = Object.hasOwn(peer, "raw");
-    if (!isShown && this.#options.clientAuth === "requested") return undefined;
+    const isPresented = Object.hasOwn(peer, "raw");
+    if (!isPresented && this.#options.clientAuth === "requested") return undefined;
     const fault = socket._handle.verifyError();
-    if (isShown && fault === null) return peer.raw;
+    if (isPresented && fault === null) return peer.raw;
     const reason = fault?.code ?? "it sent none";
     throw new NetworkError(`the client's certificate is not trusted: ${reason}`, { code: "TLS" });
   }
@@ -103,12 +103,12 @@ export class NodeTlsServer implements TlsServer {
   /** Whether a chain of valid signatures links the first certificate to the trust store. */
   #isTrusted([certificate, ...issuers]: readonly X509Certificate[]): boolean {
     if (certificate === undefined) return false;
-    if (this.#isVouchedFor(certificate)) return true;
+    if (this.#isAnchored(certificate)) return true;
     const [issuer] = issuers;
     return issuer !== undefined && isIssuedBy(certificate, issuer) && this.#isTrusted(issuers);
   }
 
-  #isVouchedFor(certificate: X509Certificate): boolean {
+  #isAnchored(certificate: X509Certificate): boolean {
     return this.#authorities.some(
       (trusted) => trusted.raw.equals(certificate.raw) || isIssuedBy(certificate, trusted),
     );

@@ -3,7 +3,7 @@ import type { Worker } from "node:worker_threads";
 
 import { toError } from "../is-error.ts";
 import type { Job, Workers } from "../workers.ts";
-import { nodeThreads } from "./late-modules.ts";
+import { nodeThreads } from "./lazy-modules.ts";
 import { setTimeout } from "./real-time.ts";
 
 /**
@@ -144,15 +144,18 @@ export class NodeWorkers implements Workers {
       this.#assign();
     });
     // If a thread crashes (out of memory, an uncloneable reply), only its own job fails.
-    thread.worker.on("error", (error) => this.#lose(thread, error));
+    thread.worker.on("error", (error) => this.#onThreadFailure(thread, error));
     thread.worker.on("exit", (code) => {
-      this.#lose(thread, new Error(`workers: a thread exited with code ${code} during a job.`));
+      this.#onThreadFailure(
+        thread,
+        new Error(`workers: a thread exited with code ${code} during a job.`),
+      );
     });
     this.#threads.add(thread);
     return thread;
   }
 
-  #lose(thread: Thread, error: unknown): void {
+  #onThreadFailure(thread: Thread, error: unknown): void {
     if (!this.#threads.delete(thread)) return;
     thread.task?.reject(error);
     thread.task = undefined;

@@ -11,7 +11,7 @@ export class OnRead {
   readonly buffer = (): Uint8Array => this.connection?.nextBuffer() ?? sharedReceiveBuffer;
 
   readonly callback = (length: number, buffer: Uint8Array): boolean => {
-    this.connection?.landed(length, buffer);
+    this.connection?.onRead(length, buffer);
     return true;
   };
 }

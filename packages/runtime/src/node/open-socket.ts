@@ -4,7 +4,7 @@ import type * as tls from "node:tls";
 import { messageOf } from "../is-error.ts";
 import { NetworkError, type ConnectAddress } from "../network.ts";
 import type { TlsOptions } from "../tls-options.ts";
-import { nodeTls } from "./late-modules.ts";
+import { nodeTls } from "./lazy-modules.ts";
 import type { OnRead } from "./on-read.ts";
 import { withPemKeyStore } from "./pkcs12.ts";
 

@@ -39,7 +39,7 @@ export class PageCacheWatch {
   read(file: WatchedFile, target: Uint8Array, position: number): number | Promise<number> {
     const startMs = this.#process.monotonicMs();
     const startCount = this.#process.diskReadCount();
-    const judge = (read: number): number => {
+    const observe = (read: number): number => {
       const endMs = this.#process.monotonicMs();
       if (this.#process.diskReadCount() > startCount || endMs - startMs > SLOW_READ_MS)
         this.#coldUntilMs = endMs + COLD_MS;
@@ -48,9 +48,9 @@ export class PageCacheWatch {
     };
     const isCached = this.#readFiles.has(file) && startMs >= this.#coldUntilMs;
     if (!isCached || this.#turnBytes + target.length > TURN_BYTES_MAX)
-      return file.readCold(target, position).then(judge);
+      return file.readCold(target, position).then(observe);
     if (this.#turnBytes === 0) this.#process.atEndOfTurn(() => (this.#turnBytes = 0));
     this.#turnBytes += target.length;
-    return judge(file.readAt(target, position));
+    return observe(file.readAt(target, position));
   }
 }

@@ -12,7 +12,7 @@
 import { createHash, createPrivateKey, X509Certificate, type KeyObject } from "node:crypto";
 import type { TlsOptions } from "../tls-options.ts";
 import { Asn1 } from "./asn1.ts";
-import { nodeTls } from "./late-modules.ts";
+import { nodeTls } from "./lazy-modules.ts";
 import { decryptWithPassword } from "./password-encryption.ts";
 
 /** Object identifiers, as the hexadecimal digits of their encoding. */

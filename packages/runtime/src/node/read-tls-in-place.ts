@@ -13,7 +13,7 @@ type PrivateParts = Record<symbol, unknown> & {
  * The socket must be flowing, with nothing buffered. After a pause, the remaining records of the
  * current read are still delivered.
  */
-export function readTlsInPlace(socket: net.Socket, arrived: (bytes: Uint8Array) => void): void {
+export function readTlsInPlace(socket: net.Socket, onData: (bytes: Uint8Array) => void): void {
   const parts = socket as unknown as PrivateParts;
   const [buffer, callback] = ["kBuffer", "kBufferCb"].map((name) =>
     Object.getOwnPropertySymbols(socket).find(({ description }) => description === name),
@@ -21,6 +21,6 @@ export function readTlsInPlace(socket: net.Socket, arrived: (bytes: Uint8Array) 
   if (buffer === undefined || callback === undefined || parts._handle?.useUserBuffer === undefined)
     return;
   parts[buffer] = sharedReceiveBuffer;
-  parts[callback] = (length: number) => arrived(sharedReceiveBuffer.subarray(0, length));
+  parts[callback] = (length: number) => onData(sharedReceiveBuffer.subarray(0, length));
   parts._handle.useUserBuffer(sharedReceiveBuffer);
 }

@@ -7,7 +7,7 @@ export class ChunkedBytes {
   readonly #chunks: Uint8Array[] = [];
   /** The file position of each chunk. */
   readonly #starts: number[] = [];
-  #room = 0;
+  #capacity = 0;
   #length = 0;
 
   get length(): number {
@@ -48,11 +48,11 @@ export class ChunkedBytes {
       this.#reserve(length);
     } else {
       while (this.#starts.length > 0 && this.#starts.at(-1)! >= length) {
-        this.#room = this.#starts.pop()!;
+        this.#capacity = this.#starts.pop()!;
         this.#chunks.pop();
       }
       // Bytes past the new end must read as zeros if the file grows again.
-      if (this.#room > length) this.#chunks.at(-1)!.fill(0, length - this.#starts.at(-1)!);
+      if (this.#capacity > length) this.#chunks.at(-1)!.fill(0, length - this.#starts.at(-1)!);
     }
     this.#length = length;
   }
@@ -71,12 +71,12 @@ export class ChunkedBytes {
   }
 
   #reserve(bytes: number): void {
-    while (this.#room < bytes) {
+    while (this.#capacity < bytes) {
       const previous = this.#chunks.at(-1)?.byteLength ?? CHUNK_BYTES_MIN / 2;
       const size = Math.min(previous * 2, CHUNK_BYTES_MAX);
       this.#chunks.push(new Uint8Array(size));
-      this.#starts.push(this.#room);
-      this.#room += size;
+      this.#starts.push(this.#capacity);
+      this.#capacity += size;
     }
   }
 

@@ -16,7 +16,7 @@ export class SimulatedFolder {
 }
 
 /** A change of one directory entry. `node` is undefined if the entry is removed. */
-export interface Naming {
+export interface EntryUpdate {
   readonly folder: SimulatedFolder;
   readonly name: string;
   readonly node: SimulatedNode | undefined;
@@ -25,7 +25,7 @@ export interface Naming {
 /** Entry changes that take effect atomically. A rename has two. */
 interface NameChange {
   readonly number: number;
-  readonly namings: readonly Naming[];
+  readonly updates: readonly EntryUpdate[];
 }
 
 /**
@@ -49,11 +49,11 @@ export class UnsyncedNames {
   }
 
   /** Applies a change to the visible entries immediately. */
-  change(namings: readonly Naming[]): void {
-    for (const { folder, name, node } of namings) set(folder.names, name, node);
+  change(updates: readonly EntryUpdate[]): void {
+    for (const { folder, name, node } of updates) set(folder.names, name, node);
     if (this.#isVolatile) return;
     this.#changeCount += 1;
-    this.#changes.push({ number: this.#changeCount, namings });
+    this.#changes.push({ number: this.#changeCount, updates });
   }
 
   /**
@@ -63,10 +63,10 @@ export class UnsyncedNames {
     const folders = new Set([folder]);
     const durable = new Set<NameChange>();
     for (const change of this.#changes.toReversed()) {
-      const isAbout = change.namings.some((naming) => folders.has(naming.folder));
+      const isAbout = change.updates.some((update) => folders.has(update.folder));
       if (change.number > upTo || !isAbout) continue;
       durable.add(change);
-      for (const naming of change.namings) folders.add(naming.folder);
+      for (const update of change.updates) folders.add(update.folder);
     }
     for (const change of this.#changes) {
       if (durable.has(change)) applyDurably(change);
@@ -117,8 +117,8 @@ class Survivors {
 
   folder(folder: SimulatedFolder): SimulatedFolder {
     const names = new Map(folder.durableNames);
-    for (const naming of this.#kept.flatMap((change) => change.namings)) {
-      if (naming.folder === folder) set(names, naming.name, naming.node);
+    for (const update of this.#kept.flatMap((change) => change.updates)) {
+      if (update.folder === folder) set(names, update.name, update.node);
     }
     const copy = new SimulatedFolder(folder.modifiedMs);
     this.#copies.set(folder, copy);
@@ -141,7 +141,7 @@ class Survivors {
 }
 
 function applyDurably(change: NameChange): void {
-  for (const { folder, name, node } of change.namings) set(folder.durableNames, name, node);
+  for (const { folder, name, node } of change.updates) set(folder.durableNames, name, node);
 }
 
 function set(

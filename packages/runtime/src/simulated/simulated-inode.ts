@@ -94,9 +94,9 @@ export class SimulatedInode {
       tear(image, changes[whole]!, random);
     } else {
       for (const change of changes) {
-        const fate = random.integer(3);
-        if (fate === 1) apply(image, change);
-        else if (fate === 2) tear(image, change, random);
+        const choice = random.integer(3);
+        if (choice === 1) apply(image, change);
+        else if (choice === 2) tear(image, change, random);
       }
     }
     this.#lengthen(image, random);
@@ -108,9 +108,9 @@ export class SimulatedInode {
     const length = image.length;
     if (length >= this.content.length) return;
     const blockEnd = Math.ceil((length + 1) / BLOCK_BYTES) * BLOCK_BYTES;
-    const fate = random.integer(4);
-    if (fate === 0) image.truncate(Math.min(blockEnd, this.content.length));
-    if (fate === 1) image.truncate(this.content.length);
+    const choice = random.integer(4);
+    if (choice === 0) image.truncate(Math.min(blockEnd, this.content.length));
+    if (choice === 1) image.truncate(this.content.length);
   }
 
   #take(upTo: number): Change[] {

@@ -79,7 +79,7 @@ export class SimulatedNetwork {
   heal(): void {
     this.#options.trace?.note("net heal");
     this.#blocked.clear();
-    this.#carry();
+    this.#resumeDelivery();
   }
 
   /** Stops a machine from reading until `resume`. */
@@ -88,7 +88,7 @@ export class SimulatedNetwork {
   }
 
   resume(host: string): void {
-    if (this.#paused.delete(host)) this.#carry();
+    if (this.#paused.delete(host)) this.#resumeDelivery();
   }
 
   /** Makes a machine drop all packets, without resets, until a program on it uses the network. */
@@ -126,14 +126,14 @@ export class SimulatedNetwork {
     }
   }
 
-  #carry(): void {
+  #resumeDelivery(): void {
     for (const connection of this.#connections) connection.unblocked();
     for (const attempt of this.#attempts) this.#travel(attempt);
     this.#attempts.clear();
   }
 
   async #listen(host: string, address: ListenAddress, accept: Accept): Promise<Listener> {
-    if (this.#unplugged.delete(host)) this.#carry();
+    if (this.#unplugged.delete(host)) this.#resumeDelivery();
     const port = address.port === 0 ? this.#freePort() : address.port;
     const key = `${host}:${port}`;
     if (this.#listeners.has(key)) {
@@ -153,7 +153,7 @@ export class SimulatedNetwork {
 
   #connect(from: string, address: ConnectAddress, receiver: Receiver): Promise<Connection> {
     const { clock } = this.#options;
-    if (this.#unplugged.delete(from)) this.#carry();
+    if (this.#unplugged.delete(from)) this.#resumeDelivery();
     const to = ownNames.has(address.host) ? from : address.host;
     const there: Address = { host: to, port: address.port };
     const { signal } = address;

@@ -2,7 +2,7 @@ import { DiskError } from "../disk.ts";
 import type { Random } from "../random.ts";
 import type { SimulatedDiskCore } from "./simulated-disk-core.ts";
 import { SimulatedFolder, UnsyncedNames } from "./simulated-folder.ts";
-import type { Naming, SimulatedNode } from "./simulated-folder.ts";
+import type { EntryUpdate, SimulatedNode } from "./simulated-folder.ts";
 
 /** The directory tree of a simulated disk, which resolves paths to files and directories. */
 export class SimulatedTree {
@@ -50,7 +50,7 @@ export class SimulatedTree {
 
   /** Adds a node at a path that does not exist yet. */
   put(path: string, node: SimulatedNode): void {
-    this.#change([this.#naming(path, node)]);
+    this.#change([this.#entryUpdate(path, node)]);
   }
 
   makeFolder(path: string): void {
@@ -73,13 +73,13 @@ export class SimulatedTree {
     if (replaced !== undefined && (replaced.kind === "folder" || node.kind === "folder")) {
       throw failure("EEXIST", to, "exists already");
     }
-    this.#change([this.#naming(from, undefined), this.#naming(to, node)]);
+    this.#change([this.#entryUpdate(from, undefined), this.#entryUpdate(to, node)]);
     if (replaced !== undefined) this.#core.unlinked(replaced);
   }
 
   remove(path: string): void {
     const node = this.existing(path);
-    this.#change([this.#naming(path, undefined)]);
+    this.#change([this.#entryUpdate(path, undefined)]);
     if (node.kind === "file") this.#core.unlinked(node);
   }
 
@@ -101,12 +101,12 @@ export class SimulatedTree {
     return this.#unsynced.afterCrash(this.root, random);
   }
 
-  #change(namings: readonly Naming[]): void {
-    this.#unsynced.change(namings);
-    for (const { folder } of namings) folder.modifiedMs = this.#core.nowMs();
+  #change(updates: readonly EntryUpdate[]): void {
+    this.#unsynced.change(updates);
+    for (const { folder } of updates) folder.modifiedMs = this.#core.nowMs();
   }
 
-  #naming(path: string, node: SimulatedNode | undefined): Naming {
+  #entryUpdate(path: string, node: SimulatedNode | undefined): EntryUpdate {
     const names = namesOf(path);
     const name = names.pop();
     if (name === undefined) throw failure("OTHER", path, "the root directory cannot be renamed");
