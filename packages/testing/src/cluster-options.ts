@@ -86,7 +86,7 @@ export function clusterConfig(brokers: number): Config {
 }
 
 /** Short timeouts, so that a test need not wait nine seconds for a broker's session to expire. */
-export const impatientConfig: Config = {
+export const shortTimeoutConfig: Config = {
   "broker.heartbeat.interval.ms": 100,
   "broker.session.timeout.ms": 600,
   "replica.lag.time.max.ms": 1_000,

@@ -50,13 +50,13 @@ export class HeldReceiver implements Receiver {
   }
 
   #hold(event: () => void): void {
-    if (this.#held.length === 0) this.#holding.onceHealed(() => this.#goOn());
+    if (this.#held.length === 0) this.#holding.onceHealed(() => this.#release());
     this.#held.push(event);
   }
 
-  #goOn(): void {
+  #release(): void {
     if (this.#holding.isHeld()) {
-      this.#holding.onceHealed(() => this.#goOn());
+      this.#holding.onceHealed(() => this.#release());
       return;
     }
     for (const event of this.#held.splice(0)) event();
@@ -83,13 +83,13 @@ export function withHeldWrites(
   { isHeld, onceHealed }: Pick<Holding, "isHeld" | "onceHealed">,
 ): Connection {
   const held: Uint8Array[] = [];
-  const goOn = (): void => {
-    if (isHeld()) onceHealed(goOn);
+  const flush = (): void => {
+    if (isHeld()) onceHealed(flush);
     else connection.write(held.splice(0));
   };
   return intercept(connection, (method, call, [chunks]) => {
     if (method !== "write" || (held.length === 0 && !isHeld())) return call();
-    if (held.length === 0) onceHealed(goOn);
+    if (held.length === 0) onceHealed(flush);
     held.push(Buffer.concat(chunks as Uint8Array[]));
     return true;
   });

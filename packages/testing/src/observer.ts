@@ -5,26 +5,26 @@ import { intercept } from "./intercept.ts";
 import { OWN_CLIENT_ID } from "./request-interceptor.ts";
 
 /** The timeout of each request for the cluster state. */
-const LOOK_TIMEOUT_MS = 1_000;
+const REQUEST_TIMEOUT_MS = 1_000;
 
 /** The client behind the cluster's own methods. It avoids brokers whose metadata may be stale. */
 export class Observer {
   readonly #runtime: Runtime;
   readonly #sasl: KafkaOptions["sasl"];
-  readonly #informed: () => readonly string[];
+  readonly #upToDate: () => readonly string[];
   /** Keyed by the broker addresses that each client may connect to. */
   readonly #clients = new Map<string, Kafka>();
   readonly #producers = new Map<Kafka, Producer>();
 
-  /** `informed` returns the addresses of the brokers whose metadata is current. */
-  constructor(runtime: Runtime, sasl: KafkaOptions["sasl"], informed: () => readonly string[]) {
+  /** `upToDate` returns the addresses of the brokers whose metadata is current. */
+  constructor(runtime: Runtime, sasl: KafkaOptions["sasl"], upToDate: () => readonly string[]) {
     this.#sasl = sasl;
     this.#runtime = runtime;
-    this.#informed = informed;
+    this.#upToDate = upToDate;
   }
 
   get kafka(): Kafka {
-    const addresses = this.#informed();
+    const addresses = this.#upToDate();
     const kafka = this.#clients.get(addresses.join()) ?? this.#clientOf(addresses);
     this.#clients.set(addresses.join(), kafka);
     return kafka;
@@ -39,7 +39,7 @@ export class Observer {
 
   async state(): Promise<ClusterState> {
     const admin = this.kafka.admin();
-    const limit = { timeoutMs: LOOK_TIMEOUT_MS };
+    const limit = { timeoutMs: REQUEST_TIMEOUT_MS };
     const topics = await admin.listTopics({ listInternal: true, ...limit });
     const names = topics.map(({ name }) => name);
     const [descriptions, cluster] = await Promise.all([

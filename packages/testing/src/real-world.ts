@@ -11,7 +11,7 @@ import { HeldReceiver, withHeldWrites } from "./held-connection.ts";
 import { CLIENTS, sideOf, type Machine, type World } from "./machine.ts";
 import { ProcessFiles } from "./process-files.ts";
 
-const CONNECT_AGAIN_MS = 20;
+const CONNECT_RETRY_MS = 20;
 
 interface Disks {
   readonly keepsFiles: boolean;
@@ -47,7 +47,7 @@ export class RealWorld implements World {
 
   heal(): void {
     this.#blocked.clear();
-    this.goOn();
+    this.notifyHealed();
   }
 
   /** Whether traffic is blocked between two ends, given as machine names or ports. */
@@ -63,12 +63,12 @@ export class RealWorld implements World {
     this.#waiting.push(callback);
   }
 
-  belongs(port: number, name: string): void {
+  registerPort(port: number, name: string): void {
     this.#ports.set(port, name);
   }
 
   /** Notifies the `onceHealed` callbacks that a fault has ended. */
-  goOn(): void {
+  notifyHealed(): void {
     for (const callback of this.#waiting.splice(0)) callback();
   }
 }
@@ -119,7 +119,7 @@ class RealMachine implements Machine {
 
   resume(): void {
     this.#clock.resume();
-    this.#world.goOn();
+    this.#world.notifyHealed();
   }
 
   #off(disk: SimulatedDisk | undefined): Machine {
@@ -137,7 +137,7 @@ class RealMachine implements Machine {
       if (this.#clock.monotonicMs() >= deadlineMs) {
         throw new NetworkError(`${host}:${port}: no answer.`, { code: "TIMEOUT" });
       }
-      await this.#clock.after(CONNECT_AGAIN_MS, signal);
+      await this.#clock.after(CONNECT_RETRY_MS, signal);
     }
   }
 
@@ -155,7 +155,7 @@ class RealMachine implements Machine {
           });
           return this.#receiver(() => connection, accept(answering));
         });
-        this.#world.belongs(listener.port, this.name);
+        this.#world.registerPort(listener.port, this.name);
         this.#listeners.add(listener);
         return listener;
       },
@@ -166,7 +166,7 @@ class RealMachine implements Machine {
         const connection = await network.connect(address, held);
         if (!this.#clock.isOn) connection.destroy();
         opening.connection = connection;
-        this.#world.belongs(connection.localPort, this.name);
+        this.#world.registerPort(connection.localPort, this.name);
         this.#connections.add(connection);
         return connection;
       },

@@ -19,7 +19,7 @@ import type { TestKit } from "./test-kit.ts";
 import { TestSession } from "./test-session.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
-const LOOK_AGAIN_MS = 20;
+const POLL_INTERVAL_MS = 20;
 
 export interface ClusterParts {
   readonly world: World;
@@ -58,9 +58,9 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
       this.clientOptions().sasl,
       () => {
         const awake = this.brokers.filter(({ isRunning, isPaused }) => isRunning && !isPaused);
-        const informed = awake.filter(({ id }) => !this.#cutOff.has(id));
+        const upToDate = awake.filter(({ id }) => !this.#cutOff.has(id));
         return this.#addressesOf(
-          [informed, awake].find(({ length }) => length > 0) ?? this.brokers,
+          [upToDate, awake].find(({ length }) => length > 0) ?? this.brokers,
         );
       },
     );
@@ -114,7 +114,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
         const state = await this.#observer.state().catch((error: unknown) => toError(error));
         if (state instanceof ClusterState && condition(state)) return;
         if (clock.monotonicMs() >= deadlineMs) throw this.#notMet(timeoutMs, state);
-        await clock.after(LOOK_AGAIN_MS);
+        await clock.after(POLL_INTERVAL_MS);
       }
     });
   }
@@ -202,7 +202,7 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
     await this.#parts.release();
     const failed = [...this.brokers, this.controller].find(({ failure }) => failure !== undefined);
     if (failed !== undefined) {
-      throw new Error(`node ${failed.id} exited unexpectedly. ${this.#story}`, {
+      throw new Error(`node ${failed.id} exited unexpectedly. ${this.#timelineText}`, {
         cause: failed.failure,
       });
     }
@@ -211,11 +211,11 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
   #notMet(timeoutMs: number, state: ClusterState | Error): Error {
     const found = state instanceof ClusterState ? String(state) : state.message;
     return new Error(
-      `until: the condition was not met within ${timeoutMs} ms.\n${found}\n${this.#story}`,
+      `until: the condition was not met within ${timeoutMs} ms.\n${found}\n${this.#timelineText}`,
     );
   }
 
-  get #story(): string {
+  get #timelineText(): string {
     return `What happened:\n${this.#parts.timeline.join("\n")}`;
   }
 

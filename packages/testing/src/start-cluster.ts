@@ -9,7 +9,7 @@ import {
   checkOptions,
   clusterConfig,
   CONTROLLER_ID,
-  impatientConfig,
+  shortTimeoutConfig,
   type ClusterOptions,
 } from "./cluster-options.ts";
 import type { Cluster } from "./cluster.ts";
@@ -24,7 +24,7 @@ import { VirtualWorld } from "./virtual-world.ts";
 
 type Drive = <Result>(program: () => Promise<Result>) => Promise<Result>;
 
-interface Place {
+interface Environment {
   readonly world: World;
   readonly drive: Drive;
   readonly time: VirtualTime | undefined;
@@ -46,12 +46,13 @@ const MEMORY_FOLDER = "/data";
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions(options);
   checkKitOptions("startCluster", options);
-  const place = options.time === "virtual" ? virtualPlace(options) : await realPlace(options);
-  return place.drive(() => start(place, options));
+  const environment =
+    options.time === "virtual" ? virtualEnvironment(options) : await realEnvironment(options);
+  return environment.drive(() => start(environment, options));
 }
 
-async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
-  const { world, drive, time, ports } = place;
+async function start(environment: Environment, options: ClusterOptions): Promise<Cluster> {
+  const { world, drive, time, ports } = environment;
   const { brokers: count = BROKERS, racks = [], dataDir, logger } = options;
   const isVirtual = time !== undefined;
   const security = withSuperuser(options.security, world.runtime.random);
@@ -61,7 +62,7 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
   const controllerPort = ports[count] ?? CONTROLLER_PORT;
   const config = {
     ...clusterConfig(count),
-    ...(isVirtual ? {} : impatientConfig),
+    ...(isVirtual ? {} : shortTimeoutConfig),
     ...options.config,
   };
   const nodeOf = (
@@ -109,7 +110,7 @@ async function start(place: Place, options: ClusterOptions): Promise<Cluster> {
   const hostOf = ({ id }: ClusterNode): string => (isVirtual ? `broker-${id}` : "127.0.0.1");
   const { timeoutMs = TIMEOUT_MS[options.time ?? "real"] } = options;
   const parts = { brokers, controller, hostOf, timeline, note, security, interceptor, timeoutMs };
-  return begin(new RunningCluster({ ...place, ...parts }), options);
+  return begin(new RunningCluster({ ...environment, ...parts }), options);
 }
 
 function timelineOf(clock: Clock): Pick<ClusterParts, "timeline" | "note"> {
@@ -153,11 +154,11 @@ function placed(
   return { runtime: machine.runtime, host, port, insecureListen: isVirtual };
 }
 
-async function realPlace({
+async function realEnvironment({
   brokers = BROKERS,
   dataDir,
   writeBackMs,
-}: ClusterOptions): Promise<Place> {
+}: ClusterOptions): Promise<Environment> {
   const runtime = nodeRuntime();
   const free = await freePorts(runtime, brokers + 1);
   return {
@@ -172,7 +173,7 @@ async function realPlace({
   };
 }
 
-function virtualPlace({ seed = 1, writeBackMs }: ClusterOptions): Place {
+function virtualEnvironment({ seed = 1, writeBackMs }: ClusterOptions): Environment {
   const sim = simulatedRuntime({ seed, diskWriteBackMs: writeBackMs });
   const time = new VirtualTime(sim.clock);
   return {

@@ -14,7 +14,7 @@ export interface Shop {
 /** Runs a scenario against a cluster, in virtual time by default. */
 export async function withShop(
   options: ClusterOptions,
-  story: (shop: Shop) => Promise<void>,
+  scenario: (shop: Shop) => Promise<void>,
 ): Promise<void> {
   await using cluster = await startCluster({ time: "virtual", ...options });
   await cluster.run(async () => {
@@ -27,7 +27,7 @@ export async function withShop(
     const producer = kafka.producer();
     const patient = { timeoutMs: 90_000 };
     await cluster.createTopic("orders", { replicasAssignments: [[1, 2, 3]] });
-    await story({
+    await scenario({
       cluster,
       kafka,
       order: (value) => producer.send({ topic: "orders", value }),
