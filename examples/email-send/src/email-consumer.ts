@@ -3,7 +3,7 @@ import type { Email } from "./email.ts";
 import type { MailServer } from "./mail-server.ts";
 import type { Travels } from "./travels.ts";
 
-/** The listener of the guide, as a class. */
+/** The listener from the guide, written as a class with decorators. */
 export class EmailConsumer {
   readonly #server: MailServer;
   readonly #travels: Travels;

@@ -1,4 +1,4 @@
-/** An email as it stands in the topic, in JSON. */
+/** The JSON value of a record in the email topic. */
 export interface Email {
   readonly id: number;
   readonly to: string;

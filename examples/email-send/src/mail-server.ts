@@ -1,6 +1,6 @@
 import type { Email } from "./email.ts";
 
-/** Takes emails as mail servers do: some are busy the first two times, some do not exist. */
+/** A fake mail server. One domain fails the first two attempts, and another always fails. */
 export class MailServer {
   readonly #tries = new Map<number, number>();
 

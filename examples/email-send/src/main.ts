@@ -1,15 +1,15 @@
 /**
- * Emails that fail, and hold up no other.
+ * Non-blocking retries: an email that fails does not delay the others.
  *
- * Sends 300 emails to a topic. A listener hands them to a mail server: 30 of them fail twice, and 6
- * fail always. Whatever fails is tried again from retry topics, after 1, 2, 4 and 8 seconds, and
- * is a dead letter after the fifth try.
+ * Sends 300 emails to a topic. A listener passes them to a mail server, where 30 fail twice and 6
+ * always fail. Failed emails are retried through retry topics after 1, 2, 4 and 8 seconds, and go
+ * to the dead-letter topic after the fifth attempt.
  *
- *   npm start                                   with a broker of its own, in memory
- *   npm start -- --bootstrap-server HOST:PORT   on a broker that runs already
+ *   npm start                                   with an embedded in-memory broker
+ *   npm start -- --bootstrap-server HOST:PORT   with an existing broker
  *
- * Expect on the screen, after some 16 seconds: how many emails went which way, and the ways of two
- * of them through the topics.
+ * After about 16 seconds, prints the number of emails per outcome, and the topics that two of the
+ * emails passed through.
  */
 import { parseArgs } from "node:util";
 import { startBroker } from "naru/broker";
@@ -31,7 +31,7 @@ async function main(): Promise<void> {
   const { values } = parseArgs({ options: { "bootstrap-server": { type: "string" } } });
   const given = values["bootstrap-server"];
   await using broker = given === undefined ? await startBroker({ memory: true }) : undefined;
-  // Each failed try is a warning, and there are many here on purpose.
+  // Every failed attempt logs a warning, and this example fails many on purpose.
   const logger = { ...console, warn: () => undefined };
   await using kafka = new Kafka({ bootstrapServers: given ?? broker!.bootstrapServers, logger });
   await kafka.admin().createTopic({ name: "email.send", numPartitions: 3 });

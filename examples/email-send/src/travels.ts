@@ -5,7 +5,7 @@ interface Stop {
   readonly atMs: number;
 }
 
-/** The ways of all emails through the topics, up to the end of each. */
+/** Records the topics that each email passes through, and its final outcome. */
 export class Travels {
   readonly #stops = new Map<number, Stop[]>();
   readonly #ends = new Map<number, string>();
@@ -16,7 +16,7 @@ export class Travels {
     this.#expected = expected;
   }
 
-  /** Resolves when every email has come to its end. */
+  /** Resolves when every email has been sent or dead-lettered. */
   get isOver(): Promise<void> {
     return this.#isOver.promise;
   }
@@ -31,14 +31,14 @@ export class Travels {
     if (this.#ends.size === this.#expected) this.#isOver.resolve();
   }
 
-  /** How many emails came to each end. */
+  /** Returns the number of emails per outcome. */
   count(): ReadonlyMap<string, number> {
     const counts = new Map<string, number>();
     for (const end of this.#ends.values()) counts.set(end, (counts.get(end) ?? 0) + 1);
     return counts;
   }
 
-  /** Each stop of an email on a line, with the seconds since the first. */
+  /** Formats one line per delivery of an email, with the seconds since its first delivery. */
   draw(id: number): string {
     const stops = this.#stops.get(id) ?? [];
     const beganMs = stops[0]?.atMs ?? 0;

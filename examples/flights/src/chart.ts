@@ -2,7 +2,7 @@ import type { Tally } from "./tally.ts";
 
 const BAR_COLUMNS = 40;
 
-/** A bar for each partition, with its share and its largest key. */
+/** Draws one bar per partition, with its share of the records and its most frequent key. */
 export function chartOf(title: string, tally: Tally): string {
   const sizes = tally.partitions.map((_, partition) => tally.sizeOf(partition));
   const largest = Math.max(...sizes);

@@ -8,7 +8,7 @@ import { Tally } from "./tally.ts";
 /** The script that `npx naru` runs. */
 const naru = fileURLToPath(new URL(manifest.bin.naru, import.meta.resolve("naru/package.json")));
 
-/** Reads a topic to its end with `naru consume --json`, and counts what it prints. */
+/** Reads a topic to its end with `naru consume --json`, and counts the printed records. */
 export async function consumeAndCount(
   bootstrapServers: string,
   topic: string,

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { asyncBufferFromFile, type AsyncBuffer, parquetReadObjects } from "hyparquet";
 import { compressors } from "hyparquet-compressors";
 
-/** A flight as the data file has it. The date is microseconds since 1970, local time. */
+/** A row of the data file. The date is in microseconds since 1970, in local time. */
 export interface Flight {
   readonly date: Date | bigint;
   readonly delay: bigint | null;
@@ -11,7 +11,7 @@ export interface Flight {
   readonly destination: string;
 }
 
-/** A flight as a record: keyed by the airport that it leaves from. */
+/** A flight as a Kafka record, keyed by departure airport. */
 export interface FlightRecord {
   readonly key: string;
   readonly value: string;
@@ -19,13 +19,13 @@ export interface FlightRecord {
 
 const CHUNK_ROWS = 50_000;
 
-/** The file of 3,000,000 flights that the npm package vega-datasets brings. */
+/** Opens the file of 3,000,000 flights in the vega-datasets npm package. */
 export function openFlights(): Promise<AsyncBuffer> {
   const file = new URL("../data/flights-3m.parquet", import.meta.resolve("vega-datasets"));
   return asyncBufferFromFile(fileURLToPath(file));
 }
 
-/** The first flights of the file, in pieces, as records. */
+/** Yields the first `count` flights of the file as records, in chunks. */
 export async function* readFlights(
   file: AsyncBuffer,
   count: number,

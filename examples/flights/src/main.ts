@@ -1,17 +1,17 @@
 /**
- * Real flights through Naru.
+ * Produces and consumes a real data set.
  *
- * Reads flight records of a public data set (3,000,000 flights within the United States), produces
- * them to a topic of six partitions with Naru's own client, keyed by the airport of departure, and
- * once more with KafkaJS to a second topic. Then reads both topics back with `naru consume`, counts
- * them per partition and per airport, and compares with counts made straight from the file.
+ * Reads a public data set of 3,000,000 US domestic flights, and produces them to a topic with six
+ * partitions, keyed by departure airport. It does so once with Naru's client, and once with KafkaJS
+ * to a second topic. It then reads both topics with `naru consume`, and compares the counts per
+ * partition and airport with counts taken directly from the file.
  *
- *   npm start                                   the first 200,000 flights, a broker of its own
+ *   npm start                                   the first 200,000 flights, with an embedded broker
  *   npm start -- --all                          all 3,000,000
- *   npm start -- --bootstrap-server HOST:PORT   on a broker that runs already
+ *   npm start -- --bootstrap-server HOST:PORT   with an existing broker
  *
- * Expect on the screen: how long each step took, and a small chart that shows how unevenly real
- * keys fill partitions. Ends with 1 when any count differs.
+ * Prints the duration of each step, and a chart of the partition skew that real keys cause. Exits
+ * with code 1 if any count differs.
  */
 import * as fs from "node:fs";
 import * as os from "node:os";
@@ -49,7 +49,7 @@ async function main(): Promise<number> {
   }
 }
 
-/** 0 when both topics hold what the file holds. */
+/** Returns the exit code, which is 0 if both topics match the file. */
 async function compare(bootstrapServers: string, count: number): Promise<number> {
   const file = await openFlights();
   const expected = await step(`counting ${grouped(count)} flights in the file`, async () => {

@@ -7,7 +7,7 @@ type Chunks = AsyncIterable<readonly FlightRecord[]>;
 const { CompressionTypes, logLevel, Partitioners } = kafkaJs;
 const KAFKAJS_BATCH_RECORDS = 5_000;
 
-/** Produces with Naru's own client: every record is acknowledged before this resolves. */
+/** Produces with Naru's client. Resolves when every record is acknowledged. */
 export async function produceWithNaru(
   bootstrapServers: string,
   topic: string,
@@ -20,7 +20,7 @@ export async function produceWithNaru(
   }
 }
 
-/** The same with KafkaJS, which knows nothing of Naru. */
+/** Produces with unmodified KafkaJS. */
 export async function produceWithKafkaJs(
   bootstrapServers: string,
   topic: string,
@@ -42,7 +42,7 @@ export async function produceWithKafkaJs(
   await producer.disconnect();
 }
 
-/** Makes the topics anew. */
+/** Creates the topics, each with the given number of partitions. */
 export async function createTopics(
   bootstrapServers: string,
   names: readonly string[],
@@ -52,7 +52,7 @@ export async function createTopics(
   await kafka.admin().createTopics(names.map((name) => ({ name, numPartitions: partitions })));
 }
 
-/** The partition of a key as KafkaJS's copy of Kafka's rule says it. */
+/** Returns a function that maps a key to its partition, using the default KafkaJS partitioner. */
 export function partitionerOf(topic: string, partitions: number): (key: string) => number {
   const choose = Partitioners.DefaultPartitioner();
   const partitionMetadata = Array.from({ length: partitions }, (_, partitionId) => ({

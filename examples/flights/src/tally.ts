@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 
-/** How many records of a key a partition holds. */
+/** Record count per key in one partition. */
 type KeyCounts = Map<string, number>;
 
-/** Counts records by partition and key, and sums up what they say. */
+/** Counts records by partition and key, and computes a checksum of their contents. */
 export class Tally {
   readonly partitions: KeyCounts[];
   count = 0;
-  /** A sum over hashes of key and value: the same records give the same, in any order. */
+  /** Sum of the hashes of each key and value, so it does not depend on record order. */
   fingerprint = 0n;
 
   constructor(partitionCount: number) {
@@ -23,13 +23,13 @@ export class Tally {
     this.fingerprint = BigInt.asUintN(64, this.fingerprint + hash.readBigUInt64BE());
   }
 
-  /** Records in one partition. */
+  /** Returns the number of records in a partition. */
   sizeOf(partition: number): number {
     return [...this.partitions[partition]!.values()].reduce((sum, count) => sum + count, 0);
   }
 }
 
-/** Every difference between what was expected and what was read, in words. */
+/** Returns one message for each difference between the expected and the consumed records. */
 export function differences(topic: string, expected: Tally, found: Tally): string[] {
   const lines: string[] = [];
   if (found.count !== expected.count) {

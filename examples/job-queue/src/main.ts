@@ -14,7 +14,7 @@ await using broker = await startBroker({ memory: true });
 await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers });
 await kafka.admin().createTopic({ name: "images", numPartitions: 1 });
 
-/** In production, each worker is a process of its own. */
+/** In production, each worker is a separate process. */
 async function startWorker(name: string): Promise<KafkaListeners> {
   const listeners = new KafkaListeners(kafka);
   listeners.listen(

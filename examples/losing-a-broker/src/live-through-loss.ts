@@ -10,7 +10,7 @@ export interface Settings {
 
 export interface Outcome extends Settings {
   readonly acknowledged: number;
-  /** Acknowledged records that nobody can read any more. */
+  /** Number of acknowledged records that are missing from the topic. */
   readonly lost: number;
   /** The longest time without an acknowledgement. */
   readonly silenceMs: number;
@@ -19,10 +19,10 @@ export interface Outcome extends Settings {
 const TOPIC = "flights";
 const AT_ONCE = 100;
 const PAUSE_MS = 5;
-/** So long the leader cannot reach the other brokers before it loses power. */
+/** How long the leader is partitioned from the other brokers before it loses power. */
 const CUT_OFF_MS = 50;
 
-/** Writes all flights while the leader of their partition dies, and counts what is left. */
+/** Produces all flights while the partition leader fails, and counts the lost records. */
 export async function liveThroughLoss(settings: Settings): Promise<Outcome> {
   await using cluster = await startCluster();
   await cluster.createTopic(TOPIC, {
@@ -70,7 +70,7 @@ export async function liveThroughLoss(settings: Settings): Promise<Outcome> {
   return { ...settings, acknowledged: acknowledged.size, lost, silenceMs };
 }
 
-/** Flights within the United States as JSON, each with its number. */
+/** Returns US domestic flights as JSON strings, each with a unique number. */
 async function readFlights(): Promise<string[]> {
   const file = new URL("../data/flights-20k.json", import.meta.resolve("vega-datasets"));
   const flights = JSON.parse(await readFile(file, "utf8")) as object[];

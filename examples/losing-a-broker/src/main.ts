@@ -1,14 +1,14 @@
 /**
- * What an application notices when a broker dies.
+ * Shows how a broker failure affects a producer.
  *
- * Writes 20,000 real flights to a topic with a replica on each of three brokers. In the middle the
- * leader loses its connection to the other brokers, and a moment later its power. All this happens
- * twice: with the settings that keep every acknowledged record, and with those that would rather
- * acknowledge at once.
+ * Writes 20,000 real flights to a topic that is replicated on three brokers. Halfway through, the
+ * leader is partitioned from the other brokers, and then loses power. The scenario runs twice: with
+ * settings that keep every acknowledged record, and with settings that acknowledge before
+ * replication.
  *
  *   npm start
  *
- * Expect on the screen a table like this one. Ends with 1 when the durable settings lose a record.
+ * Prints a table like this one. Exits with code 1 if the durable settings lose a record.
  *
  *                                            durable   available
  *   acks                                         all           1

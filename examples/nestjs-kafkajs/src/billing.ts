@@ -22,7 +22,7 @@ interface Order {
 
 const PRICE = 4;
 
-/** Tells what became of each order. */
+/** Emits the outcome of each billing attempt. */
 export const news = new Subject<string>();
 
 @Controller()
@@ -35,7 +35,7 @@ class BillingController {
     return { total: count * PRICE };
   }
 
-  // oxlint-disable-next-line no-unnecessary-type-arguments -- Without it NestJS 12 refuses a typed context.
+  // oxlint-disable-next-line no-unnecessary-type-arguments -- Without it, NestJS 12 rejects a typed context.
   @EventPattern<string>("order.placed")
   async bill(@Payload() { id, count }: Order, @Ctx() context: KafkaContext): Promise<void> {
     if (count > 9 && !this.#tried.has(id)) {
@@ -62,7 +62,7 @@ function optionsOf(broker: string, groupId: string): NonNullable<KafkaOptions["o
   };
 }
 
-/** The service. It commits each order itself, and reads once `listen` is called. */
+/** Creates the billing service, which commits offsets manually. `listen` starts its consumer. */
 export function billingService(broker: string): Promise<INestMicroservice> {
   return NestFactory.createMicroservice<KafkaOptions>(BillingModule, {
     logger: false,
@@ -75,7 +75,7 @@ export function billingService(broker: string): Promise<INestMicroservice> {
   });
 }
 
-/** The side that asks for prices and places orders. */
+/** Connects the client that requests prices and places orders. */
 export async function shopClient(broker: string): Promise<ClientKafka> {
   const client = new ClientKafka(optionsOf(broker, "shop"));
   client.subscribeToResponseOf("order.price");

@@ -1,14 +1,14 @@
 /**
- * Orders and payments as a join: each paid order is shipped exactly once. The application is in
- * shop.ts and ship.ts; this file runs three processes of it, and kills them while they ship.
+ * Joins orders and payments, and ships each paid order exactly once. The application is in shop.ts
+ * and ship.ts. This file runs three instances of it, and kills them during processing.
  *
- *   npm start                                    with a broker of its own
- *   npm start -- --bootstrap-server HOST:PORT    on a cluster that does not have its topics yet
+ *   npm start                                    with an embedded broker
+ *   npm start -- --bootstrap-server HOST:PORT    with a cluster that does not have the topics yet
  *
  *   --orders N (default 6000)                    --kills N (default 6)
  *
- * Expect on the screen: each kill with the tasks that came back, and at the end that each paid
- * order was shipped once. Ends with 1 when one is missing or was shipped twice.
+ * Prints the tasks of each restarted instance, and finally confirms that each paid order was
+ * shipped once. Exits with code 1 if a shipment is missing or duplicated.
  */
 import assert from "node:assert/strict";
 import { spawn, type ChildProcess } from "node:child_process";
@@ -48,7 +48,7 @@ const stateDir = fs.mkdtempSync(path.join(os.tmpdir(), "shipping-"));
 const instances = await Promise.all([1, 2, 3].map(() => startInstance("started")));
 const ids = Array.from({ length: orderCount }, (_, index) => String(index));
 const paid = ids.filter((id) => !id.endsWith("7"));
-// A payment comes in another round than its order, so one of them waits in a store through kills.
+// Payments are sent in reverse order, so one side of the join must survive kills in a state store.
 const unordered = ids.slice();
 const unpaid = paid.toReversed();
 for (let round = 0; round <= killCount; round += 1) {

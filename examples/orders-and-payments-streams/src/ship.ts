@@ -1,4 +1,4 @@
-// One instance: ship.ts HOST:PORT STATE-FOLDER. It runs until its standard input ends.
+// Runs one instance until standard input closes. Usage: ship.ts HOST:PORT STATE-DIRECTORY
 import { once } from "node:events";
 import { Kafka } from "naru/client";
 import { KafkaStreams } from "naru/streams";

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { TopologyTestDriver } from "naru/streams/testing";
 import { day, orders, payments, shipments, shop } from "./shop.ts";
 
-test("an order is shipped when it is paid within a day, and no later", () => {
+test("an order is shipped only if it is paid within a day", () => {
   using driver = new TopologyTestDriver(shop);
   driver.inputTopic(orders).pipeInput("42", { item: "book", total: 12 }, 0);
   driver.inputTopic(orders).pipeInput("43", { item: "pen", total: 2 }, 0);

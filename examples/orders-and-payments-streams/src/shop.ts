@@ -15,7 +15,7 @@ export const shipments = topic("shipments", {
   value: serdes.json<Order & { paid: number }>(),
 });
 
-/** An order is shipped once it is paid, whichever of the two comes first. */
+/** Ships an order once it is paid. The order and the payment may arrive in either sequence. */
 export const shop = new StreamsBuilder();
 shop
   .stream(orders)

@@ -3,14 +3,14 @@ import type { Kafka } from "naru/client";
 import { KafkaTemplate } from "naru/listener";
 import { ORDER_EVENTS, PAYMENT_EVENTS } from "./topics.ts";
 
-/** When an order is paid. Who pays late does so when the order is dead already. */
+/** When an order is paid. A late payment arrives after the order has been dead-lettered. */
 export type Paid = "at once" | "soon" | "late" | "never";
 
 const SOON_MS = 700;
 const CHUNK = 50;
 const CHUNK_EVERY_MS = 200;
 
-/** Those who order, and pay: by order id. */
+/** Simulates customers who place orders and pay for them. */
 export class Customers {
   readonly orders: ReadonlyMap<string, Paid>;
   readonly #template: KafkaTemplate;
@@ -26,7 +26,7 @@ export class Customers {
     return [...this.orders.keys()].filter((id) => paid.includes(this.orders.get(id)!));
   }
 
-  /** Orders everything, and pays what is paid at once or soon. */
+  /** Places all orders, and pays those marked "at once" or "soon". */
   async order(): Promise<void> {
     const all = [...this.orders.keys()];
     const later: Promise<void>[] = [];

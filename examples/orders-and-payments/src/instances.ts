@@ -7,7 +7,7 @@ import type { ShippingOptions } from "./shipping.ts";
 const main = path.join(import.meta.dirname, "main.ts");
 const LIFE_MS_MAX = 2_000;
 
-/** Instances of the shipping program, each in a process of its own. */
+/** Runs instances of the shipping service, each in a separate process. */
 export class Instances implements AsyncDisposable {
   readonly #options: ShippingOptions;
   readonly #running: ChildProcess[];
@@ -17,7 +17,7 @@ export class Instances implements AsyncDisposable {
     this.#running = Array.from({ length: count }, () => this.#start());
   }
 
-  /** Kills one after the other, at any moment, and starts another in its place. */
+  /** Kills instances one at a time at random intervals, and replaces each one. */
   async killSome(kills: number): Promise<void> {
     for (let kill = 1; kill <= kills; kill += 1) {
       await timers.setTimeout(Math.random() * LIFE_MS_MAX);

@@ -1,20 +1,20 @@
 /**
  * Orders and payments: each paid order is shipped exactly once.
  *
- * An order waits for its payment in retry topics, and is a dead letter when that does not come in
- * time. Who pays later still gets it, too. Two instances of the program share the work, and are
- * killed while they ship: see shipping.ts.
+ * An order waits for its payment in retry topics, and goes to the dead-letter topic if the payment
+ * does not arrive in time. Orders that are paid later are redriven and shipped. Two instances of
+ * shipping.ts share the work, and are killed during processing.
  *
- *   npm start                                        with a broker of its own
- *   npm start -- --bootstrap-server HOST:PORT        on a broker that runs already
- *   npm start -- ship --bootstrap-server HOST:PORT   one instance more. Kill it at will.
+ *   npm start                                        with an embedded broker
+ *   npm start -- --bootstrap-server HOST:PORT        with an existing broker
+ *   npm start -- ship --bootstrap-server HOST:PORT   one more instance, which you can kill
  *
  *   --orders N (default 600)                         --kills N (default 4)
- *   --session-timeout-ms N (default 6000, the least that brokers allow unless they are told
- *                           otherwise; 1000 on a broker of its own)
+ *   --session-timeout-ms N (default 6000, the minimum that brokers allow by default;
+ *                           1000 with the embedded broker)
  *
- * Expect on the screen, after half a minute: each kill, how many orders were given up, and at the
- * end that each paid order was shipped once. Ends with 1 when one is missing or was shipped twice.
+ * Runs for about 30 seconds. Prints each kill and the number of dead-lettered orders, and confirms
+ * that each paid order was shipped once. Exits with code 1 if a shipment is missing or duplicated.
  */
 import { parseArgs } from "node:util";
 import { startBroker } from "naru/broker";
@@ -35,7 +35,7 @@ const { values, positionals } = parseArgs({
   },
 });
 
-/** Of a broker of its own, so that nobody waits for instances that were killed. */
+/** Short timeouts for the embedded broker, so that killed instances are replaced quickly. */
 const impatient = {
   "group.initial.rebalance.delay.ms": 0,
   "group.min.session.timeout.ms": 500,
@@ -52,7 +52,7 @@ async function main(): Promise<void> {
   else await sellAndShip(options);
 }
 
-/** One instance, until it is told to end. */
+/** Runs one instance until SIGINT or SIGTERM. */
 async function ship(options: ShippingOptions): Promise<void> {
   await using _kafka = await startShipping(options);
   await new Promise<void>((resolve) => {

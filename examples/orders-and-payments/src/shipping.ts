@@ -4,7 +4,7 @@ import { ORDER_EVENTS, PAYMENT_EVENTS, SHIPMENTS } from "./topics.ts";
 
 export interface ShippingOptions {
   readonly bootstrapServers: string;
-  /** After this time without a sign of life, others take over what an instance had in work. */
+  /** Time without a heartbeat after which an instance's partitions are reassigned. */
   readonly sessionTimeoutMs: number;
 }
 
@@ -15,7 +15,7 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
   const kafkaTemplate = new KafkaTemplate(kafka);
   const listeners = new KafkaListeners(kafka);
 
-  // Without a group each instance reads all payments, from the beginning: a table in memory.
+  // Without a group, each instance reads all payments from the beginning into an in-memory table.
   const payments = new Map<string, string>();
   const bank = listeners.listen(PAYMENT_EVENTS, {}, (payment, { key }) => {
     payments.set(String(key), payment);
@@ -25,7 +25,7 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
     ORDER_EVENTS,
     {
       groupId: "shipping",
-      // The shipment, and that its order is done, are committed together or not at all.
+      // Commits the shipment and the order's offset atomically.
       transactional: true,
       handlerTimeoutMs: 1_000,
       concurrency: 3,
@@ -49,5 +49,5 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
 }
 
 const nothing = (): void => {};
-/** An order that waits for its payment is a failed try: the log would be full of them. */
+/** Logs only errors, because every retry of an unpaid order would log a warning. */
 const logger = { ...console, debug: nothing, info: nothing, warn: nothing };

@@ -1,15 +1,15 @@
 import type { Kafka } from "naru/client";
 
-/** What customers ordered, keyed by order. */
+/** Customer orders, keyed by order id. */
 export const ORDER_EVENTS = "order-events";
-/** What the bank tells, keyed by order: before the order, after it, much later, or never. */
+/** Payments, keyed by order id. A payment may arrive before its order, after it, or never. */
 export const PAYMENT_EVENTS = "payment-events";
 /** Orders that have left the warehouse. */
 export const SHIPMENTS = "shipments";
 /** Orders that were not paid in time. */
 export const DEAD_ORDERS = "order-events-dlt";
 
-/** Makes the topics that are not there yet. */
+/** Creates the topics that do not exist yet. */
 export async function createTopics(kafka: Kafka): Promise<void> {
   const admin = kafka.admin();
   const found = new Set((await admin.listTopics()).map(({ name }) => name));

@@ -5,7 +5,7 @@ import { DEAD_ORDERS, SHIPMENTS } from "./topics.ts";
 
 const LOOK_EVERY_MS = 500;
 
-/** What has become of the orders, as everybody sees it who reads committed records. */
+/** Reports the outcome of the orders, based on committed records only. */
 export class Warehouse {
   readonly #kafka: Kafka;
 
@@ -13,7 +13,7 @@ export class Warehouse {
     this.#kafka = kafka;
   }
 
-  /** How often each order was shipped. */
+  /** Returns the number of shipments per order. */
   async shipments(): Promise<ReadonlyMap<string, number>> {
     await using consumer = this.#kafka.consumer({
       topics: [SHIPMENTS],
@@ -27,19 +27,19 @@ export class Warehouse {
     return counts;
   }
 
-  /** Orders that were given up. */
+  /** Returns the number of dead-lettered orders. */
   async deadCount(): Promise<number> {
     return (await deadLetters(this.#kafka, DEAD_ORDERS).summary()).count;
   }
 
-  /** Waits until so many orders were shipped or given up. */
+  /** Waits until `count` orders have been shipped or dead-lettered. */
   async until(count: number): Promise<void> {
     while ((await this.shipments()).size + (await this.deadCount()) < count) {
       await timers.setTimeout(LOOK_EVERY_MS);
     }
   }
 
-  /** Has orders tried again that were given up, and are paid now. Waits until they are shipped. */
+  /** Redrives dead-lettered orders that are now paid, and waits until they are shipped. */
   async shipLate(ids: readonly string[]): Promise<void> {
     const paid = new Set(ids);
     const orders = deadLetters(this.#kafka, DEAD_ORDERS);
