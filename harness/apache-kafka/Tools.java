@@ -11,21 +11,21 @@ import java.util.List;
 import org.apache.kafka.common.utils.Exit;
 
 /**
- * Runs several of Kafka's command line tools in one process: starting Java for each takes a second.
+ * Runs Kafka's command-line tools in one JVM, because starting a JVM for each takes a second.
  *
- * Reads one call a line, its words in Base64: class, standard input, arguments. Answers with one
- * line: exit code, then standard output and standard error in Base64. A tool's own exit is caught,
- * and what it left to the end of the process is done at the end of the call.
+ * Each input line is one call: the class, its standard input and its arguments, each in Base64.
+ * Each output line is one result: the exit code, then standard output and standard error in Base64.
+ * A tool's exit is intercepted, and its shutdown hooks run at the end of the call.
  */
 public final class Tools {
-    /** Ends a tool where it would have ended the process. */
+    /** Thrown to unwind a tool instead of exiting the JVM. */
     private static final class Exited extends RuntimeException {
         Exited() {
             super(null, null, false, false);
         }
     }
 
-    /** The first code that the running tool ended with: some tools catch what ends them. */
+    /** The running tool's first exit code. Some tools catch Exited and exit again. */
     private static Integer exitCode;
     private static final List<Runnable> shutdownHooks = new ArrayList<>();
 

@@ -12,9 +12,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Loads the classes that most suites load: formats a folder, starts a broker, writes and reads.
+ * Loads commonly used classes by formatting storage, starting a broker, producing and consuming.
  *
- * <p>Arguments: an empty folder, a port for clients, a port for the controller.
+ * <p>Arguments: an empty directory, the client port and the controller port.
  */
 public class UsualClasses {
   public static void main(String[] words) throws Exception {

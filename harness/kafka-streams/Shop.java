@@ -1,5 +1,5 @@
-// An application of Kafka Streams that runs until its standard input ends. src/streams/shop.ts has
-// the same topology.
+// A Kafka Streams application that runs until standard input closes.
+// harness/src/kafka-streams/shop.ts has the same topology.
 //
 //   Shop words|all [KEY=VALUE]...
 import java.time.Duration;

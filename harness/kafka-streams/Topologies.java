@@ -1,6 +1,6 @@
-// Runs topologies in Kafka's own TopologyTestDriver. Each line of input is a trial as JSON (see
-// random-topologies/trial.ts); each line of output has its description and the records of every topic.
-// build-steps.ts has the same functions.
+// Runs topologies in Apache Kafka's TopologyTestDriver. Each input line is a test case in JSON (see
+// random-topologies/trial.ts). Each output line has the topology's description and the records of
+// every topic. build-steps.ts implements the same functions in TypeScript.
 import com.fasterxml.jackson.databind.*;
 import java.io.*;
 import java.time.*;
@@ -17,7 +17,7 @@ import org.apache.kafka.streams.test.TestRecord;
 
 @SuppressWarnings({"unchecked", "rawtypes"})
 public class Topologies {
-  /** Text as JSON has it. */
+  /** Serializes strings in double quotes, as JSON does. */
   public static class Quoted extends Serdes.WrapperSerde<String> {
     public Quoted() {
       super((topic, text) -> text == null ? null : ('"' + text + '"').getBytes(),
@@ -48,7 +48,7 @@ public class Topologies {
     settings.put("default.value.serde", Quoted.class);
     settings.put("topology.optimization", trial.get("optimization").asText());
     settings.put("statestore.cache.max.bytes", trial.get("cacheBytes").asText());
-    // Else the results of outer joins depend on the wall clock.
+    // Otherwise the results of outer joins depend on the wall clock.
     settings.put("__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", 0L);
     if (trial.get("isInMemory").asBoolean()) {
       settings.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
@@ -78,7 +78,7 @@ public class Topologies {
   }
 
   static String line(TestRecord<byte[], byte[]> record) {
-    // A record without a timestamp gets the wall clock's from its producer.
+    // The timestamp is null if the producer would assign the wall-clock time.
     var line = hex(record.key()) + " " + hex(record.value()) + " " + Objects.requireNonNullElse(record.timestamp(), 0L);
     for (var header : record.headers()) line += " " + header.key() + "=" + hex(header.value());
     return line;

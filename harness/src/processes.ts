@@ -49,7 +49,7 @@ export class RunningProcess {
       readLines(child, "stdout", options.onLine);
       readLines(child, "stderr", options.onLine);
     }
-    // A process that does not read its input is no failure of ours.
+    // Ignores EPIPE, because a process may exit without reading its input.
     child.stdin?.on("error", () => undefined);
     const { promise, resolve } = Promise.withResolvers<Exit>();
     const timer =

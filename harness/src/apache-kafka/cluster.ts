@@ -89,7 +89,7 @@ function nodeSettings(
     "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
     "broker.rack": `rack-${nodeId}`,
     "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
-    // A killed broker's partitions have new leaders when its session is over.
+    // A killed broker's partitions get new leaders only after its session expires.
     "broker.session.timeout.ms": "3000",
     "broker.heartbeat.interval.ms": "500",
     "offsets.topic.num.partitions": "3",

@@ -48,7 +48,7 @@ export function apacheKafkaMissing(version = kafkaVersion): Promise<string | und
 
 async function install(version: string): Promise<string | undefined> {
   const libraries = librariesFolder(version);
-  // The logger of 3.x: the pom names that of 4.x, and there can be one.
+  // Excludes the 3.x logging binding. The POM declares the 4.x binding, and SLF4J allows only one.
   const options = [`-Dkafka.version=${version}`, "-DexcludeArtifactIds=slf4j-reload4j"];
   const missing = await downloadJars({ name: `Apache Kafka ${version}`, pom, libraries, options });
   if (missing === undefined && version === kafkaVersion) await archiveClasses();
@@ -93,7 +93,7 @@ export function javaWords(
   const quickStart = [
     "-XX:+UseSerialGC",
     "-XX:TieredStopAtLevel=1",
-    // Java warns on standard output of an archive that another Java has made.
+    // Logging is disabled because Java warns on stdout about an archive from another JVM version.
     ...(isArchived ? [`-XX:SharedArchiveFile=${classArchive}`, "-Xlog:disable"] : []),
   ];
   return [

@@ -24,7 +24,7 @@ export async function downloadJars({
 }: Jars): Promise<string | undefined> {
   if (!(await hasCommand("java"))) return "there is no java (17 or newer)";
   const complete = path.join(path.dirname(libraries), "complete");
-  // Brought for another pom, they are brought again.
+  // Downloads the jars again if the POM has changed.
   const stamp = fs.readFileSync(pom, "utf8");
   if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === stamp) return undefined;
   if (!(await hasCommand("mvn"))) return `there is no mvn to bring ${name}`;

@@ -77,7 +77,7 @@ export class KafkaTools implements Disposable {
     try {
       return await within(name, TOOL_LIMIT_MS, this.#response(driver));
     } catch (error) {
-      // A call that hangs keeps its process busy: the next call gets a new one.
+      // A call that hangs blocks the driver, so the next call needs a new process.
       driver.signal("SIGKILL");
       this.#driver = undefined;
       throw error;

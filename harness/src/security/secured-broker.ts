@@ -8,7 +8,7 @@ import type { RunningBroker, TargetName } from "../brokers/target.ts";
 import type { Address } from "../wire/connection.ts";
 import type { TestKeys } from "./test-keys.ts";
 
-/** Has characters that clients mishandle. SCRAM escapes `,` and `=` in names, not in passwords. */
+/** Contains characters that clients mishandle. SCRAM escapes `,` and `=` only in user names. */
 export const PASSWORD = "won,der=land^`<@%*$";
 /** A user name that SCRAM must escape. */
 export const ODD_NAME = "a,b=c";

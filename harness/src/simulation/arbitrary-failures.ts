@@ -54,11 +54,11 @@ export const SOURCE_LIMIT = 1_200_000;
 
 export const values: fc.Arbitrary<() => Buffer> = fc.oneof(
   fc.nat(2_000).map((length) => () => noise(length)),
-  // Above the default limit, and too close to the source's for any header.
+  // Larger than the default limit, and too close to the source topic's limit to add a header.
   fc.nat(300).map((spare) => () => noise(SOURCE_LIMIT - 150 - spare)),
   fc
     .integer({ min: 1_400_000, max: 3_000_000 })
     .map((length) => () => Buffer.alloc(length, "text")),
-  // Only zstd compresses this one.
+  // Repeats at a distance that only zstd's window covers, so other codecs cannot compress it.
   fc.constant(() => Buffer.alloc(1_600_000, noise(100_000))),
 );

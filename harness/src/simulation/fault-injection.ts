@@ -17,9 +17,9 @@ export interface FaultyWorldOptions {
   readonly seed: number;
   /** The level of transaction.version. */
   readonly level: 1 | 2;
-  /** Time between faults. */
+  /** Maximum time between faults. */
   readonly pauseMsMax: number;
-  /** Lifetime of a client process. */
+  /** Maximum lifetime of a client process. */
   readonly lifeMsMax: number;
   /** Disables faults and process kills. */
   readonly isPeaceful?: boolean;

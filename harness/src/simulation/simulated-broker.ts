@@ -22,7 +22,7 @@ export function startBrokerOn(
     host: BROKER,
     port: PORT,
     insecureListen: true,
-    // The clients' records are from 1970.
+    // Disables retention, because the simulated clock timestamps records in 1970.
     config: { "log.retention.ms": -1, "offsets.retention.minutes": 1_000_000, ...config },
   });
 }

@@ -25,7 +25,7 @@ export async function askLeader<Answer extends { readonly error: string } | unde
     using other = await WireConnection.open(leader);
     return await ask(other);
   }
-  // Apache Kafka names itself as the leader of a new partition before it has created the log.
+  // Apache Kafka reports itself as the leader of a new partition before it has created the log.
   for (let retry = 0; retry < RETRIES_MAX; retry += 1) {
     await sleep(RETRY_BACKOFF_MS);
     answer = await ask(connection);

@@ -28,7 +28,7 @@ export function transactionalProducer(
   transactionalId: string,
 ): Promise<{ producerId: number; producerEpoch: number }> {
   return until(`a producer id for ${transactionalId}`, LIMIT_MS, async () => {
-    // The question makes the coordinator's topic where there is none yet.
+    // FindCoordinator creates the transaction state topic if it does not exist yet.
     const coordinatorKeys = [transactionalId];
     await connection.response(findCoordinator, 4, {
       keyType: TRANSACTION_KEY_TYPE,
