@@ -1,4 +1,4 @@
-// What `naru lab` needs beyond the public interface. It may change with any version.
+// Internal exports for the `naru lab` command. This API is unstable.
 export * from "./index.ts";
 export { connect, type Access } from "./cluster/access.ts";
 export type {

@@ -1,4 +1,4 @@
-/** Powers of two, as in Kafka's own perf tools, so that figures can be held against theirs. */
+/** Powers of two, as in Kafka's perf tools, so that the results are comparable. */
 export const MB = 2 ** 20;
 export const GB = 2 ** 30;
 
@@ -11,27 +11,27 @@ const byteUnits: Readonly<Record<string, number>> = {
 };
 const secondsPer: Readonly<Record<string, number>> = { s: 1, min: 60, h: 3_600, d: 86_400 };
 
-/** Records or bytes a second. */
+/** A rate in records or bytes per second. */
 export interface Rate {
   readonly perSecond: number;
   readonly unit: "records" | "bytes";
 }
 
-/** Reads `10GB`, `1.5 MiB` or a plain number; undefined for other text, and for 0. */
+/** Parses `10GB`, `1.5 MiB` or a plain number. Returns undefined for invalid text and for 0. */
 export function parseBytes(text: string): number | undefined {
   const [, count, unit = "b"] = /^([\d.]+) ?([a-z]+)?$/.exec(text.toLowerCase()) ?? [];
   const bytes = Number(count) * Number(byteUnits[unit.replace("ib", "b")]);
   return bytes > 0 ? bytes : undefined;
 }
 
-/** Reads `100/s`, `6000/min` or `20MB/s`; undefined for other text, and for 0. */
+/** Parses `100/s`, `6000/min` or `20MB/s`. Returns undefined for invalid text and for 0. */
 export function parseRate(text: string): Rate | undefined {
   const [, amount = "", period = "s"] = /^([^/]+)(?:\/(\w+))?$/.exec(text) ?? [];
   const perSecond = Number(parseBytes(amount)) / Number(secondsPer[period]);
   return perSecond > 0 ? { perSecond, unit: /b$/i.test(amount) ? "bytes" : "records" } : undefined;
 }
 
-/** Two significant digits, or all before the point: 0.002, 3.1, 41, 1620. */
+/** Rounds to two significant digits, or to an integer from 10 upwards: 0.002, 3.1, 41, 1620. */
 export function figureText(value: number): string {
   return String(value >= 10 ? Math.round(value) : Number(value.toPrecision(2)));
 }
@@ -50,7 +50,7 @@ export function durationText(ms: number): string {
   return ms < 120_000 ? `${figureText(ms / 1_000)} s` : `${figureText(ms / 60_000)} minutes`;
 }
 
-/** `1 server`, `4 servers` */
+/** Formats a count with a pluralized noun, such as `1 server` or `4 servers`. */
 export function countText(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }

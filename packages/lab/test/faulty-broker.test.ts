@@ -1,5 +1,5 @@
-// Goal: the lab reports exactly what a broker does.
-// Method: a broker whose faults are scripted, in virtual time, on a network that takes no time.
+// Goal: the lab's results match the broker's actual behaviour.
+// Method: a broker with scripted faults, in virtual time, on a network with zero latency.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
@@ -38,7 +38,7 @@ async function leftovers({ sim, cluster }: FaultyBroker): Promise<unknown[]> {
   return (await sim.run(Promise.all([admin.listTopics(), admin.listGroups()]))).flat();
 }
 
-test("a broker that is 20 ms late has a latency of 20 ms", async () => {
+test("measures a latency of 20 ms for a broker that delays requests by 20 ms", async () => {
   const liar = await FaultyBroker.start();
   const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 2_000, 50 * KB));
   near(turn.p50Ms, 20);
@@ -46,7 +46,7 @@ test("a broker that is 20 ms late has a latency of 20 ms", async () => {
   assert.deepEqual(await leftovers(liar), []);
 });
 
-test("3 s of silence show in the latency of all records that were due meanwhile", async () => {
+test("a 3 s broker stall adds to the latency of every record that was scheduled during it", async () => {
   const liar = await FaultyBroker.start();
   liar.sim.clock.schedule(2_000, () => liar.silence(3_000));
   // The producer's buffer is full after 1.25 s, so the records after that are sent late.
@@ -57,7 +57,7 @@ test("3 s of silence show in the latency of all records that were due meanwhile"
   near(turn.lateP99Ms, 1_750, 0.1);
 });
 
-test("records that are still missing at the end of a turn count, though later ones arrive", async () => {
+test("records that never arrive count towards the p99, even if later records arrive", async () => {
   const liar = await FaultyBroker.start();
   liar.copiesOf = (number) => (number % 12 === 0 ? 0 : 1);
   const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 4_000, 10 * KB));
@@ -65,15 +65,15 @@ test("records that are still missing at the end of a turn count, though later on
   assert.deepEqual([turn.p99Ms, turn.isOverloaded], [10_000, true]);
 });
 
-test("a turn that is shorter than the time between two records has a latency, too", async () => {
+test("measures latency even if the measurement is shorter than the interval between two records", async () => {
   const liar = await FaultyBroker.start();
   near((await liar.sim.run(liar.bench().latency(settingsWith(), 300, KB))).p99Ms, 20);
 });
 
-test("dropped and doubled records and the silence are counted", async () => {
+test("a failure trial reports lost records, duplicates and the duration of a stall", async () => {
   const liar = await FaultyBroker.start();
   liar.copiesOf = (number) => (number % 1_000 === 0 ? 0 : number % 500 === 7 ? 2 : 1);
-  const never = () => assert.fail("the script takes no broker down");
+  const never = () => assert.fail("the script must not stop a broker");
   const cluster = { ...liar.cluster, kill: never, stop: never, start: never, clientMachine: never };
   const settings = settingsWith(["topic", "partitions", 40]);
   const trial = lab.runTrial(
@@ -98,23 +98,23 @@ test("dropped and doubled records and the silence are counted", async () => {
   });
 });
 
-test("throughput counts received records, and not acknowledged ones", async () => {
+test("throughput counts consumed records, not acknowledged records", async () => {
   const liar = await FaultyBroker.start();
   liar.copiesOf = (number) => (number % 5 === 0 ? 0 : 1);
   const turn = await liar.sim.run(liar.bench().throughput(settingsWith(...oneRecordABatch), 1_600));
   near(turn.bytesPerSecond, 200 * KB);
 });
 
-test("producers wait for consumers that are more than a second behind", async () => {
+test("producers are throttled while consumers lag by more than a second", async () => {
   const liar = await FaultyBroker.start();
   liar.fetchLateMs = 100;
   const settings = settingsWith(...oneRecordABatch, ["consumer", "max.partition.fetch.bytes", 1]);
   const turn = await liar.sim.run(liar.bench().throughput(settings, 8_000));
   near(turn.bytesPerSecond, 10 * KB);
-  assert.ok(liar.recordCount < 400, `${liar.recordCount} of the 2,000 that the broker could take`);
+  assert.ok(liar.recordCount < 400, `${liar.recordCount} records were produced, expected far fewer than 2,000`);
 });
 
-test("turns stay within the disk budget while deleted topics are still on the disk", async () => {
+test("measurements stay within the disk budget while the files of deleted topics still exist", async () => {
   const liar = await FaultyBroker.start();
   const { clock, disk } = liar.sim;
   const bench = liar.bench({ bytesMax: 500 * KB });
@@ -126,7 +126,7 @@ test("turns stay within the disk budget while deleted topics are still on the di
   assert.ok(clock.monotonicMs() - startMs > 60_000);
 });
 
-test("an interrupted turn deletes its topic", async () => {
+test("an aborted measurement deletes its topic", async () => {
   const liar = await FaultyBroker.start();
   const stop = new AbortController();
   liar.sim.clock.schedule(1_000, () => stop.abort(new Error("Ctrl-C")));
@@ -135,7 +135,7 @@ test("an interrupted turn deletes its topic", async () => {
   assert.deepEqual(await leftovers(liar), []);
 });
 
-test("a turn leaves no configuration of its group behind", async () => {
+test("a measurement deletes the group configuration that it created", async () => {
   const liar = await FaultyBroker.start();
   await liar.sim.run(
     liar.bench().check(settingsWith(["group", "consumer.session.timeout.ms", 50_000])),
@@ -144,14 +144,14 @@ test("a turn leaves no configuration of its group behind", async () => {
   assert.deepEqual(await liar.sim.run(admin.listConfigResources(["group"])), []);
 });
 
-test("a cluster that falls silent in a turn is named before the topics that are left", async () => {
+test("the error for an unresponsive cluster states the cause first, then the leftover topics", async () => {
   const liar = await FaultyBroker.start();
   liar.sim.clock.schedule(500, () => liar.silence(HOUR_MS));
   const turn = liar.bench().throughput(settingsWith(...oneRecordABatch), 8_000);
   await assert.rejects(liar.sim.run(turn), /Is the cluster down\?.*naru topic delete/);
 });
 
-test("a broker of the lab's own that has died is named as the reason", async () => {
+test("reports the exit of a broker that the lab started as the cause of a failure", async () => {
   const liar = await FaultyBroker.start();
   const own: lab.OwnBrokers = {
     configure: async () => "running",
@@ -168,7 +168,7 @@ test("a broker of the lab's own that has died is named as the reason", async () 
   await assert.rejects(liar.sim.run(turn), { message: "out of memory" });
 });
 
-test("missing brokers and refused settings are found by the check", async () => {
+test("the initial check detects missing brokers and rejected settings", async () => {
   const liar = await FaultyBroker.start();
   const refusals = [
     [["topic", "replication.factor", 3], /has 1 broker, expected 3/],
@@ -216,7 +216,7 @@ async function runWorkload(liar: FaultyBroker, fields: object, bytesMax = lab.GB
   };
 }
 
-test("a workload's JSON has its rates, and the broker's delay with linger.ms", async () => {
+test("a workload's result has the expected rates, and latencies of the broker delay plus linger.ms", async () => {
   const liar = await FaultyBroker.start();
   const { result, trouble } = await runWorkload(liar, {});
   assert.equal(trouble, undefined);
@@ -227,7 +227,7 @@ test("a workload's JSON has its rates, and the broker's delay with linger.ms", a
   assert.deepEqual(await leftovers(liar), []);
 });
 
-// openmessaging/benchmark#416
+// A cleanup failure must not discard the measurements of a long run.
 test("a workload keeps its result when its topics cannot be deleted", async () => {
   const liar = await FaultyBroker.start();
   liar.sim.clock.schedule(17_000, () => liar.silence(HOUR_MS));
@@ -245,7 +245,7 @@ test("a workload builds its backlog, and then drains it", async () => {
   assert.equal(result["backlog"]?.at(-1), 0);
 });
 
-test("a backlog that never drains ends the workload", async () => {
+test("a workload ends early if its backlog never drains", async () => {
   const liar = await FaultyBroker.start();
   const fields = {
     consumerBacklogSizeGB: (1_100 * KB) / lab.GB,
@@ -261,14 +261,14 @@ test("a backlog that never drains ends the workload", async () => {
   assert.match(trouble ?? "", /draining backlog made no progress/);
 });
 
-test("producerRate 0 finds the rate that the broker takes", async () => {
+test("producerRate 0 finds the broker's maximum rate", async () => {
   const fields = { producerRate: 0, warmupDurationMinutes: 0, testDurationMinutes: 0.01 };
   const { result } = await runWorkload(await FaultyBroker.start(), fields);
   // A buffer of about 64 records is acknowledged every 20 to 25 ms.
   near(result["publishRate"]?.[0], 2_700, 0.25);
 });
 
-test("a workload ends early when the disks would take more than their budget", async () => {
+test("a workload ends early if it would exceed the disk budget", async () => {
   const liar = await FaultyBroker.start();
   const { trouble } = await runWorkload(liar, {}, 60 * KB);
   assert.match(trouble ?? "", /--max-bytes/);

@@ -20,13 +20,13 @@ import { batchOf } from "@naru/harness/wire/topic";
 export class FaultyBroker {
   readonly sim = simulatedRuntime({ seed: 1, networkLatencyMsMax: 0, diskLatencyMsMax: 0 });
   readonly cluster: LabCluster = { access: { bootstrapServers: "liar:9092" }, runtime: this.sim };
-  /** Each Produce is passed on so much later. */
+  /** Delay before the proxy forwards each Produce request. */
   lateMs = 20;
-  /** The same for each Fetch. */
+  /** Delay before the proxy forwards each Fetch request. */
   fetchLateMs = 0;
-  /** How often the n-th record is written; it is acknowledged in any case. */
+  /** Returns how many copies of the n-th record are written. It is acknowledged regardless. */
   copiesOf: (number: number) => number = () => 1;
-  /** Records with a value that were produced so far. */
+  /** Number of records with a value that have been produced. */
   recordCount = 0;
   #silentUntilMs = 0;
 
@@ -48,7 +48,7 @@ export class FaultyBroker {
     return liar;
   }
 
-  /** What the lab needs to put a load on this broker. */
+  /** Returns the dependencies that the lab needs to run a load on this broker. */
   parts(changes: Partial<SpeedBenchParts> = {}): SpeedBenchParts {
     const { sim, cluster } = this;
     const originMs = sim.clock.nowMs() - sim.clock.monotonicMs();
@@ -63,7 +63,7 @@ export class FaultyBroker {
     return new SpeedBench(this.parts(changes));
   }
 
-  /** Passes nothing on for so long. */
+  /** Stalls all requests for `ms`. */
   silence(ms: number): void {
     this.#silentUntilMs = this.sim.clock.monotonicMs() + ms;
   }

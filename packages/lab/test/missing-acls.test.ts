@@ -9,7 +9,7 @@ const properties = `security.protocol=SASL_PLAINTEXT
 sasl.mechanism=PLAIN
 sasl.jaas.config=${LOGIN} required username="ann" password="secret";`;
 
-/** The lab's check before the first round, as a user with all rights on naru-lab-* but one. */
+/** Runs the lab's initial check as a user who is allowed all but `denied` on naru-lab-*. */
 async function checkWithout(
   ...denied: { deny: ["CREATE" | "WRITE" | "READ" | "DELETE"]; topic?: "*"; group?: "*" }[]
 ) {
@@ -36,7 +36,7 @@ async function checkWithout(
   );
 }
 
-test("rights on naru-lab-* are enough, and each missing one is found by the check", async () => {
+test("ACLs on naru-lab-* are sufficient, and the initial check detects each missing ACL", async () => {
   await checkWithout();
   for (const operation of ["CREATE", "WRITE", "READ"] as const) {
     await assert.rejects(checkWithout({ deny: [operation], topic: "*" }), {

@@ -9,14 +9,14 @@ import { parseProperties } from "@naru/config";
 import { silentLogger, type Runtime } from "@naru/runtime";
 import type { Settings } from "../goals/settings.ts";
 
-/** How a cluster is reached. It is plain text, so that it can be sent to the load's processes. */
+/** Connection settings of a cluster. They are strings, so that load processes can receive them. */
 export interface Access {
   readonly bootstrapServers: string;
-  /** A Java client's properties, for TLS and SASL. Keys that tune a client are not used. */
+  /** Java client properties for TLS and SASL. Producer and consumer tuning keys are ignored. */
   readonly properties?: string | undefined;
 }
 
-/** A client of the cluster; with `role`, its producers or its consumers have those settings. */
+/** Creates a client. With `role`, it also applies the producer or consumer settings. */
 export function connect(
   { access, runtime }: { readonly access: Access; readonly runtime: Runtime },
   role?: { readonly side: "producer" | "consumer"; readonly settings: Settings },

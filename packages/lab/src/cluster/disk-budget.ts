@@ -2,13 +2,13 @@ import type { Clock } from "@naru/runtime";
 import { sum } from "../statistics.ts";
 
 export interface DiskLimits {
-  /** Bytes of the lab on all disks together, replicas included. */
+  /** Maximum disk usage of the lab across all brokers, including replicas. */
   readonly bytesMax: number;
   /** How long brokers keep the files of a deleted topic: `log.segment.delete.delay.ms`. */
   readonly deleteDelayMs: number;
 }
 
-/** Keeps the lab's bytes within a limit, counting deleted topics whose files are still there. */
+/** Limits the lab's disk usage, including deleted topics whose files still exist. */
 export class DiskBudget {
   readonly #clock: Clock;
   readonly #limits: DiskLimits;
@@ -19,7 +19,7 @@ export class DiskBudget {
     this.#limits = limits;
   }
 
-  /** The bytes that each turn of this length may write; resolves when there is room for them. */
+  /** Waits until there is space for a measurement of `turnMs`, and returns its byte allowance. */
   async reserve(turnMs: number, signal: AbortSignal): Promise<number> {
     const { bytesMax, deleteDelayMs } = this.#limits;
     const share = Math.floor(bytesMax / (1 + Math.ceil(deleteDelayMs / turnMs)));
@@ -31,7 +31,7 @@ export class DiskBudget {
     }
   }
 
-  /** Notes that a topic with so many bytes has just been deleted. */
+  /** Records the deletion of a topic. Its bytes count until the delete delay has passed. */
   release(bytes: number): void {
     this.#deleted.push({ bytes, goneAtMs: this.#clock.monotonicMs() + this.#limits.deleteDelayMs });
   }

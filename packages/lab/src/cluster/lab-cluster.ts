@@ -7,30 +7,30 @@ export type BrokerSettings = Readonly<Record<string, string>>;
 export interface LabCluster {
   readonly access: Access;
   readonly runtime: Runtime;
-  /** Present where the cluster was started for the lab, and is thrown away afterwards. */
+  /** Set if the cluster was started for the lab and is discarded afterwards. */
   readonly own?: OwnBrokers | undefined;
 }
 
-/** What only the owner of the brokers' processes can do. */
+/** Operations that require control of the broker processes. */
 export interface OwnBrokers {
-  /** Gives the brokers these settings, in place of those of the call before. */
+  /** Applies broker settings, replacing those of the previous call. */
   configure(settings: BrokerSettings): Promise<"running" | "started">;
-  /** Throws with the last words of a process that has ended by itself. */
+  /** Throws with the last output of a broker process that has exited unexpectedly. */
   checkAlive(): void;
-  /** Processor time of all brokers so far; undefined where the system does not tell it. */
+  /** Returns the total CPU time of all brokers, or undefined if the OS does not report it. */
   cpuSeconds(): number | undefined;
 }
 
-/** A cluster whose brokers and clients can be made to fail. */
+/** A cluster that supports fault injection into brokers and clients. */
 export interface FailingCluster extends LabCluster {
-  /** As `kill -9`. */
+  /** Kills a broker, like `kill -9`. */
   kill(brokerId: number): Promise<void>;
-  /** A clean stop; resolves when the broker is gone. */
+  /** Shuts a broker down cleanly, and resolves when it has exited. */
   stop(brokerId: number): Promise<void>;
-  /** Takes the unsynced bytes, too. Real brokers lack it, and are killed instead. */
+  /** Kills a broker and discards its unsynced writes. Real clusters fall back to `kill`. */
   losePower?(brokerId: number): Promise<void>;
-  /** Starts a broker again; it need not be serving yet when this resolves. */
+  /** Restarts a broker. May resolve before the broker accepts requests. */
   start(brokerId: number): Promise<void>;
-  /** A machine for a client that dies without a word. */
+  /** Returns a runtime for a client that can be killed without leaving its group. */
   clientMachine(name: string): { readonly runtime: Runtime; kill(): void };
 }

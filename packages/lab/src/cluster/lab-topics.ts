@@ -5,11 +5,11 @@ import { indexes } from "../statistics.ts";
 import { connect } from "./access.ts";
 import type { LabCluster, OwnBrokers } from "./lab-cluster.ts";
 
-/** The names of all topics and groups of the lab begin with this. */
+/** Name prefix of all topics and groups that the lab creates. */
 export const LAB_PREFIX = "naru-lab-";
 const DELETE_TIMEOUT_MS = 15_000;
 
-/** The topics and groups of one turn or trial. The lab writes to nothing else. */
+/** The temporary topics and groups of one measurement or trial. The lab writes to no others. */
 export class LabTopics {
   readonly admin: Admin;
   readonly #kafka: Kafka;
@@ -46,15 +46,15 @@ export class LabTopics {
               ),
             ),
           };
-    // Latency is counted from a record's timestamp, so the broker must not replace it.
+    // Latency is measured from the record timestamp, so the broker must not overwrite it.
     const configs = { ...own, "message.timestamp.type": "CreateTime" };
-    // The name is noted first: a request that times out may still have created the topic.
+    // Tracks the name first, because a request that times out may still create the topic.
     this.#topics.push(name);
     await this.admin.createTopic({ name, ...placement, configs });
     return name;
   }
 
-  /** The id of a new consumer group that has the settings' group configuration. */
+  /** Returns a new consumer group id, after applying the group configuration to it. */
   async createGroup({ group }: Settings): Promise<string> {
     const name = this.#newName();
     this.#groups.push(name);
@@ -83,7 +83,7 @@ export class LabTopics {
     }
   }
 
-  /** Deletes all its topics and groups. Rejects with the names of topics that are left. */
+  /** Deletes all created topics and groups. The error names any topics that remain. */
   async close(): Promise<void> {
     try {
       this.#own?.checkAlive();
@@ -93,14 +93,14 @@ export class LabTopics {
     }
   }
 
-  /** Closes after a failure. Rejects with its reason, and the names of topics that are left. */
+  /** Cleans up after a failure. Rejects with the cause, and names any topics that remain. */
   async closeAfter(cause: unknown): Promise<never> {
     const left = await this.close().catch(messageOf);
     this.#own?.checkAlive();
     throw left === undefined ? cause : new Error(`${messageOf(cause)} Then ${left}`, { cause });
   }
 
-  /** Closes the connections, and deletes nothing. */
+  /** Closes the connections without deleting anything. */
   abandon(): Promise<void> {
     return this.#kafka.close({ timeoutMs: 0 });
   }
@@ -111,7 +111,8 @@ export class LabTopics {
     if (this.#groupConfigs.length > 0) {
       await this.admin.incrementalAlterConfigs(this.#groupConfigs, options).catch(() => {});
     }
-    // A group that never committed does not exist, and one that stays expires with its topic.
+    // Errors are ignored. A group without commits does not exist, and any other expires once its
+    // topic is deleted.
     if (groups.length > 0) await this.admin.deleteConsumerGroups(groups, options).catch(() => {});
     try {
       if (topics.length > 0) await this.admin.deleteTopics(topics, options);

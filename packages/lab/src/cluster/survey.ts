@@ -8,17 +8,17 @@ import { LAB_PREFIX } from "./lab-topics.ts";
 const WATCH_MS = 2_000;
 const REACH_LIMIT_MS = 20_000;
 
-/** A cluster before the lab touches it. */
+/** The state of a cluster before the lab writes to it. */
 export interface Survey {
   readonly brokerCount: number;
   readonly topicCount: number;
-  /** Records that others write each second, to the topics that the lab may see. */
+  /** Write rate of other clients, across the topics that the lab is authorized to describe. */
   readonly recordsPerSecond: number;
-  /** Topics of a run that was killed, or that is still going. */
+  /** Topics of another lab run that was killed or is still in progress. */
   readonly leftTopics: readonly string[];
 }
 
-/** Watches a cluster for two seconds. Only reads. */
+/** Observes a cluster for two seconds, without modifying it. */
 export async function survey(cluster: LabCluster, signal: AbortSignal): Promise<Survey> {
   const { clock } = cluster.runtime;
   await using kafka = connect(cluster);
@@ -38,7 +38,7 @@ export async function survey(cluster: LabCluster, signal: AbortSignal): Promise<
   };
 }
 
-/** The first question to a user's cluster. It gives up sooner than the client would. */
+/** Lists the brokers as a connectivity check, with a shorter timeout than the client's default. */
 export async function reachBrokers(
   admin: Admin,
   signal: AbortSignal,
@@ -54,7 +54,7 @@ export async function reachBrokers(
   }
 }
 
-/** The partitions of these topics that have a leader. */
+/** Returns the partitions of the given topics that have a leader. */
 export async function ledPartitions(
   admin: Admin,
   topics: readonly string[],
@@ -70,7 +70,7 @@ async function offsetSum(admin: Admin, partitions: readonly OffsetQuery[]): Prom
   return sum((await admin.listOffsets(partitions)).map(({ offset }) => offset));
 }
 
-/** A broker's value for a key; undefined where the lab may not read it. */
+/** Returns a configuration value of the first broker, or undefined if it cannot be read. */
 export async function brokerConfig(admin: Admin, key: string): Promise<string | undefined> {
   const { nodes } = await admin.describeCluster();
   const resource = { type: "broker", name: String(nodes[0]?.nodeId) } as const;

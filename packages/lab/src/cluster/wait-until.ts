@@ -7,7 +7,7 @@ export interface Wait {
   readonly everyMs: number;
 }
 
-/** Asks until the answer is true; resolves to false when the time is over first. */
+/** Polls until the condition is true. Resolves to false on timeout. */
 export async function waitUntil(
   isMet: () => boolean | Promise<boolean>,
   { clock, signal, limitMs, everyMs }: Wait,

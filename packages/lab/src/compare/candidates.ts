@@ -64,7 +64,7 @@ export function goalLineup(
     changes.flatMap((setting): Candidate[] => {
       const baselineValue = first.settings[setting.scope][setting.key] ?? setting.default;
       if (baselineValue === String(setting.value)) return [];
-      // As the last layer, the baseline's value drags along what it does in the baseline.
+      // Applies the baseline's value last, so that settings that depend on it are reverted too.
       const settings = on(changes, [{ ...setting, value: baselineValue }]);
       return [
         {

@@ -1,4 +1,4 @@
-// Method: rounds whose figures are drawn around known values.
+// Method: compares synthetic rounds, whose results are sampled around known values.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedClock, SimulatedRandom } from "@naru/runtime/simulated";
@@ -44,7 +44,7 @@ const outcome = (lostSeconds: number): TrialOutcome => ({
   audit: { acknowledgedCount: 1, lostCount: 0, lostSeconds, doubledCount: 0, reorderedCount: 0 },
 });
 
-/** `speeds` are MB/s by seat, the baseline's second turn last. */
+/** `speeds` has the MB/s of each candidate, followed by the baseline's second measurement. */
 function findingsOf(speeds: readonly number[], noise = () => 1): Findings {
   return {
     throughput: indexes(6).map(() => speeds.map((speed) => throughputTurn(speed * noise()))),
@@ -59,7 +59,7 @@ for (const [speed, kind] of [
   [120, "better"],
   [80, "worse"],
 ] as const) {
-  test(`with 5 % noise ${speed} against 100 is "${kind}" for at least 950 of 1,000 seeds`, (t) => {
+  test(`with 5% noise, ${speed} against 100 is "${kind}" for at least 950 of 1,000 seeds`, (t) => {
     const plan = planWith();
     const found = indexes(1_000).filter((seed) => {
       const random = new SimulatedRandom(seed);
@@ -76,7 +76,7 @@ for (const [speed, kind] of [
   });
 }
 
-test("a difference needs all rounds and 5 %; for failures a factor of 1.5 and a second", () => {
+test("a speed verdict needs 5% and agreement of all rounds, and a failure verdict 1.5x and over 1 s", () => {
   const kinds = [
     rules.throughput([104, 104], [100, 100]),
     rules.throughput([200, 200, 99], [100, 100, 100]),
@@ -89,7 +89,7 @@ test("a difference needs all rounds and 5 %; for failures a factor of 1.5 and a 
   assert.deepEqual(kinds, ["same", "same", "same", "same", "worse", "worse", "better"]);
 });
 
-test("a noisy machine and --quick give figures without verdicts", () => {
+test("reports results without verdicts on a noisy machine and with --quick", () => {
   const noisy = comparisonLines(compare(planWith(), findingsOf([100, 400, 110]))).join("\n");
   const quick = comparisonLines(
     compare(planWith({ isQuick: true }), findingsOf([100, 400, 100])),
@@ -98,7 +98,7 @@ test("a noisy machine and --quick give figures without verdicts", () => {
   assert.doesNotMatch(noisy + quick, /better|worse|same/);
 });
 
-test("--why names the setting that did it, and the one that only loses records", () => {
+test("--why names the setting that caused the gain, and the one that only loses records", () => {
   const plan = planWith({ why: true });
   const producers = plan.contestants.map(({ settings }) => settings.producer);
   const findings = findingsOf([
@@ -108,7 +108,7 @@ test("--why names the setting that did it, and the one that only loses records",
   findings.trials["leader killed"] = indexes(40).map((kill) =>
     producers.map((each) => outcome(each["acks"] === "1" && kill < 3 ? 0.002 : 0)),
   );
-  // The last contestant has acks=1, too, and was lucky.
+  // The last candidate also has acks=1, but happens to lose no records.
   for (const kill of findings.trials["leader killed"]) kill.splice(-1, 1, outcome(0));
   const text = comparisonLines(compare(plan, findings)).join("\n");
   assert.match(text, /MB\/s +40 +160 +4\.0 x better/);
@@ -119,7 +119,7 @@ test("--why names the setting that did it, and the one that only loses records",
     /acks=1 brought nothing and loses records: leave it at all\. .* batch\.size did the rest\.$/,
   );
   assert.match(text, /fetch\.min\.bytes made no difference/);
-  // Idempotence goes with acks=1, and comes back without it.
+  // acks=1 disables idempotence, and reverting acks enables it again.
   for (const each of producers)
     assert.equal(each["enable.idempotence"], String(each["acks"] === "all"));
 });
@@ -134,7 +134,7 @@ test("--why gives no credit to a setting that helps only another goal", () => {
   assert.doesNotMatch(conclusion, / did /);
 });
 
-test("a run drops its first round, halves the slowest rate, and outlives its cluster", async () => {
+test("a run discards the warm-up round, measures latency at half the lowest rate, and survives an outage", async () => {
   const plan = planWith({ name: "<script>" });
   const rates = new Set<number>();
   let turnCount = 0;

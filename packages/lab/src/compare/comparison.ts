@@ -4,21 +4,21 @@ import { rowsOf, type Row } from "./rows.ts";
 import type { Findings } from "./run-plan.ts";
 import { ROUND_COUNT, rules, type Rule } from "./verdict.ts";
 
-/** All that a terminal or a report shows of a run. */
+/** The results of a run, as shown in the terminal and the report. */
 export interface Comparison {
   readonly plan: Plan;
   readonly rows: readonly Row[];
-  /** Why there are no verdicts; undefined when there are. */
+  /** The reason why verdicts are withheld, or undefined if there are verdicts. */
   readonly withheld: string | undefined;
-  /** Sentences that the table must be read with. */
+  /** Errors and caveats that are shown with the table. */
   readonly notes: readonly string[];
-  /** Failures, figures and settings, each with the reason. */
+  /** Failure scenarios, metrics and settings that were not measured, each with the reason. */
   readonly notMeasured: readonly string[];
   /** For `--why`: a line for each setting, and then a conclusion for each goal. */
   readonly explanation: readonly string[];
 }
 
-/** Holds each contestant against the baseline. */
+/** Compares each candidate with the baseline. */
 export function compare(plan: Plan, findings: Findings): Comparison {
   const withheld = whyNoVerdicts(plan, findings);
   const rows = rowsOf(plan, findings).map((row) => (withheld === undefined ? judged(row) : row));
@@ -78,7 +78,7 @@ function caveats(rows: readonly Row[], { throughput }: Findings): string[] {
     const count = figures.find((figure) => figure?.remark !== undefined && figure.value === 0)
       ?.values.length;
     if (count === undefined) continue;
-    // The rule of three: 3/n is the upper end of the 95 % interval for an event not seen in n.
+    // Rule of three: if an event never occurs in n trials, its 95% upper bound is 3/n.
     const oneIn = Math.floor(count / 3);
     notes.add(
       `"None in ${count}" still allows a loss in ${oneIn < 2 ? "most such failures" : `one of ${oneIn}`} (3/n).`,

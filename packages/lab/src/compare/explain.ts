@@ -5,7 +5,7 @@ import type { Candidate } from "./candidates.ts";
 import type { Row } from "./rows.ts";
 import { rules, verdictText, type Verdict } from "./verdict.ts";
 
-/** What one setting changes: the goal with it, held against the goal without it. */
+/** The effect of one setting: a comparison of the goal with and without that setting. */
 interface Effect extends NonNullable<Candidate["without"]> {
   readonly differences: readonly { readonly row: Row; readonly verdict: Verdict }[];
 }
@@ -17,12 +17,12 @@ const harms: Readonly<Record<Goal, string>> = {
   availability: "lengthens outages",
 };
 
-/** Says which of a goal's settings made its difference. Empty unless they were left out in turn. */
+/** Attributes a goal's result to its settings. Returns no lines without the `--why` candidates. */
 export function explain(contestants: readonly Candidate[], rows: readonly Row[]): string[] {
   const effects = contestants.flatMap(({ without }, seat): Effect[] => {
     if (without === undefined) return [];
     const whole = contestants.findIndex(({ name }) => name === without.goal);
-    // With acks=1 on both sides, chance decides which of the two loses records with a leader.
+    // If both candidates have acks=1, it is random which one loses records when a leader is killed.
     const isByChance = ({ goal, failure }: Row): boolean =>
       goal === "durability" &&
       failure === "leader killed" &&
@@ -69,7 +69,7 @@ function conclusion(effects: readonly Effect[]): string {
   return sentences.join(" ");
 }
 
-/** Of a setting that changes something, but does nothing for its own goal. */
+/** Describes a setting that has an effect, but does not help its own goal. */
 function uselessSentence(effect: Effect): string {
   const helped = goalsThatAre("better", effect).join(" and ");
   const harm = goalsThatAre("worse", effect)

@@ -7,33 +7,33 @@ import { ROUND_COUNT } from "./verdict.ts";
 
 const QUICK_ROUND_COUNT = 2;
 const SIMULATION_SHARE = 0.3;
-/** About what creating and deleting a turn's topic takes. */
+/** Approximate time to create and delete the topic of one measurement. */
 const TURN_SET_UP_MS = 700;
 const TURN_MS_MIN = 300;
 
 export interface PlanOptions {
-  /** For speed and simulated failures together. Real failures come on top. */
+  /** Time budget for speed measurements and simulated failures. Real failures take extra time. */
   readonly timeMs: number;
   readonly isQuick: boolean;
-  /** The rate at which latency is measured. Default: half of the slowest one's throughput. */
+  /** Load at which latency is measured. Default: half of the slowest candidate's throughput. */
   readonly rate?: Rate | undefined;
-  /** How often each failure happens. Default: once if real, else as often as there is time. */
+  /** Repetitions of each failure. Default: 1 if real, or as many as time allows if simulated. */
   readonly failureCount?: number | undefined;
 }
 
 export interface Plan extends Lineup, PlanOptions {
-  /** Rounds that count. One more comes before them. */
+  /** Number of measured rounds, excluding the warm-up round. */
   readonly roundCount: number;
   readonly turnMs: number;
   readonly isSimulated: boolean;
   readonly failures: readonly FailureName[];
-  /** The other failures, each with the reason. */
+  /** The failure scenarios that are not run, each with the reason. */
   readonly skipped: FailureStage["impossible"];
   readonly failuresMs: number;
   readonly totalMs: number;
 }
 
-/** Divides the time among turns and failures. */
+/** Divides the time budget between speed measurements and failure trials. */
 export function planOf(
   lineup: Lineup,
   options: PlanOptions,
@@ -50,7 +50,7 @@ export function planOf(
   const realMs = sum(planned.map((name) => failures[name].realMs)) * lineup.contestants.length;
   const failuresMs = isSimulated ? simulationMs : realMs * (failureCount ?? 1);
   const roundCount = options.isQuick ? QUICK_ROUND_COUNT : ROUND_COUNT;
-  // Throughput and latency each have their rounds, and the baseline has two turns in each.
+  // Throughput and latency have separate rounds, and each round measures the baseline twice.
   const turnCount = 2 * (1 + roundCount) * (1 + lineup.contestants.length);
   const turnMs = Math.max(TURN_MS_MIN, (timeMs - simulationMs) / turnCount - TURN_SET_UP_MS);
   const totalMs = turnCount * (turnMs + TURN_SET_UP_MS) + failuresMs;
@@ -68,7 +68,7 @@ export function planOf(
   };
 }
 
-/** The plan in words, by subject. */
+/** Describes the plan as label and text pairs, for display. */
 export function planFacts(plan: Plan): [subject: string, text: string][] {
   const [baseline, ...others] = plan.contestants.map(({ name }) => name);
   const { failureCount, rate } = plan;

@@ -7,35 +7,35 @@ import type { Plan } from "./plan.ts";
 import type { Findings } from "./run-plan.ts";
 import type { Verdict } from "./verdict.ts";
 
-/** One contestant's result in one row. */
+/** One candidate's result in one row. */
 export interface Figure {
-  /** The median of the rounds, or the worst of the failures. */
+  /** The median of the rounds, or the worst result of the failure trials. */
   readonly value: number;
-  /** One for each round or failure. */
+  /** One value per round or failure trial. */
   readonly values: readonly number[];
   readonly isAtLeast: boolean;
-  /** `lost in 3 of 40` */
+  /** A summary of the trials, such as `lost in 3 of 40`. */
   readonly remark?: string | undefined;
   readonly verdict?: Verdict | undefined;
 }
 
-/** One line of the comparison's table. */
+/** One row of the comparison table. */
 export interface Row {
   readonly goal: Goal;
-  /** `MB/s`, `seconds of records lost` */
+  /** The row's label, such as `MB/s` or `seconds of records lost`. */
   readonly unit: string;
   readonly failure?: FailureName | undefined;
-  /** A detail stands beside the goal's measure, and gets no verdict. */
+  /** Whether the row is a secondary metric of its goal, which gets no verdict. */
   readonly isDetail: boolean;
-  /** By contestant; undefined where it was not measured. */
+  /** Indexed by candidate. An entry is undefined if it was not measured. */
   readonly figures: readonly (Figure | undefined)[];
-  /** Why figures are missing; undefined when all are there. */
+  /** The reason why results are missing, or undefined if the row is complete. */
   readonly notMeasured: string | undefined;
 }
 
 const ENDED_EARLY = "the run ended early";
 
-/** The findings as a table, without verdicts. */
+/** Converts the raw measurements to table rows, without verdicts. */
 export function rowsOf(plan: Plan, findings: Findings): Row[] {
   const { throughput, latency, latencyBytesPerSecond: rate } = findings;
   const ofBrokers = failureNames.filter((name) => failures[name].script !== undefined);
@@ -101,13 +101,13 @@ export function rowsOf(plan: Plan, findings: Findings): Row[] {
   ];
 }
 
-/** How a row is read from turns or trials. */
+/** Defines how a row is computed from speed measurements or failure trials. */
 interface Line<Result> extends Pick<Row, "goal" | "unit"> {
   readonly isDetail?: boolean;
   readonly of: (result: Result) => number | undefined;
   readonly isAtLeast?: (result: Result) => boolean;
   readonly remark?: (values: readonly number[]) => string;
-  /** Why `of` may give undefined. */
+  /** The reason to display if `of` returns undefined. */
   readonly missing?: string;
 }
 
@@ -121,7 +121,7 @@ function speedRows<Turn>(
       rounds.flatMap((round) => line.of(round.at(seat)!) ?? []);
     const second = valuesAt(-1);
     const figures = contestants.map((_, seat) => {
-      // The baseline's figure for a round is the geometric mean of its two turns.
+      // The baseline's value for a round is the geometric mean of its two measurements.
       const values = valuesAt(seat).map((value, round) =>
         seat === 0 ? Math.sqrt(value * (second[round] ?? value)) : value,
       );

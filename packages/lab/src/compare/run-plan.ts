@@ -12,15 +12,15 @@ import { indexes, median } from "../statistics.ts";
 import type { Candidate } from "./candidates.ts";
 import type { Plan } from "./plan.ts";
 
-/** All that was measured. */
+/** The raw measurements of a run. */
 export interface Findings {
-  /** By round, then by contestant. Each round ends with the baseline's second turn. */
+  /** Indexed by round, then by candidate. A round's last entry is the baseline's second result. */
   readonly throughput: ThroughputTurn[][];
   readonly latency: LatencyTurn[][];
   latencyBytesPerSecond?: number;
-  /** By repetition, then by contestant. The last repetition may be incomplete. */
+  /** Indexed by repetition, then by candidate. The last repetition may be incomplete. */
   readonly trials: Partial<Record<FailureName, TrialOutcome[][]>>;
-  /** Sentences about what went wrong. The run ends at the first one on a real cluster. */
+  /** Messages of errors that ended the run early or left topics behind. */
   readonly troubles: string[];
 }
 
@@ -33,8 +33,8 @@ export interface Laboratory {
 }
 
 /**
- * Measures all contestants. Rejects when one of them cannot run at all, or the signal aborts. Any
- * later trouble ends the run with the findings so far.
+ * Measures all candidates. Rejects if a candidate fails its initial check, or if the signal aborts.
+ * Any later error ends the run and returns partial results.
  */
 export async function runPlan(plan: Plan, lab: Laboratory): Promise<Findings> {
   const { bench, signal } = lab;
@@ -64,7 +64,10 @@ export async function runPlan(plan: Plan, lab: Laboratory): Promise<Findings> {
   return findings;
 }
 
-/** The rounds that count. Their order of turns rotates and reverses, so a drift favours nobody. */
+/**
+ * Yields each round after the warm-up. The order of candidates rotates and reverses, so that drift
+ * in the machine's speed favours none of them.
+ */
 async function* rounds<Turn>(
   measure: string,
   { contestants, roundCount }: Plan,

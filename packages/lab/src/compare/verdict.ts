@@ -1,19 +1,19 @@
 import { median } from "../statistics.ts";
 
-/** Luck alone puts one of two equals ahead in all six rounds once in 32 times. */
+/** With six rounds, one of two equal candidates wins every round with a probability of 1/32. */
 export const ROUND_COUNT = 6;
 const SPEED_FACTOR_MIN = 1.05;
 const FAILURE_FACTOR_MIN = 1.5;
-/** Shorter gaps are all alike. */
+/** Outages shorter than this are treated as equal. */
 const GAP_SECONDS_MIN = 1;
 
 export interface Verdict {
   readonly kind: "better" | "worse" | "same";
-  /** The larger figure divided by the smaller one; Infinity against 0. */
+  /** Ratio of the larger value to the smaller one. Infinity if the smaller one is 0. */
   readonly factor: number;
 }
 
-/** Holds a contestant's figures against a baseline's; both have one for each round or failure. */
+/** Compares a candidate's results with the baseline's. Both have one value per round or trial. */
 export type Rule = (figures: readonly number[], baseline: readonly number[]) => Verdict;
 
 export const rules = {
@@ -32,7 +32,7 @@ export const rules = {
 function lowerInAllRounds(figures: readonly number[], baseline: readonly number[]): Verdict {
   const verdict = lower(median(figures), median(baseline), SPEED_FACTOR_MIN);
   const rounds = figures.map((figure, round) => lower(figure, baseline[round]!, 1));
-  // The 5 % must show between the medians that are printed, and in the median round as well.
+  // Requires a 5% difference both between the displayed medians and in the median round.
   const isSteady =
     rounds.every(({ kind }) => kind === verdict.kind) &&
     median(rounds.map(({ factor }) => factor)) >= SPEED_FACTOR_MIN;
@@ -46,7 +46,7 @@ function lower(figure: number, baseline: number, factorMin: number): Verdict {
   return { kind: figure < baseline ? "better" : "worse", factor };
 }
 
-/** `4.0 x better`, `worse`, `same` */
+/** Formats a verdict, such as `4.0 x better`, `worse` or `same`. */
 export function verdictText({ kind, factor }: Verdict): string {
   if (kind === "same" || factor === Infinity) return kind;
   return `${factor.toFixed(factor < 9.95 ? 1 : 0)} x ${kind}`;

@@ -4,11 +4,11 @@ import type { Scene } from "./failures.ts";
 import { GapTracker } from "./gap-tracker.ts";
 import { noteRead, recovered, type Trial, type TrialOutcome } from "./trial.ts";
 
-/** The failure falls anywhere between two heartbeats of a broker (broker.heartbeat.interval.ms). */
+/** The default broker.heartbeat.interval.ms. The failure occurs at a random point within it. */
 const HEARTBEAT_MS = 2_000;
 const REQUEST_LIMIT_MS = 5_000;
 
-/** Plays a script, waits until the cluster is whole again, and reads what the topic has kept. */
+/** Runs a failure script, waits for the cluster to recover, and audits the topic's records. */
 export async function failBrokers(
   trial: Trial,
   script: (scene: Scene) => Promise<void>,
@@ -28,7 +28,7 @@ export async function failBrokers(
   const gapSeconds = gaps.longestSeconds;
   if (!isBack) return { gapSeconds, audit: undefined };
   await writer.close(REQUEST_LIMIT_MS);
-  // With acks=1 the newest records may still lie above the high watermark, and would seem lost.
+  // With acks=1 the newest records may still be above the high watermark, and would count as lost.
   await topics.mark(topic, settings, signal);
   await using kafka = connect(cluster);
   const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
@@ -38,7 +38,7 @@ export async function failBrokers(
   return { gapSeconds, audit: ledger.audit() };
 }
 
-/** No broker stays down when the script is interrupted. */
+/** Runs the script, and restarts any broker that is still down, even if the script throws. */
 async function play(trial: Trial, script: (scene: Scene) => Promise<void>): Promise<void> {
   const { cluster, signal } = trial;
   const down = new Set<number>();

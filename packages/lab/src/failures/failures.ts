@@ -1,14 +1,14 @@
 import { TICK_MS, type SteadyWriter } from "./steady-writer.ts";
 
-/** What the script of a failure acts on. */
+/** The context that a failure script uses to control the cluster. */
 export interface Scene {
-  /** The brokers that hold the topic; the first one leads its partition 0. */
+  /** The brokers that host the topic. The first one is the leader of partition 0. */
   readonly brokerIds: readonly number[];
   readonly writer: Pick<SteadyWriter, "tickMs">;
-  /** Between 0 and 1, and the same for all contestants: it varies the moment of the failure. */
+  /** A random number in [0, 1) that varies the failure's timing. Equal for all candidates. */
   readonly chance: number;
   readonly wait: (ms: number) => Promise<void>;
-  /** Each acts on all given brokers at once. */
+  /** Takes all given brokers down concurrently. */
   readonly takeDown: (
     how: "kill" | "stop" | "losePower",
     brokerIds: readonly number[],
@@ -18,17 +18,17 @@ export interface Scene {
 
 export interface Failure {
   readonly description: string;
-  /** About how long one takes on a real cluster. */
+  /** Approximate duration of one trial on a real cluster. */
   readonly realMs: number;
-  /** Its share of the time for simulated failures. */
+  /** Relative share of the time budget for simulated failures. */
   readonly weight: number;
-  /** What befalls the brokers. The failure without a script kills a consumer. */
+  /** Injects the broker failures. A scenario without a script kills a consumer instead. */
   readonly script?: (scene: Scene) => Promise<void>;
 }
 
-/** Linux writes dirty pages back at this age (vm.dirty_expire_centisecs). */
+/** Age at which Linux writes dirty pages to disk (vm.dirty_expire_centisecs). */
 export const WRITE_BACK_MS = 30_000;
-/** Followers are a few milliseconds behind, so only a dense load has records in that window. */
+/** Followers lag by a few milliseconds, so only frequent writes leave records unreplicated. */
 export const DENSE_TICK_MS = 2;
 
 const table = {
@@ -36,7 +36,7 @@ const table = {
     description:
       "A broker that leads partitions gets kill -9 under load, and starts again after 30 s.",
     realMs: 55_000,
-    // Its outcome depends most on the moment.
+    // Gets the most repetitions, because its outcome depends most on timing.
     weight: 4,
     async script({ brokerIds, writer, chance, wait, takeDown, start }) {
       const leader = brokerIds.slice(0, 1);
@@ -67,7 +67,7 @@ const table = {
     realMs: 60_000,
     weight: 1,
     async script({ brokerIds, wait, takeDown, start }) {
-      // Some records are older than the write-back, so the loss is not simply all that was sent.
+      // Waits past the writeback interval, so that some records reach the disk and survive.
       await wait(WRITE_BACK_MS + 3_000);
       await takeDown("losePower", brokerIds);
       await wait(10_000);
@@ -83,6 +83,6 @@ const table = {
 
 export type FailureName = keyof typeof table;
 
-/** The four failures by which durability and availability are measured. */
+/** The four failure scenarios that measure durability and availability. */
 export const failures: Readonly<Record<FailureName, Failure>> = table;
 export const failureNames = Object.keys(table) as readonly FailureName[];

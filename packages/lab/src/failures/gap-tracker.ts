@@ -17,7 +17,7 @@ export class GapTracker {
     this.#lastMs[partition] = nowMs;
   }
 
-  /** A gap that is still open counts until now. */
+  /** Includes gaps that have not ended yet. */
   get longestSeconds(): number {
     const oldestMs = this.#lastMs.reduce((a, b) => Math.min(a, b));
     return Math.max(this.#longestMs, this.#clock.monotonicMs() - oldestMs) / 1_000;

@@ -7,11 +7,11 @@ import { GapTracker } from "./gap-tracker.ts";
 import { noteRead, recovered, RECOVERY_LIMIT_MS, type Trial, type TrialOutcome } from "./trial.ts";
 
 const MEMBER_COUNT = 3;
-/** The kill falls anywhere between two automatic commits (auto.commit.interval.ms). */
+/** The default auto.commit.interval.ms. The kill occurs at a random point within it. */
 const COMMIT_INTERVAL_MS = 5_000;
 const CLOSE_LIMIT_MS = 5_000;
 
-/** Kills one member of a group, and waits until the others have read its partitions. */
+/** Kills one member of a group, and waits until the others have caught up on its partitions. */
 export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
   const { cluster, settings, signal, writer, topic } = trial;
   const { clock } = cluster.runtime;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Ledger } from "./ledger.ts";
 
-test("a loss is weighed by the rate at its time, and an unacknowledged record is no loss", () => {
+test("weights each lost record by its send interval, and does not count unacknowledged records as lost", () => {
   const ledger = new Ledger(1);
   for (const ms of [200, 200, 200, 2, 2]) ledger.tick(ms);
   for (const tick of [0, 1, 2, 3]) ledger.note("acknowledged", { partition: 0, tick });

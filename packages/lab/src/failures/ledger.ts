@@ -1,21 +1,24 @@
 import { indexes, sum } from "../statistics.ts";
 
-/** How the records that were read differ from those that were acknowledged. */
+/** Differences between the acknowledged records and the consumed records. */
 export interface Audit {
   readonly acknowledgedCount: number;
-  /** Acknowledged, and never read. */
+  /** Number of records that were acknowledged but never consumed. */
   readonly lostCount: number;
   /** Lost records divided by the rate at which they were sent. */
   readonly lostSeconds: number;
-  /** Reads of a record after its first one. */
+  /** Number of duplicate deliveries. */
   readonly doubledCount: number;
-  /** First reads of a record after a later record of its partition. */
+  /** Number of records that were first consumed after a later record of the same partition. */
   readonly reorderedCount: number;
 }
 
-/** Numbered records. At each tick one goes to every partition, with the tick's number as value. */
+/**
+ * Tracks acknowledged and consumed records. Each tick sends one record to every partition, with the
+ * tick number as its value.
+ */
 export class Ledger {
-  /** The time that each tick stands for: the inverse of the rate at that moment. */
+  /** Duration of each tick, which is the inverse of the send rate at that time. */
   readonly #ticksMs: number[] = [];
   readonly #partitions: readonly { readonly acknowledged: number[]; readonly read: number[] }[];
 
@@ -27,7 +30,7 @@ export class Ledger {
     return this.#ticksMs.length;
   }
 
-  /** Returns the number of a new tick. */
+  /** Starts a new tick and returns its number. */
   tick(lengthMs: number): number {
     return this.#ticksMs.push(lengthMs) - 1;
   }
@@ -39,7 +42,7 @@ export class Ledger {
     this.#partitions[partition]![event].push(tick);
   }
 
-  /** Whether every partition has come to this tick. */
+  /** Returns whether the event has occurred for this tick, or a later one, in every partition. */
   hasReached(event: "acknowledged" | "read", tick: number): boolean {
     return this.#partitions.every((partition) => (partition[event].at(-1) ?? -1) >= tick);
   }

@@ -6,15 +6,15 @@ import { killConsumer } from "./kill-consumer.ts";
 import { SteadyWriter } from "./steady-writer.ts";
 import { recovered, type Trial, type TrialOutcome } from "./trial.ts";
 
-/** Of a larger cluster only so many brokers hold the topic, and only they are taken down. */
+/** Number of brokers that host the topic and may be taken down, unless it has more replicas. */
 const BROKER_COUNT = 3;
 
 export interface TrialPlan extends Pick<Trial, "cluster" | "settings" | "chance" | "signal"> {
-  /** Told of a topic that could not be deleted; the outcome counts all the same. */
+  /** Called if a topic could not be deleted. The trial's outcome is still valid. */
   readonly onLeftover: (error: unknown) => void;
 }
 
-/** Lets one failure happen under load, and measures the loss and the gap. */
+/** Injects one failure under load, and measures the data loss and the outage. */
 export async function runTrial(
   { script }: Pick<Failure, "script">,
   plan: TrialPlan,

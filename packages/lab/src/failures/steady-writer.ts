@@ -5,7 +5,7 @@ import type { LabCluster } from "../cluster/lab-cluster.ts";
 import { partitionCountOf, type Settings } from "../goals/settings.ts";
 import { Ledger } from "./ledger.ts";
 
-/** The usual time between two records of a partition, and so the resolution of gaps and losses. */
+/** Default interval between records of a partition. It sets the resolution of gaps and losses. */
 export const TICK_MS = 200;
 
 /** Writes numbered records to every partition, whether or not earlier ones were acknowledged. */
@@ -31,7 +31,7 @@ export class SteadyWriter {
     this.#tick();
   }
 
-  /** Stops writing, and waits so long for outstanding acknowledgements. */
+  /** Stops writing, and waits up to `timeoutMs` for outstanding acknowledgements. */
   close(timeoutMs: number): Promise<void> {
     this.#timer?.cancel();
     return this.#kafka.close({ timeoutMs });
@@ -45,7 +45,7 @@ export class SteadyWriter {
           this.ledger.note("acknowledged", { partition, tick });
           this.onAcknowledged?.(partition);
         },
-        // A failed record was promised to nobody. It shows as a gap, and not as a loss.
+        // A failed send was never acknowledged, so it counts as unavailability and not as loss.
         () => {},
       );
     }

@@ -6,14 +6,14 @@ import type { Settings } from "../goals/settings.ts";
 import type { Audit } from "./ledger.ts";
 import { TICK_MS, type SteadyWriter } from "./steady-writer.ts";
 
-/** How long a cluster or a group is given to come back. */
+/** Maximum time for a cluster or group to recover. */
 export const RECOVERY_LIMIT_MS = 120_000;
 
-/** One failure with one contestant's settings, on a fresh topic that is being written to. */
+/** One run of a failure scenario with one candidate's settings, on a new topic under load. */
 export interface Trial {
   readonly cluster: FailingCluster;
   readonly settings: Settings;
-  /** Between 0 and 1: it varies the moment of the failure. */
+  /** A random number in [0, 1) that varies the failure's timing. */
   readonly chance: number;
   readonly signal: AbortSignal;
   readonly topics: LabTopics;
@@ -23,13 +23,13 @@ export interface Trial {
 }
 
 export interface TrialOutcome {
-  /** The longest time in any one partition without an acknowledged, or a received, record. */
+  /** The longest time for which any partition had no acknowledged (or consumed) record. */
   readonly gapSeconds: number;
-  /** undefined when the cluster or group was not back in time; the gap is a lower bound then. */
+  /** Undefined if the cluster or group did not recover in time. The gap is then a lower bound. */
   readonly audit: Audit | undefined;
 }
 
-/** Waits for a state of the trial; false when it has not come within the limit. */
+/** Waits for a condition during a trial. Resolves to false on timeout. */
 export function recovered(
   { cluster, signal }: Trial,
   isMet: () => boolean | Promise<boolean>,

@@ -5,14 +5,14 @@ export interface ChosenSetting extends GoalSetting {
   readonly goal: Goal;
 }
 
-/** The settings of several goals together. */
+/** The merged settings of several goals. */
 export interface CombinedGoals {
   readonly settings: readonly ChosenSetting[];
-  /** A sentence for each setting of a later goal that had to give way. */
+  /** One message for each setting that an earlier goal overrides. */
   readonly contradictions: readonly string[];
 }
 
-/** Reads `durability` or `durability,latency`; throws for any other name. */
+/** Parses a list of goals, such as `durability,latency`. Throws on an unknown name. */
 export function parseGoals(text: string): Goal[] {
   const names = text.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !isGoal(name));
@@ -24,7 +24,7 @@ export function isGoal(name: string): name is Goal {
   return goals.some((goal) => goal === name);
 }
 
-/** Each goal sets the keys that the goals before it leave open. */
+/** Merges the settings of several goals. On a conflict, the earlier goal wins. */
 export function combineGoals(order: readonly Goal[]): CombinedGoals {
   const settings: ChosenSetting[] = [];
   const contradictions: string[] = [];
@@ -42,13 +42,13 @@ export function combineGoals(order: readonly Goal[]): CombinedGoals {
   return { settings, contradictions };
 }
 
-/** `key=value` */
+/** Formats a setting as `key=value`. */
 export function settingText({ key, value }: Pick<GoalSetting, "key" | "value">): string {
   return `${key}=${value}`;
 }
 
 function excludes(earlier: GoalSetting, later: GoalSetting): boolean {
   if (earlier.scope === later.scope && earlier.key === later.key) return true;
-  // A producer refuses these two together.
+  // The producer rejects acks=1 combined with enable.idempotence=true.
   return settingText(earlier) === "acks=1" && later.key === "enable.idempotence";
 }

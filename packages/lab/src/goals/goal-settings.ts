@@ -1,11 +1,11 @@
-// The four goals as data. The command, the reference page and the types of `profile` come from
-// this table.
+// The settings of the four tuning goals. The command, the reference page and the types of `profile`
+// are derived from this table.
 
 /** The goals that a Kafka deployment can be tuned for. */
 export const goals = ["throughput", "latency", "durability", "availability"] as const;
 export type Goal = (typeof goals)[number];
 
-/** Who takes a setting. */
+/** The components that a setting can apply to. */
 export const scopes = ["producer", "consumer", "topic", "broker", "group", "streams"] as const;
 export type Scope = (typeof scopes)[number];
 
@@ -13,19 +13,19 @@ export type Scope = (typeof scopes)[number];
 export interface GoalSetting {
   readonly scope: Scope;
   readonly key: string;
-  /** With `when`, this may be words such as "your rack". */
+  /** If `when` is set, this may be a placeholder such as "<its rack or zone>". */
   readonly value: string | number | boolean;
-  /** The default of Apache Kafka 4.x; empty where there is none. */
+  /** The default in Apache Kafka 4.x, or an empty string if there is none. */
   readonly default: string;
   readonly reason: string;
-  /** What each other goal pays; a goal that is not named pays nothing. */
+  /** The cost to each other goal. Goals that are not listed are unaffected. */
   readonly price: Readonly<Partial<Record<Goal, string>>>;
   readonly source: string;
-  /** The condition of a setting that is only advised. `profile` leaves such a setting out. */
+  /** The condition under which the setting is recommended. `profile` omits such settings. */
   readonly when?: string;
-  /** Another setting that changes with this one. */
+  /** Describes a side effect of the setting, such as a change to another setting. */
   readonly dragsAlong?: string;
-  /** Why none of the lab's measures shows its effect. */
+  /** The reason why the lab cannot measure the setting's effect. */
   readonly notMeasured?: string;
 }
 
@@ -396,10 +396,10 @@ const availability = [
   },
 ] as const satisfies readonly GoalSetting[];
 
-/** The settings of each goal, with reasons, prices and sources. */
+/** The settings of each goal, with reasons, trade-offs and sources. */
 export const goalSettings = { throughput, latency, durability, availability } as const;
 
-/** Advice that is still widely given, and no longer holds for Kafka 4. */
+/** Common advice that no longer applies to Kafka 4. */
 export const agedAdvice: Readonly<Record<Goal, readonly string[]>> = {
   throughput: [
     "retries=0 gains nothing on a healthy cluster. It disables idempotence, and fails records at every leader change.",

@@ -3,7 +3,7 @@ import { combineGoals, settingText } from "./combine-goals.ts";
 import { agedAdvice, goals, type Goal, type GoalSetting } from "./goal-settings.ts";
 import type { Review } from "./review-settings.ts";
 
-/** The settings of goals for a terminal, each with its default, reason, price and source. */
+/** Formats the goals' settings for a terminal, each with its default, reason, cost and source. */
 export function goalLines(order: readonly Goal[]): string[] {
   const { settings, contradictions } = combineGoals(order);
   return [
@@ -23,7 +23,7 @@ export function goalLines(order: readonly Goal[]): string[] {
   ];
 }
 
-/** The review of a file for a terminal. */
+/** Formats the review of a configuration file for a terminal. */
 export function reviewLines(name: string, { tunedFor, settings, conflicts }: Review): string[] {
   const rows = settings.map((setting) => [
     setting.scope,
@@ -42,7 +42,7 @@ export function reviewLines(name: string, { tunedFor, settings, conflicts }: Rev
   ];
 }
 
-/** The page docs/reference/goals.md. */
+/** Generates docs/reference/goals.md. */
 export function goalsPage(): string {
   const row = (setting: GoalSetting): string => {
     const fallback = setting.default === "" ? "none" : `\`${setting.default}\``;

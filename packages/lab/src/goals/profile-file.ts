@@ -3,7 +3,10 @@ import { settingText } from "./combine-goals.ts";
 import { scopes, type GoalSetting, type Scope } from "./goal-settings.ts";
 import { byScope } from "./settings.ts";
 
-/** Settings as a file. Those that the file cannot hold, or that have a condition, are comments. */
+/**
+ * Formats settings as a configuration file. Conditional settings, and those that the format cannot
+ * express, become comments. JSON omits conditional settings.
+ */
 export function profileFile(
   settings: readonly GoalSetting[],
   format: "properties" | "spring" | "json",
@@ -28,7 +31,7 @@ export function profileFile(
   return [stringify({ spring: { kafka } }).trimEnd(), ...comments].join("\n");
 }
 
-/** A line of a properties file; a comment for a setting that has a condition. */
+/** Formats a setting as a properties line, which is commented out if the setting is conditional. */
 export function propertyLine(setting: GoalSetting): string {
   return `${setting.when === undefined ? "" : "# "}${withCondition(setting)}`;
 }

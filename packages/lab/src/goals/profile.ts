@@ -12,7 +12,7 @@ export type ProfileOptions<G extends Goal, S extends Scope> = {
   readonly [Setting in SettingOf<G, S> as CamelCase<Setting["key"]>]?: Setting["value"];
 };
 
-/** The settings of goals, each in the form that its receiver takes. */
+/** The settings of one or more goals, in the form that each component accepts. */
 export interface Profile<G extends Goal = Goal> {
   readonly producer: ProfileOptions<G, "producer">;
   readonly consumer: ProfileOptions<G, "consumer">;
@@ -22,15 +22,15 @@ export interface Profile<G extends Goal = Goal> {
     readonly replicationFactor?: number;
     readonly configs: Readonly<Record<string, string>>;
   };
-  /** Lines of `server.properties`, by key. */
+  /** Settings for `server.properties`, by key. */
   readonly broker: Readonly<Record<string, string>>;
-  /** A sentence for each setting of a later goal that had to give way. */
+  /** One message for each setting that an earlier goal overrides. */
   readonly contradictions: readonly string[];
 }
 
 /**
- * The settings of a goal. Further goals set the keys that those before them leave open. Settings
- * that depend on a condition (`when` in `goalSettings`) are left out. Throws for an unknown goal.
+ * Returns the settings for one or more goals. On a conflict, the earlier goal wins. Conditional
+ * settings (`when` in `goalSettings`) are omitted. Throws for an unknown goal.
  *
  *     kafka.producer({ ...profile("throughput").producer });
  */

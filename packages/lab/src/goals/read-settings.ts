@@ -3,23 +3,23 @@ import { ConfigError, parseProperties, type ConfigEntry, type ConfigProblem } fr
 import { isIdentityKey, type SettingKeys } from "./setting-keys.ts";
 import type { Setting } from "./settings.ts";
 
-/** A properties file of a client or a broker, or Spring Boot's file in either of its forms. */
+/** A client or broker properties file, or a Spring Boot file in YAML or properties format. */
 export interface SettingsFile {
   readonly name: string;
   readonly text: string;
-  /** The scope of all keys of a properties file. Default: that of each key. */
+  /** The scope of all keys in a properties file. Default: inferred for each key. */
   readonly scope?: Setting["scope"] | undefined;
-  /** For Spring's placeholders. */
+  /** Environment variables that resolve Spring placeholders. */
   readonly env?: Readonly<Record<string, string | undefined>>;
 }
 
 export interface FileSettings {
   readonly settings: readonly Setting[];
-  /** Keys that the lab cannot apply. Addresses, logins, ids and serializers are not listed. */
+  /** Keys that the lab cannot apply, excluding addresses, credentials, ids and serializers. */
   readonly unusedKeys: readonly string[];
 }
 
-/** The tuning in a file. Throws a ConfigError that names every wrong value with its place. */
+/** Reads the tuning settings of a file. Throws a ConfigError that locates every invalid value. */
 export function readSettings(file: SettingsFile, keys: SettingKeys): FileSettings {
   const unusedKeys = new Set<string>();
   const { entries, problems, implied = [] } = entriesOf(file);
@@ -61,12 +61,12 @@ function entriesOf(file: SettingsFile): Entries {
   return { entries, problems: [] };
 }
 
-/** Spring's keys whose placeholders need no value here. */
+/** Spring keys that do not affect tuning, so unresolved placeholders in them are not errors. */
 const SPRING_IDENTITY =
   /bootstrap|ssl|sasl|jaas|security|auth|url|id$|^(listener|template|streams)\./i;
 
 function springEntries({ name, text, env }: SettingsFile): Entries {
-  // The lab measures the tuning of this one file.
+  // Skips imports, because the lab measures only the settings in this file.
   const read = readSpringFile(text, { env, skipImports: [""] });
   const sides = (["producer", "consumer"] as const).flatMap((side) =>
     read[side].map((entry) => ({ ...entry, key: `${side}/${entry.key}` })),
@@ -77,7 +77,7 @@ function springEntries({ name, text, env }: SettingsFile): Entries {
     );
   }
   return {
-    // Spring's listener containers commit by themselves unless the file says otherwise.
+    // By default, Spring's listener containers disable auto-commit and commit offsets themselves.
     implied: [{ scope: "consumer", key: "enable.auto.commit", value: "false", isImplied: true }],
     entries: [...read.common, ...sides],
     problems: read.problems.filter(({ key }) => !SPRING_IDENTITY.test(key)),

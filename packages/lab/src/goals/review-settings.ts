@@ -8,12 +8,12 @@ import {
   type Setting,
 } from "./settings.ts";
 
-/** What somebody's settings are tuned for. */
+/** An analysis of which goals a configuration is tuned for. */
 export interface Review {
-  /** The goals that most changes of a default serve; none where no default is changed. */
+  /** The goals that the most non-default settings serve. Empty if no such setting serves a goal. */
   readonly tunedFor: readonly Goal[];
   readonly settings: readonly ReviewedSetting[];
-  /** A sentence for each group of settings that work against each other. */
+  /** One message for each combination of conflicting settings. */
   readonly conflicts: readonly string[];
 }
 
@@ -23,7 +23,7 @@ export interface ReviewedSetting extends Setting {
   readonly costs: readonly Goal[];
 }
 
-/** Holds settings against the table of goals. */
+/** Compares settings with the goal table, and reports the goals they serve and their conflicts. */
 export function reviewSettings(given: readonly Setting[]): Review {
   const unique = listSettings(byScope(given.filter(({ isImplied }) => isImplied !== true)));
   const settings = unique.map(review);
@@ -48,7 +48,7 @@ function review(setting: Setting): ReviewedSetting {
   return { ...setting, isDefault, serves, costs: isDefault ? [] : goals.filter(pays) };
 }
 
-/** Whether a value is the goal's, or leaves the default in the same direction. */
+/** Returns whether a value equals the goal's, or differs from the default in the same direction. */
 function leansTowards(row: GoalSetting, value: string): boolean {
   if (value === String(row.value)) return true;
   if (value === row.default || String(row.value) === row.default) return false;
@@ -57,12 +57,12 @@ function leansTowards(row: GoalSetting, value: string): boolean {
 }
 
 interface Values {
-  /** The value, or Kafka's default. */
+  /** Returns the configured value, or Kafka's default. */
   readonly text: (key: string) => string | undefined;
   readonly number: (key: string) => number;
 }
 
-/** Each rule is the keys that it is about, when they conflict, and why. */
+/** Each rule has two keys, the condition under which they conflict, and an explanation. */
 const rules: readonly (readonly [string, string, (values: Values) => boolean, string])[] = [
   [
     "acks",

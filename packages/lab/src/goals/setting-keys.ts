@@ -10,7 +10,9 @@ import {
 import type { Scope } from "./goal-settings.ts";
 import { everyGoalSetting, type Setting } from "./settings.ts";
 
-/** The keys that brokers take. The lab does not import the broker, so they are handed in. */
+/**
+ * Server-side configuration tables. The caller passes them, as the lab cannot import the broker.
+ */
 export interface ServerKeys {
   readonly topic: Readonly<
     Record<string, ConfigDefinition & { readonly brokerKey: string | null }>
@@ -19,7 +21,7 @@ export interface ServerKeys {
   readonly broker: ConfigTable;
 }
 
-/** Keys that say who an application is and where it runs; the lab has its own values for them. */
+/** Identity, connection and serialization keys. The lab uses its own values for these. */
 const IDENTITY = [
   /^(bootstrap\.servers|client\.id|group\.(instance\.)?id|transactional\.id|auto\.offset\.reset)$/,
   /^(ssl|sasl|security|spring|controller)\.|serializer$|^interceptor\.classes$/,
@@ -39,11 +41,11 @@ const count = {
   doc: "Given when a topic is created.",
 } as const satisfies ConfigDefinition;
 
-/** Finds out who takes a key, and checks its value. */
+/** Resolves the scope of a configuration key, and validates its value. */
 export class SettingKeys {
-  /** In the order in which a key without a scope is looked up. */
+  /** Ordered by lookup precedence for keys without an explicit scope. */
   readonly #tables: readonly (readonly [Scope, ConfigTable])[];
-  /** A broker's default for topics is set on the topic, which works on every cluster. */
+  /** Maps broker-level topic defaults to topic keys, which the lab can set on any cluster. */
   readonly #topicKeys = new Map([
     ["default.replication.factor", "replication.factor"],
     ["num.partitions", "partitions"],
@@ -63,9 +65,9 @@ export class SettingKeys {
   }
 
   /**
-   * The settings that an entry stands for: two for a key of both clients, none for a key that is
-   * unknown or has no effect in Naru's client. `topic/compression.type` names the scope. Throws a
-   * ConfigError for a wrong value or a typo.
+   * Converts a configuration entry to settings. Returns two for a key that producers and consumers
+   * share, and none for a key that is unknown or has no effect in Naru's client. A prefix selects
+   * the scope, as in `topic/compression.type`. Throws a ConfigError for an invalid value or a typo.
    */
   resolve({ key: written, value, source }: ConfigEntry): Setting[] {
     // Producers and topics both have compression.type, and only topics have these values.

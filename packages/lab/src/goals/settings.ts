@@ -1,20 +1,20 @@
 import { goals, goalSettings, scopes, type GoalSetting, type Scope } from "./goal-settings.ts";
 
-/** One value for one of Kafka's keys. An empty value leaves the key to the cluster. */
+/** A Kafka configuration key and its value. An empty value selects the cluster's default. */
 export interface Setting extends Pick<GoalSetting, "scope" | "key" | "value"> {
-  /** The user's framework sets it unasked. */
+  /** Whether the user's framework sets it implicitly. */
   readonly isImplied?: boolean;
 }
 
-/** Values by scope and key. `replication.factor` and `partitions` count as keys of the topic. */
+/** Values by scope and key. `replication.factor` and `partitions` are treated as topic keys. */
 export type Settings = Readonly<Record<Scope, Readonly<Record<string, string>>>>;
 
 /** The settings of all goals. */
 export const everyGoalSetting = goals.flatMap((goal): readonly GoalSetting[] => goalSettings[goal]);
 
 /**
- * Kafka's defaults are spelled out. Naru's producer adapts `linger.ms` and `batch.size` unless they
- * are set, and a cluster may have other defaults for topics.
+ * Kafka's defaults are set explicitly, because Naru's producer adapts `linger.ms` and `batch.size`
+ * when they are unset, and a cluster may have different topic defaults.
  */
 const kafkaDefaults: readonly Setting[] = [
   ...everyGoalSetting
@@ -24,18 +24,18 @@ const kafkaDefaults: readonly Setting[] = [
   { scope: "topic", key: "partitions", value: 12 },
 ];
 
-/** Kafka's defaults with 3 replicas and 12 partitions, and on top of them each layer in turn. */
+/** Applies each layer in order on top of Kafka's defaults, with 3 replicas and 12 partitions. */
 export function layeredSettings(...layers: readonly (readonly Setting[])[]): Settings {
   const settings = byScope([...kafkaDefaults, ...layers.flat()]);
-  // As in Java's producer, idempotence gives way unless it is asked for together with its obstacle.
-  // Then it stays, and the client refuses the two.
+  // As in the Java producer, a conflicting setting disables idempotence. If idempotence is set in
+  // the same or a later layer, it stays enabled and the client rejects the combination.
   const askedAt = layers.findLastIndex((layer) => layer.some(({ key }) => key === IDEMPOTENCE));
   const endedAt = layers.findLastIndex((layer) => layer.some(endsIdempotence));
   if (endedAt > askedAt && listSettings(settings).some(endsIdempotence)) {
     settings.producer[IDEMPOTENCE] = "false";
   }
   if (settings.consumer["group.protocol"] === "consumer") {
-    // With KIP-848 these belong to the group, and the client refuses them.
+    // With the KIP-848 protocol these are group settings, and the client rejects them.
     delete settings.consumer["session.timeout.ms"];
     delete settings.consumer["heartbeat.interval.ms"];
   }
@@ -44,12 +44,12 @@ export function layeredSettings(...layers: readonly (readonly Setting[])[]): Set
 
 const IDEMPOTENCE = "enable.idempotence";
 
-/** Whether a producer with this setting cannot be idempotent. */
+/** Returns whether this setting is incompatible with an idempotent producer. */
 export function endsIdempotence({ key, value }: Setting): boolean {
   return (key === "acks" && value !== "all") || (key === "retries" && Number(value) === 0);
 }
 
-/** Of a key that is set twice the last value counts. */
+/** Groups settings by scope. If a key is set twice, the last value wins. */
 export function byScope(list: readonly Setting[]): Record<Scope, Record<string, string>> {
   const settings: Record<Scope, Record<string, string>> = {
     producer: {},

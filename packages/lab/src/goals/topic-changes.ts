@@ -7,12 +7,12 @@ import { propertyLine } from "./profile-file.ts";
 export interface TopicGoal {
   readonly topic: string;
   readonly settings: readonly GoalSetting[];
-  /** The flags by which Kafka's tools reach the cluster. */
+  /** Connection flags for Kafka's command-line tools. */
   readonly flags: string;
   readonly signal: AbortSignal;
 }
 
-/** A shell script that would bring a topic to a goal. Only reads from the cluster. */
+/** Returns a shell script that applies a goal to a topic. Does not modify the cluster. */
 export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<string[]> {
   const { topic, settings, flags } = goal;
   const brokerIds = (await reachBrokers(admin, goal.signal)).map(({ nodeId }) => nodeId);
@@ -68,7 +68,7 @@ function comments(title: string, settings: readonly GoalSetting[]): string[] {
   return ["", `# ${title}:`, ...settings.map((setting) => `#   ${propertyLine(setting)}`)];
 }
 
-/** Adds replicas on the brokers that have the fewest of this topic; present replicas stay. */
+/** Returns commands that add replicas on the brokers with the fewest replicas of this topic. */
 function reassignment(
   { name: topic, partitions: present }: TopicDescription,
   target: {

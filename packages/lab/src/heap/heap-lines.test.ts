@@ -9,7 +9,7 @@ function result(options: string, pauseMs: number, memoryBytes: number): HeapResu
   };
 }
 
-test("the smallest of the good heaps is advised, and a long pause is warned of", () => {
+test("recommends the smallest heap that performs well, and warns about a long pause", () => {
   const results = [
     { ...result("dies", 0, 1), failure: "out of memory" },
     result("tiny", 4_000, 2),

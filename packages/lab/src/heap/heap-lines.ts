@@ -3,27 +3,27 @@ import { median, sum } from "../statistics.ts";
 import { durationText, figureText, MB } from "../units.ts";
 import { heapLine, type Heap } from "./heaps.ts";
 
-/** Heartbeats come every third of a session, so a pause of another third makes one late. */
+/** Heartbeats are a third of a session apart, so a pause of that length makes one late. */
 const SESSION_SHARE = 1 / 3;
 
-/** One run of a process with one heap. */
+/** The measurements of one process run with one heap configuration. */
 export interface HeapRun {
   readonly pausesMs: readonly number[];
   readonly elapsedMs: number;
-  /** The most resident memory; undefined where the system does not tell it. */
+  /** Peak resident memory, or undefined if the OS does not report it. */
   readonly memoryBytes: number | undefined;
-  /** Of a broker under the lab's load. */
+  /** Throughput and latency, if the process is a broker under the lab's load. */
   readonly speed?: { readonly bytesPerSecond: number; readonly p99Ms: number };
 }
 
 export interface HeapResult {
   readonly heap: Heap;
   readonly runs: HeapRun[];
-  /** Why the process did not run with this heap. */
+  /** The reason why the process failed with this heap configuration. */
   failure?: string;
 }
 
-/** A table of heaps, warnings of pauses near the session timeout, and the line to use. */
+/** Formats a results table, warnings about long GC pauses, and the recommended options. */
 export function heapLines(
   results: readonly HeapResult[],
   session: { readonly key: string; readonly timeoutMs: number },
@@ -62,7 +62,7 @@ export function heapLines(
 type Summary = ReturnType<typeof summary>;
 type Title = keyof Summary["figures"];
 
-/** A figure that was not measured is NaN. */
+/** Aggregates the runs of one heap configuration. A metric that was not measured is NaN. */
 function summary({ heap, runs }: HeapResult) {
   const typical = (of: (run: HeapRun) => number | undefined): number =>
     median(runs.flatMap((run) => of(run) ?? []));
@@ -77,7 +77,7 @@ function summary({ heap, runs }: HeapResult) {
   return { heap, figures };
 }
 
-/** Each criterion in turn keeps the heaps that are near the best of those that are left. */
+/** Filters, applied in order. Each keeps the remaining heaps that are close to the best. */
 const criteria: readonly (readonly [Title, (value: number, all: number[]) => boolean])[] = [
   ["% paused", (value, all) => value <= Math.min(...all) * 1.1 + 1],
   ["MB/s", (value, all) => value >= Math.max(...all) * 0.9],

@@ -1,11 +1,11 @@
-/** One way to size a heap. */
+/** A heap configuration for Node.js or the JVM. */
 export interface Heap {
-  /** The environment variable that takes the options. */
+  /** The environment variable that passes the options to the process. */
   readonly variable: "NODE_OPTIONS" | "KAFKA_HEAP_OPTS";
   readonly options: string;
 }
 
-/** A semi-space holds new objects: a larger one is collected less often, and takes more memory. */
+/** Node.js configurations to compare. A larger semi-space means fewer GCs but more memory. */
 export const nodeHeaps: readonly Heap[] = [
   "--max-semi-space-size=2",
   "--max-semi-space-size=8",
@@ -22,7 +22,7 @@ export const javaHeaps: readonly Heap[] = [
   "-Xms1G -Xmx1G -XX:+UseZGC",
 ].map((options) => ({ variable: "KAFKA_HEAP_OPTS", options }));
 
-/** The line for a shell. */
+/** Formats a heap configuration as shell variable assignments. */
 export function heapLine({ variable, options }: Heap): string {
   const line = `${variable}="${options}"`;
   return options.includes("UseZGC") ? `${line} KAFKA_JVM_PERFORMANCE_OPTS="-server"` : line;

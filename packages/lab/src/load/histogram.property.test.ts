@@ -3,7 +3,7 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { Histogram } from "./histogram.ts";
 
-test("quantiles of merged histograms are those of the sorted durations, to 1 %", () => {
+test("quantiles of merged histograms are within 1% of the exact quantiles", () => {
   const durations = fc.array(fc.double({ min: 0.001, max: 3_600_000, noNaN: true }), {
     minLength: 1,
   });

@@ -1,12 +1,14 @@
-/** Each bucket is 1 % wider than the one before it; they reach from a microsecond to 6 hours. */
+/** Each bucket is 1% wider than the previous one. Buckets range from 1 microsecond to 6 hours. */
 const LOG_GROWTH = Math.log(1.01);
 const SMALLEST_MS = 0.001;
 const BUCKET_COUNT = 2_400;
 
-/** The fields of a histogram, which is all that survives the way to another process. */
+/** A histogram's data fields, which remain after serialization to another process. */
 export type HistogramData = Pick<Histogram, "buckets" | "count" | "sumMs" | "maxMs">;
 
-/** Counts durations in constant memory. Quantiles are exact to 1 %, mean and maximum fully. */
+/**
+ * A constant-memory latency histogram. Quantiles are accurate to 1%. Mean and maximum are exact.
+ */
 export class Histogram {
   readonly buckets = new Float64Array(BUCKET_COUNT);
   count = 0;
@@ -36,7 +38,7 @@ export class Histogram {
     return this.count === 0 ? 0 : this.sumMs / this.count;
   }
 
-  /** The duration at index `fraction * count` of all in order; 0 for an empty histogram. */
+  /** Returns the duration at rank `fraction * count`, or 0 if the histogram is empty. */
   quantile(fraction: number): number {
     let seen = 0;
     for (const [index, count] of this.buckets.entries()) {

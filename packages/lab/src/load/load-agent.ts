@@ -2,23 +2,23 @@ import type { Access } from "../cluster/access.ts";
 import type { Settings } from "../goals/settings.ts";
 import type { HistogramData } from "./histogram.ts";
 
-/** Runs producers or consumers on one thread. All that goes in and out is plain data. */
+/** Runs producers or consumers on one thread. All arguments and results are serializable. */
 export interface LoadAgent {
-  /** Creates the clients. Consumers begin to read; producers wait for `begin`. */
+  /** Creates the clients. Consumers start immediately, and producers wait for `begin`. */
   open(spec: LoadSpec): Promise<void>;
-  /** The time of the clock that all agents share, in milliseconds since 1970. */
+  /** Returns the time of the clock that all agents share, in milliseconds since the epoch. */
   nowMs(): Promise<number>;
-  /** Leaves records that are due outside this span out of `received` and of the latencies. */
+  /** Restricts `received` and the latencies to records that are scheduled within this span. */
   countOnly(span: Span): Promise<void>;
   begin(pace: Pace): Promise<void>;
-  /** Raises `recordCountMax` of the pace. */
+  /** Raises the limit on the total number of records to send. */
   allow(recordCountMax: number): Promise<void>;
   /** Stops sending and receiving until `resume`. */
   pause(): Promise<void>;
   resume(): Promise<void>;
-  /** Totals since `open`. Rejects when a consumer has failed. */
+  /** Returns the totals since `open`. Rejects if a consumer has failed. */
   counts(): Promise<LoadCounts>;
-  /** The latencies since the call before. */
+  /** Returns the latencies recorded since the previous call. */
   takeLatencies(): Promise<Latencies<HistogramData>>;
   /** Closes the clients, and drops unsent records. The agent can be opened again. */
   close(): Promise<void>;
@@ -30,13 +30,14 @@ export interface LoadSpec {
   /** The topic of each producer. */
   readonly producers: readonly string[];
   readonly consumers: readonly ConsumerSpec[];
-  /** Values that are sent in turn. */
+  /** Record values, which are used round-robin. */
   readonly payloads: readonly Uint8Array[];
-  /** Keys that are sent in turn; without any, records have no key. */
+  /** Record keys, which are used round-robin. If omitted, records have no key. */
   readonly keys?: readonly string[];
   /**
-   * "due": a record's timestamp is when it should have been sent, and many go in one call.
-   * "sent": it is when it was sent, and each has a call of its own, as in OpenMessaging Benchmark.
+   * - "due": timestamps are the scheduled send times, and one `send` call has many records.
+   * - "sent": timestamps are the actual send times, and each record has its own `send` call, as in
+   *   OpenMessaging Benchmark.
    */
   readonly timestamps: "due" | "sent";
 }
@@ -44,15 +45,15 @@ export interface LoadSpec {
 export interface ConsumerSpec {
   readonly topic: string;
   readonly groupId: string;
-  /** Without them, the group assigns partitions. */
+  /** Partitions to assign manually. If omitted, the group assigns them. */
   readonly partitions?: readonly number[];
 }
 
 export interface Pace {
-  /** Infinity: as fast as possible. */
+  /** Target send rate. Infinity sends as fast as possible. */
   readonly recordsPerSecond: number;
   readonly recordCountMax: number;
-  /** The whole millisecond at which the first record is due. Default: now. */
+  /** Scheduled send time of the first record, in whole milliseconds. Default: now. */
   readonly startMs?: number;
 }
 
@@ -62,24 +63,24 @@ export interface Span {
   readonly untilMs: number;
 }
 
-/** Counts of records, unless the name says otherwise. */
+/** Load counters. All count records, except `receivedBytes`. */
 export interface RecordCounts {
   sent: number;
   acknowledged: number;
   failed: number;
   received: number;
-  /** Keys and values, before compression. */
+  /** Total size of keys and values, before compression. */
   receivedBytes: number;
   /** Received records without a value, which are not part of the load. */
   markers: number;
-  /** Why the first failed record failed. */
+  /** Error message of the first failed send. */
   failure?: string | undefined;
 }
 
-/** Totals of a process since it began. */
+/** Resource usage of a process since it started. */
 export interface ProcessUsage {
   readonly cpuSeconds: number;
-  /** How long its event loop had nothing to do. */
+  /** Total idle time of the event loop. */
   readonly idleMs: number;
 }
 
@@ -88,10 +89,10 @@ export interface LoadCounts extends Readonly<RecordCounts> {
 }
 
 export interface Latencies<Each> {
-  /** From the time when a record was due until it was sent. */
+  /** Time from a record's scheduled send time to its actual send. */
   readonly delay: Each;
-  /** From sending until the acknowledgement. */
+  /** Time from send to acknowledgement. */
   readonly publish: Each;
-  /** From the record's timestamp until its receipt. */
+  /** Time from a record's timestamp to its receipt by a consumer. */
   readonly endToEnd: Each;
 }

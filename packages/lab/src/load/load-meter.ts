@@ -1,7 +1,7 @@
 import { Histogram } from "./histogram.ts";
 import type { Latencies, RecordCounts, Span } from "./load-agent.ts";
 
-/** Where the producers and consumers of one agent count. */
+/** Collects the counters and latencies of one agent's producers and consumers. */
 export class LoadMeter {
   readonly counts: RecordCounts = {
     sent: 0,

@@ -1,6 +1,6 @@
-// The load is open: record n is due at a whole millisecond that follows from n and the rate alone,
-// and carries that time as its timestamp. A stall of the broker or of this thread therefore shows
-// in the latency of every record that was due meanwhile.
+// An open-loop load generator, which avoids coordinated omission. The scheduled send time of record
+// n depends only on n and the rate, and is used as the record's timestamp. A stall of the broker or
+// of this thread therefore adds to the latency of every record that was scheduled during the stall.
 import type { Producer } from "@naru/client";
 import { messageOf, type Clock } from "@naru/runtime";
 import { partitionCountOf } from "../goals/settings.ts";
@@ -9,24 +9,24 @@ import type { LoadMeter } from "./load-meter.ts";
 import { meanBytes } from "./payloads.ts";
 
 const RECORDS_PER_CALL = 100;
-/** After so much the event loop gets a turn, to send requests and read responses. */
+/** The sender yields to the event loop after this much data, so that network I/O can proceed. */
 const SLICE_BYTES = 256 * 1_024;
 const SLICE_RECORDS = 1_000;
-/** A queue of so many batches keeps five requests in flight, even at a compression of 4 to 1. */
+/** Enough queued batches to keep five requests in flight, even at a compression ratio of 4:1. */
 const BATCHES_PER_PARTITION = 32;
-/** About what a record takes in a batch beside its value. */
+/** Approximate size of a record in a batch, excluding its value. */
 const RECORD_OVERHEAD_BYTES = 16;
 
 export interface LoadSenderParts {
   readonly spec: LoadSpec;
-  /** One for each of `spec.producers`. */
+  /** One producer per entry of `spec.producers`. */
   readonly producers: readonly Producer[];
   readonly meter: LoadMeter;
   readonly clock: Clock;
   readonly nowMs: () => number;
 }
 
-/** Hands records to producers, at a rate or as fast as they are acknowledged. */
+/** Sends records at a fixed rate, or as fast as they are acknowledged. */
 export class LoadSender {
   isPaused = false;
   recordCountMax: number;
@@ -70,7 +70,10 @@ export class LoadSender {
     return this.#unansweredMax - (sent - acknowledged - failed);
   }
 
-  /** Goes on at the end of the turn: all its responses are in, and instant failures cannot spin. */
+  /**
+   * Resumes sending at the end of the event-loop iteration, so that all of its responses are
+   * processed first and immediate failures cannot cause a busy loop.
+   */
   #answered(): void {
     if (this.#onAnswer !== undefined) this.#parts.clock.atEndOfTurn(this.#onAnswer);
     this.#onAnswer = undefined;
@@ -135,14 +138,17 @@ function dueAfterMs(index: number, recordsPerSecond: number): number {
   return Math.floor((index * 1_000) / recordsPerSecond);
 }
 
-/** The exact number of records that are due in a sender's first `ms`. */
+/** Returns the exact number of records that are scheduled in a sender's first `ms`. */
 export function dueCount({ recordsPerSecond, recordCountMax }: Pace, ms: number): number {
   let count = Math.floor((ms * recordsPerSecond) / 1_000);
   while (dueAfterMs(count, recordsPerSecond) < ms) count += 1;
   return Math.min(count, recordCountMax);
 }
 
-/** At full speed a longer queue adds no throughput, and filling it would take much of a turn. */
+/**
+ * Returns the maximum number of unacknowledged records. At full speed, a longer queue adds no
+ * throughput, and filling it would take up much of the measurement.
+ */
 function unansweredMax({ settings, producers }: LoadSpec, pace: Pace, recordBytes: number): number {
   const recordsIn = (key: string): number =>
     Math.max(1, Math.ceil(Number(settings.producer[key]) / recordBytes));

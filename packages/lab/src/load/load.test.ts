@@ -4,8 +4,8 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import type { LoadAgent, LoadSpec, Pace } from "./load-agent.ts";
 import { Load } from "./load.ts";
 
-// openmessaging/benchmark#320
-test("each producer gets the same rate, however they are dealt out to processes", async () => {
+// Dividing the rate evenly between processes would be wrong when their producer counts differ.
+test("each producer gets the same rate when processes have different numbers of producers", async () => {
   const paces: Pace[] = [];
   const agent = { begin: async (pace) => void paces.push(pace) } as LoadAgent;
   const spec = { producers: ["a", "b", "c"], consumers: [] } as Partial<LoadSpec> as LoadSpec;

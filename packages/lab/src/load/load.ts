@@ -15,7 +15,7 @@ import { dueCount } from "./load-sender.ts";
 
 const READY_LIMIT_MS = 60_000;
 
-/** Producers and consumers have agents of their own, so that neither delays the other. */
+/** Producers and consumers run in separate agents, so that they do not delay each other. */
 export interface Agents {
   readonly producing: readonly LoadAgent[];
   readonly consuming: readonly LoadAgent[];
@@ -24,11 +24,11 @@ export interface Agents {
 /** The totals of all agents at one moment. */
 export interface LoadSample extends Readonly<RecordCounts> {
   readonly atMs: number;
-  /** One for each agent that has a process of its own. */
+  /** One entry per agent that runs in a separate process. */
   readonly usages: readonly ProcessUsage[];
 }
 
-/** One load, divided among agents. */
+/** A load of producers and consumers that is distributed across agents. */
 export class Load implements AsyncDisposable {
   readonly #clock: Clock;
   readonly #agents: Agents;
@@ -43,7 +43,9 @@ export class Load implements AsyncDisposable {
     };
   }
 
-  /** Resolves when the consumers have received so many markers: they read every partition then. */
+  /**
+   * Opens the agents, and waits for `markerCount` markers, which show that all partitions are read.
+   */
   async open(markerCount: number, signal: AbortSignal): Promise<void> {
     const spec = this.#spec;
     const { producing, consuming } = this.#agents;
@@ -66,13 +68,16 @@ export class Load implements AsyncDisposable {
     return this.#spec.producers.length;
   }
 
-  /** The pace is that of all producers together. */
+  /** Starts the producers. `pace` is the total across all of them. */
   async begin(pace: Pace): Promise<void> {
     const shares = this.#shares(pace);
     await Promise.all(this.#agents.producing.map((agent, index) => agent.begin(shares[index]!)));
   }
 
-  /** Begins, and counts only the records due in this span from now. Resolves to their number. */
+  /**
+   * Starts the producers, and counts only the records that are scheduled within the given span,
+   * relative to now. Resolves to the number of those records.
+   */
   async beginCounting(pace: Pace, { fromMs, untilMs }: Span): Promise<number> {
     const startMs = Math.ceil(await this.#all[0]!.nowMs());
     const span = { fromMs: startMs + fromMs, untilMs: startMs + untilMs };
@@ -113,7 +118,7 @@ export class Load implements AsyncDisposable {
     };
   }
 
-  /** The latencies since the call before. */
+  /** Returns the merged latencies recorded since the previous call. */
   async takeLatencies(): Promise<Latencies<Histogram>> {
     const all = await Promise.all(this.#all.map((agent) => agent.takeLatencies()));
     return {
@@ -124,11 +129,11 @@ export class Load implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    // An agent whose process has died has said so at an earlier call.
+    // Errors are ignored, because an earlier call has already reported a dead agent process.
     await Promise.allSettled(this.#all.map((agent) => agent.close()));
   }
 
-  /** The pace of each producing agent, by the number of its producers. They add up to `pace`. */
+  /** Divides `pace` between the producing agents, in proportion to their producer counts. */
   #shares(pace: Pace): Pace[] {
     const count = this.producerCount;
     return deal(indexes(count), this.#agents.producing.length).map((own) => ({
@@ -143,7 +148,7 @@ export class Load implements AsyncDisposable {
   }
 }
 
-/** Deals items out in turn to `count` lists, or to fewer where there are fewer items. */
+/** Distributes items round-robin into at most `count` non-empty lists. */
 export function deal<Item>(items: readonly Item[], count: number): Item[][] {
   return items
     .slice(0, count)

@@ -21,12 +21,12 @@ const LEAVE_TIMEOUT_MS = 2_000;
 
 export interface AgentHost {
   readonly runtime: Runtime;
-  /** Milliseconds since 1970, with a fraction, from a clock that all agents share. */
+  /** Returns fractional milliseconds since the epoch, from a clock that all agents share. */
   readonly nowMs: () => number;
   readonly usage?: () => ProcessUsage;
 }
 
-/** All that lives from `open` to `close`. */
+/** The agent's state between `open` and `close`. */
 interface Session {
   readonly spec: LoadSpec;
   readonly meter: LoadMeter;
@@ -39,7 +39,7 @@ interface Session {
   failure?: Error;
 }
 
-/** An agent on the caller's own thread. */
+/** A load agent that runs on the calling thread. */
 export class LocalAgent implements LoadAgent {
   readonly #host: AgentHost;
   #session: Session | undefined;

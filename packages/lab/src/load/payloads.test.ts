@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { jsonOrders } from "./payloads.ts";
 
-test("orders are JSON of 1 KB, and all differ", () => {
+test("generates distinct JSON orders of exactly 1 KB", () => {
   const orders = jsonOrders();
   assert.deepEqual(new Set(orders.map(({ length }) => length)), new Set([1_024]));
   assert.equal(

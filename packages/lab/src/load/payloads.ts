@@ -2,13 +2,13 @@ import { SimulatedRandom } from "@naru/runtime/simulated";
 import { indexes, sum } from "../statistics.ts";
 
 const ORDER_BYTES = 1_024;
-/** More than the largest batch holds, so that no codec finds the same record twice. */
+/** More than fit in the largest batch, so that repeated records do not inflate compression. */
 const ORDER_COUNT = 2_048;
 const cities = ["Seoul", "Lisbon", "Nairobi", "Toronto", "Osaka", "Hamburg", "Lima", "Perth"];
 const colours = ["red", "navy", "olive", "black", "white", "amber", "grey"];
 const goods = ["kettle", "notebook", "desk lamp", "rain jacket", "backpack", "teapot", "cable"];
 
-/** JSON orders of exactly 1 KB, the same in every run. */
+/** Returns deterministic JSON orders of exactly 1 KB each. */
 export function jsonOrders(): Uint8Array[] {
   const random = new SimulatedRandom("orders");
   const pick = (words: readonly string[]): string => words[random.integer(words.length)]!;

@@ -11,7 +11,7 @@ export class ProducerThrottle {
   #recent: LoadSample[] = [];
   #lostCount = 0;
 
-  /** Each of `groupCount` groups receives every record. */
+  /** `groupCount` is the number of consumer groups, each of which receives every record. */
   constructor(load: Pick<Load, "pause" | "resume">, groupCount: number) {
     this.#load = load;
     this.#groupCount = groupCount;

@@ -1,6 +1,6 @@
 import type { LoadAgent } from "../load/load-agent.ts";
 
-/** A call of an agent's method, on its way to the agent's process. */
+/** A method call that is sent to an agent process over IPC. */
 export interface AgentRequest {
   readonly id: number;
   readonly method: keyof LoadAgent;
@@ -13,7 +13,7 @@ export interface AgentResponse {
   readonly error?: string;
 }
 
-/** The system's monotonic clock, which is the same in all processes of a machine. */
+/** Reads the system's monotonic clock, which all processes on a machine share. */
 export function systemMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }

@@ -11,13 +11,15 @@ import { systemMs, type AgentRequest, type AgentResponse } from "./agent-message
 const PROCESSORS_OF_BROKERS = 3;
 const PROCESSES_PER_SIDE_MAX = 4;
 
-/** Processes for producers, and as many for consumers, that this machine has processors for. */
+/**
+ * Returns the default number of producer processes, and of consumer processes, for the CPU count.
+ */
 export function defaultProcessCount(): number {
   const spare = Math.floor((os.availableParallelism() - PROCESSORS_OF_BROKERS) / 2);
   return Math.max(1, Math.min(PROCESSES_PER_SIDE_MAX, spare));
 }
 
-/** Starts `count` processes for producers and as many for consumers. */
+/** Starts `count` producer processes and `count` consumer processes. */
 export function agentProcesses(clock: Clock, count: number): Agents & Disposable {
   const originMs = clock.nowMs() - systemMs();
   const all = indexes(2 * count).map(() => agentProcess(originMs));
@@ -30,14 +32,14 @@ export function agentProcesses(clock: Clock, count: number): Agents & Disposable
   };
 }
 
-/** The options of this Node, without those that size its heap or take a debugger's port. */
+/** Returns this process's Node.js flags, without heap size and inspector flags. */
 export function portableExecArgv(): string[] {
   return process.execArgv.filter((word) => !/^--(max-\w+-space-size|inspect)/.test(word));
 }
 
 function agentProcess(originMs: number): LoadAgent & { kill(): void } {
   const program = locateModule(jobUrl("./load-agent.job.ts", import.meta.url))!;
-  // It is detached so that Ctrl-C reaches the lab alone, which closes the load in order.
+  // Detached, so that Ctrl-C reaches only the lab, which then shuts the load down cleanly.
   const child = fork(fileURLToPath(program), [String(originMs)], {
     execArgv: portableExecArgv(),
     serialization: "advanced",

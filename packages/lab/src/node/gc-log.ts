@@ -4,9 +4,10 @@ import * as path from "node:path";
 import type { Heap } from "../heap/heaps.ts";
 
 /**
- * Runs inside the observed program, on whichever Node that has, so it is plain CommonJS. It writes
- * pauses as the JVM does. GCProfiler, unlike PerformanceObserver, also sees the pauses of a program
- * that never returns to its event loop. On Linux maxRSS begins at the parent's, so VmHWM is read.
+ * Runs inside the observed program, which may use any Node.js version, so it is plain CommonJS. It
+ * logs pauses in the JVM's format. Unlike PerformanceObserver, GCProfiler also captures pauses in a
+ * program that never yields to the event loop. It reads VmHWM because on Linux maxRSS starts at the
+ * parent's value.
  */
 const NODE_PROBE = String.raw`
 const fs = require("node:fs");
@@ -27,12 +28,12 @@ if (require("node:worker_threads").isMainThread) {
 }
 `;
 
-/** The garbage collector's pauses in another process, Node or Java, through a temporary file. */
+/** Collects the GC pauses of another Node.js or Java process through a temporary file. */
 export class GcLog implements Disposable {
   readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lab-gc-"));
   readonly #file = path.join(this.#folder, "gc.log");
 
-  /** The heap's options, and those that make a process write to this log. */
+  /** Returns the heap options, plus the options that make a process write to this log. */
   options({ variable, options }: Heap): string {
     if (variable === "KAFKA_HEAP_OPTS")
       return `${options} -Xlog:gc,gc+phases:file=${this.#file}::filecount=0`;
@@ -41,12 +42,12 @@ export class GcLog implements Disposable {
     return `${options} --require ${JSON.stringify(probe)}`;
   }
 
-  /** All pauses so far. */
+  /** Returns the durations of all pauses logged so far. */
   pausesMs(): number[] {
     return this.#numbers(/Pause .*?([\d.,]+)ms$/gm);
   }
 
-  /** The most resident memory of a Node process; undefined when none has written. */
+  /** Returns the peak resident memory of a Node.js process, or undefined if none was logged. */
   memoryBytes(): number | undefined {
     const sizes = this.#numbers(/^Memory (\d+)kB$/gm);
     return sizes.length === 0 ? undefined : sizes.reduce((a, b) => Math.max(a, b)) * 1_024;
@@ -58,7 +59,7 @@ export class GcLog implements Disposable {
 
   #numbers(pattern: RegExp): number[] {
     const text = fs.existsSync(this.#file) ? fs.readFileSync(this.#file, "utf8") : "";
-    // The JVM writes the decimal sign of its locale.
+    // The JVM uses the decimal separator of its locale.
     return Array.from(text.matchAll(pattern), ([, number = ""]) =>
       Number(number.replace(",", ".")),
     );

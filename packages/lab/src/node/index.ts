@@ -1,4 +1,4 @@
-// The parts of the lab that need processes and files. Like ./tools, it may change with any version.
+// The parts of the lab that use processes and files. Like ./tools, this API is unstable.
 export { agentProcesses, defaultProcessCount, portableExecArgv } from "./agent-processes.ts";
 export { GcLog } from "./gc-log.ts";
 export { observeProgram } from "./observe-program.ts";

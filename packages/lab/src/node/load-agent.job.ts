@@ -1,4 +1,4 @@
-// The program of a load process. Its argument is the wall time at which `systemMs` was 0.
+// Entry point of a load process. Its argument is the wall-clock time at which `systemMs` was 0.
 import { performance } from "node:perf_hooks";
 import { messageOf } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
@@ -21,7 +21,7 @@ process.on("message", ({ id, method, input }: AgentRequest) => {
     (error: unknown) => respond({ id, error: messageOf(error) }),
   );
 });
-// No load outlives the lab, even when that is killed.
+// Exits with the parent, so that no load keeps running if the lab is killed.
 process.on("disconnect", () => process.exit());
 
 function respond(response: AgentResponse): void {

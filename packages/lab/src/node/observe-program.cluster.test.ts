@@ -5,7 +5,7 @@ import { nodeHeaps } from "../heap/heaps.ts";
 import { MB } from "../units.ts";
 import { observeProgram } from "./observe-program.ts";
 
-test("a program's memory is its own, however much the lab has", async () => {
+test("a program's reported memory excludes the memory of the parent process", async () => {
   const ballast = Buffer.alloc(200 * MB, 1);
   const { memoryBytes = 0 } = await observeProgram([process.execPath, "-e", "0"], {
     heap: nodeHeaps[0]!,

@@ -16,14 +16,14 @@ export interface Observation {
   readonly signal: AbortSignal;
 }
 
-/** Runs a Node program with a heap until it ends or the time is over. Rejects when it fails. */
+/** Runs a Node.js program with a heap configuration for up to `runMs`. Rejects if it fails. */
 export async function observeProgram(
   [command = "", ...words]: readonly string[],
   { heap, runMs, clock, signal }: Observation,
 ): Promise<HeapRun> {
   using log = new GcLog();
   const NODE_OPTIONS = `${process.env["NODE_OPTIONS"] ?? ""} ${log.options(heap)}`;
-  // It gets a process group of its own, so that what `npm start` starts is stopped with it.
+  // Uses a new process group, so that children (of `npm start`, for example) are stopped too.
   const child = spawn(command, words, {
     env: { ...process.env, NODE_OPTIONS },
     stdio: ["ignore", "ignore", "pipe"],
@@ -59,7 +59,7 @@ export async function observeProgram(
       try {
         process.kill(-child.pid!, ending);
       } catch {
-        // Windows has no process groups, or the group has just ended.
+        // Windows has no process groups, or the group has just exited.
         child.kill(ending);
       }
       await closes(STOP_LIMIT_MS);

@@ -1,14 +1,14 @@
 import * as fs from "node:fs";
 
-/** Linux counts processor time in hundredths of a second (USER_HZ). */
+/** Linux reports CPU time in hundredths of a second (USER_HZ). */
 const TICKS_PER_SECOND = 100;
 const USER_TIME_AT = 11;
 
-/** User and system time of another process; undefined where there is no /proc. */
+/** Returns the user and system CPU time of a process, or undefined without /proc. */
 export function cpuSecondsOf(pid: number): number | undefined {
   const stat = procFile(pid, "stat");
   if (stat === undefined) return undefined;
-  // The name in brackets may hold spaces.
+  // The command name, in parentheses, may contain spaces.
   const [user, system] = stat
     .slice(stat.lastIndexOf(")") + 2)
     .split(" ")
@@ -16,7 +16,7 @@ export function cpuSecondsOf(pid: number): number | undefined {
   return (Number(user) + Number(system)) / TICKS_PER_SECOND;
 }
 
-/** Resident memory of another process. Pages that are mapped thrice, as ZGC's are, count once. */
+/** Returns the PSS of a process, in which pages that ZGC maps three times count only once. */
 export function memoryBytesOf(pid: number): number | undefined {
   const kilobytes = /^Pss:\s+(\d+) kB/m.exec(procFile(pid, "smaps_rollup") ?? "")?.[1];
   return kilobytes === undefined ? undefined : Number(kilobytes) * 1_024;

@@ -9,14 +9,14 @@ export interface DiskGuardParts {
   readonly topics: readonly string[];
   readonly groups: readonly ConsumerSpec[];
   readonly bytesMax: number;
-  /** The most that one record takes on all disks together. */
+  /** Maximum disk usage of one record across all replicas. */
   readonly diskBytes: number;
 }
 
 /** Keeps a long run within the disk budget, by deleting records that every group has committed. */
 export class DiskGuard {
   readonly #parts: DiskGuardParts;
-  /** The disks are certain to have room until so many records have been sent in all. */
+  /** Total number of records that can be sent without exceeding the disk budget. */
   recordCountMax: number;
 
   constructor(parts: DiskGuardParts) {
@@ -24,7 +24,7 @@ export class DiskGuard {
     this.recordCountMax = Math.floor(parts.bytesMax / parts.diskBytes);
   }
 
-  /** Frees what it can once a quarter of the budget is used, and raises `recordCountMax`. */
+  /** Once a quarter of the budget is used, deletes consumed records and raises `recordCountMax`. */
   async makeRoom(acknowledged: number): Promise<void> {
     const { bytesMax, diskBytes } = this.#parts;
     if ((this.recordCountMax - acknowledged) * diskBytes > bytesMax * 0.75) return;
@@ -33,7 +33,7 @@ export class DiskGuard {
       const room = Math.floor((bytesMax - (await this.#usedBytes())) / diskBytes);
       this.recordCountMax = Math.max(this.recordCountMax, acknowledged + room);
     } catch {
-      // Without the rights, or while a broker is away, the limit stays where it is.
+      // The limit stays unchanged if authorization fails or a broker is unavailable.
     }
   }
 
@@ -64,7 +64,7 @@ export class DiskGuard {
     const replicas = brokers
       .flatMap(({ logDirs }) => logDirs.flatMap((logDir) => logDir.replicas))
       .filter(({ topic }) => topics.has(topic));
-    // Hosted clusters may tell nothing of their disks.
+    // Hosted clusters may not report their log directories.
     return replicas.length === 0 ? Infinity : sum(replicas.map(({ sizeBytes }) => sizeBytes));
   }
 }

@@ -14,12 +14,12 @@ import { DiskGuard } from "./disk-guard.ts";
 import { WorkloadPhases, type PhaseListener, type WorkloadOutcome } from "./workload-phases.ts";
 import { keysOf, type Workload } from "./workload.ts";
 
-/** Each client has connections of its own, and all run on one machine. */
+/** Limited because each client has its own connections, and all clients run on one machine. */
 const CLIENT_COUNT_MAX = 10_000;
-/** Only whole segments are deleted, so each replica's share of the budget holds several. */
+/** Brokers delete only whole segments, so each replica's share of the budget must hold several. */
 const SEGMENTS_PER_REPLICA = 8;
 
-/** Kafka's defaults with a driver's changes. Throws for a workload that is beyond the limits. */
+/** Applies a driver's settings to Kafka's defaults. Throws if the workload exceeds the limits. */
 export function workloadSettings(
   workload: Workload,
   changes: readonly Setting[],
@@ -62,7 +62,7 @@ export interface WorkloadRun extends SpeedBenchParts {
   readonly onPeriod: PhaseListener;
 }
 
-/** Runs a workload of OpenMessaging Benchmark on topics of the lab, and deletes them afterwards. */
+/** Runs an OpenMessaging Benchmark workload on temporary topics, and then deletes them. */
 export async function runWorkload(workload: Workload, run: WorkloadRun): Promise<WorkloadOutcome> {
   await run.cluster.own?.configure(run.settings.broker);
   const topics = new LabTopics(run.cluster);

@@ -12,16 +12,16 @@ const SAMPLE_MS = 100;
 const MAKE_ROOM_MS = 1_000;
 /** A backlog of fewer records counts as drained. */
 const DRAINED_COUNT = 1_000;
-/** A backlog that has come no nearer to its target for so long never will. */
+/** The run fails if the backlog makes no progress towards its target for this long. */
 const STALL_LIMIT_MS = 120_000;
 
 type Phase = "warm-up" | "building backlog" | "draining backlog" | "test";
 export type PhaseListener = (phase: Phase, period: Period) => void;
 
 export interface WorkloadOutcome {
-  /** All after the warm-up. */
+  /** The reporting periods after the warm-up. */
   readonly periods: readonly Period[];
-  /** Why the run ended early, why its first failed record failed, and which topics are left. */
+  /** Describes an early end of the run, the first failed send, or topics that were not deleted. */
   readonly trouble: string | undefined;
 }
 
@@ -34,7 +34,7 @@ export interface WorkloadParts {
   readonly onPeriod: PhaseListener;
 }
 
-/** Leads an open load through warm-up, backlog and test, and takes a sample every 10 s. */
+/** Runs the warm-up, backlog and test phases on an opened load, and reports every 10 s. */
 export class WorkloadPhases {
   readonly #parts: WorkloadParts;
   readonly #throttle: ProducerThrottle | undefined;

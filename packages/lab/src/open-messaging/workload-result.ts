@@ -3,7 +3,7 @@ import type { Latencies } from "../load/load-agent.ts";
 import { indexes } from "../statistics.ts";
 import type { Workload } from "./workload.ts";
 
-/** One interval of a run, 10 s unless it is the last one. Rates are records a second. */
+/** One reporting period of at most about 10 s. Rates are in records per second. */
 export interface Period extends Latencies<Histogram> {
   readonly publishRate: number;
   readonly publishErrorRate: number;
@@ -20,10 +20,10 @@ const quantiles = {
   "9999pct": 0.9999,
   Max: 1,
 };
-/** Evenly spaced on the charts' axis, which counts nines: 20 for each, up to 99.999. */
+/** Evenly spaced on the charts' logarithmic axis, with 20 points per nine, up to 99.999. */
 const percentiles = [...indexes(101).map((step) => 100 - 100 / 10 ** (step / 20)), 100];
 
-/** The JSON of OpenMessaging Benchmark. Delays are whole microseconds, latencies milliseconds. */
+/** Returns OpenMessaging Benchmark's result JSON. Delays are in whole µs, and latencies in ms. */
 export function workloadResult(
   workload: Workload,
   driver: string,

@@ -5,7 +5,7 @@ import { readDriver, readWorkload } from "./workload.ts";
 
 const keys = new SettingKeys({ topic: {}, group: {}, broker: {} });
 
-test("a driver's sections go to their clients, and fields of forks are named", () => {
+test("maps the sections of a driver file to client settings, and reports unknown fields", () => {
   const text = `driverClass: io.openmessaging.benchmark.driver.kafka.KafkaBenchmarkDriver
 replicationFactor: 2
 reset: true
@@ -29,7 +29,7 @@ topicConfig:
   assert.deepEqual([bootstrapServers, unknownFields], ["b-1:9092", ["reset"]]);
 });
 
-test("wrong files are refused with the field at fault", () => {
+test("rejects invalid workload and driver files, and names the invalid field", () => {
   const read = (text: string) => () => readWorkload({ name: "w.yaml", text });
   assert.throws(read(""), /w\.yaml: found no fields/);
   assert.throws(read("topics: many"), /topics is "many", expected a number/);

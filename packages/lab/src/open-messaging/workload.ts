@@ -1,4 +1,4 @@
-// The workload and driver files of OpenMessaging Benchmark.
+// Parses the workload and driver files of OpenMessaging Benchmark.
 import { parse } from "yaml";
 import { parseProperties } from "@naru/config";
 import { messageOf, type Random } from "@naru/runtime";
@@ -8,7 +8,7 @@ import type { Setting } from "../goals/settings.ts";
 import { indexes } from "../statistics.ts";
 import { GB } from "../units.ts";
 
-/** Every field of a workload, with the value that it has when it is left out. */
+/** All workload fields, with their default values. */
 const workloadDefaults = {
   name: "",
   topics: 0,
@@ -22,7 +22,7 @@ const workloadDefaults = {
   subscriptionsPerTopic: 0,
   producersPerTopic: 0,
   consumerPerSubscription: 0,
-  /** Records a second of all producers together; 0 for as many as consumers keep up with. */
+  /** Total records per second of all producers. 0 means as fast as consumers can keep up. */
   producerRate: 0,
   consumerBacklogSizeGB: 0,
   backlogDrainRatio: 1,
@@ -50,16 +50,16 @@ export interface Driver {
   readonly name: string;
   readonly changes: readonly Setting[];
   readonly bootstrapServers: string | undefined;
-  /** Its `commonConfig`, for TLS and SASL. */
+  /** The driver's `commonConfig`, which supplies the TLS and SASL settings. */
   readonly properties: string;
 }
 
-/** Fields of a file that are not used; forks of the benchmark have their own. */
+/** Lists the unused fields of a file. Forks of the benchmark define additional fields. */
 interface Unknown {
   readonly unknownFields: readonly string[];
 }
 
-/** Throws with all that is wrong in the file. */
+/** Parses and validates a workload file. Reports all violated rules in one error. */
 export function readWorkload(file: SettingsFile): Workload & Unknown {
   const workload = readFields(file, workloadDefaults);
   const counts: (keyof Workload)[] = [
@@ -116,7 +116,7 @@ export function readWorkload(file: SettingsFile): Workload & Unknown {
   return { ...workload, name: workload.name || file.name };
 }
 
-/** Throws for a driver of another system than Kafka, and for wrong settings. */
+/** Parses a driver file. Throws if it is not a Kafka driver, or if a setting is invalid. */
 export function readDriver(file: SettingsFile, keys: SettingKeys): Driver & Unknown {
   const driver = readFields(file, driverDefaults);
   if (!/(Kafka|Redpanda)BenchmarkDriver$/.test(driver.driverClass)) {
@@ -173,7 +173,7 @@ function readFields<Fields extends Record<string, unknown>>(
   return { ...defaults, ...Object.fromEntries(known), unknownFields };
 }
 
-/** Payloads that begin with random bytes and end with zeros, by `randomBytesRatio`. */
+/** Creates payloads in which the first `randomBytesRatio` is random and the rest is zeros. */
 export function randomizedPayloads(workload: Workload, random: Random): Uint8Array[] {
   return indexes(workload.randomizedPayloadPoolSize).map(() => {
     const payload = new Uint8Array(workload.messageSize);
@@ -182,7 +182,7 @@ export function randomizedPayloads(workload: Workload, random: Random): Uint8Arr
   });
 }
 
-/** The keys in the order in which they are sent. */
+/** Returns the workload's record keys, in send order. */
 export function keysOf({ keyDistributor }: Workload, random: Random): string[] {
   if (keyDistributor === "NO_KEY") return [];
   const keys = indexes(KEY_COUNT).map(() =>

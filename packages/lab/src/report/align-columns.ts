@@ -1,4 +1,4 @@
-/** Rows as lines, each column as wide as its widest cell. */
+/** Formats rows as aligned text, padding each column to its widest cell. */
 export function alignColumns(
   rows: readonly (readonly string[])[],
   isRightAligned: (column: number) => boolean = () => false,

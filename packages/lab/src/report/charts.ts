@@ -3,10 +3,10 @@ import { valueText } from "./comparison-lines.ts";
 import { markup, type Markup } from "./markup.ts";
 
 const BAR_PITCH = 42;
-/** The curve's plot, in pixels from the top. */
+/** Vertical bounds of the plot area, in pixels from the top. */
 const [TOP, BOTTOM] = [24, 150];
 
-/** A bar for each contestant, from 0, with a dot for each round or failure. */
+/** Draws one zero-based bar per candidate, with a dot for each round or failure trial. */
 export function barChart(row: Row, names: readonly string[]): Markup {
   const scale = scaleOf(row);
   const x = (value: number): Markup => markup`${scale(value) * 98}%`;
@@ -20,7 +20,7 @@ export function barChart(row: Row, names: readonly string[]): Markup {
   return framed(row, names.length * BAR_PITCH, bars);
 }
 
-/** A curve over the values of a sweep, evenly spaced. The baseline is a dashed line. */
+/** Draws a line chart of a sweep, with evenly spaced values. The baseline is a dashed line. */
 export function curveChart(row: Row, names: readonly string[]): Markup {
   const scale = scaleOf(row);
   const [baseline, ...figures] = row.figures;
@@ -58,7 +58,7 @@ export function rowTitle({ unit, failure }: Row): string {
   return failure === undefined ? unit : `${failure}: ${unit}`;
 }
 
-/** Maps a row's values to 0 ... 1. */
+/** Returns a function that scales a row's values to the range [0, 1]. */
 function scaleOf({ figures }: Row): (value: number) => number {
   const highest = Math.max(...figures.flatMap((figure) => figure?.values ?? []));
   return (value) => (highest > 0 ? value / highest : 0);

@@ -4,7 +4,7 @@ import { verdictText } from "../compare/verdict.ts";
 import { figureText } from "../units.ts";
 import { alignColumns } from "./align-columns.ts";
 
-/** A comparison for a terminal. Goals without one of their settings show in its last lines only. */
+/** Formats a comparison for a terminal. `--why` candidates appear only in the explanation. */
 export function comparisonLines(comparison: Comparison): string[] {
   const { plan, withheld, notes, notMeasured, explanation } = comparison;
   const names = plan.contestants
@@ -30,7 +30,7 @@ export function comparisonLines(comparison: Comparison): string[] {
   return [...table, ...paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]))];
 }
 
-/** `41`, `at least 162`, `not measured` */
+/** Formats a result, such as `41`, `at least 162` or `not measured`. */
 export function valueText(figure: Figure | undefined): string {
   if (figure === undefined) return "not measured";
   return `${figure.isAtLeast ? "at least " : ""}${figureText(figure.value)}`;

@@ -1,11 +1,11 @@
-/** HTML that is safe to insert as it is. */
+/** HTML that is already escaped. */
 export interface Markup {
   readonly text: string;
 }
 
 type Part = string | number | Markup | undefined | readonly Part[];
 
-/** A template that escapes every text in it; lists are joined, and undefined is left out. */
+/** A template tag that escapes interpolated strings, joins arrays and omits undefined. */
 export function markup(strings: TemplateStringsArray, ...parts: readonly Part[]): Markup {
   return { text: strings.map((string, index) => string + render(parts[index])).join("") };
 }

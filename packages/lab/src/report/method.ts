@@ -3,7 +3,7 @@ import { TICK_MS } from "../failures/steady-writer.ts";
 import type { Goal } from "../goals/goal-settings.ts";
 import { MANUAL_COMMIT_MS } from "../load/consume.ts";
 
-/** How each goal is measured. */
+/** The report's description of how each goal is measured. */
 export const definitions: Readonly<Record<Goal, string>> = {
   throughput:
     "The bytes that consumers receive each second, before compression (1 MB is 1,048,576 bytes). " +
@@ -21,7 +21,7 @@ export const definitions: Readonly<Record<Goal, string>> = {
     "when a consumer dies, without a received record. The worst failure is shown.",
 };
 
-/** The rules that hold for every run. */
+/** The report's description of the methodology, which is the same for every run. */
 export const method: readonly string[] = [
   "Each turn has a fresh topic, and its first quarter does not count. The baseline has two turns in each round.",
   "Speed is better or worse if it was so in all six rounds (by luck: once in 32), and by 5 % or more in the median. " +

@@ -14,17 +14,17 @@ import { reportStyle } from "./report-style.ts";
 
 type Facts = readonly (readonly [subject: string, text: string])[];
 
-/** Where and how a run took place. */
+/** The environment of a run, as shown in the report. */
 export interface Circumstances {
-  /** The command line that repeats it. */
+  /** The command line that reproduces the run. */
   readonly command: string;
-  /** Date, versions, machine, cluster. */
+  /** The date, software versions, machine and cluster. */
   readonly facts: Facts;
-  /** What the figures do not say. */
+  /** Limitations of the measurements. */
   readonly limits: readonly string[];
 }
 
-/** The report: one HTML file without scripts, which loads nothing. */
+/** Renders the report as one self-contained HTML file without scripts. */
 export function reportPage(
   comparison: Comparison,
   { command, facts, limits }: Circumstances,

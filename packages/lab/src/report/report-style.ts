@@ -1,4 +1,4 @@
-/** The report's style sheet, for light and dark. */
+/** The report's style sheet, with light and dark themes. */
 export const reportStyle = `
 :root { color-scheme: light dark; --page: #fff; --ink: #1c2128; --faint: #59636e; --line: #d8dee4;
   --panel: #f3f5f7; --same: #8ea3bb; --better: #0f7b5f; --worse: #c2410c; }

@@ -3,17 +3,17 @@ import { indexes, sum } from "../statistics.ts";
 
 const HOUR_MS = 3_600_000;
 const STEPS_PER_HOUR = 6;
-/** A topic that was filled a moment ago is not taken to get that much every moment. */
+/** Lower bound of the time span, so that a topic that was just filled gets no extreme rate. */
 const SPAN_MS_MIN = 1_000;
 
 export interface BusiestHour {
   readonly recordsPerSecond: number;
   readonly fromMs: number;
-  /** An hour, or less where the topic's oldest record is younger. */
+  /** One hour, or the age of the topic's oldest record if that is less. */
   readonly spanMs: number;
 }
 
-/** The hour of the last day with the most records, by their timestamps; undefined without any. */
+/** Finds the last day's busiest hour by record timestamps. Undefined if there are no records. */
 export async function busiestHour(
   admin: Admin,
   partitions: readonly TopicPartition[],

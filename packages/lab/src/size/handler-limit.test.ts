@@ -10,7 +10,7 @@ function search(clock: SimulatedClock, call: () => unknown, { signal } = new Abo
   );
 }
 
-test("a handler that sleeps 100 ms on one of 8 connections does 80 a second with 8 threads", async () => {
+test("finds 8 threads and 80 calls/s for a handler that holds one of 8 connections for 100 ms", async () => {
   const clock = new SimulatedClock();
   const pool = indexes(8).map(() => Promise.resolve());
   const call = () => {
@@ -20,7 +20,7 @@ test("a handler that sleeps 100 ms on one of 8 connections does 80 a second with
   assert.deepEqual(await search(clock, call), { threads: 8, callsPerSecond: 80 });
 });
 
-test("a handler that only sleeps is tried up to the most threads", async () => {
+test("scales a handler that only sleeps up to the maximum thread count", async () => {
   const clock = new SimulatedClock();
   assert.deepEqual(await search(clock, () => clock.after(4_000)), {
     threads: 100,
@@ -28,14 +28,14 @@ test("a handler that only sleeps is tried up to the most threads", async () => {
   });
 });
 
-test("a handler that fails is not taken for a fast one", async () => {
+test("rejects if the handler fails, instead of reporting a high rate", async () => {
   await assert.rejects(
     search(new SimulatedClock(), () => assert.fail("no SMTP")),
     /handler failed.*no SMTP/,
   );
 });
 
-test("Ctrl-C ends the search while the handler hangs", async () => {
+test("an abort ends the search even if the handler hangs", async () => {
   const [clock, stop] = [new SimulatedClock(), new AbortController()];
   clock.schedule(1_000, () => stop.abort(new Error("Ctrl-C")));
   await assert.rejects(

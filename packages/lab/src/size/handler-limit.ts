@@ -2,14 +2,14 @@ import { abortable } from "@naru/client/tools";
 import { messageOf, type Clock } from "@naru/runtime";
 import { indexes } from "../statistics.ts";
 
-/** Twice as many threads must bring at least this much more. */
+/** Minimum throughput gain from doubling the concurrency for the search to continue. */
 const GAIN_MIN = 1.1;
 const CALLS_PER_THREAD_MIN = 2;
 
 export interface HandlerSearch {
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** How long each number of threads is tried at least. */
+  /** Minimum time for which each concurrency level is measured. */
   readonly stepMs: number;
   readonly threadsMax: number;
   readonly onStep: (step: HandlerStep) => void;
@@ -21,15 +21,16 @@ export interface HandlerStep {
 }
 
 /**
- * Calls a handler 1, 2, 4 ... times at once, until twice as many bring less than 10 % more.
- * Resolves to the last step that paid. Rejects at the first failure, for failing is often fast.
+ * Calls a handler with a concurrency of 1, 2, 4 and so on, until doubling gains less than 10%.
+ * Resolves to the last step with such a gain. Rejects on the first handler error, because failing
+ * calls are often fast and would inflate the rate.
  */
 export function handlerLimit(call: () => unknown, search: HandlerSearch): Promise<HandlerStep> {
   return abortable(search, () => lastPayingStep(call, search));
 }
 
 async function lastPayingStep(call: () => unknown, search: HandlerSearch): Promise<HandlerStep> {
-  // The first call may open connections and load modules, and does not count.
+  // The first call is not measured, because it may open connections and load modules.
   await callsAtOnce(call, 1, (count) => count < 1);
   let best = await step(call, 1, search);
   while (best.threads < search.threadsMax) {
@@ -60,7 +61,7 @@ async function step(
   return result;
 }
 
-/** Resolves to the number of calls, when all of them have ended. */
+/** Calls the handler in concurrent loops, and resolves to the number of completed calls. */
 async function callsAtOnce(
   call: () => unknown,
   threads: number,

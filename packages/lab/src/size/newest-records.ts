@@ -2,7 +2,7 @@ import type { ConsumerRecord, Kafka, TopicPartition } from "@naru/client";
 
 const RECORD_COUNT = 1_000;
 
-/** About the newest thousand records of a topic, read without a group. Throws if it has none. */
+/** Reads about 1,000 of a topic's newest records, without a group. Throws if there are none. */
 export async function newestRecords(
   kafka: Kafka,
   partitions: readonly TopicPartition[],

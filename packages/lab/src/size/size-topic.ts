@@ -1,36 +1,36 @@
 import { alignColumns } from "../report/align-columns.ts";
 import { countText, rateText, type Rate } from "../units.ts";
 
-/** Growth that the suggested number of partitions leaves room for. */
+/** Factor of load growth that the suggested partition count allows for. */
 const GROWTH = 3;
 
-/** The terms of: what arrives <= what one thread does x partitions. All rates are per second. */
+/** Inputs of the sizing rule: incoming rate <= rate per thread * partitions, all per second. */
 export interface SizeTerms {
   /** The unit of all rates. */
   readonly unit: Rate["unit"];
   readonly arriving: number;
   readonly headroomPercent: number;
-  /** What one server processes with `threadsPerServer` threads. */
+  /** Processing rate of one server with `threadsPerServer` threads. */
   readonly perServer: number;
   readonly threadsPerServer: number;
-  /** What one partition takes from a producer. Default: no limit. */
+  /** Maximum write rate of one partition. Default: no limit. */
   readonly perPartition?: number | undefined;
 }
 
 export interface TopicSize {
-  /** The arriving rate with its headroom. */
+  /** The incoming rate, including headroom. */
   readonly target: number;
   readonly threads: number;
   readonly servers: number;
-  /** The partitions that producers need. */
+  /** The number of partitions needed to sustain the write rate. */
   readonly partitionsForProducers: number;
   /** The partitions needed if each thread is a member of the group. */
   readonly partitions: number;
-  /** The partitions needed if each server is one member, and works on several keys at once. */
+  /** The partitions needed if each server is one member that processes keys concurrently. */
   readonly partitionsByKey: number;
 }
 
-/** Works out how many threads, servers and partitions a rate needs. */
+/** Calculates the number of threads, servers and partitions that a rate requires. */
 export function sizeTopic(terms: SizeTerms): TopicSize {
   const { arriving, headroomPercent, perServer, threadsPerServer, perPartition = Infinity } = terms;
   const target = (arriving * (100 + headroomPercent)) / 100;
@@ -47,12 +47,12 @@ export function sizeTopic(terms: SizeTerms): TopicSize {
   };
 }
 
-/** 120 / 0.3 is 400, although its double is a little more. */
+/** Rounds up, ignoring floating-point error in a quotient that should be a whole number. */
 function roundUp(value: number): number {
   return Math.max(1, Math.ceil(Number(value.toPrecision(12))));
 }
 
-/** The sum, step by step. */
+/** Formats the sizing calculation for a terminal, one step per line. */
 export function sizeLines(terms: SizeTerms): string[] {
   const { unit, arriving, headroomPercent, perServer, threadsPerServer, perPartition } = terms;
   const size = sizeTopic(terms);

@@ -1,14 +1,15 @@
-// A member shows its limit only while it has work waiting. So the time between two of its commits
-// counts only if, after the second one, it has still not committed all records that were there well
-// before: plain lag is not enough, since a member that keeps up has some between its commits, too.
+// A member's maximum rate is observable only while it has a backlog. The interval between two
+// commits therefore counts only if the second commit is still behind the end offset that was seen
+// before the interval. Lag alone is not enough, because a member that keeps up also has some lag
+// between commits.
 import type { Admin, GroupMember, TopicPartition } from "@naru/client";
 import { groupBy, type Clock } from "@naru/runtime";
 import { median, sum } from "../statistics.ts";
 
 const LOOK_EVERY_MS = 500;
-/** A transaction's marker takes the last offset, which some clients never commit. */
+/** A transaction marker may occupy the last offset, which some clients never commit. */
 const MARKER_COUNT = 1;
-/** A member that lagged for less of its time has only met a burst. */
+/** Minimum share of time that a member must lag. Shorter lag is treated as a burst. */
 const LAGGING_SHARE_MIN = 0.2;
 
 export interface GroupWatch {
@@ -21,20 +22,20 @@ export interface GroupWatch {
 }
 
 export interface GroupLimit {
-  /** Records a second: the median of the members that lagged. */
+  /** Median processing rate of the lagging members, in records per second. */
   readonly perMember: number;
   readonly laggingCount: number;
-  /** Members at one address, the median of all addresses. */
+  /** Median number of members per host. */
   readonly membersPerServer: number;
 }
 
-/** A member's partitions at the moment when a commit of it was first seen. */
+/** The offsets of a member's partitions at the time a commit was first observed. */
 interface Commit {
   readonly atMs: number;
   readonly offsets: readonly { readonly committed: number; readonly end: number }[];
 }
 
-/** What each member commits while it lags. Throws, with the way out, where no limit shows. */
+/** Measures the processing rate of lagging members. Throws, with advice, if it finds none. */
 export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<GroupLimit> {
   const { groupId, clock, signal, watchMs } = watch;
   const commits = new Map<string, Commit[]>();
@@ -79,7 +80,7 @@ async function look(admin: Admin, { groupId, partitions, clock, signal }: GroupW
       committed: Math.max(committed.get(partition) ?? 0, starts.get(partition) ?? 0),
       end: ends.get(partition) ?? 0,
     }));
-    // A member with other partitions than before begins a new series.
+    // A change of a member's assignment starts a new series.
     const key = `${member.memberId} ${own.join()}`;
     return own.length === 0 ? [] : { member, key, commit: { atMs: clock.monotonicMs(), offsets } };
   });
@@ -99,7 +100,7 @@ function isBehind(commit: Commit, earlier: Commit): boolean {
   );
 }
 
-/** The first of a series is no commit's moment, but the moment when the watch began. */
+/** Skips the first entry of a series, whose time is that of the first poll and not of a commit. */
 function laggingRate(series: readonly Commit[]): number | undefined {
   const spans = series.slice(2).map((to, index) => {
     const from = series[index + 1]!;

@@ -1,28 +1,28 @@
 import { waitUntil } from "../cluster/wait-until.ts";
 import { checkedSample, WARM_UP_SHARE, type Turn } from "./turn.ts";
 
-/** How long after the end of a turn its last records are waited for. */
+/** Maximum time to wait for outstanding records after a measurement ends. */
 const DRAIN_LIMIT_MS = 10_000;
 const TAIL_SHARE = 0.01;
 
-/** Times from when a record should have been sent until its receipt. */
+/** One latency measurement, from each record's scheduled send time to its receipt. */
 export interface LatencyTurn {
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly maxMs: number;
-  /** The part of it that passed before a record was handed to its producer, at the p99. */
+  /** The p99 of the delay between the scheduled send time and the actual `send` call. */
   readonly lateP99Ms: number;
-  /** More than 1 % of the records never came, so the true p99 is higher. */
+  /** Whether more than 1% of the records never arrived, so that the true p99 is higher. */
   readonly isOverloaded: boolean;
 }
 
-/** Sends at a fixed rate, and waits for every record that was due after the warm-up. */
+/** Sends at a fixed rate, and waits for every record that was scheduled after the warm-up. */
 export async function measureLatency(turn: Turn, recordsPerSecond: number): Promise<LatencyTurn> {
   const { load, clock, signal, turnMs, recordCountMax } = turn;
-  // The load goes on after the counted records. If it ended with them, the last ones would wait
-  // for linger.ms and fetch.max.wait.ms in full, and make the p99.
+  // The load continues after the measured records. Otherwise the last records would wait for all of
+  // linger.ms and fetch.max.wait.ms, and would determine the p99.
   const count = Math.min((recordsPerSecond * turnMs) / 1_000, recordCountMax * 0.8);
-  // A producer's first record falls into the warm-up, so each needs the time for two.
+  // Each producer needs time for two records, because its first one is part of the warm-up.
   const untilMs = Math.ceil((Math.max(count, 2 * load.producerCount) * 1_000) / recordsPerSecond);
   const counted = await load.beginCounting(
     { recordsPerSecond, recordCountMax },

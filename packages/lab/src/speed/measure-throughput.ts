@@ -5,17 +5,17 @@ import { GB } from "../units.ts";
 import { checkedSample, WARM_UP_SHARE, type Turn } from "./turn.ts";
 
 const SAMPLE_MS = 50;
-/** A thread that was idle for less than this share of the time counts as always busy. */
+/** A load thread that is idle for less than this share of the time counts as saturated. */
 const IDLE_SHARE_MIN = 0.05;
-/** A turn goes on for so much longer when no record arrived in the part that counts. */
+/** Maximum extension of a measurement in which no record has arrived since the warm-up. */
 const OVERTIME_MS_MAX = 30_000;
 
 export interface ThroughputTurn {
-  /** Keys and values that consumers received, before compression. */
+  /** Rate of key and value bytes that consumers received, before compression. */
   readonly bytesPerSecond: number;
-  /** A thread of the load was always busy, so the cluster may be able to do more. */
+  /** Whether a load thread was saturated, so that the cluster's limit may be higher. */
   readonly isLoadBound: boolean;
-  /** The disk budget ended the turn early. */
+  /** Whether the measurement ended early to stay within the disk budget. */
   readonly isCutShort: boolean;
   readonly loadCpuSecondsPerGb: number | undefined;
   readonly brokerCpuSecondsPerGb: number | undefined;
@@ -26,7 +26,7 @@ interface Sample extends LoadSample {
   readonly brokerCpuSeconds: number | undefined;
 }
 
-/** Sends as fast as possible, while consumers are at most a second behind. */
+/** Measures the maximum throughput at which consumers lag by at most one second. */
 export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
   const { load, clock, signal, turnMs, recordCountMax, isRead } = turn;
   const throttle = new ProducerThrottle(load, isRead ? 1 : 0);

@@ -12,10 +12,10 @@ import { measureLatency, type LatencyTurn } from "./measure-latency.ts";
 import { measureThroughput, type ThroughputTurn } from "./measure-throughput.ts";
 import { checkedSample, type Turn } from "./turn.ts";
 
-/** The most that a record takes on disk beside its value: a batch header of its own, and more. */
+/** Upper bound of a record's on-disk overhead, assuming one batch header per record. */
 export const DISK_OVERHEAD_BYTES = 80;
 const KAFKA_DELETE_DELAY_MS = 60_000;
-/** Brokers remove files a little after they are due. */
+/** Brokers delete files slightly later than the configured delay. */
 const DELETE_SLACK_MS = 1_000;
 const TURN_RECORDS_MIN = 100;
 const CHECK_LIMIT_MS = 30_000;
@@ -24,17 +24,17 @@ export interface SpeedBenchParts {
   readonly cluster: LabCluster;
   readonly agents: Agents;
   readonly payloads: readonly Uint8Array[];
-  /** Bytes of the lab on all disks together, replicas included. */
+  /** Maximum disk usage of the lab across all brokers, including replicas. */
   readonly bytesMax: number;
   readonly signal: AbortSignal;
 }
 
-/** How a turn's records are read. Assigned partitions save the seconds of a first rebalance. */
+/** How a measurement consumes its records. Manual assignment avoids the initial rebalance. */
 type Reading = "assigned" | "in a group" | "not at all";
 
-/** Runs turns on a cluster, one at a time, each on a fresh topic that it deletes afterwards. */
+/** Runs speed measurements on a cluster, one at a time, each on its own temporary topic. */
 export class SpeedBench {
-  /** The mean size of a value. */
+  /** Mean size of a record value. */
   readonly recordBytes: number;
   readonly #parts: SpeedBenchParts;
   #budget: DiskBudget | undefined;
@@ -44,7 +44,7 @@ export class SpeedBench {
     this.recordBytes = meanBytes(parts.payloads);
   }
 
-  /** Sends one record to a group. Throws for a missing broker or right, or a refused setting. */
+  /** Sends one record end to end. Throws on a missing broker or ACL, or on a rejected setting. */
   check(settings: Settings): Promise<void> {
     return this.#turn(settings, CHECK_LIMIT_MS, "in a group", async (turn) => {
       await turn.load.begin({ recordsPerSecond: Infinity, recordCountMax: 1 });
@@ -54,7 +54,7 @@ export class SpeedBench {
     });
   }
 
-  /** Brokers that had to be started for these settings get a turn that does not count. */
+  /** Runs an unmeasured load if the brokers had to be restarted for these settings. */
   async warmUp(settings: Settings, turnMs: number): Promise<void> {
     if ((await this.#parts.cluster.own?.configure(settings.broker)) !== "started") return;
     await this.#turn(settings, turnMs, "assigned", measureThroughput);
@@ -65,7 +65,7 @@ export class SpeedBench {
     return this.#turn(settings, turnMs, "assigned", measureThroughput);
   }
 
-  /** As `throughput`, without consumers: acknowledged bytes count. */
+  /** Like `throughput`, but without consumers. Measures the acknowledged bytes. */
   intake(settings: Settings, turnMs: number): Promise<ThroughputTurn> {
     return this.#turn(settings, turnMs, "not at all", measureThroughput);
   }
@@ -113,7 +113,7 @@ export class SpeedBench {
     return result;
   }
 
-  /** How many records of `diskBytes` each a turn may write. */
+  /** Reserves disk space, and returns the number of records that the measurement may write. */
   async #reserve(
     { admin }: LabTopics,
     { turnMs, diskBytes }: Record<"turnMs" | "diskBytes", number>,
@@ -155,7 +155,7 @@ export class SpeedBench {
   }
 }
 
-/** Throws where no record could be acknowledged, which a producer would find out after minutes. */
+/** Fails fast if replication settings cannot be met, which a producer would retry for minutes. */
 export async function checkBrokerCount({ admin }: LabTopics, settings: Settings): Promise<void> {
   const { nodes } = await admin.describeCluster();
   const replicaCount = replicaCountOf(settings);

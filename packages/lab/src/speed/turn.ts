@@ -1,16 +1,16 @@
 import type { Clock } from "@naru/runtime";
 import type { Load, LoadSample } from "../load/load.ts";
 
-/** The first part of each turn does not count: connections open and buffers fill. */
+/** Initial share of each measurement that is discarded, while connections open and buffers fill. */
 export const WARM_UP_SHARE = 0.25;
 
-/** A load that is ready to begin on a fresh topic. */
+/** One measurement of one candidate: a load that is ready to start on a new topic. */
 export interface Turn {
   readonly load: Load;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly turnMs: number;
-  /** The turn ends early after so many records, to stay within the disk budget. */
+  /** The measurement ends early after this many records, to stay within the disk budget. */
   readonly recordCountMax: number;
   readonly recordBytes: number;
   /** Whether the load has consumers. */
@@ -18,7 +18,7 @@ export interface Turn {
   readonly brokerCpuSeconds: () => number | undefined;
 }
 
-/** Samples the load. Throws when a record has failed, since the figures would mislead. */
+/** Samples the load. Throws if a send has failed, because the results would be misleading. */
 export async function checkedSample({ load }: Turn): Promise<LoadSample> {
   const sample = await load.sample();
   if (sample.failure === undefined) return sample;
