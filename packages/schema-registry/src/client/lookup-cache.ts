@@ -1,9 +1,9 @@
 import { isMarkedRetriable, type Clock } from "@naru/runtime";
 
-/** Records with an unknown schema do not cause one request each, but a new schema is found soon. */
+/** Avoids one request per record with an unknown schema, but still finds a new schema quickly. */
 const FAILURE_TTL_MS = 1_000;
 
-/** Caches asynchronous lookups. Concurrent callers share one, and the oldest entry is evicted. */
+/** Caches async lookups. Concurrent callers share one lookup. Evicts the oldest entry when full. */
 export class LookupCache<Key, Value> {
   readonly #entries = new Map<Key, Value | Promise<Value>>();
   readonly #clock: Clock;

@@ -80,7 +80,7 @@ export function invalidOption(key: string, problem: string): ConfigError {
   return new ConfigError([{ key, source: PLACE, problem }]);
 }
 
-/** An empty setting counts as unset, as in `basic.auth.user.info=${CREDENTIALS:}`. */
+/** Drops empty settings, which result from placeholders such as `${CREDENTIALS:}`. */
 function entriesOf(properties: Readonly<Record<string, string>>): ConfigEntry[] {
   return Object.entries(properties)
     .filter(([key, value]) => value.trim() !== "" || key.includes("ssl.endpoint."))

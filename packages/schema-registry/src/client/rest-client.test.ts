@@ -59,7 +59,7 @@ test("Retry-After delays retries and new requests, by at most retriesMaxWaitMs",
   assert.equal(elapsedSec(), 27);
 });
 
-test("a timeout is retriable, and the error has no password", async () => {
+test("a timeout is retriable, and its error message omits the password", async () => {
   const { runtime, requests, rest } = scripted({ url: "http://me:a%40,%@a" });
   await assert.rejects(runtime.run(rest.request("GET", "/")), {
     retriable: true,
@@ -106,7 +106,7 @@ test("concurrent lookups share a request, and cached calls are synchronous", asy
   assert.equal(requests.length, 1);
 });
 
-test("the latest version is refreshed in the background, and outlasts an outage", async () => {
+test("the latest version is refreshed in the background, and stays cached during an outage", async () => {
   const latest = (id: number): [number, object] => [200, { id, schema: '"int"' }];
   const { runtime, serde } = scripted(
     { url: "http://a", latestCacheTtlSec: 5, maxRetries: 0 },

@@ -22,7 +22,7 @@ export class RestClient {
   readonly settings: RegistrySettings;
   readonly #authenticate: Authenticate;
   readonly #send: typeof sendHttp;
-  /** The index of the URL that responded last. */
+  /** Index of the URL that most recently returned a successful response. */
   #preferred = 0;
   /** When each URL's `Retry-After` ends. It also delays new requests, because callers retry too. */
   readonly #throttledUntilMs = new Map<URL, number>();
@@ -66,7 +66,7 @@ export class RestClient {
       typeof message === "string"
         ? escapeControls(message.slice(0, MESSAGE_LENGTH_MAX))
         : "Check the URL and the credentials.";
-    // A success without JSON comes from something else, such as a maintenance page.
+    // A 2xx response without JSON is not from the registry. It may be a maintenance page.
     const isTemporary = status < 300 || status >= 500 || [408, 429].includes(status);
     throw new SchemaRegistryError(
       isTemporary ? "REGISTRY_UNAVAILABLE" : "REGISTRY_REJECTED",
@@ -111,7 +111,7 @@ export class RestClient {
         signal: timeout.signal,
       });
     } catch (cause) {
-      // A failure on both IPv4 and IPv6 has only a code.
+      // If both IPv4 and IPv6 fail, the error has a code but no message.
       const reason = timeout.signal.aborted
         ? `no response within ${timeoutMs} ms`
         : messageOf(cause) || (cause as { code?: string }).code;

@@ -48,8 +48,9 @@ export class SchemaLookups {
   }
 
   /**
-   * Returns the schema that a record names. Only a registry's "not found" blames the record. Every
-   * other failure is retriable, including expired credentials and a proxy's 404.
+   * Returns the schema that a record was written with. Only the registry's own "not found" error
+   * marks the record as invalid. Every other failure is retriable, including expired credentials
+   * and a proxy's 404.
    */
   async writerSchema(
     id: SchemaId,
@@ -89,7 +90,7 @@ export class SchemaLookups {
       return (await this.byId(identified.id, subject)).ruleSet;
     } catch (error) {
       if (isMarkedRetriable(error)) throw error;
-      // A producer may lack the right to read, or reach a follower that lacks the new ID.
+      // A producer may lack read permission, or reach a follower that does not have the ID yet.
       this.rest.settings.logger.warn(
         `Cannot check subject ${subject} for rules. ${messageOf(error)}`,
       );

@@ -107,7 +107,7 @@ export class SchemaRegistryClient {
   }
 }
 
-/** Returns the internal side of a client. */
+/** Returns the internal lookups of a client. */
 export function lookupsOf(client: SchemaRegistryClient): SchemaLookups {
   const found = lookups.get(client);
   if (found !== undefined) return found;
@@ -122,7 +122,7 @@ function requestOf(
     if (schemaType === "PROTOBUF" && typeof schema !== "string" && !ArrayBuffer.isView(schema))
       throw new TypeError("pass the text or the bytes of a .proto file");
     const text = schemaText(schema, schemaType);
-    // The registry would take an empty schema to mean the latest version.
+    // The registry would interpret an empty schema as the latest version.
     if (text.trim() === "") throw new TypeError("it is empty");
     return text;
   });

@@ -8,7 +8,7 @@ export type SchemaId = number | string;
 export interface SchemaSource {
   readonly type: SchemaType;
   readonly text: string;
-  /** Direct and indirect references, each after its own. If a name repeats, the first applies. */
+  /** Direct and indirect references, in dependency order. If a name repeats, the first applies. */
   readonly references: readonly { readonly name: string; readonly text: string }[];
 }
 

@@ -1,9 +1,9 @@
-// JSON that survives a round trip. JSON.parse would round a 64-bit default value and move keys that
-// look like integers, and either would change the stored schema. Comments are skipped, as in Apache
-// Avro's Java parser. The last of two equal keys wins.
+// Lossless JSON parsing and printing. JSON.parse would round a 64-bit default value and reorder
+// keys that look like integers, and either would change the stored schema. Comments are skipped, as
+// in Apache Avro's Java parser. The last of two equal keys wins.
 import { NESTING_MAX, quoted, syntaxError } from "./invalid-schema-error.ts";
 
-/** A number as it was written. */
+/** A number that keeps its source text. */
 export class JsonNumber {
   readonly text: string;
 

@@ -1,5 +1,5 @@
 // Goal: a parser either rejects its input with an InvalidSchemaError, or returns a schema whose
-// printed forms parse to themselves. Method: mutate valid schemas by token and by byte.
+// printed forms round-trip. Method: mutate valid schemas by token and by byte.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";

@@ -3,7 +3,7 @@ import type { Incompatibility } from "./comparison.ts";
 /** The text of a schema and of the schemas that it references. */
 export interface SchemaSource {
   readonly text: string;
-  /** Direct and indirect references. Each follows its own references. */
+  /** Direct and indirect references, in dependency order. */
   readonly references?: readonly { readonly name: string; readonly text: string }[];
   /** Skips the checks that schemas from older registries may fail, such as Avro defaults. */
   readonly isStored?: boolean;

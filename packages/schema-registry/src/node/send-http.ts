@@ -12,7 +12,7 @@ export interface HttpRequest {
   readonly method: string;
   /** The protocol, host and port. */
   readonly url: URL;
-  /** Sent unchanged, because a URL would drop a subject that is named `..`. */
+  /** Sent unchanged, because URL normalization would drop a subject that is named `..`. */
   readonly path: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string | undefined;

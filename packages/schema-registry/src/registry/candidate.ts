@@ -68,7 +68,7 @@ export class Candidate {
       this.#resolver.parse(this.#request, { isStored: false });
   }
 
-  /** Returns whether a version has this schema. Omitted metadata and rule sets match any. */
+  /** Returns whether a stored version has this schema. Omitted metadata and rules are ignored. */
   matches(stored: StoredVersion): boolean {
     const {
       schemaType,

@@ -107,7 +107,7 @@ function imported(
 ): StoredVersion {
   const { subject, version = nextVersion(state, subject) } = request;
   const id = request.id!;
-  // Keeping the source registry's text keeps its guid. A base64 descriptor is stored as text.
+  // Keeping the source registry's text preserves the GUID. A base64 descriptor is stored as text.
   const keepsText = !request.normalize && /[{;"]/.test(request.schema);
   const content = keepsText ? { ...candidate.content, schema: request.schema } : candidate.content;
   const [holder] = state.holders(id);
@@ -136,7 +136,7 @@ function storing(state: RegistryState, added: StoredVersion): Change<StoredVersi
       "NOT_PERMITTED",
       `Ids and versions cannot exceed ${INT32_MAX}. Use IMPORT mode to choose unused ones.`,
     );
-  // Earlier releases compute another guid for metadata and rules, but they honor a stored one.
+  // Earlier releases compute a different GUID for metadata and rules, but honor a stored MD5.
   const md5 = Buffer.from(added.guid.replaceAll("-", ""), "hex").toString("base64");
   const record = versionRecord(added.metadata || added.ruleSet ? { ...added, md5 } : added);
   if (Buffer.byteLength(record.value!) > SCHEMA_BYTES_MAX) rejectTooLarge();

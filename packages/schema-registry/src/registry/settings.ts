@@ -22,7 +22,7 @@ export function configOf(
   return { compatibilityLevel: "BACKWARD", ...configs.get(undefined), ...configs.get(subject) };
 }
 
-/** Returns the fields that were set for a subject, and the level, which clients always expect. */
+/** Returns the fields set on a subject, plus the compatibility level, which clients require. */
 export function ownConfigOf(state: RegistryState, subject: string | undefined): SubjectConfig {
   const { compatibilityLevel } = configOf(state, subject);
   return { compatibilityLevel, ...state.configs.get(subject) };

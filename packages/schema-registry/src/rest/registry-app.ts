@@ -40,7 +40,7 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
         const result = await handle(c, { state, resolver, change });
         return c.body(typeof result === "string" ? result : JSON.stringify(result), 200, HEADERS);
       } catch (error) {
-        // A deserializer treats 404 as final, but another instance may have registered the schema.
+        // During an outage the state may be stale, and a deserializer would treat a 404 as final.
         throw outage !== undefined && error instanceof RegistryError && error.status === 404
           ? outage
           : error;

@@ -7,7 +7,7 @@ export interface SubjectChange {
   readonly subject: string;
 }
 
-/** The extent of a change. Only `write` access allows a change to the whole registry. */
+/** The scope of a change. Only `write` access allows a change to the whole registry. */
 export type ChangeTarget = SubjectChange | "registry";
 
 /** `write` allows all changes, and `read` none. A function authorizes each change to a subject. */
@@ -24,7 +24,7 @@ export interface AccessOptions {
   readonly insecureListen?: boolean | undefined;
 }
 
-/** Host names that a public DNS server cannot point at this machine. */
+/** Host names that are safe from DNS rebinding, because public DNS cannot resolve them. */
 const LOCAL_HOST = /^([\w-]+|[\w.-]+\.(localhost|internal)|[\d.]+|\[[\da-f:.]+\])(:\d+)?$/i;
 
 /** Authenticates a request, and rejects requests that a web page makes through a browser. */

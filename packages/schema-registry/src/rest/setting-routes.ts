@@ -77,7 +77,8 @@ export const settingRoutes: Routes = {
     const mode =
       choiceOf(modes, (await bodyOf(c))["mode"]) ??
       reject("INVALID_MODE", `"mode" must be one of ${modes.join(", ")}.`);
-    // IMPORT mode purges versions and assigns ids, and a mode overrides a global READONLY.
+    // Requires registry-wide access, because IMPORT mode purges versions and assigns ids, and a
+    // subject's mode overrides a global READONLY.
     return change("registry", () => {
       const clears = mode === "IMPORT" && modeOf(state, subject) !== mode && !flag(c, "force");
       return {
@@ -122,7 +123,7 @@ function choiceOf(choices: readonly string[], value: unknown): string | undefine
 }
 
 function configUpdateOf(body: Record<string, unknown>): SubjectConfig & { compatibility?: string } {
-  // Clients send back the response of a GET, which uses the other name.
+  // Clients may send back the response of a GET, which names the field `compatibilityLevel`.
   const { compatibilityLevel, ...rest } = body;
   const update: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ compatibility: compatibilityLevel, ...rest })) {

@@ -103,7 +103,7 @@ export const subjectRoutes: Routes = {
   "POST /subjects/:subject/versions": async (c, registry) => {
     const request = await requestOf(c, registry);
     const { subject, id } = request;
-    // All subjects share the ids, so choosing one affects the whole registry.
+    // Ids are shared by all subjects, so specifying one is a registry-wide change.
     const target = id === undefined ? ({ operation: "register", subject } as const) : "registry";
     const { subject: _, ...response } = await versionResponse(
       c,
@@ -162,7 +162,7 @@ function requested(c: Context, registry: Registry): StoredVersion {
 
 async function requestOf(c: Context, registry: Registry): Promise<SchemaRequest> {
   const request = await schemaRequestOf(c, subjectOf(c, registry));
-  // An empty schema stands for the latest version, whose type can change until the write.
+  // An empty schema means the latest version, whose type may change before the write.
   for (const type of request.schema === "" ? schemaTypes : [request.schemaType])
     await registry.resolver.load(type);
   return request;

@@ -33,7 +33,7 @@ export function compiled<Result>(subject: string, compile: () => Result): Result
   }
 }
 
-/** Returns an error that states what failed and the reason of a codec, which may quote data. */
+/** Creates an error from a failure and its cause. Escapes the message, which may quote data. */
 export function serdeError(
   code: SchemaRegistryError["code"],
   failure: string,

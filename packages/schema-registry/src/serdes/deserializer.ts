@@ -8,7 +8,7 @@ import { readSchemaId, schemaHeaderName } from "./wire-format.ts";
 
 const TOPICS_MAX = 10_000;
 
-/** Returns a function that gives each topic the deserializer of its subject. */
+/** Returns a function that returns the cached deserializer for a topic's subject. */
 export function deserializersByTopic(
   parts: SerdeParts,
   part: "key" | "value",

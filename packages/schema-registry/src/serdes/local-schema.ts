@@ -17,7 +17,7 @@ export interface Linking {
   readonly type: SchemaType;
   /** Returns the names of the other schemas that a text may refer to. */
   readonly namesIn: (text: string) => readonly string[];
-  /** Resolves names that no reference has literally, such as relative paths. */
+  /** Resolves names that do not match a reference literally, such as relative paths. */
   readonly search?: {
     /** Throws if a reference is missing. */
     readonly check: (source: SchemaSource) => unknown;
@@ -100,7 +100,7 @@ class Linker {
   }
 }
 
-/** Lists the direct and indirect references, each after its own. */
+/** Adds the list of direct and indirect references, in dependency order. */
 function withReferences(root: LocalSchema): OwnSchema {
   const references = new Set<Import>();
   const visit = ({ imports }: LocalSchema): void => {
@@ -119,6 +119,6 @@ export function schemaText(input: SchemaInput, type: SchemaType): string {
     return schemaText(decodeText(input as Uint8Array, "the schema"), type);
   if (typeof input !== "string") return stringifyExact(withoutValidator(input, type));
   const text = input.replace(/^\uFEFF/, "").replaceAll("\r\n", "\n");
-  // The name of an Avro primitive type is a schema.
+  // A bare Avro primitive type name is a valid schema, and needs quotes to be JSON.
   return /^(?!true|false)[a-z]+$/.test(text) ? `"${text}"` : text;
 }

@@ -30,7 +30,7 @@ function unlessRejected<Result>(read: () => Result): Result | undefined {
   }
 }
 
-test("a schema identifier is read as it was written", () => {
+test("a schema identifier round-trips", () => {
   fc.assert(
     fc.property(
       fc.oneof(fc.nat(), fc.uuid()),
@@ -47,7 +47,7 @@ test("a schema identifier is read as it was written", () => {
   );
 });
 
-test("a random identifier is rejected or ends inside its data", () => {
+test("random bytes are rejected as a schema identifier, or parsed without reading past the end", () => {
   fc.assert(
     fc.property(noise, (bytes) => {
       if (unlessRejected(() => readSchemaId(bytes)) === undefined) return;
@@ -80,7 +80,7 @@ test("decimal text is rejected or keeps its value", () => {
   );
 });
 
-test("random Avro data is rejected or survives being written again", () => {
+test("random Avro data is rejected or round-trips", () => {
   const { write, read } = codecRig(
     avroFormat,
     record("R", {

@@ -35,7 +35,7 @@ export function registrySerde<In, Out>(
   });
 }
 
-/** Assembles a serde. Only one with its own schema can be used in a state store. */
+/** Assembles a serde. State stores can use it only if it has its own schema. */
 export function serdeOf<In, Out = In>(given: Omit<SerdeParts, "rules">): Serde<In, Out> {
   const parts = { ...given, rules: new RuleGuard(given.settings) };
   const keys = new Serializer(parts, "key");

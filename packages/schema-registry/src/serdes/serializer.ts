@@ -29,7 +29,7 @@ export interface WriterSchema {
   readonly encoder: Encoder;
   readonly prefix: Buffer;
   readonly header: Buffer | undefined;
-  /** Fails every send. Unlike a failed lookup, it replaces an older version after a refresh. */
+  /** If set, every send fails. Unlike a failed lookup, it replaces the old version on refresh. */
   readonly ruleError: Error | undefined;
   isExpired: boolean;
 }
@@ -115,7 +115,9 @@ export class Serializer {
       runtime.clock.schedule(1_000 * latestCacheTtlSec, () => (schema.isExpired = true));
   }
 
-  /** The old version stays in use meanwhile, so an outage does not stop a running producer. */
+  /**
+   * Refreshes in the background and keeps the old version, so an outage does not stop a producer.
+   */
   #refresh(topic: string, old: WriterSchema): void {
     old.isExpired = false;
     this.#select(topic).then(

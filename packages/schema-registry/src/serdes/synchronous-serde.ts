@@ -52,7 +52,7 @@ async function preload(
   }
 }
 
-/** A schema that is not cached, as in a rolling upgrade, is fetched while the caller retries. */
+/** Fetches an uncached schema, as in a rolling upgrade, and throws a retriable error meanwhile. */
 function withoutWaiting(
   { settings }: SerdeParts,
   deserializer: Deserializer,

@@ -70,7 +70,8 @@ export class FencedWriter {
           throw error;
         logger.debug(`Retrying a write to ${this.#topic}: ${messageOf(error)}`);
       }
-      // The other instance needs time to complete its write, or a busy instance would starve it.
+      // Gives the other instance time to complete its write, so that a busy instance cannot starve
+      // it.
       const yieldMs = Math.min(2 * this.#takeoverMs, RETRY_BACKOFF.maxMs);
       const jitterMs = runtime.random.next() * exponentialBackoffMs(retryIndex, RETRY_BACKOFF);
       await runtime.clock.after(yieldMs + jitterMs, signal);
@@ -91,7 +92,7 @@ export class FencedWriter {
       // A fenced send fails with a protocol error, which only the transaction marks as retriable.
       throw transaction.error ?? error;
     } finally {
-      // This fails after a commit, and after being fenced, which is routine here.
+      // The abort fails after a commit and after fencing, both of which are expected.
       await transaction.abort().catch(() => undefined);
     }
   }

@@ -36,7 +36,7 @@ export class RegistryState {
   /** Versions by id and by guid. */
   readonly #holders = new Map<number | string, Set<StoredVersion>>();
   readonly #abortedKeys = new Set<string>();
-  /** Keys that another registry spelled differently, by Naru's spelling. */
+  /** Maps Naru's encoding of a key to the other encodings that other registries have written. */
   readonly #foreignKeys = new Map<string, Set<string>>();
 
   subjects(): string[] {
@@ -65,7 +65,7 @@ export class RegistryState {
   /** Applies a committed record. Throws if the record is malformed or not supported. */
   replay(record: SchemaRecord): void {
     const value = record.value === null ? undefined : parseObject(record.value);
-    // Topics contain data with this id even if the record is skipped.
+    // Reserves the id even if the record is skipped, because topic data may already use it.
     this.#raiseMaxId(value?.["id"]);
     const key: RecordKey = parseObject(record.key);
     const { keytype, subject } = key;
@@ -83,7 +83,7 @@ export class RegistryState {
       );
   }
 
-  /** Notes a record of an aborted transaction, which a `read_uncommitted` registry would apply. */
+  /** Tracks a record of an aborted transaction, which a `read_uncommitted` registry would apply. */
   replayAborted({ key, value }: SchemaRecord): void {
     const { keytype = "" }: RecordKey = parseObject(key);
     if (["SCHEMA", "CONFIG", "MODE"].includes(keytype)) this.#abortedKeys.add(key);
@@ -91,8 +91,9 @@ export class RegistryState {
   }
 
   /**
-   * Returns the records to write for a change. They first undo any aborted records. A tombstone is
-   * repeated for each spelling of its key, so that compaction removes all earlier values.
+   * Returns the records to write for a change, preceded by records that undo any aborted ones. A
+   * tombstone is repeated for each encoding of its key, so that compaction removes all earlier
+   * values.
    */
   withRepairs(records: readonly SchemaRecord[]): SchemaRecord[] {
     const repairs = Array.from(this.#abortedKeys, (key) => ({

@@ -21,7 +21,7 @@ export interface SchemaReference {
   readonly version: number;
 }
 
-/** Everything that an id identifies. */
+/** The content that a schema id identifies. */
 export interface SchemaContent {
   readonly schemaType: SchemaType;
   readonly schema: string;

@@ -28,7 +28,7 @@ const server = await startSchemaRegistry(connection);
 const kafka = new Kafka({ ...connection, consumer: { autoOffsetReset: "earliest" } });
 const producer = kafka.producer();
 
-/** The gateway fails this many further requests. */
+/** Number of upcoming requests that the gateway fails. */
 let outageLength = 0;
 const requests: string[] = [];
 const gateway = createServer((incoming, response) => {
@@ -67,7 +67,7 @@ async function read<T extends Topic>(from: T, count: number): Promise<RecordOf<T
   return records;
 }
 
-test("both wire forms arrive in order despite outages, and a stale header is removed", async () => {
+test("prefix and header records arrive in order despite outages, and a stale header is removed", async () => {
   outageLength = 2;
   const headers = { __value_schema_id: "stale", trace: "1" };
   await producer.send(
@@ -129,7 +129,7 @@ test("the options select the schema to write with", async () => {
   await assert.rejects(idWith({ schema: "int" }), { status: 409, retriable: false });
 });
 
-test("a listener waits out an outage, retries with the header, and dead-letters only bad data", async () => {
+test("a listener survives a registry outage, retries with the schema header, and dead-letters only bad data", async () => {
   const payments = () => topic("payments", { value: amount(inHeaders) });
   await producer.send({ topic: payments(), value: { cents: 7n } });
   await producer.send({ topic: "payments", value: "not Avro" });
@@ -225,7 +225,7 @@ for (const [name, form] of Object.entries({ prefix: {}, header: inHeaders })) {
   });
 }
 
-test("a store's serde asks for a retry until it has fetched a newer schema", async () => {
+test("a store's serde throws a retriable error until it has fetched a newer schema", async () => {
   const context = contextOf("rolling");
   const old = await amount().synchronous!(context);
   const bytes = (await amount({ schema: v2 }).serialize({ cents: 1n }, context)) as Buffer;

@@ -30,7 +30,7 @@ async function mockRegistry(t: TestContext, routes: Record<string, object>) {
   return { registry: new SchemaRegistryClient({ url, logger }), warnings };
 }
 
-test("the same ID means another schema for each subject", async (t) => {
+test("the same schema ID can resolve to a different schema for each subject", async (t) => {
   const { registry } = await mockRegistry(t, {
     "/schemas/ids/1?subject=a-value": { schema: '"int"' },
     "/schemas/ids/1?subject=a-key": { schema: '"long"' },
@@ -45,7 +45,7 @@ test("the same ID means another schema for each subject", async (t) => {
   assert.deepEqual(await byName.deserialize(one, contextOf("a")), Buffer.of(2));
 });
 
-test("an unknown subject falls back to the bare ID, but never leaves its context", async (t) => {
+test("an unknown subject falls back to a lookup by ID alone, unless the subject has a context", async (t) => {
   const { registry } = await mockRegistry(t, { "/schemas/ids/1": { schema: '"int"' } });
   const read = async (subject: string) =>
     avro(registry, { subject }).deserialize(one, contextOf("t"));
@@ -113,7 +113,7 @@ test("a producer that cannot read its schema's rules warns and sends", async (t)
   assert.match(warnings.join(), /Cannot check subject t-value for rules/);
 });
 
-test("each other enabled rule is logged once, by producers and by consumers", async (t) => {
+test("rules that do not block writing are logged once, by producers and by consumers", async (t) => {
   const domainRules = [
     { ...encrypt, disabled: true },
     { ...encrypt, name: "check", kind: "CONDITION" },

@@ -15,7 +15,7 @@ async function listen(server: http.Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-test("Java's settings give OAuth and a client certificate, directly or through a proxy", async (t) => {
+test("Java properties configure OAuth and a client certificate, with and without a proxy", async (t) => {
   const directory = fs.mkdtempSync(`${tmpdir()}/naru-registry-`);
   t.after(() => fs.rmSync(directory, { recursive: true }));
   const keys = await TestKeys.make(directory);

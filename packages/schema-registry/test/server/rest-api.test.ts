@@ -40,7 +40,7 @@ registryTest("equal text with another type or other metadata gets another id", a
   await r.expect(REGISTER, { id: 5 }, { ...first, metadata: { properties: { major: "2" } } });
 });
 
-registryTest("the level selects the direction and the versions to compare", async (r) => {
+registryTest("the compatibility level selects the direction and versions to check", async (r) => {
   const check = "POST /compatibility/subjects/s/versions";
   await r.expect(`${check}/latest`, { is_compatible: true }, first);
   await r.rejects(`${check}/1`, 40402, first);
@@ -184,7 +184,7 @@ registryTest("web pages cannot use the registry", async (r) => {
     await r.rejects("GET /subjects", 40301);
 });
 
-registryTest("a reader can register only schemas that already exist", async (open, cluster) => {
+registryTest("a read-only user can register only schemas that already exist", async (open, cluster) => {
   await open.expect(REGISTER, {}, first);
   const r = await SimulatedRegistry.start(cluster, "secure", {
     authenticate: (_, password) => (password === "a:b" ? "read" : undefined),
@@ -199,7 +199,7 @@ registryTest("a reader can register only schemas that already exist", async (ope
 });
 
 registryTest(
-  "a user can be authorized for single operations on single subjects",
+  "a user can be authorized per operation and per subject",
   async (open, cluster) => {
     const granted = new Set(["register s", "configure mine", "delete mine"]);
     const r = await SimulatedRegistry.start(cluster, "secure", {

@@ -80,7 +80,7 @@ registryTest(
 );
 
 registryTest(
-  "compaction neither frees a deleted id nor revives a differently spelled key",
+  "compaction neither frees a deleted id nor revives a record whose key is encoded differently",
   async (r) => {
     await r.kafka.producer().send({
       ...stored("a", 9),
@@ -105,7 +105,7 @@ registryTest("the next write fences a stalled writer and undoes its records", as
   assert.deepEqual(replayed(await readUncommitted(r.kafka)).subjects(), ["s"]);
 });
 
-registryTest("a write is decided again if earlier records become visible late", async (r) => {
+registryTest("a write is recomputed if earlier records become visible late", async (r) => {
   const earlier = await r.kafka.producer({ transactionalId: "other" }).beginTransaction();
   await earlier.send({ ...stored("a", 1), topic });
   const registering = r.expect(REGISTER, { id: 2 }, record("R"));
@@ -152,7 +152,7 @@ registryTest("the ids of skipped records are not reused", async (r) => {
   }
 });
 
-registryTest("a GUID that earlier releases would not compute is stored", async (r) => {
+registryTest("the GUID is stored if earlier releases would compute a different one", async (r) => {
   const { guid } = await r.send(REGISTER, { schema: '"int"', metadata: {} });
   const { md5 } = JSON.parse((await readUncommitted(r.kafka))[0]!.value!) as { md5: string };
   assert.equal(Buffer.from(md5, "base64").toString("hex"), String(guid).replaceAll("-", ""));
@@ -175,7 +175,7 @@ registryTest("a topic with retention or several partitions is rejected", async (
 });
 
 registryTest(
-  "a new partition leader with an old high watermark does not hide a schema",
+  "a new partition leader with a stale high watermark does not hide a schema",
   async (r, cluster) => {
     await r.kafka.producer().send({ ...stored("R", 1), topic });
     // The followers never learn the last high watermark, and cannot fetch from the next leader.

@@ -27,7 +27,7 @@ test("a pattern that backtracks is interrupted, and the registry keeps serving",
   assert.equal((await register(registry.url, {})).error_code, undefined);
 });
 
-test("a schema just below the size limit fits into Kafka", async () => {
+test("a schema just below the size limit is stored, and one above it is rejected", async () => {
   await using registry = await startSchemaRegistry({ bootstrapServers, topic: "large" });
   assert.equal(
     (await register(registry.url, { title: "a".repeat(999_800) })).error_code,
@@ -36,7 +36,7 @@ test("a schema just below the size limit fits into Kafka", async () => {
   assert.equal((await register(registry.url, { title: "a".repeat(1_000_000) })).error_code, 42209);
 });
 
-test("invalid options and a port in use fail the start", async () => {
+test("startup fails on invalid options and on a port in use", async () => {
   await using registry = await startSchemaRegistry({ bootstrapServers });
   for (const [options, error] of [
     [{ port: Number(new URL(registry.url).port) }, /already in use/],

@@ -22,7 +22,7 @@ const NAME_LENGTH_MAX = 512;
 
 interface Scope {
   readonly namespace: string;
-  /** The namespace in the dialect, in which the attribute overrides a dotted name, even if null. */
+  /** The namespace by avsc's rules, where the attribute overrides a dotted name, even if null. */
   readonly dialectNamespace?: string;
   /** The enclosing type or field, for error messages. */
   readonly place: string;
@@ -68,7 +68,7 @@ export class AvroParser {
   readonly rootName: string | undefined;
   readonly #purpose: Purpose;
   readonly #allowsDialect: boolean;
-  /** The types that have a name, or another namespace, only in the dialect. */
+  /** Types that have a name, or a different namespace, only by avsc's rules. */
   readonly #nicknamed = new Map<string, AvroType>();
 
   constructor(text: string, imported: ReadonlyMap<string, NamedType>, purpose: Purpose) {

@@ -33,7 +33,7 @@ test("an invalid schema is rejected with its location", () => {
   assert.throws(() => new AvroSchema({ text: '{\n "type": int}' }), /Line 2, column 10/);
 });
 
-test("each rule of schema resolution has its own kind", () => {
+test("each schema resolution rule reports its own kind of incompatibility", () => {
   for (const [reader, writer, expected] of [
     [["null", "double", "R"], ["int", "R"], ""],
     ["string", ["null", "string"], "TYPE_MISMATCH /f"],

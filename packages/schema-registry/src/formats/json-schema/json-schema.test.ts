@@ -76,7 +76,7 @@ test("an invalid schema is rejected with its location", () => {
   );
 });
 
-test("a long chain of references hits the depth limit instead of the stack", () => {
+test("a long chain of references hits the depth limit instead of overflowing the stack", () => {
   const chain = [
     ...Array.from({ length: 2_000 }, (_, index) => ({ items: { $ref: `#/chain/${index + 1}` } })),
     string,

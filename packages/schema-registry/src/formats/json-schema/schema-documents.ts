@@ -157,7 +157,7 @@ export function notFound(ref: string): string {
   return `$ref ${quoted(ref)} was not found. Correct it, or add a schema reference with this name`;
 }
 
-/** Returns the URI of a reference's name, optionally as another reference writes it. */
+/** Returns the URI of a reference name. `from` is the name of the referring document. */
 export function documentUri(name: string, { from = "" } = {}): string {
   return resolveUri(name, { base: resolveUri(from, { base: DEFAULT_BASE }) });
 }

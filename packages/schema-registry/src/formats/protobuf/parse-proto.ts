@@ -106,7 +106,7 @@ export function withBuiltIns(imports?: ProtoImports): ProtoImports {
   return (path) => imports?.(path) ?? builtInProto(path);
 }
 
-/** Runs code that reads a client's descriptor. The Protobuf runtime throws plain errors. */
+/** Runs `work` on an untrusted descriptor, and converts any error to an InvalidSchemaError. */
 export function checkingDescriptor<T>(work: () => T): T {
   try {
     return work();

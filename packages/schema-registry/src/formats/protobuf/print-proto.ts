@@ -128,7 +128,7 @@ class ProtoPrinter {
     ]);
   }
 
-  /** Returns the sections of members, followed by the messages that need no earlier position. */
+  /** Prints the member sections. Nested messages follow them, unless they must precede a group. */
   #interleaved(
     parts: readonly Member[][],
     types: readonly pb.DescriptorProto[],

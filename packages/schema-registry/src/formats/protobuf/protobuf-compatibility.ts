@@ -103,7 +103,9 @@ export class ProtobufCompatibility {
   }
 }
 
-/** A field may leave its oneof, and a whole oneof may be removed, but not a part of one. */
+/**
+ * Moving a field out of a oneof, or removing a whole oneof, is compatible. Removing part is not.
+ */
 function removedFromOneofs(reader: DescriptorProto, writer: DescriptorProto): Problems {
   const [read, readerOneofs] = [byNumber(reader), oneofsOf(reader)];
   return [...oneofsOf(writer)].flatMap(([name, fields]) => {
@@ -121,7 +123,9 @@ function removedFromOneofs(reader: DescriptorProto, writer: DescriptorProto): Pr
   });
 }
 
-/** The writer can set two fields of a reader's oneof at once, unless they come from one oneof. */
+/**
+ * Fields in one reader oneof must share a writer oneof, or the writer could set several at once.
+ */
 function movedIntoOneofs(reader: DescriptorProto, writer: DescriptorProto): Problems {
   const written = byNumber(writer);
   return [...oneofsOf(reader)].flatMap(([name, fields]) => {

@@ -13,7 +13,7 @@ export class ProtobufSchema implements ParsedSchema {
   readonly #keepsMapEntries: boolean;
 
   constructor({ text, references = [], isStored = false }: SchemaSource) {
-    // The registry stores text, so a descriptor is valid only if its text is.
+    // The registry stores text, so a descriptor is printed first and that text is validated.
     const source = isDescriptor(text)
       ? checkingDescriptor(() => {
           const { file, imports } = parseWithReferences({ text, references });

@@ -15,7 +15,7 @@ const money = logical("bytes", "decimal", { precision: 4, scale: 2 });
 const kind = { type: "enum", name: "Kind", symbols: ["A", "B"] };
 const events = [record("a.Paid", { id: "int" }), record("a.Sent", { id: "int" })];
 
-test("values have the bytes of the specification, also through JSON text", () => {
+test("values encode to the bytes in the Avro specification, and round-trip through JSON text", () => {
   const vectors: [SchemaInput, unknown, string][] = [
     ["long", 2n ** 63n - 1n, "feffffffffffffffff01"],
     ["long", -(2n ** 52n) - 1n, "8180808080808010"],
@@ -207,7 +207,7 @@ test("resolution does not round, rescale or change the unit of a value", () => {
   );
 });
 
-test("defaults are complete and unshared, and an unusable one fails only when needed", () => {
+test("defaults are fully expanded and copied, and an invalid default fails only when it is used", () => {
   const inner = record("In", { at: logical("long", "timestamp-millis") }, { at: 0 });
   const reader = {
     type: "array",
@@ -224,7 +224,7 @@ test("defaults are complete and unshared, and an unusable one fails only when ne
   assert.throws(() => write({ price: "0.01" }), /default of field kind/);
 });
 
-test("any field name is data in the generated code", () => {
+test("generated code handles any field name as data", () => {
   for (const name of ["größe", "a-b", "__proto__", "constructor", '"]`\\\n', "1"]) {
     const { write, read } = rig(record("my-db.2024.R", { [name]: "int" }, { [name]: 2 }));
     assert.deepEqual(read(write({ [name]: 1 })), { [name]: 1 });

@@ -50,7 +50,7 @@ class RawEncoder extends BinaryEncoder {
   }
 }
 
-/** A call removes its encoder from the pool, because a getter may serialize another value. */
+/** A call takes its encoder out of the pool, because a getter may serialize reentrantly. */
 const pools = {
   standard: { Output: BinaryEncoder, idle: [] as BinaryEncoder[] },
   raw: { Output: RawEncoder, idle: [] as BinaryEncoder[] },

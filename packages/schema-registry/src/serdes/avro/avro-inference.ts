@@ -18,8 +18,8 @@ export type AvroInput<Schema, References = never> = AvroInference.Value<
 >;
 
 /**
- * The steps of `AvroInput` and `AvroOutput`, exported only for declaration files. `S` is a schema,
- * `Ns` its enclosing namespace, and `Defs` the union of all named types.
+ * Helper types of `AvroInput` and `AvroOutput`, exported only for declaration files. `S` is a
+ * schema, `Ns` its enclosing namespace, and `Defs` the union of all named types.
  */
 // prettier-ignore
 export declare namespace AvroInference {

@@ -5,7 +5,7 @@ import { isRecord } from "../codec.ts";
 import { storedValue, conversionOf } from "./logical-types.ts";
 import { scalarOf } from "./scalar-types.ts";
 
-/** Returns the branch to write a value with. A sole candidate validates the value when writing. */
+/** Returns the union branch for a value. A sole candidate is validated later, by its writer. */
 export function selectBranch(branches: readonly AvroType[], value: unknown): AvroType | undefined {
   if (value === null) return branches.find(isNull);
   if (branches.length === 2 && branches.some(isNull)) return branches[isNull(branches[0]!) ? 1 : 0];
@@ -64,7 +64,7 @@ function candidatesFor(branches: readonly AvroType[], value: unknown): AvroType[
   return branches.filter(({ kind }) => kind === "record" || kind === "map");
 }
 
-/** Types that would change a value come last: a number stays a number, and is not rounded. */
+/** Ranks lossy or converting types last, so that a number stays a number and is not rounded. */
 function rankOf(type: AvroType, value: unknown): number {
   if (Object.is(value, -0) && (type.kind === "int" || type.kind === "long")) return 3;
   if (type.kind === "float") return 2;

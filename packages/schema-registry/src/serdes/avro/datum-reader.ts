@@ -70,7 +70,10 @@ function branchReader(pair: Pair, { requiresName }: { requiresName: boolean }): 
   throw failure ?? mismatch(pair, `${subject} read the writer's ${labelOf(writer)}`);
 }
 
-/** A registry accepts a changed scale or time unit, which must not change the value. */
+/**
+ * Applies logical types. Registries accept a changed scale or time unit, but values must not
+ * change.
+ */
 function convertingReader(pair: Pair): Read {
   const { writer, reader } = pair;
   if (differInMeaning(writer, reader))
@@ -172,7 +175,7 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
 /** Returns the writer's field, or undefined if the reader's default applies. */
 function sourceOf(field: AvroField, { writer, place }: Pair<AvroRecord>): AvroField | undefined {
   const namesake = writer.fields.get(field.name);
-  // Aliases that the writer has too are from an earlier rename, and may name other fields by now.
+  // Aliases that the writer also has are from an earlier rename, and may now name other fields.
   if (namesake?.aliases.join() === field.aliases.join()) return namesake;
   const [source, other] = new Set(
     [field.name, ...field.aliases].flatMap((name) => writer.fields.get(name) ?? []),

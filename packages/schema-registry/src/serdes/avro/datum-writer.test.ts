@@ -17,7 +17,7 @@ function convert(value: unknown, own: unknown, target: unknown): unknown {
   return (read(writeFrom(list(own), { items: [value] })) as { items: unknown[] }).items[0];
 }
 
-test("the own schema selects the union branch, by name or by the alias of either side", () => {
+test("the serde's own schema selects the union branch, by name or by an alias in either schema", () => {
   for (const own of [event("Declined"), event("Refused"), event("No", "Declined")]) {
     assert.deepEqual(convert({ id: 1 }, own, events), declined);
     assert.deepEqual(convert({ id: 1 }, ["null", own], events), declined);
@@ -30,7 +30,7 @@ test("the own schema selects the union branch, by name or by the alias of either
   assert.equal(convert(1, "long", ["int", "long"]), 1n);
 });
 
-test("a record without a counterpart is not written as another event", () => {
+test("a record type that the target lacks is rejected, not written as a different record type", () => {
   for (const [own, target] of [
     [event("Lost"), events],
     [events[1], [events[0]]],

@@ -2,8 +2,8 @@
  * Compiles a function that validates a value and writes it as the target type.
  *
  * With useLatestVersion or useSchemaId, the target differs from the serde's own type. The own type
- * then says what a value means: its union branch, the other names of its fields, and its time unit.
- * It does not validate the value, so a field or a branch that only the target has is still written.
+ * then determines a value's union branch, field aliases and time unit. The value is not validated
+ * against the own type, so a field or branch that only the target has is still written.
  */
 import {
   isPromotion,
@@ -142,7 +142,7 @@ function scalarWriter({ target, own }: Pair): Write {
 
 /** Converts a value to the target's representation, if that loses nothing. */
 function adapt({ target, own }: Pair, value: unknown): unknown {
-  // An instance of an enum class stands for the symbol that it prints.
+  // An instance of an enum class is converted to its symbol with `toString`.
   if (target.kind === "enum") return (value as { toString?(): string } | null)?.toString?.();
   if (!fits(own, value)) return undefined;
   const stored = storedValue(own, value);

@@ -1,4 +1,4 @@
-/** Converting between bytes and digits takes more than linear time. */
+/** Limited because converting between bytes and digits takes superlinear time. */
 export const DECIMAL_DIGITS_MAX = 1_000;
 
 /** The attributes of Avro's `decimal`. `size` is set if the underlying type is `fixed`. */

@@ -15,7 +15,7 @@ export class InvalidValue extends TypeError {
     this.#expectation = expectation;
   }
 
-  /** Returns the error. If it is an InvalidValue, its path now starts with the step. */
+  /** Prepends a step to the path of an InvalidValue, and returns the error. */
   static under(step: string | number, error: unknown): unknown {
     if (!(error instanceof InvalidValue)) return error;
     error.#path.unshift(String(step));

@@ -5,7 +5,7 @@ import { tagOf } from "../codec.ts";
 import { DECIMAL_DIGITS_MAX, decimalBytes, decimalText } from "./decimal.ts";
 
 const DAY_MS = 86_400_000;
-/** The range of a Date. Values beyond it, which often stand for infinity, stay integers. */
+/** The range of a Date. Larger values, which often represent infinity, stay integers. */
 const DATE_MS_MAX = 8.64e15;
 
 /** The parameters of a logical type. `size` is set if the underlying type is `fixed`. */
@@ -63,7 +63,7 @@ export function storedValue(type: AvroType, value: unknown): unknown {
   return conversion === undefined ? value : conversion.write(value);
 }
 
-/** Returns whether the same stored value would stand for different values in two types. */
+/** Returns whether two types interpret the same stored value differently. */
 export function differInMeaning(...types: [AvroType, AvroType]): boolean {
   const [first, second] = types.map(
     (type) =>

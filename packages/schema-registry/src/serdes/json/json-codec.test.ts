@@ -17,7 +17,7 @@ const order = {
   additionalProperties: false,
 };
 
-test("the draft follows $schema, and foreign keywords are ignored", () => {
+test("$schema selects the draft, and unknown keywords are ignored", () => {
   const drafts: [string, object, unknown][] = [
     ["http://json-schema.org/draft-04/schema#", { minimum: 1, exclusiveMinimum: true }, 1],
     ["http://json-schema.org/draft-06/schema#", { exclusiveMinimum: 1 }, 1],
@@ -71,7 +71,7 @@ function assertVerdicts(
   assert.throws(() => write(invalid), /, but /);
 }
 
-test("the JSON that is written is validated, not the object", () => {
+test("validates the serialized JSON, not the original object", () => {
   const { write, read } = codecRig(jsonFormat, { items: { type: "object", required: ["id"] } });
   for (const item of [
     Object.create({ id: 1 }),
@@ -84,7 +84,7 @@ test("the JSON that is written is validated, not the object", () => {
   assertVerdicts({ required: ["valueOf"] }, [{ valueOf: 1 }, {}]);
 });
 
-test("a Zod object is converted, and a converted schema is used as it is", () => {
+test("converts a Zod object, and uses an already converted schema unchanged", () => {
   const user = z.object({ id: z.int() });
   assertVerdicts(user, [{ id: 1 }, { id: "1" }]);
   assertVerdicts({ "~standard": user["~standard"] }, [{ id: 1 }, { id: "1" }]);
@@ -92,7 +92,7 @@ test("a Zod object is converted, and a converted schema is used as it is", () =>
   assert.throws(() => codecRig(jsonFormat, zod3.object({})), /validation library/);
 });
 
-test("multipleOf holds for large amounts and for the results of arithmetic", () => {
+test("multipleOf is accurate for large amounts and tolerates floating-point error", () => {
   for (let cents = 7; cents < 1e14; cents = cents * 3 + 1)
     assertVerdicts({ multipleOf: 0.01 }, [cents / 100, (10 * cents + 5) / 1_000]);
   assertVerdicts({ multipleOf: 0.01 }, [0.1 + 0.2, 0.301]);

@@ -50,7 +50,7 @@ export const jsonFormat: SerdeFormat = {
 export const jsonPayload: Decode<string> = (bytes, header) =>
   bytes.toString("utf8", header === undefined ? schemaIdEnd(bytes) : 0);
 
-/** A document is known by its name and by its `$id`. */
+/** Returns the URIs that identify a document: its name and its `$id`. */
 function urisOf({ name, text }: { name: string; text: string }): string[] {
   const root = parseJson(text);
   const id = root instanceof Map ? (root.get("$id") ?? root.get("id")) : undefined;

@@ -12,8 +12,8 @@ export type JsonSchemaInput<Schema> =
   : JsonSchemaOutput<Schema>;
 
 /**
- * The steps of `JsonSchemaOutput`, exported only for declaration files. The types of TypeBox 1 have
- * the structure of schema literals.
+ * Helper types of `JsonSchemaOutput`, exported only for declaration files. The types of TypeBox 1
+ * have the structure of schema literals.
  */
 // prettier-ignore
 export declare namespace JsonSchemaInference {

@@ -21,7 +21,7 @@ const options: Options = {
 
 /** Compiles a bundled schema with Ajv. With `useDefaults`, validation fills in defaults. */
 export function jsonValidator({ schema }: SchemaBundle, { useDefaults = false } = {}): Validate {
-  // Telling own properties from inherited ones is slow, and matters only for names like `valueOf`.
+  // Checking for own properties is slow, and matters only for names like `valueOf`.
   const text = JSON.stringify(schema);
   const ownProperties = Object.getOwnPropertyNames(Object.prototype).some((name) =>
     text.includes(`"${name}"`),
@@ -40,7 +40,7 @@ export function jsonValidator({ schema }: SchemaBundle, { useDefaults = false } 
   return (value) => (validate(value) ? undefined : problemOf(validate.errors!));
 }
 
-/** Ajv only divides in floating point, where the error grows with the amount. */
+/** Replaces Ajv's `multipleOf`, whose floating-point error grows with the value. */
 function multipleTest(step: number): (value: number) => boolean {
   const divisor = decimalOf(step);
   return (value) => {
@@ -52,7 +52,7 @@ function multipleTest(step: number): (value: number) => boolean {
   };
 }
 
-/** Returns the decimal number that JSON has for a value, without trailing zeros. */
+/** Splits a number's shortest decimal form into digits and a power of ten. */
 function decimalOf(value: number): { digits: bigint; exponent: bigint } {
   const [, whole = "", fraction = "", exponent = 0] =
     /(\d)\.?(\d*)e(.+)/.exec(value.toExponential()) ?? [];

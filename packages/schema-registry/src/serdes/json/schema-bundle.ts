@@ -8,7 +8,7 @@ import { printJson, type Json, type JsonObject } from "../../formats/exact-json.
 import { constraintKeywords, keywords } from "../../formats/json-schema/keywords.ts";
 import { notFound, type SchemaDocuments } from "../../formats/json-schema/schema-documents.ts";
 
-/** A definition is copied for each dynamic scope, and their number can be exponential. */
+/** Each dynamic scope copies the definitions, and the number of scopes can be exponential. */
 const SCOPES_MAX = 1_000;
 const VALIDATING = new Set([
   ...Object.keys(constraintKeywords),
@@ -79,7 +79,7 @@ export class SchemaBundle {
       if (applies(keyword, draft)) result[keyword] = this.#keyword(keyword, value, scope);
     const target = this.#targetOf(schema, scope, draft);
     if (target !== undefined) addConstraint(result, this.#refer(target, scope));
-    // OpenAPI's keyword.
+    // `nullable` is an OpenAPI keyword.
     if (schema.get("nullable") === true && "type" in result)
       result["type"] = [result["type"], "null"].flat();
     if (this.#defaulted === "optional" && Array.isArray(result["required"]))
@@ -137,7 +137,7 @@ function applies(keyword: string, draft: number): boolean {
 
 /** Rewrites the forms that draft 2020-12 or Ajv does not accept. */
 function upgrade({ additionalItems, dependentRequired, ...schema }: Plain): Plain | false {
-  // The registry also accepts schemas there, as in the older keyword.
+  // The registry also accepts schemas in `dependentRequired`, as in the older `dependencies`.
   if (dependentRequired !== undefined) addConstraint(schema, { dependencies: dependentRequired });
   if (Array.isArray(schema["items"]))
     Object.assign(schema, { prefixItems: schema["items"], items: additionalItems });

@@ -16,8 +16,8 @@ import { parseWith } from "./standard-schema.ts";
 type Convert = (value: unknown) => unknown;
 
 /**
- * Returns the format of `typedJsonSchema`. A stream's state mostly holds outputs, which must not be
- * transformed again, so there the validator runs only for a value that is not a valid output.
+ * Returns the format of `typedJsonSchema`. Stream state mostly holds validator outputs, which must
+ * not be transformed again. For state, the validator therefore runs only on invalid outputs.
  */
 export function typedJsonFormat(schema: object, use: "topic" | "state"): SerdeFormat {
   const parse: Convert | undefined =

@@ -53,7 +53,7 @@ test("a value is converted to the selected type if nothing is lost", () => {
   assert.equal(write("repeated bytes a = 1;", "string a = 1;", { a: [Buffer.of(97)] }), "0a0161");
 });
 
-test("a value without a mapping is rejected", () => {
+test("a value that cannot be mapped to the selected schema is rejected", () => {
   const cases: [string, string, object, RegExp][] = [
     ["int64 a = 1;", a, { a: 2n ** 40n }, /a is 1099511627776, expected int32/],
     [a, "bool a = 1;", { a: 2 }, /a is 2, expected bool/],

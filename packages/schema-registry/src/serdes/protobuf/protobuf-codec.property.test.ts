@@ -97,7 +97,7 @@ test("the serde can use every schema that the registry accepts, with references 
   );
 });
 
-test("random Protobuf data is rejected or survives being written again", () => {
+test("random Protobuf data is rejected or round-trips", () => {
   const { read, write } = codecRig(
     protobufFormat(undefined),
     `message M { repeated sint64 a = 1; map<string, M> b = 2;

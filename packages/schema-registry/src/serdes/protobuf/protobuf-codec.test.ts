@@ -88,7 +88,7 @@ const proto3 = (body: string): string => `syntax = "proto3";
 const rigOf = (text: string, options?: SchemaOptions): CodecRig =>
   codecRig(protobufFormat(undefined), text, options);
 
-test("data with another wire type is an unknown field, and is written again", () => {
+test("data with an unexpected wire type is kept as an unknown field, and written back", () => {
   for (const [field, hex, json] of [
     ["int32 b = 2;", "12020828", ',"b":0'],
     ["string b = 2;", "1002", ',"b":""'],
@@ -135,7 +135,7 @@ test("each kind of allocation counts against protobuf.max.decoded.bytes", () => 
   }
 });
 
-test("the default limit admits a megabyte of small rows", () => {
+test("the default memory limit allows a megabyte of small rows", () => {
   const columns = Array.from({ length: 30 }, (_, index) => `string c${index} = ${index + 1};`);
   const { read } = rigOf(proto3(`repeated Row rows = 1; message Row { ${columns.join(" ")} }`));
   const { rows } = read(`00${`0a0e0a0c${"61".repeat(12)}`.repeat(65_536)}`) as { rows: unknown[] };
@@ -186,7 +186,7 @@ test("fields with the same camel case name keep their declared names", () => {
   assert.deepEqual(read("0008051007"), { $typeName: "M", user_id: 5, userId: 7 });
 });
 
-test("the documented differences from Google's runtimes hold", () => {
+test("differs from Google's runtimes in the documented ways", () => {
   const { read, readJson, write } = rigOf(`enum E { A = 0; } message M {
     required string s = 1; repeated E e = 2; map<string, int32> m = 3; optional float f = 4; }`);
   assert.equal(write({ s: "\ud800", e: [7] }), "000a03efbfbd1007");

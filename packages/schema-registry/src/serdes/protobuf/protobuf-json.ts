@@ -11,7 +11,7 @@ import { jsonOf } from "../avro/avro-json.ts";
 import type { MemoryBudget } from "./input.ts";
 import { MessageReader } from "./message-reader.ts";
 
-/** The copy of a field that becomes JSON, and its text. */
+/** Estimated memory for converting one field to JSON, including its text. */
 const FIELD_BYTES = 32;
 
 /**

@@ -1,6 +1,6 @@
 const SPARSE_INDEX = 2 ** 30;
 
-/** Sets a property of a map or a Struct, whose name comes from a record. */
+/** Sets a property of a map or Struct. Safe for untrusted keys such as `__proto__`. */
 export function setEntry(object: Record<string, unknown>, key: string, value: unknown): void {
   // For the key "1000", V8 would allocate 12 KB of array elements, unless the object is sparse.
   if (/^\d{2,}$/.test(key) && !(SPARSE_INDEX in object)) {
