@@ -1,5 +1,5 @@
-// Lint rules. `npm run check:lint` runs them with types; a finding of any kind fails the check.
-// Which folder may import what, and which may use the clock, is in tools/tidy/import-rules.ts.
+// Lint rules. `npm run check:lint` runs them with type information, and any warning fails it.
+// tools/tidy/import-rules.ts defines each directory's allowed imports and access to the clock.
 import { defineConfig } from "oxlint";
 import { importOverrides, takeRuntime } from "./tools/lint-imports.ts";
 import { clockPlaces, nodeFolders, realTestSuffixes } from "./tools/tidy/import-rules.ts";
@@ -7,14 +7,14 @@ import { clockPlaces, nodeFolders, realTestSuffixes } from "./tools/tidy/import-
 const clockGlobals = ["Date", "performance", "setTimeout", "setInterval", "setImmediate"];
 const chanceGlobals = ["crypto"];
 const worldGlobals = ["process", "fetch", "WebSocket", "Worker"];
-// An alias of any of the above.
+// These would give indirect access to the globals above.
 const aliasGlobals = ["globalThis", "global"];
 
 const runtimeProperties = [
   { object: "Math", property: "random", message: takeRuntime },
   { object: "AbortSignal", property: "timeout", message: takeRuntime },
 ];
-/** Where Node 20 is served; the build (`lib` in tsconfig.base.json) refuses the rest of ES2024. */
+/** Packages that support Node 20. `lib` in tsconfig.base.json rejects the rest of ES2024. */
 const clientPackages =
   "packages/{runtime,protocol,config,connection,client,streams,kafkajs,listener,nestjs}/**";
 const newerThanNode20 = [
@@ -57,7 +57,7 @@ export default defineConfig({
     ],
     "typescript/explicit-module-boundary-types": "error",
     "typescript/no-explicit-any": "error",
-    // A type in the wrong file makes a circle, too.
+    // Type-only imports count as cycles too, because they reveal a misplaced type.
     "import/no-cycle": ["error", { ignoreTypes: false }],
     "eslint/eqeqeq": "error",
     "eslint/prefer-const": "error",
@@ -69,14 +69,14 @@ export default defineConfig({
     "eslint/no-restricted-globals": restrict(...clockAndChance, ...worldGlobals),
     "eslint/no-restricted-properties": ["error", ...runtimeProperties],
 
-    // It contradicts an exhaustive switch.
+    // Conflicts with an exhaustive switch that has no default case.
     "typescript/consistent-return": "off",
-    // Codecs and tables narrow by what they have just checked.
+    // Codecs and tables use type assertions after runtime checks.
     "typescript/no-unsafe-type-assertion": "off",
-    // Sorting an array of one's own in place is clear and allocates nothing.
+    // Sorting a local array in place is readable and avoids an allocation.
     "unicorn/no-array-sort": "off",
     "unicorn/no-array-reverse": "off",
-    // Matters of taste in which this code does not take part.
+    // Stylistic rules that this project does not follow.
     "eslint/no-shadow": "off",
     "eslint/no-underscore-dangle": "off",
     "eslint/no-useless-concat": "off",
@@ -109,17 +109,17 @@ export default defineConfig({
       },
     },
     {
-      // The body of a `describe` is one function; it is as long as its file may be.
+      // A `describe` callback can span the whole file, so only the file limit applies.
       files: ["**/*.test.ts"],
       rules: { "eslint/max-lines-per-function": "off" },
     },
     {
-      // A module of NestJS is a class without a body.
+      // NestJS modules are empty classes.
       files: ["packages/nestjs/test/apps/**", "examples/nestjs-kafkajs/**"],
       rules: { "typescript/no-extraneous-class": "off" },
     },
     {
-      // KafkaJS's types have `any`, and programs that were written for them need it.
+      // KafkaJS's types use `any`, and existing applications depend on that.
       files: ["packages/kafkajs/types/**"],
       rules: { "typescript/no-explicit-any": "off" },
     },

@@ -1,9 +1,9 @@
-// Keeps a report of every public entry point, so that a change shows in the diff, and checks that
-// every name of a release still exists. It reads `dist`, so `tsc -b` must have run.
+// Maintains a report of every public entry point, so that API changes appear in diffs, and checks
+// that every released name still exists. It reads `dist`, so run `tsc -b` first.
 //
 //   api-reports.mjs                    fails on a stale report or a removed name (`npm run check`)
 //   api-reports.mjs --write            writes packages/*/api/*.api.md (`npm run gen`)
-//   api-reports.mjs --release COMMIT   writes the list of names of a release
+//   api-reports.mjs --release COMMIT   writes the list of a release's public names
 //
 // Run it with `node --conditions=@naru/source`.
 import * as fs from "node:fs";

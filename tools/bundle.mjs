@@ -19,7 +19,7 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const packagesDir = path.join(root, "packages");
 const cliDir = path.join(packagesDir, "cli/src");
 const outDir = path.join(root, "dist");
-/** Line 1 identifies the sources, and the other lines name the files that were built from them. */
+/** Line 1 is a fingerprint of the sources. The other lines list the files built from them. */
 const stampFile = path.join(outDir, ".stamp");
 /** A broker that runs from an older bundle may still load its chunks. */
 const OUTDATED_FILE_RETENTION_MS = 24 * 60 * 60 * 1000;
@@ -60,7 +60,7 @@ async function bundleStartScript() {
     format: "cjs",
     target: "node20.19",
     conditions: ["@naru/source"],
-    // Certificates and the client would add half to its size. `--secure` runs from naru.cjs.
+    // Certificate and client code would make it 50% larger, so `--secure` runs from naru.cjs.
     external: ["*/secure-start.ts", "@naru/client/tools"],
     define: { "import.meta.url": "importMetaUrl" },
     banner: { js: '(function (require, importMetaUrl) { "use strict";' },
@@ -72,7 +72,7 @@ async function bundleStartScript() {
     lineLimit: 160,
     logLevel: "warning",
   });
-  // One character beyond Latin-1 doubles that memory. esbuild escapes all but regular expressions.
+  // One non-Latin-1 character doubles that memory. esbuild escapes them, except in regexes.
   const wide = /^.*[\u0100-\uFFFF].*/m.exec(fs.readFileSync(path.join(outDir, "start.js"), "utf8"));
   if (wide !== null) throw new Error(`start.js must be ASCII. Use a \\u escape in: ${wide[0]}`);
   return "start.js";
@@ -106,7 +106,7 @@ const [builtFrom, ...built] = fs.existsSync(stampFile)
 const isFresh =
   builtFrom === fingerprint && built.every((name) => fs.existsSync(path.join(outDir, name)));
 const files = isFresh ? built : await bundle(sources);
-// Written even if nothing was built: bin/naru compares its time with the source directories'.
+// Always written, because bin/naru compares its mtime with those of the source directories.
 fs.writeFileSync(stampFile, [fingerprint, ...files].join("\n"));
 removeOutdatedFiles([".stamp", ...files], isPacking ? 0 : OUTDATED_FILE_RETENTION_MS);
 if (isPacking) {

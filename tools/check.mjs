@@ -1,4 +1,4 @@
-// Runs every `check:*` script of package.json, also after one has failed, and says which did.
+// Runs every `check:*` script in package.json, continues after failures, and lists them.
 //
 //   npm run check
 import { spawnSync } from "node:child_process";

@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 
-/** esbuild's options for a CommonJS bundle of the package in `folder`, from the sources. */
+/** Returns esbuild options for bundling the sources of the package in `folder` as CommonJS. */
 export function commonJsOptions(folder) {
   const { engines } = JSON.parse(fs.readFileSync(path.join(folder, "package.json"), "utf8"));
   return {
@@ -12,7 +12,7 @@ export function commonJsOptions(folder) {
     target: engines.node.replace(">=", "node"),
     conditions: ["@naru/source"],
     logLevel: "warning",
-    // Jobs and native codecs are found from `import.meta.url`, which CommonJS does not have.
+    // Jobs and native codecs are located through `import.meta.url`, which CommonJS lacks.
     define: { "import.meta.url": "importMetaUrl" },
     banner: {
       js: `"use strict";\nconst importMetaUrl = require("node:url").pathToFileURL(__filename).href;`,

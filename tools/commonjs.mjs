@@ -1,11 +1,11 @@
-// Makes the CommonJS form of packages: for each entry one file that `require` finds, and its types.
+// Builds the CommonJS version of packages: one bundle and one declaration file per entry point.
 //
 //   node tools/commonjs.mjs broker [client ...]
 //
-// An entry has such a form when package.json names it under `require`, as that of the broker does;
-// `npm run check` then says which dependencies the package must name. The workspace packages that
-// it needs are bundled in, but for those that have a CommonJS form themselves; what comes from npm
-// stays outside. Types are gathered from `dist`, so `tsc -b` must have run.
+// An entry point is built if package.json gives it a `require` condition, as the broker's does.
+// `npm run check` then reports the dependencies that the package must declare. Workspace
+// dependencies are bundled, unless they have their own CommonJS build. npm dependencies stay
+// external. Types are read from `dist`, so run `tsc -b` first.
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { build } from "esbuild";
@@ -39,7 +39,7 @@ async function bundle(manifest, parts) {
     outdir: outFolder,
     external: needed.filter((name) => !bundled.has(name)),
   });
-  // The package around it says "module".
+  // Overrides `"type": "module"` of the enclosing package.
   fs.writeFileSync(path.join(outFolder, "package.json"), `{ "type": "commonjs" }\n`);
 }
 
@@ -51,7 +51,7 @@ for (const name of process.argv.slice(2)) {
   const parts = bundledInto(manifest, manifests);
   await bundle(manifest, parts);
   for (const entry of manifest.commonJsEntries) {
-    // One file, for `require` may not name `dist`.
+    // Rolled up into one file, because CommonJS types cannot import the ES modules in `dist`.
     const untrimmedFilePath = path.join(root, manifest.folder, entry.types);
     const outputs = { dtsRollup: { enabled: true, untrimmedFilePath } };
     extractTypes({ manifest, entry, parts, outputs });

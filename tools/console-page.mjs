@@ -1,5 +1,5 @@
-// Builds the console's page from packages/console/page: one script, one style sheet, and what they
-// stand in. Plain JavaScript, like the bundler that calls it.
+// Builds the console's web page from packages/console/page: a script, a style sheet, the HTML and
+// an icon. Plain JavaScript, like the bundler that calls it.
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -14,7 +14,7 @@ export function pageSources() {
     .map((name) => path.join(sources, name));
 }
 
-/** The texts of the page's files, by name. */
+/** Builds the page in memory, and returns the contents of its files by name. */
 export async function buildPage() {
   const diffLicense = fs.readFileSync(path.join(folder, "../../node_modules/diff/LICENSE"), "utf8");
   const { outputFiles } = await build({

@@ -4,9 +4,9 @@ import { Extractor, ExtractorConfig, ExtractorLogLevel } from "@microsoft/api-ex
 const root = path.dirname(import.meta.dirname);
 
 /**
- * Gathers all that the types of an entry name, out of all files and of the workspace packages in
- * `parts`. It reads `dist`, so `tsc -b` must have run. `outputs` are API Extractor's `dtsRollup` or
- * `apiReport`.
+ * Runs API Extractor on an entry point, inlining the types of the workspace packages in `parts`. It
+ * reads `dist`, so run `tsc -b` first. `outputs` is API Extractor's `dtsRollup` or `apiReport`
+ * configuration.
  */
 export function extractTypes({ manifest, entry, parts, outputs }) {
   const folder = path.join(root, manifest.folder);
@@ -42,7 +42,7 @@ export function extractTypes({ manifest, entry, parts, outputs }) {
   const { errorCount } = Extractor.invoke(config, {
     localBuild: true,
     messageCallback(message) {
-      // Its greeting, that it brings a TypeScript of its own, and that a report was written.
+      // Suppresses informational messages, such as the notice about its bundled TypeScript.
       message.handled = message.logLevel !== ExtractorLogLevel.Error;
     },
   });

@@ -1,4 +1,4 @@
-// Writes everything that is generated: the messages of the protocol, then the reference pages.
+// Regenerates the protocol message code, and then the reference pages.
 //
 //   npm run gen
 import { spawnSync } from "node:child_process";
@@ -16,7 +16,7 @@ function generateMessages(): void {
 }
 
 async function writePages(): Promise<void> {
-  // Loaded only now: the pages are made from modules that the step before may have written.
+  // Imported late, because the pages depend on modules that the previous step may have written.
   const { renderPages } = await import("./generated-pages.ts");
   for (const page of await renderPages()) {
     const file = path.join(root, page.path);

@@ -1,6 +1,6 @@
 import type { RenderedPage } from "./tidy/fresh-docs.ts";
 
-/** A page of the documentation that is written from a table in the code. */
+/** A documentation page that is generated from a table in the code. */
 interface GeneratedPage {
   readonly path: string;
   render(): Promise<string>;
@@ -16,7 +16,7 @@ const commandLine = () => import("../packages/cli/src/cli-page.ts");
 const permissions = () => import("../packages/broker/src/apis/permissions-page.ts");
 const compatibility = () => import("../packages/broker/src/apis/compatibility-page.ts");
 
-/** Every generated page. `npm run gen` writes them; tidy fails when one is stale. */
+/** All generated pages. `npm run gen` writes them, and tidy fails if one is stale. */
 const generatedPages: readonly GeneratedPage[] = [
   {
     path: "docs/reference/cli.md",
@@ -80,7 +80,7 @@ const generatedPages: readonly GeneratedPage[] = [
   },
 ];
 
-/** The text that each page must have now. */
+/** Renders every generated page from the current code. */
 export async function renderPages(): Promise<RenderedPage[]> {
   return Promise.all(
     generatedPages.map(async (page) => ({ path: page.path, text: await page.render() })),

@@ -1,5 +1,5 @@
-// Makes the files of @naru/kafkajs that are published: CommonJS, with our client inside, in the
-// places where tracers look for those of KafkaJS (docs/decisions/0036).
+// Builds the published files of @naru/kafkajs: a CommonJS bundle that includes Naru's client, with
+// files at the paths where tracing libraries instrument KafkaJS (docs/decisions/0036).
 //
 //   node tools/kafkajs-bundle.mjs
 import * as fs from "node:fs";
@@ -11,8 +11,8 @@ import { commonJsOptions } from "./commonjs-options.mjs";
 const folder = path.join(path.dirname(import.meta.dirname), "packages/kafkajs");
 const bundle = path.join(folder, "dist/bundle.js");
 
-// The package has no dependencies, and must not look for native modules beside its own file: a
-// program that bundles it into an ES module has no `__filename`.
+// The package has no dependencies, and must not load native modules relative to its own file,
+// because `__filename` is undefined when an application bundles it into an ES module.
 const withoutNativeModules = {
   name: "without-native-modules",
   setup(bundler) {
@@ -37,8 +37,8 @@ const names = Object.keys(createRequire(import.meta.url)(bundle)).filter(
 // Datadog replaces the export of src/index.js. Sentry and New Relic instrument these files.
 fs.cpSync(path.join(folder, "tracer-hooks"), path.join(folder, "src"), { recursive: true });
 
-// Plain assignments: Node finds the names for ES modules, and Jest can replace the values. There is
-// no `__esModule` mark, with which compiled code would find no default export.
+// Plain assignments let Node.js detect named exports, and let Jest mock them. `__esModule` is not
+// set, because transpiled code would then find no default export.
 const lines = [
   `const bundle = require("./dist/bundle.js");`,
   `exports.Kafka = require("./src/index.js");`,

@@ -1,5 +1,5 @@
-// Goal: `bin/naru` is one process on the newest code there is, and says what to do when it cannot.
-// Method: a small checkout with a stand-in for the command, so that nothing else can fail here.
+// Goal: `bin/naru` runs the newest code in a single process, and reports how to fix a failure.
+// Method: a minimal checkout with a stub CLI, so that only the launcher is under test.
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -24,7 +24,7 @@ const command =
   "  console.log(JSON.stringify({ pid: process.pid, made, words: process.argv.slice(2) })));\n" +
   'if (process.argv.includes("wait")) setInterval(() => {}, 1000);\n';
 
-/** It waits until the launcher has kept its code, where the words say so. */
+/** Returns a stub of `naru start`. With `keep`, it runs until the compile cache is written. */
 function startCommand(made: string): string {
   return `console.log(JSON.stringify({ made: "start ${made}" }));
     const fs = require("node:fs");
@@ -68,7 +68,7 @@ function write(name: string, text: string): void {
   fs.writeFileSync(path.join(folder, name), text);
 }
 
-/** Files that change within one tick of the clock must still count as newer. */
+/** Backdates a file, so that a later change is newer even within the clock's resolution. */
 function age(name: string): void {
   const past = new Date(Date.now() - 60_000);
   fs.utimesSync(path.join(folder, name), past, past);
@@ -93,17 +93,17 @@ function bundle(): string {
   return result.stderr;
 }
 
-test("without a bundle the sources run, with every word as it was given", () => {
+test("without a bundle, runs the sources and passes arguments unchanged", () => {
   const { said } = run("bin/naru", "topic", "a b");
   assert.equal(said.made, "first");
   assert.deepEqual(said.words, ["topic", "a b"]);
 });
 
-test("kafka-topics.sh is the command of that name", () => {
+test("kafka-topics.sh runs the kafka-topics command", () => {
   assert.deepEqual(run("bin/kafka-topics.sh", "--list").said.words, ["kafka-topics", "--list"]);
 });
 
-test("a semi-space in NODE_OPTIONS wins over the launcher's own", () => {
+test("--max-semi-space-size in NODE_OPTIONS overrides the launcher's default", () => {
   write("packages/cli/src/main.ts", "console.log(process.execArgv.join());");
   const optionsWith = (NODE_OPTIONS: string): string =>
     spawnSync(path.join(folder, "bin/naru"), {
@@ -114,18 +114,18 @@ test("a semi-space in NODE_OPTIONS wins over the launcher's own", () => {
   assert.match(optionsWith("--max-semi-space-size=64"), /^--conditions/);
 });
 
-test("a bundle runs while it is newer than the sources, and not after", () => {
+test("runs the bundle only while it is newer than the sources", () => {
   assert.equal(bundle(), "");
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
   age("packages/cli/src");
-  assert.equal(run("bin/naru").said.made, "first", "the bundle, which is newer");
+  assert.equal(run("bin/naru").said.made, "first", "expected the bundle, which is newer");
   age("dist/.stamp");
   write("packages/cli/src/lazy.ts", 'export const made: string = "third";\n');
-  assert.equal(run("bin/naru").said.made, "third", "the sources, which are newer");
+  assert.equal(run("bin/naru").said.made, "third", "expected the sources, which are newer");
 });
 
-test("the launcher becomes the command: one process, which a signal ends", async () => {
+test("the launcher execs the command, so the PID is the same and signals reach it", async () => {
   const child = spawn(path.join(folder, "bin/naru"), ["wait"], {
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -137,7 +137,7 @@ test("the launcher becomes the command: one process, which a signal ends", async
   assert.equal(signal, "SIGTERM");
 });
 
-test("with nothing installed the launcher says what to run", () => {
+test("without node_modules, the launcher fails and suggests npm install", () => {
   fs.rmSync(path.join(folder, "node_modules"));
   const { stderr, status } = run("bin/naru");
   assert.match(stderr, /was not found, expected the project's own Node\. Run 'npm install'/);
@@ -151,19 +151,19 @@ test("in an installed package, which has no sources, the launcher uses the Node 
   assert.deepEqual(run("bin/kafka-topics.sh", "--list").said.words, ["kafka-topics", "--list"]);
 });
 
-test("a job of a worker thread is a file of its own beside the bundle", () => {
+test("a worker-thread job is bundled into a separate file", () => {
   write("packages/broker/src/inflate.job.ts", "export const inflate = (n: number): number => n;\n");
   assert.equal(bundle(), "");
   assert.ok(fs.existsSync(path.join(folder, "dist/inflate.job.cjs")));
 });
 
-test("two jobs of one name are refused, since one would hide the other", () => {
+test("bundling rejects two jobs with the same file name", () => {
   write("packages/broker/src/inflate.job.ts", "export {};\n");
   write("packages/protocol/src/inflate.job.ts", "export {};\n");
   assert.match(bundle(), /have one name\. Rename one of them/);
 });
 
-test("a bundle of unchanged sources is not written again, and is newer than a new test", () => {
+test("adding a test file neither rebuilds the bundle nor makes it stale", () => {
   bundle();
   const built = "dist/naru.cjs";
   age(built);
@@ -174,16 +174,16 @@ test("a bundle of unchanged sources is not written again, and is newer than a ne
   assert.equal(fs.statSync(path.join(folder, built)).mtimeMs, before);
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
-  assert.equal(run("bin/naru").said.made, "first", "the bundle");
+  assert.equal(run("bin/naru").said.made, "first", "expected the bundle to run");
 });
 
-test("start runs from its own script, but not with --secure, which that script lacks", () => {
+test("start runs from its own script, and start --secure from the main bundle", () => {
   assert.equal(bundle(), "");
   assert.equal(run("bin/naru", "start").said.made, "start first");
   assert.equal(run("bin/naru", "start", "--secure").said.made, "first");
 });
 
-test("the kept code of start is not used for another script of the same length", () => {
+test("the compile cache of start is not reused for a different script of the same length", () => {
   bundle();
   assert.equal(run("bin/naru", "start", "keep").status, 0);
   write("packages/cli/src/start-main.ts", startCommand("other"));
@@ -191,7 +191,7 @@ test("the kept code of start is not used for another script of the same length",
   assert.equal(run("bin/naru", "start").said.made, "start other");
 });
 
-test("the kept code of start is used, and made again when it is damaged", () => {
+test("the compile cache of start is used, and is rebuilt if it is corrupt", () => {
   bundle();
   run("bin/naru", "start", "keep");
   const [file = ""] = fs.globSync(path.join(folder, "cache/*/naru-*"));
@@ -200,7 +200,7 @@ test("the kept code of start is used, and made again when it is damaged", () => 
   fs.writeFileSync(file, bytes);
   const damaged = run("bin/naru", "start", "keep");
   assert.deepEqual([damaged.said.made, damaged.status], ["start first", 0]);
-  // With its checksum the changed code passes for sound, and shows that it runs.
+  // With a valid checksum the modified cache is accepted, which proves that the cache is used.
   bytes.set(new Uint8Array(Uint32Array.of(crc32(bytes.subarray(8))).buffer), 4);
   fs.writeFileSync(file, bytes);
   assert.equal(run("bin/naru", "start").said.made, "start FIRST");

@@ -19,10 +19,10 @@ interface Override {
   readonly rules: Record<string, ["error", { patterns: Ban[] }]>;
 }
 
-/** What to do instead of touching the outside world. */
+/** The lint message for direct use of time, randomness or I/O. */
 export const takeRuntime = "Take it from the Runtime that is passed in (packages/runtime).";
 
-/** Forbids the modules of Node but for those that `allowed` names. */
+/** Forbids all Node.js built-in modules except those in `allowed`. */
 function nodeBan(allowed: readonly string[], message: string): Ban {
   const forbidden = builtinModules
     .map((name) => name.replace(/^node:/, ""))
@@ -48,7 +48,7 @@ function packageBan(name: string): Ban {
   };
 }
 
-/** Forbids every sibling folder of broker/src that `folder` may not import. */
+/** Forbids every sibling directory in broker/src that `folder` may not import. */
 function folderBan(folder: string): Ban {
   const allowed = brokerLayers[folder] ?? [];
   const forbidden = Object.keys(brokerLayers).filter(
@@ -64,7 +64,9 @@ function override(files: string[], patterns: Ban[]): Override {
   return { files, rules: { "eslint/no-restricted-imports": ["error", { patterns }] } };
 }
 
-/** The rule has one list a file, and the last override wins: each repeats what still holds. */
+/**
+ * The last matching override replaces the rule's whole list, so each one repeats the layer bans.
+ */
 function overridesOf(folder: string, layers: Ban[]): Override[] {
   const real = realTestSuffixes.map((suffix) => `${folder}/**/*${suffix}`);
   return [
@@ -86,7 +88,7 @@ function layersOf(folder: string): Ban[] {
   return name === undefined ? [] : [packageBan(name)];
 }
 
-/** The overrides in the order in which they must stand: the wide first, the narrow last. */
+/** The import overrides, ordered from general to specific, because the last match wins. */
 export const importOverrides: Override[] = [
   ...Object.keys(packageLayers).flatMap((name) =>
     overridesOf(packageFolder(name), [packageBan(name)]),

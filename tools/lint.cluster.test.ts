@@ -28,7 +28,7 @@ const planted: Readonly<Record<string, string>> = {
     "async function f(): Promise<void> {}\nexport function g(): void {\n  f();\n}\n",
   "packages/client/src/long.ts": "export const n = 1;\n".concat("// line\n".repeat(500)),
   "packages/client/src/types.ts": "export function untyped(n: number) {\n  return n;\n}\n",
-  // What the folders of the outside world may do.
+  // These files are valid, and must produce no findings.
   "packages/runtime/src/node/real-time.ts":
     'import * as fs from "node:fs";\n\n' +
     "export const now = (): number => Date.now() + fs.constants.R_OK;\n",
@@ -81,7 +81,7 @@ const expected: readonly (readonly [file: string, rule: string])[] = [
 ];
 
 for (const [file, rule] of expected) {
-  test(`${rule} fails on a fault planted in ${file}`, () => {
+  test(`${rule} reports the violation in ${file}`, () => {
     const found = findings.filter((finding) => finding.filename.endsWith(file));
     assert.ok(
       found.some((finding) => finding.code.includes(rule)),
@@ -90,7 +90,7 @@ for (const [file, rule] of expected) {
   });
 }
 
-test("what a folder is allowed is not found", () => {
+test("allowed imports and globals produce no findings", () => {
   const found = findings.filter(({ filename }) => /allowed|real-time/.test(filename));
   assert.deepEqual(found, []);
 });

@@ -13,7 +13,7 @@ const directory = process.cwd();
 const manifest = JSON.parse(fs.readFileSync(path.join(directory, "package.json"), "utf8"));
 
 function run(script, ...args) {
-  // Standard output belongs to npm, which prints the name of the tarball there.
+  // Redirects stdout to stderr, because npm prints the tarball's name on stdout.
   const words = [path.join(root, "tools", script), ...args];
   const { status } = spawnSync(process.execPath, words, { stdio: ["ignore", 2, 2] });
   if (status !== 0) process.exit(status ?? 1);

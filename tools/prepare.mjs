@@ -1,5 +1,5 @@
-// Runs after `npm install` in a checkout, and so also in the temporary clone from which npm
-// installs a git URL. It belongs to this workspace, because npm warns about one in the root.
+// Runs after `npm install` in a checkout, including the temporary clone that npm creates for a git
+// URL. The script is in this workspace because npm warns about a `prepare` script in the root.
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 

@@ -1,5 +1,5 @@
-// Loaded before every test by test.mjs, so that property tests give the same result on every run.
-// NARU_PROPERTY_SEED chooses another seed. A test that names its own seed keeps it.
+// test.mjs preloads this file, so that property tests are deterministic. NARU_PROPERTY_SEED selects
+// another seed. A seed that a test sets explicitly takes precedence.
 import fc from "fast-check";
 
 const given = process.env.NARU_PROPERTY_SEED ?? "1";

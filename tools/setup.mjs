@@ -1,8 +1,8 @@
-// Makes a fresh clone ready: dependencies as the lock file says, and the project's own Node.
+// Sets up a fresh clone: installs the locked dependencies and the project's pinned Node.js.
 //
 // Runs before every root script and after every install. Plain JavaScript, because it must run on
-// whatever Node the machine has. It does nothing (about 40 ms) when node_modules was made from this
-// very lock file.
+// any system Node.js. It does nothing (in about 40 ms) if node_modules was installed from the
+// current lock file.
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
@@ -22,7 +22,7 @@ const lockHash = createHash("sha256")
   .update(fs.readFileSync(path.join(root, "package-lock.json")))
   .digest("hex");
 
-// What the stamp says when npm has no Node for this platform, and the machine's own must do.
+// The stamp when npm has no Node.js binary for this platform, so the system one is used.
 const ownNodeStamp = `${lockHash} with the machine's own Node`;
 
 function isReady() {
@@ -31,7 +31,7 @@ function isReady() {
   return stamp === ownNodeStamp || (stamp === lockHash && fs.existsSync(nodeCommand));
 }
 
-/** Runs npm, and ends with it: a set-up that is stopped must not leave an npm that writes on. */
+/** Runs npm, and exits if it fails. Forwards signals, so that npm does not outlive the setup. */
 async function npm(...words) {
   const child = spawn("npm", ["--loglevel=error", ...words], {
     cwd: root,
@@ -49,7 +49,7 @@ async function npm(...words) {
   process.exit(1);
 }
 
-// npm 10 drops the `node` command when several platform packages offer it.
+// npm 10 does not link the `node` binary when several platform packages provide it.
 async function putNodeBack() {
   if (!fs.existsSync(nodeCommand)) await npm("rebuild", "--ignore-scripts");
   if (fs.existsSync(nodeCommand)) return;
@@ -60,19 +60,19 @@ async function putNodeBack() {
   console.error("Set-up goes on with the Node of this machine, which must be 22.18 or newer.");
 }
 
-/** The process that set-up waits for; undefined when it has ended and left its lock behind. */
+/** Returns the process that holds the lock, or undefined if the lock is stale. */
 function lockHolder() {
   try {
     const pid = Number(fs.readFileSync(lockFile, "utf8"));
     process.kill(pid, 0);
     return pid;
   } catch (error) {
-    // EPERM: it runs, and is somebody else's.
+    // EPERM means that the process exists, but belongs to another user.
     return error.code === "EPERM" ? "of another user" : undefined;
   }
 }
 
-/** Makes the lock together with its content, so that nobody reads one that is still empty. */
+/** Creates the lock file atomically with its content, so that it is never seen empty. */
 function tryLock() {
   const own = `${lockFile}.${process.pid}`;
   fs.writeFileSync(own, `${process.pid}`);
@@ -87,7 +87,7 @@ function tryLock() {
   }
 }
 
-/** One set-up at a time: two commands started together must not both write node_modules. */
+/** Runs `work` under a lock, so that concurrent commands do not both write to node_modules. */
 async function withLock(work) {
   let hasSaid = false;
   while (!tryLock()) {
@@ -100,7 +100,7 @@ async function withLock(work) {
     hasSaid = true;
     await delay(LOCK_POLL_MS);
   }
-  // process.exit inside npm() passes no `finally`, and a lock left behind would stop the next run.
+  // process.exit in npm() would skip a `finally` block, so the lock is released on exit instead.
   const unlock = () => fs.rmSync(lockFile, { force: true });
   process.once("exit", unlock);
   await work();
@@ -113,7 +113,7 @@ function writeStamp() {
 }
 
 if (process.argv[2] === "after-install") {
-  // npm itself has just filled node_modules.
+  // npm has just installed the dependencies, so only the `node` link and the stamp remain.
   await putNodeBack();
   writeStamp();
 } else if (!isReady()) {

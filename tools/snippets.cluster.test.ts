@@ -1,7 +1,7 @@
-// Goal: what the pages tell people to write compiles.
-// Method: every TypeScript block of every page becomes a module in a folder of its own, and the
-// compiler reads them all with the project's options. A block without imports goes on where the one
-// before it on its page ended. Interface reports (`*.api.md`) are left out: they only declare.
+// Goal: the code samples in the documentation compile.
+// Method: the TypeScript blocks of all Markdown pages are written as modules to a temporary
+// directory, and compiled with the project's options. A block without imports continues the
+// previous block on its page. API reports (`*.api.md`) are skipped, as they only have declarations.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
@@ -14,16 +14,16 @@ const BLOCK = /^```ts\n(.*?)^```$/gms;
 const options = {
   extends: "../../../tsconfig.check.json",
   include: ["*.ts"],
-  // That of the project leaves out node_modules.
+  // Overrides the project's `exclude`, which would skip this directory in node_modules.
   exclude: ["docs-guides-nestjs-*"],
 };
-/** NestJS needs decorators of the legacy kind. */
+/** NestJS requires legacy decorators. */
 const nestOptions = {
   ...options,
   compilerOptions: {
     experimentalDecorators: true,
     emitDecoratorMetadata: true,
-    // Constructors of its classes have parameters that are properties, too.
+    // NestJS classes use parameter properties.
     erasableSyntaxOnly: false,
   },
   include: ["docs-guides-nestjs-*"],
@@ -33,7 +33,7 @@ const nestOptions = {
 let folder = "";
 
 before(() => {
-  // Inside node_modules, so that packages are found as a user's code finds them.
+  // Inside node_modules, so that imports resolve as they do in a user's project.
   fs.mkdirSync(path.join(root, "node_modules/.cache"), { recursive: true });
   folder = fs.mkdtempSync(path.join(root, "node_modules/.cache/naru-snippets-"));
 });
@@ -42,7 +42,7 @@ after(() => {
   fs.rmSync(folder, { recursive: true, force: true });
 });
 
-/** The modules of a page: each begins with a block that imports something. */
+/** Splits a page's code blocks into modules. Each block with an import starts a new module. */
 function modulesOf(page: string): string[] {
   const modules: string[] = [];
   for (const [, block = ""] of page.matchAll(BLOCK)) {
@@ -52,7 +52,7 @@ function modulesOf(page: string): string[] {
   return modules;
 }
 
-/** Writes the modules of all pages, named after their pages. */
+/** Writes the modules of all pages, named after their pages, and returns their count. */
 function writeSnippets(): number {
   const pages = readTree(root).filter(
     (file) => file.path.endsWith(".md") && !file.path.endsWith(".api.md"),
@@ -72,7 +72,7 @@ function writeSnippets(): number {
 }
 
 test("every TypeScript block of the documentation compiles", () => {
-  assert.ok(writeSnippets() > 0, "found no block, expected at least the README's.");
+  assert.ok(writeSnippets() > 0, "found no TypeScript blocks, not even in the README.");
   const tsc = path.join(root, "node_modules/typescript/bin/tsc");
   for (const name of ["tsconfig.json", "nestjs.json"]) {
     const words = [tsc, "-p", path.join(folder, name)];

@@ -1,12 +1,12 @@
-// Runs the project's tests by kind, and fails when a kind has none.
+// Runs the project's tests by kind. Fails if a requested kind has no tests.
 //
 //   node tools/test.mjs quick [cluster] [slow] [--only DIR]
 //
-//   quick    *.test.ts, one process per core: no ports, no real clock, no change of global state
-//   cluster  *.cluster.test.ts, a process each: real sockets on loopback, files, processes
-//   slow     *.slow.test.ts, a process each
+//   quick    *.test.ts, one process per core: no ports, real clock or changes to global state
+//   cluster  *.cluster.test.ts, one process per file: real loopback sockets, files and processes
+//   slow     *.slow.test.ts, one process per file
 //
-// Plain JavaScript: it is also what `npm test` of a single package calls.
+// Plain JavaScript, because `npm test` in a single package also runs it.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import * as fs from "node:fs";
@@ -24,9 +24,9 @@ const defaultFolders = [
   "bench",
   "examples",
 ];
-// A test that hangs must not hang its run: the longest of each kind, in milliseconds.
+// Timeout of a single test of each kind, so that a hanging test cannot block the run.
 const timeoutsMs = { quick: 180_000, cluster: 180_000, slow: 900_000 };
-// Every process loads and compiles the same source, so more of them gain little.
+// Every process loads and compiles the same sources, so additional processes gain little.
 const QUICK_PROCESSES_MAX = 4;
 
 const { positionals: kinds, values } = parseArgs({
@@ -54,9 +54,9 @@ function* filesBelow(folder) {
 async function runShard(kind, files, report) {
   const words = ["--conditions=@naru/source", "--test", `--test-timeout=${timeoutsMs[kind]}`];
   words.push(`--import=${new URL("seed-properties.mjs", import.meta.url)}`);
-  // Quick tests share a process: a process for each file takes twenty times as long.
+  // Quick tests share a process, because one process per file takes twenty times as long.
   if (kind === "quick") words.push("--test-isolation=none", "--test-force-exit");
-  // They only compute: a core each, where Node would leave one free.
+  // Slow tests are CPU-bound, so they use all cores. By default, Node.js leaves one free.
   if (kind === "slow") words.push(`--test-concurrency=${os.availableParallelism()}`);
   words.push("--test-reporter=spec", "--test-reporter-destination=stdout");
   const cache = path.join(root, "node_modules", ".cache", "naru", "compiled");
@@ -68,7 +68,7 @@ async function runShard(kind, files, report) {
   return code === 0;
 }
 
-/** Returns whether all tests passed. The reports are printed one after the other. */
+/** Runs the files in shards, prints the reports in order, and returns whether all passed. */
 async function run(kind, files) {
   const coreCount = Math.min(os.availableParallelism(), QUICK_PROCESSES_MAX);
   const count = kind === "quick" ? Math.min(coreCount, files.length) : 1;
@@ -104,6 +104,6 @@ for (const kind of kinds) {
     failedKinds.push(kind);
   }
 }
-// The last report may be that of a process in which nothing failed.
+// Repeats the failure, because the last printed report may be from a shard that passed.
 if (failedKinds.length > 0) console.error(`test: FAILED: ${failedKinds.join(", ")}. See above.`);
 process.exit(failedKinds.length > 0 ? 1 : 0);

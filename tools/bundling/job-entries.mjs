@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 
-/** The sources below a folder, without tests and their data. */
+/** Returns the source files under a directory, excluding tests and test data. */
 export function sourceFiles(folder) {
   if (!fs.existsSync(folder)) return [];
   return fs
@@ -11,8 +11,8 @@ export function sourceFiles(folder) {
 }
 
 /**
- * The entries of a bundle for what worker threads run, by name. Jobs are found by their file name
- * alone, so no two may share one.
+ * Returns the bundle entry points of worker-thread jobs, by name. Jobs are located by file name
+ * alone, so the names must be unique.
  */
 export function jobEntries(files) {
   const entries = {};

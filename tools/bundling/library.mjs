@@ -15,7 +15,7 @@ import { writeLicenses } from "./licenses.mjs";
 
 const COMMAND_SOURCES = /packages[\\/]cli[\\/]src[\\/]/;
 const commonOptions = {
-  // The bundle names its sources relative to this directory, wherever npm runs the build.
+  // Keeps source paths in the bundle independent of the directory in which npm runs the build.
   cwd: path.join(import.meta.dirname, "../.."),
   platform: "node",
   tsconfig: false,
@@ -31,7 +31,7 @@ const MODULE_URL = `const importMetaUrl = typeof __filename === "string"
   ? globalThis.process.getBuiltinModule("node:url").pathToFileURL(__filename).href
   : undefined;`;
 
-/** Loads Node's own modules without `require`, and defines the stand-in for `import.meta.url`. */
+/** A plugin that loads Node.js built-ins without `require`, and shims `import.meta.url`. */
 const rebundlable = {
   name: "rebundlable",
   renderChunk(code) {
@@ -56,7 +56,7 @@ export function entryPointsOf({ exports = {} }, sourceOf) {
 
 function isExternal(specifier, importer, { dependencies = {}, peerDependencies = {} }) {
   const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0];
-  // Peers are optional, so the command has its own copy of `reflect-metadata`.
+  // Peer dependencies are optional, so the CLI bundles its own copy of `reflect-metadata`.
   return name in dependencies || (name in peerDependencies && !COMMAND_SOURCES.test(importer));
 }
 
@@ -80,7 +80,7 @@ export async function bundleLibrary({ manifest, entryPoints, programs, outDir })
       chunkFileNames: "chunk-[name]-[hash].cjs",
       minifyInternalExports: false,
       keepNames: true,
-      // V8 keeps the source text, with two bytes a character once a comment contains a diagram.
+      // V8 retains source text, and one non-Latin-1 character in a JSDoc diagram doubles its size.
       comments: { legal: true, annotation: true, jsdoc: false },
     },
   });

@@ -2,18 +2,18 @@ import { resolved, ts, type Api, type EntryPoint, type TypeScript } from "./entr
 
 const printer = ts.createPrinter({ removeComments: true, newLine: ts.NewLineKind.LineFeed });
 
-/** The path of an entry point's report, relative to the root. */
+/** Returns the path of an entry point's report, relative to the repository root. */
 export function reportPath({ specifier, directory }: EntryPoint): string {
   return `${directory}/api/${specifier.split("/").slice(2).join("-") || "index"}.api.md`;
 }
 
-/** The declarations of an entry point without comments, and the unexported ones they build on. */
+/** Prints an entry point's declarations without comments, and their unexported base types. */
 export function apiReport(api: Api, entry: EntryPoint): string {
   const exports = api.exportsOf(entry);
   const blocks = exports.map(({ name, symbol, isValue }) =>
     block(`${isValue ? "export" : "export type"} ${name}`, symbol),
   );
-  // A Set also iterates over the elements that are added meanwhile.
+  // The set grows while it is iterated.
   const symbols = new Set(exports.map(({ symbol }) => symbol));
   for (const symbol of symbols) for (const base of basesOf(api, symbol)) symbols.add(base);
   const exported = new Set(exports.map(({ symbol }) => symbol));
@@ -35,11 +35,11 @@ function block(title: string, symbol: TypeScript.Symbol): string {
   return [`// ${title}`, ...texts].join("\n");
 }
 
-/** The types of this repository that a declaration extends or is an alias of. */
+/** Returns the types in this repository that a declaration extends or aliases. */
 function basesOf({ checker }: Api, symbol: TypeScript.Symbol): TypeScript.Symbol[] {
   const found: TypeScript.Symbol[] = [];
   const visit = (node: TypeScript.Node): void => {
-    // The types of members would bring in most of the implementation.
+    // Following the types of members would include most of the implementation.
     const isMember = ts.isTypeElement(node) && !ts.isConstructSignatureDeclaration(node);
     if (isMember || ts.isClassElement(node) || ts.isParameter(node)) return;
     if (ts.isHeritageClause(node) && node.token === ts.SyntaxKind.ImplementsKeyword) return;

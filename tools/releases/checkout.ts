@@ -10,7 +10,7 @@ export interface Checkout extends Disposable {
   readonly directory: string;
 }
 
-/** Extracts a commit. It runs on its own `@naru/*` packages and on today's other dependencies. */
+/** Extracts a commit. It uses its own `@naru/*` packages and the installed npm dependencies. */
 export function checkOut(commit: string): Checkout {
   const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), "naru-release-")));
   const archive = path.join(directory, "sources.tar");
@@ -25,7 +25,7 @@ export function checkOut(commit: string): Checkout {
   for (const name of fs.readdirSync(path.join(directory, "packages"))) {
     const link = path.join(modules, name === "cli" ? "naru" : `@naru/${name}`);
     fs.symlinkSync(path.join(directory, "packages", name), link);
-    // npm nests a dependency when another version of it is at the top.
+    // npm nests a dependency if a different version of it is hoisted to the root.
     const nested = path.join("packages", name, "node_modules");
     if (fs.existsSync(path.join(root, nested))) {
       fs.symlinkSync(path.join(root, nested), path.join(directory, nested));

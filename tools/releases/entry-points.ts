@@ -11,7 +11,7 @@ export type { TypeScript };
 
 /** A public entry point of a package. */
 export interface EntryPoint {
-  /** What users import: `@naru/client/config`. */
+  /** The import specifier, such as `@naru/client/config`. */
   readonly specifier: string;
   /** The package's directory, relative to the root. */
   readonly directory: string;
@@ -20,7 +20,7 @@ export interface EntryPoint {
   readonly isFromPattern: boolean;
 }
 
-/** The entry points of a tree, and the compiler's view of them. */
+/** The public entry points of a source tree, with a type checker for them. */
 export interface Api {
   readonly entries: readonly EntryPoint[];
   readonly checker: TypeScript.TypeChecker;
@@ -80,7 +80,7 @@ export function readApi(root: string, from: "dist" | "src"): Api {
   return { entries, checker, exportsOf };
 }
 
-/** Follows an import or a re-export to the symbol that is declared. */
+/** Resolves an import or a re-export to the declared symbol. */
 export function resolved(
   checker: TypeScript.TypeChecker,
   symbol: TypeScript.Symbol,
@@ -121,7 +121,7 @@ function entryPointsOf(root: string, directory: string, from: "dist" | "src"): E
   });
 }
 
-/** What the `*` of `directory/*.ts` can stand for. */
+/** Returns the names that the `*` in `directory/*.ts` matches. */
 function matchesOf(pattern: string): string[] {
   return fs
     .readdirSync(path.dirname(pattern), { recursive: true, encoding: "utf8" })

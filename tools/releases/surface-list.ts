@@ -1,9 +1,9 @@
-/** The names that users depend on, by heading: `flags of naru start` has `--port`. */
+/** The public names by heading. For example, `flags of naru start` contains `--port`. */
 export type Surface = ReadonlyMap<string, readonly string[]>;
 
 export type Section = readonly [heading: string, names: readonly string[]];
 
-/** One line for each heading: `heading: name name`. */
+/** Formats one line per heading, as `heading: name name`. */
 export function formatSurface(surface: Surface): string {
   return Array.from(surface, ([heading, names]) => `${heading}: ${names.join(" ")}\n`).join("");
 }
@@ -14,7 +14,7 @@ export function parseSurface(text: string): Surface {
   return new Map(Array.from(lines, ([, heading, names]) => [heading!, names!.split(" ")]));
 }
 
-/** The names of `released` that none of `others` has. */
+/** Returns the names in `released` that are in none of `others`. */
 export function missingFrom(released: Surface, ...others: Surface[]): Surface {
   const sections = Array.from(released, ([heading, names]): Section => {
     const kept = new Set(others.flatMap((other) => other.get(heading) ?? []));

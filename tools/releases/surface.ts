@@ -5,7 +5,7 @@ import type { RenderedPage } from "../tidy/fresh-docs.ts";
 import { ts, type Api, type TypeScript } from "./entry-points.ts";
 import type { Section, Surface } from "./surface-list.ts";
 
-/** Computes the surface of the tree at `root` from its code. */
+/** Collects the public names of the source tree at `root`. */
 export async function surfaceOf(root: string, api: Api): Promise<Surface> {
   const { renderPages } = await load<{ renderPages: () => Promise<RenderedPage[]> }>(
     root,
@@ -35,7 +35,7 @@ function* exportSections(api: Api): Iterable<Section> {
       exports.filter(({ isValue }) => isValue).map(({ name }) => name),
     ];
     yield [`types of ${entry.specifier}`, types.map(({ name }) => name)];
-    // Patterns match generated messages, and re-exports of other entry points.
+    // Skips members of wildcard exports, which are generated messages or re-exports.
     if (entry.isFromPattern) continue;
     for (const { name, symbol } of types) {
       yield [`members of ${entry.specifier} ${name}`, membersOf(api, symbol)];
@@ -53,7 +53,7 @@ function membersOf({ checker }: Api, symbol: TypeScript.Symbol): string[] {
     .map(({ name }) => name);
 }
 
-/** The reference page is rendered from the declarations that parse the command line. */
+/** Extracts flags from the CLI reference page, which is generated from the parser's tables. */
 function flagSections({ path: file, text }: RenderedPage): Section[] {
   if (!file.endsWith("/cli.md")) return [];
   const commands = text
@@ -89,7 +89,7 @@ const servers = [
   "packages/console/src/start-console.ts",
 ];
 
-/** Reads the routes that a server adds itself, and builds the routers that it mounts. */
+/** Returns the routes that each server registers directly, and those of its mounted routers. */
 async function routesOf(root: string): Promise<string[]> {
   const routes: string[] = [];
   for (const server of servers.filter((file) => fs.existsSync(path.join(root, file)))) {
@@ -115,7 +115,7 @@ async function routesOf(root: string): Promise<string[]> {
 
 type CreateRouter = (...parts: object[]) => { routes: { method: string; path: string }[] };
 
-/** The keys of the monitor's metric tables, and the listener's OpenTelemetry instruments. */
+/** Returns the names of the monitor's metrics and the listener's OpenTelemetry instruments. */
 function metricsOf(root: string): string[] {
   const textOf = (pattern: string): string =>
     fs

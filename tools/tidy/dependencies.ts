@@ -14,8 +14,8 @@ import {
 import { isInside, isSource, isTest, type Tree, type TreeFile } from "./tree.ts";
 
 /**
- * What a package imports it declares. npm lifts the packages of a workspace to the root, so an
- * undeclared import works here and fails at whoever installs the package alone.
+ * Checks that each package declares what it imports. npm hoists workspace dependencies to the root,
+ * so an undeclared import works here but fails when the package is installed on its own.
  */
 export function checkDependencies(tree: Tree): Finding[] {
   const manifests = manifestsOf(tree);
@@ -29,7 +29,7 @@ export function checkDependencies(tree: Tree): Finding[] {
   ];
 }
 
-/** `node:*` stays in the folders that import-rules.ts names; elsewhere the Runtime is passed in. */
+/** Checks that `node:*` is imported only in the directories that import-rules.ts allows. */
 export function checkNodeImports(tree: Tree): Finding[] {
   return tree
     .filter((file) => isSource(file) && /^(packages|simulator)\//.test(file.path))
@@ -81,7 +81,7 @@ function undeclared(file: TreeFile, found: Import, manifests: readonly Manifest[
   ];
 }
 
-/** Siblings carry one version, and a manifest names only what the table of layers allows. */
+/** Checks that workspace packages share one version, and depend only on allowed layers. */
 function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
   const file = manifest.folder === "" ? "package.json" : `${manifest.folder}/package.json`;
   const version = manifests[0]?.version;
@@ -105,7 +105,7 @@ function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Findin
   return findings;
 }
 
-/** A CommonJS bundle loads what its parts take from npm, so its own package must bring that. */
+/** Checks that a CommonJS build declares the npm dependencies of the packages bundled into it. */
 function unbundled(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
   if (manifest.commonJsEntries.length === 0) return [];
   const file = `${manifest.folder}/package.json`;

@@ -1,13 +1,13 @@
-/** Something that must be changed before the tree may land. */
+/** A violation that must be fixed before merging. */
 export interface Finding {
   readonly file: string;
-  /** 1-based; absent when the whole file is meant. */
+  /** 1-based. Omitted if the finding applies to the whole file. */
   readonly line?: number;
-  /** What was found, what was expected, and what to do. */
+  /** Describes the violation and how to fix it. */
   readonly message: string;
 }
 
-/** `path:line: message`, which terminals and editors turn into a link. */
+/** Formats a finding as `path:line: message`, which terminals and editors turn into a link. */
 export function formatFinding(finding: Finding): string {
   const place = finding.line === undefined ? finding.file : `${finding.file}:${finding.line}`;
   return `${place}: ${finding.message}`;

@@ -5,15 +5,15 @@ import { plant } from "./tree.ts";
 
 const page = { path: "docs/reference/errors.md", text: "# Errors\n\n| a |\n" };
 
-test("a page that its generator would change is found at the line that differs", () => {
+test("reports a stale generated page at the first line that differs", () => {
   const tree = plant({ [page.path]: "# Errors\n\n| b |\n" });
   assert.equal(checkFreshDocs(tree, [page])[0]?.line, 3);
 });
 
-test("a page that nobody has written yet is found", () => {
+test("reports a missing generated page", () => {
   assert.match(checkFreshDocs(plant({}), [page])[0]?.message ?? "", /is missing/);
 });
 
-test("a fresh page is not found", () => {
+test("accepts a generated page that is up to date", () => {
   assert.deepEqual(checkFreshDocs(plant({ [page.path]: page.text }), [page]), []);
 });

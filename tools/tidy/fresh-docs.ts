@@ -1,13 +1,13 @@
 import type { Finding } from "./finding.ts";
 import type { Tree } from "./tree.ts";
 
-/** A page that a program writes: where it lies, and the text that it must have now. */
+/** The path and the expected text of a generated page. */
 export interface RenderedPage {
   readonly path: string;
   readonly text: string;
 }
 
-/** Each generated page is what its generator writes now. */
+/** Checks that each generated page matches its generator's current output. */
 export function checkFreshDocs(tree: Tree, pages: readonly RenderedPage[]): Finding[] {
   return pages.flatMap((page) => {
     const file = tree.find((each) => each.path === page.path);

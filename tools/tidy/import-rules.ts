@@ -8,7 +8,7 @@ const belowBrokerAndClient = [
   "@naru/connection",
 ];
 
-/** For each workspace package, the workspace packages that it may import. Imports point one way. */
+/** For each workspace package, the workspace packages that it may import. There are no cycles. */
 export const packageLayers: Readonly<Record<string, readonly string[]>> = {
   "@naru/runtime": [],
   "@naru/protocol": ["@naru/runtime"],
@@ -152,7 +152,7 @@ export const clockPlaces: readonly string[] = [
   ...freeFolders,
 ];
 
-/** Kinds of test that use real files, sockets and processes; the quick tests do not. */
+/** Suffixes of tests that may use real files, sockets and processes, unlike quick tests. */
 export const realTestSuffixes: readonly string[] = [
   ".golden.test.ts",
   ".cluster.test.ts",

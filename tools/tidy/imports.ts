@@ -5,12 +5,12 @@ export interface Import {
   readonly line: number;
 }
 
-// Statements start a line, as the formatter leaves them. `[^;"]` crosses lines, but no statement.
+// The formatter starts each statement on a new line. `[^;"]` spans lines, but not statements.
 const STATEMENT = /^(?:import|export)\b(?:[^;"]*?\bfrom)?\s*"([^"]+)"/gm;
 const DYNAMIC = /\bimport\(\s*"([^"]+)"/g;
 const META = /\bimport\.meta\.resolve\(\s*"([^"]+)"/g;
 
-/** Finds what a formatted TypeScript file imports, types included. */
+/** Returns the imports of a formatted TypeScript file, including type imports. */
 export function importsOf(text: string): Import[] {
   return [STATEMENT, DYNAMIC, META].flatMap((pattern) =>
     [...text.matchAll(pattern)].map((match) => ({
@@ -20,7 +20,7 @@ export function importsOf(text: string): Import[] {
   );
 }
 
-/** `@naru/runtime/node` -> `@naru/runtime`; `kafkajs/src/x` -> `kafkajs`. */
+/** Returns a specifier's package name, such as `@naru/runtime` for `@naru/runtime/node`. */
 export function packageNameOf(specifier: string): string {
   const words = specifier.split("/");
   return words.slice(0, specifier.startsWith("@") ? 2 : 1).join("/");

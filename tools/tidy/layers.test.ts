@@ -6,14 +6,14 @@ import { plant } from "./tree.ts";
 
 const rootManifest = '{"name":"root","version":"1.0.0","devDependencies":{"fast-check":"4"}}';
 
-// Written apart, so that the check does not find its own test.
+// Split, so that the check does not flag this test file.
 const dynamicImport = ["import", '("@naru/protocol/messages/x")'].join("");
 
 function manifest(name: string, dependencies: Record<string, string>): string {
   return JSON.stringify({ name, version: "1.0.0", dependencies });
 }
 
-test("a package that imports what its row does not allow is found, with file, line and row", () => {
+test("reports a forbidden package import with its file, its line and the allowed packages", () => {
   const tree = plant({
     "packages/protocol/src/index.ts":
       'import { a } from "@naru/runtime";\nimport type { b } from "@naru/broker";\n',
@@ -27,7 +27,7 @@ test("a package that imports what its row does not allow is found, with file, li
   ]);
 });
 
-test("an import over several lines, a re-export and a dynamic import are all seen", () => {
+test("detects multi-line imports, re-exports and dynamic imports", () => {
   const tree = plant({
     "packages/runtime/src/a.ts": 'import {\n  a,\n  b,\n} from "@naru/protocol";\n',
     "packages/runtime/src/b.ts": 'export * from "@naru/protocol";\n',
@@ -36,12 +36,12 @@ test("an import over several lines, a re-export and a dynamic import are all see
   assert.equal(checkLayers(tree).length, 3);
 });
 
-test("a relative path into another package is found", () => {
+test("reports a relative import into another package", () => {
   const tree = plant({ "packages/client/src/a.ts": 'import "../../runtime/src/clock.ts";\n' });
   assert.match(checkLayers(tree)[0]?.message ?? "", /Import the package by its name/);
 });
 
-test("a folder of the broker that imports one above it is found", () => {
+test("reports a broker directory that imports a higher layer", () => {
   const tree = plant({
     "packages/broker/src/log/deep/a.ts": 'import { b } from "../../server/b.ts";\n',
     "packages/broker/src/partition/b.ts": 'import { c } from "../log/c.ts";\n',
@@ -52,12 +52,12 @@ test("a folder of the broker that imports one above it is found", () => {
   );
 });
 
-test("a folder of the broker without a row in the table is found", () => {
+test("reports a broker directory that is missing from the layer table", () => {
   const tree = plant({ "packages/broker/src/attic/a.ts": 'import { b } from "../log/b.ts";\n' });
   assert.match(checkLayers(tree)[0]?.message ?? "", /has no row/);
 });
 
-test("an undeclared import is found, and a test may use what the root declares", () => {
+test("reports an undeclared import, but lets tests use the root's devDependencies", () => {
   const tree = plant({
     "package.json": rootManifest,
     "packages/client/package.json": manifest("@naru/client", { "@naru/runtime": "1.0.0" }),
@@ -71,7 +71,7 @@ test("an undeclared import is found, and a test may use what the root declares",
   );
 });
 
-test("a CommonJS form whose package lacks what its bundled parts take from npm is found", () => {
+test("reports a CommonJS build that lacks the npm dependencies of its bundled packages", () => {
   const broker = {
     name: "@naru/broker",
     version: "1.0.0",
@@ -101,7 +101,7 @@ test("a CommonJS form whose package lacks what its bundled parts take from npm i
   ]);
 });
 
-test("a manifest with another version, or that names what the layers forbid, is found", () => {
+test("reports a workspace dependency that has the wrong version or violates the layers", () => {
   const tree = plant({
     "package.json": rootManifest,
     "packages/client/package.json": manifest("@naru/client", { "@naru/broker": "0.9.0" }),
@@ -115,7 +115,7 @@ test("a manifest with another version, or that names what the layers forbid, is 
   );
 });
 
-test("a module of Node is found but where import-rules.ts allows it", () => {
+test("reports a Node.js built-in import, except where import-rules.ts allows it", () => {
   const net = 'import * as net from "node:net";\n';
   const tree = plant({
     "packages/client/src/a.ts": net,

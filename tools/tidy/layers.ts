@@ -34,12 +34,12 @@ function packageFinding(file: TreeFile, found: Import): Finding[] {
   ];
 }
 
-/** A relative path into another package goes round its exports and round the table. */
+/** Reports a relative import into another package, which bypasses its exports and the layers. */
 function escapeFinding(file: TreeFile, found: Import): Finding[] {
   if (!found.specifier.startsWith(".")) return [];
   const target = resolve(file, found);
   const home = file.path.split("/").slice(0, 2).join("/");
-  // A test of the repository's own tools is the one reason to leave a package by path.
+  // The only exception is a test that imports from tools/.
   if (target.startsWith(`${home}/`) || (isTest(file.path) && target.startsWith("tools/")))
     return [];
   return [

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { checkLinks } from "./links.ts";
 import { plant } from "./tree.ts";
 
-test("a link to a file that is not there is found, relative to its page", () => {
+test("reports a link to a missing file, resolved relative to its page", () => {
   const tree = plant({
     "docs/a.md": "[b](b.md), [top](../README.md#start), [lost](lost.md)\n",
     "docs/b.md": "[web](https://example.org/x.md), [folder](../docs)\n",
@@ -15,7 +15,7 @@ test("a link to a file that is not there is found, relative to its page", () => 
   );
 });
 
-test("a link to a missing heading is found, on the same page or another", () => {
+test("reports a link to a missing heading, on the same page or another", () => {
   const tree = plant({
     "a.md": "## Cost of `acks=all`\n[1](#cost-of-acksall) [2](#gone) [3](b.md#tls) [4](b.md#old)\n",
     "b.md": "# TLS\n",
@@ -26,7 +26,7 @@ test("a link to a missing heading is found, on the same page or another", () => 
   );
 });
 
-test("a path in code letters that is not there is found", () => {
+test("reports a repository path in a code span that does not exist", () => {
   const tree = plant({ "docs/a.md": "first\n`packages/x/src/gone.ts` and `gone.ts`\n" });
   assert.deepEqual(
     checkLinks(tree).map((finding) => `${finding.line}: ${finding.message.split(",")[0]}`),

@@ -7,7 +7,7 @@ function lock(packages: Record<string, object>): ReturnType<typeof plant> {
   return plant({ "package-lock.json": JSON.stringify({ packages }) });
 }
 
-test("an optional package of another platform that the lock lacks is found", () => {
+test("reports an optional platform package that is missing from the lock file", () => {
   const tree = lock({
     "": {},
     "node_modules/lint": { optionalDependencies: { "lint-linux": "1", "lint-mac": "1" } },
@@ -19,7 +19,7 @@ test("an optional package of another platform that the lock lacks is found", () 
   );
 });
 
-test("a download address is found, the folder of a workspace is not", () => {
+test("reports a resolved URL, but not the resolved path of a workspace", () => {
   const tree = lock({
     "node_modules/a": { resolved: "https://example.org/a.tgz" },
     "node_modules/b": { resolved: "packages/b", link: true },
@@ -30,6 +30,6 @@ test("a download address is found, the folder of a workspace is not", () => {
   );
 });
 
-test("a tree without a lock file is found", () => {
+test("reports a missing lock file", () => {
   assert.match(checkLock(plant({}))[0]?.message ?? "", /is missing/);
 });

@@ -11,10 +11,10 @@ interface LockEntry {
 const lockName = "package-lock.json";
 
 /**
- * A lock file that installs on every platform and from every registry.
+ * Checks that the lock file works on every platform and with every registry.
  *
- * npm leaves out, without a word, an optional package of another platform that its registry did not
- * have when the lock was written; and it writes download addresses unless .npmrc forbids it.
+ * npm silently omits another platform's optional package if the registry did not have it when the
+ * lock file was written. It also records resolved URLs unless .npmrc disables that.
  */
 export function checkLock(tree: Tree): Finding[] {
   const file = tree.find((each) => each.path === lockName);
@@ -50,7 +50,7 @@ function missingFindings(
     }));
 }
 
-/** Node's own search: the folder of the package, then each folder around it. */
+/** Follows Node.js module resolution: the package's directory, then each parent directory. */
 function isLocked(
   packages: Readonly<Record<string, LockEntry>>,
   place: string,

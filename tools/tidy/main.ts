@@ -38,7 +38,7 @@ console.log(`tidy: ${findings.length === 0 ? "nothing found" : `${findings.lengt
 console.log(formatReport(measured));
 process.exitCode = findings.length === 0 ? 0 : 1;
 
-/** The checks that need the tables in the code. */
+/** Runs the checks that import the configuration tables and page generators. */
 async function loadedFindings(): Promise<Finding[]> {
   try {
     const [{ brokerConfigs }, { topicConfigs }, { groupConfigs }, client, pages] =
@@ -56,7 +56,7 @@ async function loadedFindings(): Promise<Finding[]> {
       ...checkClientSettings(tree, client),
     ];
   } catch (error) {
-    // Code that does not even load must not hide what the other checks found.
+    // Reports a load failure as a finding, so that it does not hide the other findings.
     const message = `cannot be loaded: ${error instanceof Error ? error.message : String(error)}`;
     return [{ file: "tools/generated-pages.ts", message }];
   }

@@ -1,7 +1,7 @@
 import { packageLayers, selfContained } from "./import-rules.ts";
 import type { Tree } from "./tree.ts";
 
-/** What the checks read of a package.json. */
+/** The fields of a package.json that the checks use. */
 export interface Manifest {
   readonly folder: string;
   readonly name: string;
@@ -13,7 +13,7 @@ export interface Manifest {
   readonly commonJsEntries: readonly CommonJsEntry[];
 }
 
-/** One way into a package for `require`, with paths from the package's folder. */
+/** An entry point with a `require` condition. Paths are relative to the package directory. */
 export interface CommonJsEntry {
   readonly source: string;
   /** The bundle that `require` loads. */
@@ -36,7 +36,7 @@ interface PackageJson {
   exports?: Record<string, string | ExportTarget>;
 }
 
-/** Every package.json of the tree, the root's first (its folder is the empty string). */
+/** Returns all package.json files of the tree. The root's is first, and has an empty `folder`. */
 export function manifestsOf(tree: Tree): Manifest[] {
   return tree
     .filter((file) => /^((packages|examples)\/[^/]+\/|[^/]+\/)?package\.json$/.test(file.path))
@@ -56,7 +56,7 @@ export function manifestsOf(tree: Tree): Manifest[] {
     .toSorted((left, right) => left.folder.length - right.folder.length);
 }
 
-/** The manifest that rules a file: the one in the deepest folder around it. */
+/** Returns the manifest of the nearest directory that contains the file. */
 export function manifestFor(manifests: readonly Manifest[], name: string): Manifest | undefined {
   return manifests.findLast(
     (manifest) => manifest.folder === "" || name.startsWith(`${manifest.folder}/`),
@@ -64,8 +64,8 @@ export function manifestFor(manifests: readonly Manifest[], name: string): Manif
 }
 
 /**
- * The workspace packages that are bundled into the CommonJS form of `manifest`: all that it needs,
- * but for those that have such a form themselves.
+ * Returns the workspace packages that are bundled into the CommonJS build of `manifest`. These are
+ * its transitive workspace dependencies, except those that have their own CommonJS build.
  */
 export function bundledInto(manifest: Manifest, manifests: readonly Manifest[]): Manifest[] {
   const bundled = new Set<Manifest>();

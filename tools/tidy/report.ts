@@ -1,21 +1,21 @@
 import { isInside, isSource, isTest, linesOf, type Tree, type TreeFile } from "./tree.ts";
 
-/** What is watched and not enforced. */
+/** Code metrics that are reported but not enforced. */
 export interface Report {
   readonly fileCount: number;
   readonly medianLines: number;
   readonly p90Lines: number;
   readonly longest: string;
-  /** Percent of comment lines among those that are not empty, by folder. */
+  /** Comment lines as a percentage of non-empty lines, by directory. */
   readonly commentShares: Readonly<Record<string, number>>;
-  /** Files that export something that runs and have no test beside them. */
+  /** Files that have runtime exports but no test file next to them. */
   readonly untested: readonly string[];
 }
 
-// Where a reader needs the reasons most; 15 to 30 percent is the aim.
+// The directories that most need explanatory comments. The target is 15 to 30 percent.
 const commentedFolders = ["log", "metadata", "controller", "coordinator"];
 
-/** Measures the sources that a person wrote, tests included in the sizes only. */
+/** Computes metrics of the non-generated sources. Tests count only towards the file sizes. */
 export function report(tree: Tree): Report {
   const sources = tree.filter(isSource).filter((file) => !file.path.startsWith("tools/"));
   const sizes = sources
@@ -38,7 +38,7 @@ export function report(tree: Tree): Report {
   };
 }
 
-/** Tables, whose every row has a sentence of its own that is no comment. */
+/** Configuration tables are excluded, because their documentation is in strings, not comments. */
 const isTable = (name: string): boolean => /\/broker-configs\/|\/topic-configs\.ts$/.test(name);
 
 function commentShare(sources: readonly TreeFile[], folder: string): number {
@@ -60,7 +60,7 @@ function untested(tree: Tree): string[] {
     .filter((name) => !tests.some((test) => test.startsWith(`${name.slice(0, -".ts".length)}.`)));
 }
 
-/** One short paragraph. */
+/** Formats the report as a few lines of text. */
 export function formatReport(measured: Report): string {
   const shares = Object.entries(measured.commentShares).filter(([, share]) => share > 0);
   const lines = [

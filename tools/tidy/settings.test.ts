@@ -21,11 +21,11 @@ const reading = {
 const found = (files: Readonly<Record<string, string>>): string[] =>
   checkSettings(plant(files), tables).map(({ message }) => message.split(",")[0]!);
 
-test("a key that something reads may say that it has effect", () => {
+test("accepts a has-effect key that the code reads", () => {
   assert.deepEqual(found(reading), []);
 });
 
-test("a key that nothing reads is found, and so is the broker key behind a topic's", () => {
+test("reports an unread has-effect key, and the broker key that supplies its default", () => {
   const without = {
     "packages/broker/src/server/limits.ts": reading["packages/broker/src/server/limits.ts"],
   };
@@ -35,7 +35,7 @@ test("a key that nothing reads is found, and so is the broker key behind a topic
   ]);
 });
 
-test("a table, a test and a copy under the same name read nothing", () => {
+test("a definition, a test or a copy to a property of the same name does not count as a read", () => {
   const files = {
     "packages/broker/src/config/broker-configs/network.ts": '"max.things": {}',
     "packages/broker/src/server/limits.test.ts": "config.maxThings",
@@ -45,12 +45,12 @@ test("a table, a test and a copy under the same name read nothing", () => {
   assert.deepEqual(found(files), ["max.things is said to have effect"]);
 });
 
-test("a key that is read may not say that it does not apply", () => {
+test("reports a does-not-apply key that the code reads", () => {
   const files = { ...reading, "packages/broker/src/server/pool.ts": "pool(config.numThreads)" };
   assert.deepEqual(found(files), ["num.threads is said not to apply"]);
 });
 
-test("an option of the client is read where its table has its effect", () => {
+test("a client option must be read in the directories that its table applies to", () => {
   const tables = {
     client: { "client.id": { state: "has-effect" } },
     producer: { "linger.ms": { state: "has-effect" } },

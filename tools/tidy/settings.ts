@@ -1,14 +1,14 @@
 import type { Finding } from "./finding.ts";
 import { isInside, isSource, isTest, type Tree, type TreeFile } from "./tree.ts";
 
-/** What the check reads of a configuration key's definition. */
+/** The fields of a configuration key's definition that the check uses. */
 interface Setting {
   readonly state: string;
-  /** Of a topic's or a group's key: the broker key that counts where it is not set. */
+  /** For a topic or group key, the broker key that supplies its default. */
   readonly brokerKey?: string | null;
 }
 
-/** The tables of keys, by scope. */
+/** The server-side configuration tables, by scope. */
 export interface SettingTables {
   readonly broker: Readonly<Record<string, Setting>>;
   readonly topic: Readonly<Record<string, Setting>>;
@@ -18,7 +18,7 @@ export interface SettingTables {
 const BROKER = "packages/broker/src";
 const CONFIG = `${BROKER}/config`;
 
-/** Where keys are defined; naming one here is not reading it. */
+/** The files that define keys. An occurrence here does not count as a read. */
 const definitions = [
   `${CONFIG}/broker-configs`,
   `${CONFIG}/broker-configs.ts`,
@@ -26,7 +26,7 @@ const definitions = [
   `${CONFIG}/group-configs.ts`,
 ];
 
-/** Files of the configuration that turn keys into something else, which the broker then reads. */
+/** Files in the config directory that derive other values from keys, which counts as a read. */
 const resolvers = [
   `${CONFIG}/config-layers.ts`,
   `${CONFIG}/config-providers.ts`,
@@ -35,7 +35,7 @@ const resolvers = [
   `${CONFIG}/share-group-config.ts`,
 ];
 
-/** The whole effect of these is that values which are not served are refused by name. */
+/** Keys whose only effect is validation: unsupported values are rejected. */
 const checkedOnly = [
   "metadata.log.dir",
   "process.roles",
@@ -44,9 +44,9 @@ const checkedOnly = [
 ];
 
 /**
- * A key that says it has effect is read by the broker, and one that is read says so. Reading is its
- * name in camel case behind a dot or in a pattern, or the key itself in quotes; copying it on under
- * the same name is not.
+ * Checks that the broker reads every has-effect key, and no does-not-apply key. A read is a
+ * property access or destructuring of the camel-case name, or the quoted key. Copying the value to
+ * a property of the same name is not a read.
  */
 export function checkSettings(tree: Tree, tables: SettingTables): Finding[] {
   const sources = tree.filter(
@@ -74,15 +74,15 @@ export function checkSettings(tree: Tree, tables: SettingTables): Finding[] {
   return [...broker, ...topic, ...group];
 }
 
-/** The tables of the client's options. */
+/** The client's configuration tables. */
 export interface ClientSettingTables {
-  /** Of all its objects; the connection reads some. */
+  /** Options that all clients share. The connection package reads some of them. */
   readonly client: Readonly<Record<string, Setting>>;
   readonly producer: Readonly<Record<string, Setting>>;
   readonly consumer: Readonly<Record<string, Setting>>;
 }
 
-/** The same for the options of the client: each is read where its table says. */
+/** Like `checkSettings`, for client options. Each must be read where its table applies. */
 export function checkClientSettings(tree: Tree, tables: ClientSettingTables): Finding[] {
   const sources = tree.filter(
     (file) => isSource(file) && !isTest(file.path) && !file.path.endsWith("-configs.ts"),
@@ -100,7 +100,7 @@ export function checkClientSettings(tree: Tree, tables: ClientSettingTables): Fi
 
 const CLIENT = "packages/client/src";
 
-/** Where each table has its effect. */
+/** The directories in which the options of each table must be read. */
 const clientReaders = [
   {
     table: "client",
@@ -119,7 +119,8 @@ function findings(
     const message = `${key} is said to have effect, and nothing reads it.`;
     return [{ file, message: `${message} Read it, or say why it does not apply.` }];
   }
-  // One that is not served yet cannot be set, and its name may be that of something else.
+  // Keys that are not yet supported are skipped. They cannot be set, and their names may collide
+  // with unrelated identifiers.
   if (state === "does-not-apply" && isRead) {
     return [{ file, message: `${key} is said not to apply, and something reads it.` }];
   }

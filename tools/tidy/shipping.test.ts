@@ -10,7 +10,7 @@ const complete = {
   scripts: { prepack: "node ../../tools/prepack.mjs" },
 };
 
-test("a package that would be published without its build or its page is found", () => {
+test("reports a public package without a prepack script or a README", () => {
   const tree = plant({
     "packages/streams/package.json": JSON.stringify({ ...complete, scripts: {} }),
     "packages/client/package.json": JSON.stringify(complete),

@@ -9,7 +9,7 @@ interface PublishedJson {
   scripts?: Record<string, string>;
 }
 
-/** Every package that npm publishes is built before it is packed, and says what it is. */
+/** Checks that each published package has a prepack script, npm metadata and a README. */
 export function checkShipping(tree: Tree): Finding[] {
   const names = new Set(tree.map((file) => file.path));
   return tree

@@ -4,7 +4,7 @@ import { report } from "./report.ts";
 import { checkSizes } from "./sizes.ts";
 import { plant } from "./tree.ts";
 
-test("a file of 501 lines is found, one of 500 is not, and generated code may be long", () => {
+test("allows 500 lines per file, reports 501, and exempts generated code", () => {
   const line = "export {};\n";
   const tree = plant({
     "packages/client/src/long.ts": line.repeat(501),
@@ -17,7 +17,7 @@ test("a file of 501 lines is found, one of 500 is not, and generated code may be
   );
 });
 
-test("a line of 101 columns is found, where a drawing's characters count once", () => {
+test("reports a line of 101 columns, and counts a box-drawing character as one column", () => {
   const tree = plant({
     "a.ts": `// ${"x".repeat(98)}\n`,
     "b.ts": `// ${"─".repeat(97)}\n`,
@@ -27,7 +27,7 @@ test("a line of 101 columns is found, where a drawing's characters count once", 
   ]);
 });
 
-test("a sentence in a string stays whole up to 140 columns, a comment does not", () => {
+test("allows 140 columns for a sentence in a string, but not for a comment", () => {
   const sentence = "it's `one` sentence of several words, ".repeat(3);
   const tree = plant({
     "a.ts": `fail("${sentence}");\n// ${sentence}\n// ${sentence}\nfail("${sentence.repeat(2)}");\n`,

@@ -1,13 +1,13 @@
 import type { Finding } from "./finding.ts";
 import { isSource, linesOf, type Tree, type TreeFile } from "./tree.ts";
 
-/** When a file nears this, two things met in it: give each its own noun. */
+/** A file that approaches this limit usually has two responsibilities, and should be split. */
 const FILE_LINES_MAX = 500;
 const LINE_COLUMNS_MAX = 100;
-/** A sentence in a string stays whole, so that a search for it finds it. */
+/** A higher limit keeps a message on one line, so that a text search finds it. */
 const SENTENCE_COLUMNS_MAX = 140;
 
-/** Files of at most 500 raw lines, lines of at most 100 columns. */
+/** Checks the limits of 500 lines per file and 100 columns per line. */
 export function checkSizes(tree: Tree): Finding[] {
   return tree.filter(isSource).flatMap((file) => [...fileSize(file), ...lineSizes(file)]);
 }
@@ -45,7 +45,7 @@ function isTooLong(text: string): boolean {
   return columns > max && !isUnbreakable(text);
 }
 
-/** An address, a path of an import, or what must follow a directive on its line. */
+/** Returns whether a line cannot be wrapped: a URL, an import path or a lint directive. */
 function isUnbreakable(text: string): boolean {
   return /https:\/\/|^\s*\/\/ oxlint-|^(import|export|\}).* from "/.test(text);
 }
@@ -53,7 +53,7 @@ function isUnbreakable(text: string): boolean {
 const STRINGS = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\]|\\.)*`/g;
 const SENTENCE_CHARACTERS_MIN = 50;
 
-/** Several words in one string that fills most of the line. */
+/** Returns whether a line of code contains a long string literal with several words. */
 function holdsSentence(text: string): boolean {
   if (/^\s*(\/\/|\*|\/\*)/.test(text)) return false;
   return [...text.matchAll(STRINGS)].some(

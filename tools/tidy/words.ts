@@ -1,24 +1,24 @@
 import type { Finding } from "./finding.ts";
 import { isGenerated, isInside, isTest, linesOf, type Tree, type TreeFile } from "./tree.ts";
 
-/** Text that may not stand in the tree. */
+/** A pattern that is not allowed in the repository. */
 interface BannedWord {
   readonly pattern: RegExp;
-  /** Why, and what to do instead. */
+  /** Explains why the pattern is banned, and what to do instead. */
   readonly reason: string;
-  /** Where the rule holds; everywhere when absent. */
+  /** Selects the files that the rule applies to. Default: all files. */
   readonly applies?: (name: string) => boolean;
 }
 
 const isCode = (name: string): boolean => /\.(tsx?|mts|mjs|sh)$/.test(name);
-// The command line is a process of its own, with one copy of everything.
+// The CLI is exempt, because it runs in its own process with one copy of each class.
 const isLibrary = (name: string): boolean =>
   /^packages\/(?!cli\/).*\/src\/.*\.ts$/.test(name) && !isTest(name);
 const recordFolders = ["log", "partition", "network", "apis"];
 const isRecordPath = (name: string): boolean =>
   recordFolders.some((folder) => isInside(name, `packages/broker/src/${folder}`)) && !isTest(name);
 
-// A tilde stands inside each word, so that this file does not find itself.
+// Each banned word below contains a tilde, so that the check does not flag this file.
 function whole(text: string): string {
   return text.replaceAll("~", "");
 }
@@ -53,7 +53,7 @@ const bannedWords: readonly BannedWord[] = [
     applies: isTest,
   },
   {
-    // A condition may stand there: it ends when the machine has what the test needs.
+    // A conditional skip is allowed, because the test runs wherever its prerequisites exist.
     pattern: pattern(
       String.raw`\bsk~ip\s*[:=]\s*(["'\x60]|true\b)|\b(test|it|describe|suite)\.sk~ip\(`,
     ),
@@ -96,7 +96,7 @@ const bannedWords: readonly BannedWord[] = [
   },
 ];
 
-// Names that say nothing of what is inside.
+// Generic file names that do not describe the contents.
 const bannedNames = [
   "util",
   "utils",
@@ -109,7 +109,7 @@ const bannedNames = [
   "common",
 ];
 
-/** No leftovers, no words that belong to one machine, no file that is named after nothing. */
+/** Checks for banned patterns, such as debug leftovers and local paths, and generic file names. */
 export function checkWords(tree: Tree): Finding[] {
   return tree
     .filter((file) => !isGenerated(file.path) && file.path !== "package-lock.json")
