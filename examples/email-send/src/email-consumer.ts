@@ -1,31 +1,31 @@
 import { DltHandler, KafkaListener, RetryableTopic, type ListenerRecord } from "naru/listener";
 import type { Email } from "./email.ts";
 import type { MailServer } from "./mail-server.ts";
-import type { Travels } from "./travels.ts";
+import type { DeliveryLog } from "./delivery-log.ts";
 
 /** The listener from the guide, written as a class with decorators. */
 export class EmailConsumer {
   readonly #server: MailServer;
-  readonly #travels: Travels;
+  readonly #deliveries: DeliveryLog;
 
-  constructor(server: MailServer, travels: Travels) {
+  constructor(server: MailServer, deliveries: DeliveryLog) {
     this.#server = server;
-    this.#travels = travels;
+    this.#deliveries = deliveries;
   }
 
   @KafkaListener({ topics: "email.send", groupId: "email-send-group", concurrency: 3 })
   @RetryableTopic({ attempts: 5, backoff: { delay: 1000, multiplier: 2 }, dltTopicSuffix: ".dlt" })
   async consume(message: string, record: ListenerRecord): Promise<void> {
     const email = JSON.parse(message) as Email;
-    this.#travels.arrived(email, record.topic);
+    this.#deliveries.arrived(email, record.topic);
     await this.#server.send(email);
-    this.#travels.ended(email, `sent at try ${record.attempt}`);
+    this.#deliveries.ended(email, `sent at try ${record.attempt}`);
   }
 
   @DltHandler()
   async dead(message: string, record: ListenerRecord): Promise<void> {
     const email = JSON.parse(message) as Email;
-    this.#travels.arrived(email, record.topic);
-    this.#travels.ended(email, `dead: ${record.failure?.message}`);
+    this.#deliveries.arrived(email, record.topic);
+    this.#deliveries.ended(email, `dead: ${record.failure?.message}`);
   }
 }

@@ -18,7 +18,7 @@ import { KafkaListeners, KafkaTemplate } from "naru/listener";
 import { EmailConsumer } from "./email-consumer.ts";
 import type { Email } from "./email.ts";
 import { MailServer } from "./mail-server.ts";
-import { Travels } from "./travels.ts";
+import { DeliveryLog } from "./delivery-log.ts";
 
 const EMAILS = 300;
 
@@ -36,19 +36,19 @@ async function main(): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers: given ?? broker!.bootstrapServers, logger });
   await kafka.admin().createTopic({ name: "email.send", numPartitions: 3 });
 
-  const travels = new Travels(EMAILS);
+  const deliveries = new DeliveryLog(EMAILS);
   await using listeners = new KafkaListeners(kafka);
-  listeners.register(new EmailConsumer(new MailServer(), travels));
+  listeners.register(new EmailConsumer(new MailServer(), deliveries));
   await listeners.start();
 
   const kafkaTemplate = new KafkaTemplate(kafka);
   await Promise.all(emails.map((email) => kafkaTemplate.send("email.send", email.to, email)));
   console.log(`${EMAILS} emails are in their topic.`);
-  await travels.isOver;
+  await deliveries.finished;
 
-  for (const [end, count] of travels.count()) console.log(`${String(count).padStart(5)} ${end}`);
-  console.log(`\nEmail 3, whose server is busy:\n${travels.draw(3)}`);
-  console.log(`\nEmail 7, whose server does not exist:\n${travels.draw(7)}`);
+  for (const [end, count] of deliveries.count()) console.log(`${String(count).padStart(5)} ${end}`);
+  console.log(`\nEmail 3, whose server is busy:\n${deliveries.draw(3)}`);
+  console.log(`\nEmail 7, whose server does not exist:\n${deliveries.draw(7)}`);
 }
 
 await main();

@@ -17,15 +17,15 @@
  *   acknowledged, and lost                         0         900
  *   longest time without an acknowledgement   182 ms      129 ms
  */
-import { liveThroughLoss, type Outcome } from "./live-through-loss.ts";
+import { runLeaderFailure, type Outcome } from "./leader-failure.ts";
 
 const settings = {
   durable: { acks: "all", minInsyncReplicas: 2 },
   available: { acks: "1", minInsyncReplicas: 1 },
 } as const;
 
-const durable = await liveThroughLoss(settings.durable);
-const available = await liveThroughLoss(settings.available);
+const durable = await runLeaderFailure(settings.durable);
+const available = await runLeaderFailure(settings.available);
 
 function row(title: string, cell: (outcome: Outcome) => string | number): void {
   const cells = [durable, available].map((outcome) => String(cell(outcome)).padStart(12));

@@ -36,7 +36,7 @@ const { values, positionals } = parseArgs({
 });
 
 /** Short timeouts for the embedded broker, so that killed instances are replaced quickly. */
-const impatient = {
+const shortTimeouts = {
   "group.initial.rebalance.delay.ms": 0,
   "group.min.session.timeout.ms": 500,
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": 500,
@@ -45,7 +45,7 @@ const impatient = {
 async function main(): Promise<void> {
   const given = values["bootstrap-server"];
   await using broker =
-    given === undefined ? await startBroker({ memory: true, config: impatient }) : undefined;
+    given === undefined ? await startBroker({ memory: true, config: shortTimeouts }) : undefined;
   const sessionTimeoutMs = Number(values["session-timeout-ms"] ?? (broker ? 1_000 : 6_000));
   const options = { bootstrapServers: given ?? broker!.bootstrapServers, sessionTimeoutMs };
   if (positionals[0] === "ship") await ship(options);

@@ -3,7 +3,7 @@ import type { Kafka } from "naru/client";
 import { deadLetters } from "naru/listener";
 import { DEAD_ORDERS, SHIPMENTS } from "./topics.ts";
 
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
 /** Reports the outcome of the orders, based on committed records only. */
 export class Warehouse {
@@ -35,7 +35,7 @@ export class Warehouse {
   /** Waits until `count` orders have been shipped or dead-lettered. */
   async until(count: number): Promise<void> {
     while ((await this.shipments()).size + (await this.deadCount()) < count) {
-      await timers.setTimeout(LOOK_EVERY_MS);
+      await timers.setTimeout(POLL_INTERVAL_MS);
     }
   }
 
@@ -47,7 +47,7 @@ export class Warehouse {
       const shipped = await this.shipments();
       if (ids.every((id) => shipped.has(id))) return;
       await orders.redrive({ where: ({ record }) => paid.has(String(record.key)) });
-      await timers.setTimeout(LOOK_EVERY_MS);
+      await timers.setTimeout(POLL_INTERVAL_MS);
     }
   }
 }

@@ -23,7 +23,7 @@ const PAUSE_MS = 5;
 const CUT_OFF_MS = 50;
 
 /** Produces all flights while the partition leader fails, and counts the lost records. */
-export async function liveThroughLoss(settings: Settings): Promise<Outcome> {
+export async function runLeaderFailure(settings: Settings): Promise<Outcome> {
   await using cluster = await startCluster();
   await cluster.createTopic(TOPIC, {
     numPartitions: 1,

@@ -1,34 +1,34 @@
 import type { Email } from "./email.ts";
 
-interface Stop {
+interface Delivery {
   readonly topic: string;
   readonly atMs: number;
 }
 
 /** Records the topics that each email passes through, and its final outcome. */
-export class Travels {
-  readonly #stops = new Map<number, Stop[]>();
+export class DeliveryLog {
+  readonly #deliveries = new Map<number, Delivery[]>();
   readonly #ends = new Map<number, string>();
   readonly #expected: number;
-  readonly #isOver = Promise.withResolvers<void>();
+  readonly #finished = Promise.withResolvers<void>();
 
   constructor(expected: number) {
     this.#expected = expected;
   }
 
   /** Resolves when every email has been sent or dead-lettered. */
-  get isOver(): Promise<void> {
-    return this.#isOver.promise;
+  get finished(): Promise<void> {
+    return this.#finished.promise;
   }
 
   arrived({ id }: Email, topic: string): void {
-    const stops = this.#stops.get(id) ?? [];
-    this.#stops.set(id, [...stops, { topic, atMs: performance.now() }]);
+    const deliveries = this.#deliveries.get(id) ?? [];
+    this.#deliveries.set(id, [...deliveries, { topic, atMs: performance.now() }]);
   }
 
   ended({ id }: Email, end: string): void {
     this.#ends.set(id, end);
-    if (this.#ends.size === this.#expected) this.#isOver.resolve();
+    if (this.#ends.size === this.#expected) this.#finished.resolve();
   }
 
   /** Returns the number of emails per outcome. */
@@ -40,11 +40,11 @@ export class Travels {
 
   /** Formats one line per delivery of an email, with the seconds since its first delivery. */
   draw(id: number): string {
-    const stops = this.#stops.get(id) ?? [];
-    const beganMs = stops[0]?.atMs ?? 0;
-    const lines = stops.map(({ topic, atMs }, index) => {
+    const deliveries = this.#deliveries.get(id) ?? [];
+    const beganMs = deliveries[0]?.atMs ?? 0;
+    const lines = deliveries.map(({ topic, atMs }, index) => {
       const seconds = ((atMs - beganMs) / 1_000).toFixed(1).padStart(5);
-      const isLast = index === stops.length - 1;
+      const isLast = index === deliveries.length - 1;
       const arrow = index === 0 ? "" : `${"   ".repeat(index - 1)}└─▶ `;
       return `${seconds} s  ${arrow}${topic}${isLast ? `   ${this.#ends.get(id)}` : ""}`;
     });
