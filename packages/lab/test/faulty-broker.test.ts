@@ -21,7 +21,7 @@ function settingsWith(...changes: (readonly [lab.Scope, string, number])[]): lab
 }
 
 /** Five requests in flight with one record each: 5 KB every 20 ms. */
-const oneRecordABatch = [
+const oneRecordPerBatch = [
   ["producer", "batch.size", 0],
   ["producer", "buffer.memory", 64 * KB],
 ] as const;
@@ -39,58 +39,64 @@ async function leftovers({ sim, cluster }: FaultyBroker): Promise<unknown[]> {
 }
 
 test("measures a latency of 20 ms for a broker that delays requests by 20 ms", async () => {
-  const liar = await FaultyBroker.start();
-  const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 2_000, 50 * KB));
+  const faulty = await FaultyBroker.start();
+  const turn = await faulty.sim.run(faulty.bench().latency(settingsWith(), 2_000, 50 * KB));
   near(turn.p50Ms, 20);
   near(turn.p99Ms, 20);
-  assert.deepEqual(await leftovers(liar), []);
+  assert.deepEqual(await leftovers(faulty), []);
 });
 
 test("a 3 s broker stall adds to the latency of every record that was scheduled during it", async () => {
-  const liar = await FaultyBroker.start();
-  liar.sim.clock.schedule(2_000, () => liar.silence(3_000));
+  const faulty = await FaultyBroker.start();
+  faulty.sim.clock.schedule(2_000, () => faulty.stall(3_000));
   // The producer's buffer is full after 1.25 s, so the records after that are sent late.
   const settings = settingsWith(["producer", "buffer.memory", 64 * KB]);
-  const turn = await liar.sim.run(liar.bench().latency(settings, 6_000, 50 * KB));
+  const turn = await faulty.sim.run(faulty.bench().latency(settings, 6_000, 50 * KB));
   near(turn.maxMs, 3_000);
   near(turn.p50Ms, 850, 0.15);
   near(turn.lateP99Ms, 1_750, 0.1);
 });
 
 test("records that never arrive count towards the p99, even if later records arrive", async () => {
-  const liar = await FaultyBroker.start();
-  liar.copiesOf = (number) => (number % 12 === 0 ? 0 : 1);
-  const turn = await liar.sim.run(liar.bench().latency(settingsWith(), 4_000, 10 * KB));
+  const faulty = await FaultyBroker.start();
+  faulty.copiesOf = (number) => (number % 12 === 0 ? 0 : 1);
+  const turn = await faulty.sim.run(faulty.bench().latency(settingsWith(), 4_000, 10 * KB));
   near(turn.p50Ms, 20);
   assert.deepEqual([turn.p99Ms, turn.isOverloaded], [10_000, true]);
 });
 
 test("measures latency even if the measurement is shorter than the interval between two records", async () => {
-  const liar = await FaultyBroker.start();
-  near((await liar.sim.run(liar.bench().latency(settingsWith(), 300, KB))).p99Ms, 20);
+  const faulty = await FaultyBroker.start();
+  near((await faulty.sim.run(faulty.bench().latency(settingsWith(), 300, KB))).p99Ms, 20);
 });
 
 test("a failure trial reports lost records, duplicates and the duration of a stall", async () => {
-  const liar = await FaultyBroker.start();
-  liar.copiesOf = (number) => (number % 1_000 === 0 ? 0 : number % 500 === 7 ? 2 : 1);
+  const faulty = await FaultyBroker.start();
+  faulty.copiesOf = (number) => (number % 1_000 === 0 ? 0 : number % 500 === 7 ? 2 : 1);
   const never = () => assert.fail("the script must not stop a broker");
-  const cluster = { ...liar.cluster, kill: never, stop: never, start: never, clientMachine: never };
+  const cluster = {
+    ...faulty.cluster,
+    kill: never,
+    stop: never,
+    start: never,
+    clientMachine: never,
+  };
   const settings = settingsWith(["topic", "partitions", 40]);
   const trial = lab.runTrial(
     {
       async script({ wait }) {
         await wait(2_000);
-        liar.silence(3_000);
+        faulty.stall(3_000);
         await wait(8_000);
       },
     },
     { cluster, settings, signal, chance: 0, onLeftover: assert.ifError },
   );
-  const { gapSeconds, audit } = await liar.sim.run(trial);
+  const { gapSeconds, audit } = await faulty.sim.run(trial);
   near(gapSeconds, 3.1, 0.05);
   const lostSeconds = 2 / (40 * 5);
   assert.deepEqual(audit, {
-    acknowledgedCount: liar.recordCount,
+    acknowledgedCount: faulty.recordCount,
     lostCount: 2,
     lostSeconds,
     doubledCount: 5,
@@ -99,90 +105,95 @@ test("a failure trial reports lost records, duplicates and the duration of a sta
 });
 
 test("throughput counts consumed records, not acknowledged records", async () => {
-  const liar = await FaultyBroker.start();
-  liar.copiesOf = (number) => (number % 5 === 0 ? 0 : 1);
-  const turn = await liar.sim.run(liar.bench().throughput(settingsWith(...oneRecordABatch), 1_600));
+  const faulty = await FaultyBroker.start();
+  faulty.copiesOf = (number) => (number % 5 === 0 ? 0 : 1);
+  const turn = await faulty.sim.run(
+    faulty.bench().throughput(settingsWith(...oneRecordPerBatch), 1_600),
+  );
   near(turn.bytesPerSecond, 200 * KB);
 });
 
 test("producers are throttled while consumers lag by more than a second", async () => {
-  const liar = await FaultyBroker.start();
-  liar.fetchLateMs = 100;
-  const settings = settingsWith(...oneRecordABatch, ["consumer", "max.partition.fetch.bytes", 1]);
-  const turn = await liar.sim.run(liar.bench().throughput(settings, 8_000));
+  const faulty = await FaultyBroker.start();
+  faulty.fetchDelayMs = 100;
+  const settings = settingsWith(...oneRecordPerBatch, ["consumer", "max.partition.fetch.bytes", 1]);
+  const turn = await faulty.sim.run(faulty.bench().throughput(settings, 8_000));
   near(turn.bytesPerSecond, 10 * KB);
-  assert.ok(liar.recordCount < 400, `${liar.recordCount} records were produced, expected far fewer than 2,000`);
+  assert.ok(
+    faulty.recordCount < 400,
+    `${faulty.recordCount} records were produced, expected far fewer than 2,000`,
+  );
 });
 
 test("measurements stay within the disk budget while the files of deleted topics still exist", async () => {
-  const liar = await FaultyBroker.start();
-  const { clock, disk } = liar.sim;
-  const bench = liar.bench({ bytesMax: 500 * KB });
+  const faulty = await FaultyBroker.start();
+  const { clock, disk } = faulty.sim;
+  const bench = faulty.bench({ bytesMax: 500 * KB });
   const startMs = clock.monotonicMs();
   for (const _ of lab.indexes(6)) {
-    assert.ok((await liar.sim.run(bench.throughput(settingsWith(), 30_000))).isCutShort);
+    assert.ok((await faulty.sim.run(bench.throughput(settingsWith(), 30_000))).isCutShort);
     assert.ok(disk.usedBytes < 520 * KB, `${disk.usedBytes} bytes`);
   }
   assert.ok(clock.monotonicMs() - startMs > 60_000);
 });
 
 test("an aborted measurement deletes its topic", async () => {
-  const liar = await FaultyBroker.start();
+  const faulty = await FaultyBroker.start();
   const stop = new AbortController();
-  liar.sim.clock.schedule(1_000, () => stop.abort(new Error("Ctrl-C")));
-  const turn = liar.bench({ signal: stop.signal }).latency(settingsWith(), 5_000, 10 * KB);
-  await assert.rejects(liar.sim.run(turn), /Ctrl-C/);
-  assert.deepEqual(await leftovers(liar), []);
+  faulty.sim.clock.schedule(1_000, () => stop.abort(new Error("Ctrl-C")));
+  const turn = faulty.bench({ signal: stop.signal }).latency(settingsWith(), 5_000, 10 * KB);
+  await assert.rejects(faulty.sim.run(turn), /Ctrl-C/);
+  assert.deepEqual(await leftovers(faulty), []);
 });
 
 test("a measurement deletes the group configuration that it created", async () => {
-  const liar = await FaultyBroker.start();
-  await liar.sim.run(
-    liar.bench().check(settingsWith(["group", "consumer.session.timeout.ms", 50_000])),
+  const faulty = await FaultyBroker.start();
+  await faulty.sim.run(
+    faulty.bench().check(settingsWith(["group", "consumer.session.timeout.ms", 50_000])),
   );
-  const admin = lab.connect(liar.cluster).admin();
-  assert.deepEqual(await liar.sim.run(admin.listConfigResources(["group"])), []);
+  const admin = lab.connect(faulty.cluster).admin();
+  assert.deepEqual(await faulty.sim.run(admin.listConfigResources(["group"])), []);
 });
 
 test("the error for an unresponsive cluster states the cause first, then the leftover topics", async () => {
-  const liar = await FaultyBroker.start();
-  liar.sim.clock.schedule(500, () => liar.silence(HOUR_MS));
-  const turn = liar.bench().throughput(settingsWith(...oneRecordABatch), 8_000);
-  await assert.rejects(liar.sim.run(turn), /Is the cluster down\?.*naru topic delete/);
+  const faulty = await FaultyBroker.start();
+  faulty.sim.clock.schedule(500, () => faulty.stall(HOUR_MS));
+  const turn = faulty.bench().throughput(settingsWith(...oneRecordPerBatch), 8_000);
+  await assert.rejects(faulty.sim.run(turn), /Is the cluster down\?.*naru topic delete/);
 });
 
 test("reports the exit of a broker that the lab started as the cause of a failure", async () => {
-  const liar = await FaultyBroker.start();
+  const faulty = await FaultyBroker.start();
   const own: lab.OwnBrokers = {
     configure: async () => "running",
     cpuSeconds: () => 0,
     checkAlive() {},
   };
-  liar.sim.clock.schedule(500, () => {
-    liar.silence(HOUR_MS);
+  faulty.sim.clock.schedule(500, () => {
+    faulty.stall(HOUR_MS);
     own.checkAlive = () => assert.fail("out of memory");
   });
-  const turn = liar
-    .bench({ cluster: { ...liar.cluster, own } })
+  const turn = faulty
+    .bench({ cluster: { ...faulty.cluster, own } })
     .latency(settingsWith(), 2_000, 10 * KB);
-  await assert.rejects(liar.sim.run(turn), { message: "out of memory" });
+  await assert.rejects(faulty.sim.run(turn), { message: "out of memory" });
 });
 
 test("the initial check detects missing brokers and rejected settings", async () => {
-  const liar = await FaultyBroker.start();
-  const refusals = [
+  const faulty = await FaultyBroker.start();
+  const rejections = [
     [["topic", "replication.factor", 3], /has 1 broker, expected 3/],
     [["topic", "segment.bytes", 1], /segment\.bytes/],
     [["topic", "max.message.bytes", 200], /records of the load failed/],
     [["consumer", "session.timeout.ms", 4_000], /session/i],
   ] as const;
-  for (const [change, message] of refusals) {
-    await assert.rejects(liar.sim.run(liar.bench().check(settingsWith(change))), message);
+  for (const [change, message] of rejections) {
+    await assert.rejects(faulty.sim.run(faulty.bench().check(settingsWith(change))), message);
   }
-  assert.deepEqual(await leftovers(liar), []);
+  assert.deepEqual(await leftovers(faulty), []);
 });
 
-async function runWorkload(liar: FaultyBroker, fields: object, bytesMax = lab.GB) {
+async function runWorkload(faulty: FaultyBroker, fields: object, bytesMax = lab.GB) {
   const usual = {
     topics: 1,
     partitionsPerTopic: 2,
@@ -207,8 +218,8 @@ async function runWorkload(liar: FaultyBroker, fields: object, bytesMax = lab.GB
     ],
     bytesMax,
   );
-  const { periods, trouble } = await liar.sim.run(
-    lab.runWorkload(workload, { ...liar.parts({ bytesMax }), settings, onPeriod() {} }),
+  const { periods, trouble } = await faulty.sim.run(
+    lab.runWorkload(workload, { ...faulty.parts({ bytesMax }), settings, onPeriod() {} }),
   );
   return {
     trouble,
@@ -217,21 +228,21 @@ async function runWorkload(liar: FaultyBroker, fields: object, bytesMax = lab.GB
 }
 
 test("a workload's result has the expected rates, and latencies of the broker delay plus linger.ms", async () => {
-  const liar = await FaultyBroker.start();
-  const { result, trouble } = await runWorkload(liar, {});
+  const faulty = await FaultyBroker.start();
+  const { result, trouble } = await runWorkload(faulty, {});
   assert.equal(trouble, undefined);
   assert.deepEqual(result["publishRate"]?.map(Math.round), [10, 10]);
   assert.deepEqual(result["consumeRate"]?.map(Math.round), [20, 20]);
   near(result["aggregatedPublishLatency99pct"], 25);
   near(result["aggregatedEndToEndLatency50pct"], 25, 0.05);
-  assert.deepEqual(await leftovers(liar), []);
+  assert.deepEqual(await leftovers(faulty), []);
 });
 
 // A cleanup failure must not discard the measurements of a long run.
 test("a workload keeps its result when its topics cannot be deleted", async () => {
-  const liar = await FaultyBroker.start();
-  liar.sim.clock.schedule(17_000, () => liar.silence(HOUR_MS));
-  const { result, trouble } = await runWorkload(liar, {});
+  const faulty = await FaultyBroker.start();
+  faulty.sim.clock.schedule(17_000, () => faulty.stall(HOUR_MS));
+  const { result, trouble } = await runWorkload(faulty, {});
   near(result["publishRate"]?.[0], 10);
   assert.match(trouble ?? "", /naru topic delete/);
 });
@@ -246,18 +257,18 @@ test("a workload builds its backlog, and then drains it", async () => {
 });
 
 test("a workload ends early if its backlog never drains", async () => {
-  const liar = await FaultyBroker.start();
+  const faulty = await FaultyBroker.start();
   const fields = {
     consumerBacklogSizeGB: (1_100 * KB) / lab.GB,
     subscriptionsPerTopic: 1,
     producerRate: 2_000,
     warmupDurationMinutes: 0,
   };
-  liar.copiesOf = (number) => {
-    if (number === 1_500) liar.lateMs = 25_000;
+  faulty.copiesOf = (number) => {
+    if (number === 1_500) faulty.delayMs = 25_000;
     return 0;
   };
-  const { trouble } = await runWorkload(liar, fields);
+  const { trouble } = await runWorkload(faulty, fields);
   assert.match(trouble ?? "", /draining backlog made no progress/);
 });
 
@@ -269,8 +280,8 @@ test("producerRate 0 finds the broker's maximum rate", async () => {
 });
 
 test("a workload ends early if it would exceed the disk budget", async () => {
-  const liar = await FaultyBroker.start();
-  const { trouble } = await runWorkload(liar, {}, 60 * KB);
+  const faulty = await FaultyBroker.start();
+  const { trouble } = await runWorkload(faulty, {}, 60 * KB);
   assert.match(trouble ?? "", /--max-bytes/);
-  assert.ok(liar.recordCount <= 60);
+  assert.ok(faulty.recordCount <= 60);
 });

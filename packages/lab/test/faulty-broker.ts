@@ -19,22 +19,22 @@ import { batchOf } from "@naru/harness/wire/topic";
 /** A broker in virtual time, behind a proxy that delays requests and rewrites produced batches. */
 export class FaultyBroker {
   readonly sim = simulatedRuntime({ seed: 1, networkLatencyMsMax: 0, diskLatencyMsMax: 0 });
-  readonly cluster: LabCluster = { access: { bootstrapServers: "liar:9092" }, runtime: this.sim };
+  readonly cluster: LabCluster = { access: { bootstrapServers: "faulty:9092" }, runtime: this.sim };
   /** Delay before the proxy forwards each Produce request. */
-  lateMs = 20;
+  delayMs = 20;
   /** Delay before the proxy forwards each Fetch request. */
-  fetchLateMs = 0;
+  fetchDelayMs = 0;
   /** Returns how many copies of the n-th record are written. It is acknowledged regardless. */
   copiesOf: (number: number) => number = () => 1;
   /** Number of records with a value that have been produced. */
   recordCount = 0;
-  #silentUntilMs = 0;
+  #stalledUntilMs = 0;
 
   static async start(): Promise<FaultyBroker> {
-    const liar = new FaultyBroker();
-    const { sim } = liar;
+    const faulty = new FaultyBroker();
+    const { sim } = faulty;
     const config = {
-      "advertised.listeners": "PLAINTEXT://liar:9092",
+      "advertised.listeners": "PLAINTEXT://faulty:9092",
       "offsets.topic.num.partitions": 1,
     };
     await sim.run(
@@ -42,10 +42,10 @@ export class FaultyBroker {
     );
     await sim.run(
       sim
-        .node("liar")
-        .network.listen({ host: "liar", port: 9092 }, (client) => liar.#accept(client)),
+        .node("faulty")
+        .network.listen({ host: "faulty", port: 9092 }, (client) => faulty.#accept(client)),
     );
-    return liar;
+    return faulty;
   }
 
   /** Returns the dependencies that the lab needs to run a load on this broker. */
@@ -64,8 +64,8 @@ export class FaultyBroker {
   }
 
   /** Stalls all requests for `ms`. */
-  silence(ms: number): void {
-    this.#silentUntilMs = this.sim.clock.monotonicMs() + ms;
+  stall(ms: number): void {
+    this.#stalledUntilMs = this.sim.clock.monotonicMs() + ms;
   }
 
   #accept(client: Connection): Receiver {
@@ -80,8 +80,8 @@ export class FaultyBroker {
       },
     );
     const frames = new FrameCollector((frame) => {
-      const { chunks, lateMs } = this.#rewrite(new Uint8Array(frame));
-      const due = clock.after(Math.max(lateMs, this.#silentUntilMs - clock.monotonicMs()));
+      const { chunks, delayMs } = this.#rewrite(new Uint8Array(frame));
+      const due = clock.after(Math.max(delayMs, this.#stalledUntilMs - clock.monotonicMs()));
       broker = Promise.all([broker, due]).then(([connection]) => {
         connection.write(chunks);
         return connection;
@@ -95,7 +95,7 @@ export class FaultyBroker {
     };
   }
 
-  #rewrite(frame: Uint8Array): { chunks: readonly Uint8Array[]; lateMs: number } {
+  #rewrite(frame: Uint8Array): { chunks: readonly Uint8Array[]; delayMs: number } {
     const peek = new Reader(frame);
     const [key, version] = [peek.int16("key"), peek.int16("version")];
     const writer = new Writer();
@@ -103,7 +103,7 @@ export class FaultyBroker {
       writer.int32(frame.length);
       return {
         chunks: [...writer.finish(), frame],
-        lateMs: key === apis.Fetch.key ? this.fetchLateMs : 0,
+        delayMs: key === apis.Fetch.key ? this.fetchDelayMs : 0,
       };
     }
     const reader = new Reader(frame);
@@ -122,7 +122,7 @@ export class FaultyBroker {
     }
     encodeProduceRequest(writer, request, version);
     writer.endFrame(mark);
-    return { chunks: writer.finish(), lateMs: this.lateMs };
+    return { chunks: writer.finish(), delayMs: this.delayMs };
   }
 
   #copies({ timestamp, key, value }: LogRecord) {

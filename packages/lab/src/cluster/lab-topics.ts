@@ -120,8 +120,8 @@ export class LabTopics {
       const listed = await this.admin.listTopics(options).catch(() => undefined);
       const left = topics.filter((topic) => listed?.some(({ name }) => name === topic) ?? true);
       if (left.length > 0) {
-        const wayOut = `Delete with: naru topic delete ${left.join(" ")}`;
-        throw new Error(`the lab could not delete its topics: ${messageOf(error)} ${wayOut}`, {
+        const advice = `Delete with: naru topic delete ${left.join(" ")}`;
+        throw new Error(`the lab could not delete its topics: ${messageOf(error)} ${advice}`, {
           cause: error,
         });
       }

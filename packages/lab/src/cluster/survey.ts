@@ -47,8 +47,8 @@ export async function reachBrokers(
     return (await admin.describeCluster({ signal, timeoutMs: REACH_LIMIT_MS })).nodes;
   } catch (error) {
     signal.throwIfAborted();
-    const wayOut = "Is it running? Check --bootstrap-server and --command-config.";
-    throw new Error(`the cluster cannot be reached: ${messageOf(error)} ${wayOut}`, {
+    const advice = "Is it running? Check --bootstrap-server and --command-config.";
+    throw new Error(`the cluster cannot be reached: ${messageOf(error)} ${advice}`, {
       cause: error,
     });
   }

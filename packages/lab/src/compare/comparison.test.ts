@@ -127,8 +127,10 @@ test("--why names the setting that caused the gain, and the one that only loses 
 test("--why gives no credit to a setting that helps only another goal", () => {
   const plan = planWith({ why: true });
   const findings = findingsOf([...plan.contestants.map(() => 40), 40]);
-  const seat = plan.contestants.findIndex(({ without }) => without?.setting.key === "acks");
-  for (const round of findings.latency) round[seat] = latencyTurn(9);
+  const candidateIndex = plan.contestants.findIndex(
+    ({ without }) => without?.setting.key === "acks",
+  );
+  for (const round of findings.latency) round[candidateIndex] = latencyTurn(9);
   const conclusion = compare(plan, findings).explanation.at(-1)!;
   assert.match(conclusion, /^throughput: acks=1 helps only latency\. /);
   assert.doesNotMatch(conclusion, / did /);

@@ -21,7 +21,9 @@ export interface Comparison {
 /** Compares each candidate with the baseline. */
 export function compare(plan: Plan, findings: Findings): Comparison {
   const withheld = whyNoVerdicts(plan, findings);
-  const rows = rowsOf(plan, findings).map((row) => (withheld === undefined ? judged(row) : row));
+  const rows = rowsOf(plan, findings).map((row) =>
+    withheld === undefined ? withVerdicts(row) : row,
+  );
   const missing = rows.flatMap(({ failure, unit, notMeasured }) =>
     notMeasured === undefined ? [] : `${failure ?? unit}: ${notMeasured}`,
   );
@@ -35,7 +37,7 @@ export function compare(plan: Plan, findings: Findings): Comparison {
   };
 }
 
-function judged(row: Row): Row {
+function withVerdicts(row: Row): Row {
   const [baseline, ...others] = row.figures;
   if (row.isDetail || baseline === undefined) return row;
   const figures = others.map(

@@ -19,18 +19,20 @@ const harms: Readonly<Record<Goal, string>> = {
 
 /** Attributes a goal's result to its settings. Returns no lines without the `--why` candidates. */
 export function explain(contestants: readonly Candidate[], rows: readonly Row[]): string[] {
-  const effects = contestants.flatMap(({ without }, seat): Effect[] => {
+  const effects = contestants.flatMap(({ without }, candidateIndex): Effect[] => {
     if (without === undefined) return [];
     const whole = contestants.findIndex(({ name }) => name === without.goal);
     // If both candidates have acks=1, it is random which one loses records when a leader is killed.
-    const isByChance = ({ goal, failure }: Row): boolean =>
+    const isRandomOutcome = ({ goal, failure }: Row): boolean =>
       goal === "durability" &&
       failure === "leader killed" &&
-      [whole, seat].every((each) => contestants[each]!.settings.producer["acks"] !== "all");
+      [whole, candidateIndex].every(
+        (each) => contestants[each]!.settings.producer["acks"] !== "all",
+      );
     const differences = rows
-      .filter((row) => !isByChance(row))
+      .filter((row) => !isRandomOutcome(row))
       .flatMap((row) => {
-        const [present, absent] = [row.figures[whole], row.figures[seat]];
+        const [present, absent] = [row.figures[whole], row.figures[candidateIndex]];
         if (row.isDetail || present === undefined || absent === undefined) return [];
         const verdict = rules[row.goal](present.values, absent.values);
         return verdict.kind === "same" ? [] : { row, verdict };

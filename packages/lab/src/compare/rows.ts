@@ -38,8 +38,8 @@ const ENDED_EARLY = "the run ended early";
 /** Converts the raw measurements to table rows, without verdicts. */
 export function rowsOf(plan: Plan, findings: Findings): Row[] {
   const { throughput, latency, latencyBytesPerSecond: rate } = findings;
-  const ofBrokers = failureNames.filter((name) => failures[name].script !== undefined);
-  const ofConsumers = failureNames.filter((name) => !ofBrokers.includes(name));
+  const brokerFailures = failureNames.filter((name) => failures[name].script !== undefined);
+  const consumerFailures = failureNames.filter((name) => !brokerFailures.includes(name));
   const failed = (names: readonly FailureName[], line: Line<TrialOutcome>): Row[] =>
     names.map((name) => failureRow(name, line, plan, findings));
   const gap = {
@@ -75,29 +75,29 @@ export function rowsOf(plan: Plan, findings: Findings): Row[] {
       { ...spread, unit: "p50 in ms", of: (turn) => turn.p50Ms },
       { ...spread, unit: "load sent late, p99 in ms", of: (turn) => turn.lateP99Ms },
     ]),
-    ...failed(ofBrokers, {
+    ...failed(brokerFailures, {
       goal: "durability",
       unit: "seconds of records lost",
       of: ({ audit }) => audit?.lostSeconds,
       remark: lossRemark,
     }),
-    ...failed(ofBrokers, {
+    ...failed(brokerFailures, {
       ...counted,
       unit: "records doubled",
       of: ({ audit }) => audit?.doubledCount,
     }),
-    ...failed(ofBrokers, {
+    ...failed(brokerFailures, {
       ...counted,
       unit: "records reordered",
       of: ({ audit }) => audit?.reorderedCount,
     }),
-    ...failed(ofConsumers, {
+    ...failed(consumerFailures, {
       ...counted,
       unit: "records processed twice",
       of: ({ audit }) => audit?.doubledCount,
     }),
-    ...failed(ofBrokers, { ...gap, unit: "seconds without a write" }),
-    ...failed(ofConsumers, { ...gap, unit: "seconds without a read" }),
+    ...failed(brokerFailures, { ...gap, unit: "seconds without a write" }),
+    ...failed(consumerFailures, { ...gap, unit: "seconds without a read" }),
   ];
 }
 
@@ -117,15 +117,15 @@ function speedRows<Turn>(
   lines: readonly Line<Turn>[],
 ): Row[] {
   return lines.map((line) => {
-    const valuesAt = (seat: number): number[] =>
-      rounds.flatMap((round) => line.of(round.at(seat)!) ?? []);
+    const valuesAt = (candidateIndex: number): number[] =>
+      rounds.flatMap((round) => line.of(round.at(candidateIndex)!) ?? []);
     const second = valuesAt(-1);
-    const figures = contestants.map((_, seat) => {
+    const figures = contestants.map((_, candidateIndex) => {
       // The baseline's value for a round is the geometric mean of its two measurements.
-      const values = valuesAt(seat).map((value, round) =>
-        seat === 0 ? Math.sqrt(value * (second[round] ?? value)) : value,
+      const values = valuesAt(candidateIndex).map((value, round) =>
+        candidateIndex === 0 ? Math.sqrt(value * (second[round] ?? value)) : value,
       );
-      const boundCount = rounds.filter((round) => line.isAtLeast?.(round[seat]!)).length;
+      const boundCount = rounds.filter((round) => line.isAtLeast?.(round[candidateIndex]!)).length;
       return { value: median(values), values, isAtLeast: boundCount >= rounds.length / 2 };
     });
     return rowOf(line, figures, rounds.length === 0 ? ENDED_EARLY : line.missing);
@@ -139,8 +139,8 @@ function failureRow(
   { trials }: Findings,
 ): Row {
   const repetitions = trials[failure] ?? [];
-  const figures = plan.contestants.map((_, seat) => {
-    const outcomes = repetitions.flatMap((repetition) => repetition[seat] ?? []);
+  const figures = plan.contestants.map((_, candidateIndex) => {
+    const outcomes = repetitions.flatMap((repetition) => repetition[candidateIndex] ?? []);
     const values = outcomes.flatMap((outcome) => line.of(outcome) ?? []);
     const isAtLeast =
       values.length < outcomes.length || outcomes.some((each) => line.isAtLeast?.(each));

@@ -74,13 +74,15 @@ async function* rounds<Turn>(
   { onProgress }: Laboratory,
   run: (settings: Settings) => Promise<Turn>,
 ): AsyncGenerator<Turn[]> {
-  const seats = [...contestants, contestants[0]!];
+  const entries = [...contestants, contestants[0]!];
   for (let round = 0; round <= roundCount; round += 1) {
     onProgress(`${measure}: ${round === 0 ? "warming up" : `round ${round} of ${roundCount}`}`);
-    const order = indexes(seats.length).map((step) => (step + Math.ceil(round / 2)) % seats.length);
+    const order = indexes(entries.length).map(
+      (step) => (step + Math.ceil(round / 2)) % entries.length,
+    );
     const turns: Turn[] = [];
-    for (const seat of round % 2 === 0 ? order : order.reverse())
-      turns[seat] = await run(seats[seat]!.settings);
+    for (const candidateIndex of round % 2 === 0 ? order : order.reverse())
+      turns[candidateIndex] = await run(entries[candidateIndex]!.settings);
     if (round > 0) yield turns;
   }
 }
@@ -91,8 +93,8 @@ function latencyRate(
   recordBytes: number,
 ): number {
   if (rate !== undefined) return rate.perSecond * (rate.unit === "bytes" ? 1 : recordBytes);
-  const medians = contestants.map((_, seat) =>
-    median(throughput.map((round) => round[seat]!.bytesPerSecond)),
+  const medians = contestants.map((_, candidateIndex) =>
+    median(throughput.map((round) => round[candidateIndex]!.bytesPerSecond)),
   );
   return Math.min(...medians) / 2;
 }

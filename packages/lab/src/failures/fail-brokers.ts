@@ -1,8 +1,8 @@
 import { connect } from "../cluster/access.ts";
 import { partitionCountOf } from "../goals/settings.ts";
-import type { Scene } from "./failures.ts";
+import type { ScriptContext } from "./failures.ts";
 import { GapTracker } from "./gap-tracker.ts";
-import { noteRead, recovered, type Trial, type TrialOutcome } from "./trial.ts";
+import { recordConsumed, recovered, type Trial, type TrialOutcome } from "./trial.ts";
 
 /** The default broker.heartbeat.interval.ms. The failure occurs at a random point within it. */
 const HEARTBEAT_MS = 2_000;
@@ -11,15 +11,15 @@ const REQUEST_LIMIT_MS = 5_000;
 /** Runs a failure script, waits for the cluster to recover, and audits the topic's records. */
 export async function failBrokers(
   trial: Trial,
-  script: (scene: Scene) => Promise<void>,
+  script: (scene: ScriptContext) => Promise<void>,
 ): Promise<TrialOutcome> {
   const { cluster, settings, signal, writer, topics, topic } = trial;
   const { clock } = cluster.runtime;
   const { ledger } = writer;
   await clock.after(trial.chance * HEARTBEAT_MS, signal);
   const gaps = new GapTracker(clock, partitionCountOf(settings));
-  writer.onAcknowledged = (partition) => gaps.note(partition);
-  await play(trial, script);
+  writer.onAcknowledged = (partition) => gaps.record(partition);
+  await runScript(trial, script);
   const { tickCount } = ledger;
   const isBack = await recovered(
     trial,
@@ -33,20 +33,23 @@ export async function failBrokers(
   await using kafka = connect(cluster);
   const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
   for await (const { records } of consumer.batches({ until: "end", signal }))
-    noteRead(trial, records);
+    recordConsumed(trial, records);
   signal.throwIfAborted();
   return { gapSeconds, audit: ledger.audit() };
 }
 
 /** Runs the script, and restarts any broker that is still down, even if the script throws. */
-async function play(trial: Trial, script: (scene: Scene) => Promise<void>): Promise<void> {
+async function runScript(
+  trial: Trial,
+  script: (scene: ScriptContext) => Promise<void>,
+): Promise<void> {
   const { cluster, signal } = trial;
   const down = new Set<number>();
-  const start: Scene["start"] = async (brokerIds) => {
+  const start: ScriptContext["start"] = async (brokerIds) => {
     for (const id of brokerIds) down.delete(id);
     await Promise.all(brokerIds.map((id) => cluster.start(id)));
   };
-  const takeDown: Scene["takeDown"] = async (how, brokerIds) => {
+  const takeDown: ScriptContext["takeDown"] = async (how, brokerIds) => {
     signal.throwIfAborted();
     await Promise.all(
       brokerIds.map(async (id) => {

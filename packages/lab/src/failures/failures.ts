@@ -1,7 +1,7 @@
 import { TICK_MS, type SteadyWriter } from "./steady-writer.ts";
 
 /** The context that a failure script uses to control the cluster. */
-export interface Scene {
+export interface ScriptContext {
   /** The brokers that host the topic. The first one is the leader of partition 0. */
   readonly brokerIds: readonly number[];
   readonly writer: Pick<SteadyWriter, "tickMs">;
@@ -23,7 +23,7 @@ export interface Failure {
   /** Relative share of the time budget for simulated failures. */
   readonly weight: number;
   /** Injects the broker failures. A scenario without a script kills a consumer instead. */
-  readonly script?: (scene: Scene) => Promise<void>;
+  readonly script?: (scene: ScriptContext) => Promise<void>;
 }
 
 /** Age at which Linux writes dirty pages to disk (vm.dirty_expire_centisecs). */

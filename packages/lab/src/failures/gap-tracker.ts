@@ -11,7 +11,7 @@ export class GapTracker {
     this.#lastMs = new Float64Array(partitionCount).fill(clock.monotonicMs());
   }
 
-  note(partition: number): void {
+  record(partition: number): void {
     const nowMs = this.#clock.monotonicMs();
     this.#longestMs = Math.max(this.#longestMs, nowMs - this.#lastMs[partition]!);
     this.#lastMs[partition] = nowMs;

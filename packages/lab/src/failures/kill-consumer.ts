@@ -4,7 +4,13 @@ import { partitionCountOf } from "../goals/settings.ts";
 import { consume } from "../load/consume.ts";
 import { indexes, sum } from "../statistics.ts";
 import { GapTracker } from "./gap-tracker.ts";
-import { noteRead, recovered, RECOVERY_LIMIT_MS, type Trial, type TrialOutcome } from "./trial.ts";
+import {
+  recordConsumed,
+  recovered,
+  RECOVERY_LIMIT_MS,
+  type Trial,
+  type TrialOutcome,
+} from "./trial.ts";
 
 const MEMBER_COUNT = 3;
 /** The default auto.commit.interval.ms. The kill occurs at a random point within it. */
@@ -27,8 +33,8 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
     );
     const consumer = kafka.consumer({ groupId, topics: [topic], autoOffsetReset: "earliest" });
     consume(consumer, { settings, clock }, (records) => {
-      noteRead(trial, records);
-      watch.gaps?.note(records[0]!.partition);
+      recordConsumed(trial, records);
+      watch.gaps?.record(records[0]!.partition);
     }).catch((error: unknown) => (watch.failure ??= toError(error)));
     return { machine, kafka, shareCount: () => consumer.assignment().length };
   });

@@ -35,7 +35,7 @@ export class Ledger {
     return this.#ticksMs.push(lengthMs) - 1;
   }
 
-  note(
+  record(
     event: "acknowledged" | "read",
     { partition, tick }: Record<"partition" | "tick", number>,
   ): void {

@@ -40,7 +40,7 @@ export async function runTrial(
     return await (script === undefined ? killConsumer(trial) : failBrokers(trial, script));
   } finally {
     await writer?.close(0);
-    const isThrownAway = cluster.own !== undefined && signal.aborted;
-    await (isThrownAway ? topics.abandon() : topics.close().catch(plan.onLeftover));
+    const isClusterDiscarded = cluster.own !== undefined && signal.aborted;
+    await (isClusterDiscarded ? topics.abandon() : topics.close().catch(plan.onLeftover));
   }
 }

@@ -42,7 +42,7 @@ export class SteadyWriter {
     for (let partition = 0; partition < this.#partitionCount; partition += 1) {
       this.#producer.send({ topic: this.#topic, partition, value: String(tick) }).then(
         () => {
-          this.ledger.note("acknowledged", { partition, tick });
+          this.ledger.record("acknowledged", { partition, tick });
           this.onAcknowledged?.(partition);
         },
         // A failed send was never acknowledged, so it counts as unavailability and not as loss.

@@ -38,8 +38,8 @@ export function recovered(
   return waitUntil(isMet, { clock: cluster.runtime.clock, signal, limitMs, everyMs: TICK_MS });
 }
 
-export function noteRead({ writer }: Trial, records: readonly ConsumerRecord[]): void {
+export function recordConsumed({ writer }: Trial, records: readonly ConsumerRecord[]): void {
   for (const { partition, value } of records) {
-    if (value !== null) writer.ledger.note("read", { partition, tick: Number(value.toString()) });
+    if (value !== null) writer.ledger.record("read", { partition, tick: Number(value.toString()) });
   }
 }

@@ -33,7 +33,7 @@ const paper = "Confluent, Optimizing Your Apache Kafka Deployment";
 const NEVER = "9223372036854775807";
 const noStreams = "the lab runs no streams application";
 
-const leaderAlone = {
+const acksOne = {
   scope: "producer",
   key: "acks",
   value: 1,
@@ -76,7 +76,7 @@ const throughput = [
     source: paper,
   },
   {
-    ...leaderAlone,
+    ...acksOne,
     reason: "The leader responds without waiting for its followers.",
   },
   {
@@ -131,7 +131,7 @@ const latency = [
     source: paper,
   },
   {
-    ...leaderAlone,
+    ...acksOne,
     reason: "The response comes sooner. Consumers still wait for all in-sync replicas.",
   },
   {

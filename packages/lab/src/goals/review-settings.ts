@@ -2,7 +2,7 @@ import { settingText } from "./combine-goals.ts";
 import { goals, goalSettings, type Goal, type GoalSetting } from "./goal-settings.ts";
 import {
   byScope,
-  endsIdempotence,
+  disablesIdempotence,
   layeredSettings,
   listSettings,
   type Setting,
@@ -39,7 +39,7 @@ function review(setting: Setting): ReviewedSetting {
     const table: readonly GoalSetting[] = goalSettings[goal];
     return table
       .filter(({ scope, key }) => scope === setting.scope && key === setting.key)
-      .map((row) => ({ ...row, goal, isServed: leansTowards(row, String(setting.value)) }));
+      .map((row) => ({ ...row, goal, isServed: favoursGoal(row, String(setting.value)) }));
   });
   const isDefault = rows.some((row) => row.default === setting.value);
   const pays = (goal: Goal): boolean =>
@@ -49,7 +49,7 @@ function review(setting: Setting): ReviewedSetting {
 }
 
 /** Returns whether a value equals the goal's, or differs from the default in the same direction. */
-function leansTowards(row: GoalSetting, value: string): boolean {
+function favoursGoal(row: GoalSetting, value: string): boolean {
   if (value === String(row.value)) return true;
   if (value === row.default || String(row.value) === row.default) return false;
   const product = (Number(value) - Number(row.default)) * (Number(row.value) - Number(row.default));
@@ -121,7 +121,7 @@ function conflictsOf(given: readonly Setting[]): string[] {
   const texts = new Map(all.map(({ key, value }) => [key, String(value)]));
   const values: Values = { text: (key) => texts.get(key), number: (key) => Number(texts.get(key)) };
   const asked = given.find(({ key }) => key === "enable.idempotence")?.value;
-  const idempotence = (asked === "false" ? [] : given.filter(endsIdempotence)).map((setting) =>
+  const idempotence = (asked === "false" ? [] : given.filter(disablesIdempotence)).map((setting) =>
     asked === "true"
       ? `${settingText(setting)} and enable.idempotence=true: the producer refuses to start.`
       : `${settingText(setting)} turns enable.idempotence off silently.`,

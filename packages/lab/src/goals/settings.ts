@@ -30,8 +30,8 @@ export function layeredSettings(...layers: readonly (readonly Setting[])[]): Set
   // As in the Java producer, a conflicting setting disables idempotence. If idempotence is set in
   // the same or a later layer, it stays enabled and the client rejects the combination.
   const askedAt = layers.findLastIndex((layer) => layer.some(({ key }) => key === IDEMPOTENCE));
-  const endedAt = layers.findLastIndex((layer) => layer.some(endsIdempotence));
-  if (endedAt > askedAt && listSettings(settings).some(endsIdempotence)) {
+  const endedAt = layers.findLastIndex((layer) => layer.some(disablesIdempotence));
+  if (endedAt > askedAt && listSettings(settings).some(disablesIdempotence)) {
     settings.producer[IDEMPOTENCE] = "false";
   }
   if (settings.consumer["group.protocol"] === "consumer") {
@@ -45,7 +45,7 @@ export function layeredSettings(...layers: readonly (readonly Setting[])[]): Set
 const IDEMPOTENCE = "enable.idempotence";
 
 /** Returns whether this setting is incompatible with an idempotent producer. */
-export function endsIdempotence({ key, value }: Setting): boolean {
+export function disablesIdempotence({ key, value }: Setting): boolean {
   return (key === "acks" && value !== "all") || (key === "retries" && Number(value) === 0);
 }
 

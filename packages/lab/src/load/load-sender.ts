@@ -34,9 +34,9 @@ export class LoadSender {
   readonly #recordsPerSecond: number;
   readonly #startMs: number;
   readonly #sliceCount: number;
-  readonly #unansweredMax: number;
+  readonly #unacknowledgedMax: number;
   #callCount = 0;
-  #onAnswer: (() => void) | undefined;
+  #onResponse: (() => void) | undefined;
 
   constructor(parts: LoadSenderParts, pace: Pace) {
     const recordBytes = meanBytes(parts.spec.payloads) + RECORD_OVERHEAD_BYTES;
@@ -45,7 +45,7 @@ export class LoadSender {
     this.recordCountMax = pace.recordCountMax;
     this.#startMs = pace.startMs ?? Math.ceil(parts.nowMs());
     this.#sliceCount = Math.min(SLICE_RECORDS, Math.ceil(SLICE_BYTES / recordBytes));
-    this.#unansweredMax = unansweredMax(parts.spec, pace, recordBytes);
+    this.#unacknowledgedMax = unacknowledgedMax(parts.spec, pace, recordBytes);
   }
 
   /** Sends until the signal aborts. */
@@ -54,8 +54,8 @@ export class LoadSender {
     while (!signal.aborted) {
       const count = this.#sendableCount();
       this.#send(count);
-      if (this.#room === 0) {
-        await new Promise<void>((resolve) => (this.#onAnswer = resolve));
+      if (this.#freeSlotCount === 0) {
+        await new Promise<void>((resolve) => (this.#onResponse = resolve));
       } else if (count === this.#sliceCount) {
         await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));
       } else {
@@ -65,18 +65,18 @@ export class LoadSender {
     }
   }
 
-  get #room(): number {
+  get #freeSlotCount(): number {
     const { sent, acknowledged, failed } = this.#parts.meter.counts;
-    return this.#unansweredMax - (sent - acknowledged - failed);
+    return this.#unacknowledgedMax - (sent - acknowledged - failed);
   }
 
   /**
    * Resumes sending at the end of the event-loop iteration, so that all of its responses are
    * processed first and immediate failures cannot cause a busy loop.
    */
-  #answered(): void {
-    if (this.#onAnswer !== undefined) this.#parts.clock.atEndOfTurn(this.#onAnswer);
-    this.#onAnswer = undefined;
+  #resumeSending(): void {
+    if (this.#onResponse !== undefined) this.#parts.clock.atEndOfTurn(this.#onResponse);
+    this.#onResponse = undefined;
   }
 
   #dueMs(index: number): number {
@@ -86,7 +86,7 @@ export class LoadSender {
   #sendableCount(): number {
     if (this.isPaused) return 0;
     const { sent } = this.#parts.meter.counts;
-    const countMax = Math.min(this.#room, this.#sliceCount, this.recordCountMax - sent);
+    const countMax = Math.min(this.#freeSlotCount, this.#sliceCount, this.recordCountMax - sent);
     const nowMs = this.#parts.nowMs();
     let count = 0;
     while (count < countMax && this.#dueMs(sent + count) <= nowMs) count += 1;
@@ -123,12 +123,12 @@ export class LoadSender {
       () => {
         counts.acknowledged += count;
         meter.latencies.publish.record(nowMs() - sentMs, count);
-        this.#answered();
+        this.#resumeSending();
       },
       (error: unknown) => {
         counts.failed += count;
         counts.failure ??= messageOf(error);
-        this.#answered();
+        this.#resumeSending();
       },
     );
   }
@@ -149,7 +149,11 @@ export function dueCount({ recordsPerSecond, recordCountMax }: Pace, ms: number)
  * Returns the maximum number of unacknowledged records. At full speed, a longer queue adds no
  * throughput, and filling it would take up much of the measurement.
  */
-function unansweredMax({ settings, producers }: LoadSpec, pace: Pace, recordBytes: number): number {
+function unacknowledgedMax(
+  { settings, producers }: LoadSpec,
+  pace: Pace,
+  recordBytes: number,
+): number {
   const recordsIn = (key: string): number =>
     Math.max(1, Math.ceil(Number(settings.producer[key]) / recordBytes));
   if (pace.recordsPerSecond !== Infinity) return recordsIn("buffer.memory");

@@ -49,8 +49,8 @@ export class Load implements AsyncDisposable {
   async open(markerCount: number, signal: AbortSignal): Promise<void> {
     const spec = this.#spec;
     const { producing, consuming } = this.#agents;
-    const producers = deal(spec.producers, producing.length);
-    const consumers = deal(spec.consumers, consuming.length);
+    const producers = splitRoundRobin(spec.producers, producing.length);
+    const consumers = splitRoundRobin(spec.consumers, consuming.length);
     await Promise.all([
       ...producing.map((agent, index) =>
         agent.open({ ...spec, producers: producers[index]!, consumers: [] }),
@@ -136,7 +136,7 @@ export class Load implements AsyncDisposable {
   /** Divides `pace` between the producing agents, in proportion to their producer counts. */
   #shares(pace: Pace): Pace[] {
     const count = this.producerCount;
-    return deal(indexes(count), this.#agents.producing.length).map((own) => ({
+    return splitRoundRobin(indexes(count), this.#agents.producing.length).map((own) => ({
       ...pace,
       recordsPerSecond: (pace.recordsPerSecond * own.length) / count,
       recordCountMax: sum(own.map((index) => Math.floor((pace.recordCountMax + index) / count))),
@@ -149,7 +149,7 @@ export class Load implements AsyncDisposable {
 }
 
 /** Distributes items round-robin into at most `count` non-empty lists. */
-export function deal<Item>(items: readonly Item[], count: number): Item[][] {
+export function splitRoundRobin<Item>(items: readonly Item[], count: number): Item[][] {
   return items
     .slice(0, count)
     .map((_, first) => items.filter((__, index) => index % count === first));

@@ -25,7 +25,7 @@ export class DiskGuard {
   }
 
   /** Once a quarter of the budget is used, deletes consumed records and raises `recordCountMax`. */
-  async makeRoom(acknowledged: number): Promise<void> {
+  async reclaimSpace(acknowledged: number): Promise<void> {
     const { bytesMax, diskBytes } = this.#parts;
     if ((this.recordCountMax - acknowledged) * diskBytes > bytesMax * 0.75) return;
     try {

@@ -9,7 +9,7 @@ import type { Workload } from "./workload.ts";
 const MINUTE_MS = 60_000;
 const PERIOD_MS = 10_000;
 const SAMPLE_MS = 100;
-const MAKE_ROOM_MS = 1_000;
+const RECLAIM_INTERVAL_MS = 1_000;
 /** A backlog of fewer records counts as drained. */
 const DRAINED_COUNT = 1_000;
 /** The run fails if the backlog makes no progress towards its target for this long. */
@@ -40,7 +40,7 @@ export class WorkloadPhases {
   readonly #throttle: ProducerThrottle | undefined;
   readonly #periods: Period[] = [];
   #periodStart: LoadSample | undefined;
-  #makeRoomAtMs = 0;
+  #reclaimAtMs = 0;
 
   constructor(parts: WorkloadParts) {
     const { producerRate, subscriptionsPerTopic } = parts.workload;
@@ -82,12 +82,12 @@ export class WorkloadPhases {
     const full = (workload.consumerBacklogSizeGB * GB) / workload.messageSize;
     const drained = Math.max(DRAINED_COUNT, full * (1 - workload.backlogDrainRatio));
     await load.pause("consuming");
-    await this.#approach("building backlog", (backlog) => full - backlog);
+    await this.#waitForBacklog("building backlog", (backlog) => full - backlog);
     await load.resume("consuming");
-    await this.#approach("draining backlog", (backlog) => backlog - drained);
+    await this.#waitForBacklog("draining backlog", (backlog) => backlog - drained);
   }
 
-  async #approach(phase: Phase, distanceOf: (backlog: number) => number): Promise<void> {
+  async #waitForBacklog(phase: Phase, distanceOf: (backlog: number) => number): Promise<void> {
     let nearest = { distance: Infinity, atMs: 0 };
     while (nearest.distance > 0) {
       const sample = await this.#step(phase);
@@ -112,9 +112,9 @@ export class WorkloadPhases {
         "the brokers did not delete consumed records in time to stay within --max-bytes. Raise it.",
       );
     await this.#throttle?.apply(sample);
-    if (sample.atMs >= this.#makeRoomAtMs) {
-      this.#makeRoomAtMs = sample.atMs + MAKE_ROOM_MS;
-      await guard.makeRoom(sample.acknowledged);
+    if (sample.atMs >= this.#reclaimAtMs) {
+      this.#reclaimAtMs = sample.atMs + RECLAIM_INTERVAL_MS;
+      await guard.reclaimSpace(sample.acknowledged);
       await load.allow(guard.recordCountMax);
     }
     return sample;

@@ -10,9 +10,9 @@ const [TOP, BOTTOM] = [24, 150];
 export function barChart(row: Row, names: readonly string[]): Markup {
   const scale = scaleOf(row);
   const x = (value: number): Markup => markup`${scale(value) * 98}%`;
-  const bars = row.figures.map((figure, seat) => {
-    const y = seat * BAR_PITCH;
-    return markup`<text y="${y + 14}">${names[seat]}: <tspan>${valueText(figure)}</tspan></text>
+  const bars = row.figures.map((figure, index) => {
+    const y = index * BAR_PITCH;
+    return markup`<text y="${y + 14}">${names[index]}: <tspan>${valueText(figure)}</tspan></text>
       <rect class="track" y="${y + 20}" height="14" width="100%"/>
       <rect class="${toneOf(figure)}" y="${y + 20}" height="14" width="${x(figure?.value ?? 0)}"/>
       ${figure?.values.map((value) => markup`<circle cx="${x(value)}" cy="${y + 27}" r="2"/>`)}`;

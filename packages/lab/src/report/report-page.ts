@@ -37,7 +37,9 @@ export function reportPage(
     .filter(({ isDetail }) => !isDetail)
     .map((row) => ({
       title: markup`<b>${row.goal}</b> ${rowTitle(row)}`,
-      cells: main.map((_, seat) => cell(row.figures[seat], row.figures[seat]?.remark)),
+      cells: main.map((_, candidateIndex) =>
+        cell(row.figures[candidateIndex], row.figures[candidateIndex]?.remark),
+      ),
     }));
   return markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>${title}</title>

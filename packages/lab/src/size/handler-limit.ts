@@ -26,12 +26,12 @@ export interface HandlerStep {
  * calls are often fast and would inflate the rate.
  */
 export function handlerLimit(call: () => unknown, search: HandlerSearch): Promise<HandlerStep> {
-  return abortable(search, () => lastPayingStep(call, search));
+  return abortable(search, () => findBestStep(call, search));
 }
 
-async function lastPayingStep(call: () => unknown, search: HandlerSearch): Promise<HandlerStep> {
+async function findBestStep(call: () => unknown, search: HandlerSearch): Promise<HandlerStep> {
   // The first call is not measured, because it may open connections and load modules.
-  await callsAtOnce(call, 1, (count) => count < 1);
+  await callConcurrently(call, 1, (count) => count < 1);
   let best = await step(call, 1, search);
   while (best.threads < search.threadsMax) {
     const next = await step(call, Math.min(best.threads * 2, search.threadsMax), search);
@@ -48,7 +48,7 @@ async function step(
 ): Promise<HandlerStep> {
   const { clock, signal, stepMs } = search;
   const fromMs = clock.monotonicMs();
-  const count = await callsAtOnce(
+  const count = await callConcurrently(
     call,
     threads,
     (begun) =>
@@ -62,15 +62,15 @@ async function step(
 }
 
 /** Calls the handler in concurrent loops, and resolves to the number of completed calls. */
-async function callsAtOnce(
+async function callConcurrently(
   call: () => unknown,
   threads: number,
-  goesOn: (begun: number) => boolean,
+  shouldContinue: (begun: number) => boolean,
 ): Promise<number> {
   const errors: unknown[] = [];
   let count = 0;
   const thread = async (): Promise<void> => {
-    while (errors.length === 0 && goesOn(count)) {
+    while (errors.length === 0 && shouldContinue(count)) {
       count += 1;
       await call();
     }

@@ -6,7 +6,7 @@ import type { Admin, GroupMember, TopicPartition } from "@naru/client";
 import { groupBy, type Clock } from "@naru/runtime";
 import { median, sum } from "../statistics.ts";
 
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 /** A transaction marker may occupy the last offset, which some clients never commit. */
 const MARKER_COUNT = 1;
 /** Minimum share of time that a member must lag. Shorter lag is treated as a burst. */
@@ -42,14 +42,14 @@ export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<Group
   const untilMs = clock.monotonicMs() + watchMs;
   let members: readonly GroupMember[] = [];
   while (clock.monotonicMs() < untilMs) {
-    const seen = await look(admin, watch);
+    const seen = await pollMembers(admin, watch);
     if (seen.length > 0) members = seen.map(({ member }) => member);
     for (const { key, commit } of seen) {
       const before = commits.get(key) ?? [];
       commits.set(key, before);
       if (before.length === 0 || progress(before.at(-1)!, commit) !== 0) before.push(commit);
     }
-    await clock.after(LOOK_EVERY_MS, signal);
+    await clock.after(POLL_INTERVAL_MS, signal);
   }
   const rates = [...commits.values()].flatMap((series) => laggingRate(series) ?? []);
   if (rates.length === 0) throw new Error(`group ${groupId} ${whyNoLimit([...commits.values()])}`);
@@ -61,7 +61,7 @@ export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<Group
   };
 }
 
-async function look(admin: Admin, { groupId, partitions, clock, signal }: GroupWatch) {
+async function pollMembers(admin: Admin, { groupId, partitions, clock, signal }: GroupWatch) {
   const [[group], committed, starts, ends] = await Promise.all([
     admin.describeConsumerGroups([groupId], { signal }),
     admin.listConsumerGroupOffsets({ groupId, partitions }, { signal }).then(byPartition),
@@ -117,11 +117,11 @@ function laggingRate(series: readonly Commit[]): number | undefined {
 }
 
 function whyNoLimit(all: readonly (readonly Commit[])[]): string {
-  const typedIn = "Or type it in: --per-server 30/s --threads 100.";
+  const manualAdvice = "Or type it in: --per-server 30/s --threads 100.";
   if (all.length === 0)
-    return `has no member that reads this topic. Start it and ask again. ${typedIn}`;
+    return `has no member that reads this topic. Start it and ask again. ${manualAdvice}`;
   if (all.some((series) => series.length < 3 && isBehind(series.at(-1)!, series[0]!))) {
-    return `lags, but committed less than twice while it was watched. Give more --time. ${typedIn}`;
+    return `lags, but committed less than twice while it was watched. Give more --time. ${manualAdvice}`;
   }
-  return `keeps up, so it shows no limit. Stop it for some minutes, start it and ask again. ${typedIn}`;
+  return `keeps up, so it shows no limit. Stop it for some minutes, start it and ask again. ${manualAdvice}`;
 }

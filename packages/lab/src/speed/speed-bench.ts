@@ -4,7 +4,7 @@ import { LabTopics } from "../cluster/lab-topics.ts";
 import { brokerConfig } from "../cluster/survey.ts";
 import { waitUntil } from "../cluster/wait-until.ts";
 import { partitionCountOf, replicaCountOf, type Settings } from "../goals/settings.ts";
-import { deal, Load, type Agents } from "../load/load.ts";
+import { splitRoundRobin, Load, type Agents } from "../load/load.ts";
 import { meanBytes } from "../load/payloads.ts";
 import { indexes } from "../statistics.ts";
 import { bytesText, countText } from "../units.ts";
@@ -136,7 +136,7 @@ export class SpeedBench {
     const topic = await topics.create(settings);
     await topics.mark(topic, settings, signal);
     const member = { topic, groupId: await topics.createGroup(settings) };
-    const shares = deal(indexes(partitionCountOf(settings)), agents.consuming.length);
+    const shares = splitRoundRobin(indexes(partitionCountOf(settings)), agents.consuming.length);
     const consumers = {
       assigned: shares.map((partitions) => ({ ...member, partitions })),
       "in a group": [member],
