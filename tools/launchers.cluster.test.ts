@@ -36,7 +36,7 @@ function startCommand(made: string): string {
       setInterval(() => inodes() === before || process.exit(), 20);`;
 }
 
-interface Said {
+interface Output {
   readonly pid: number;
   readonly made: string;
   readonly words: readonly string[];
@@ -77,14 +77,14 @@ function age(name: string): void {
 function run(
   name: string,
   ...words: string[]
-): { said: Said; stderr: string; status: number | null } {
+): { output: Output; stderr: string; status: number | null } {
   const result = spawnSync(path.join(folder, name), words, {
     encoding: "utf8",
     timeout: 60_000,
     env: { ...process.env, NODE_COMPILE_CACHE: path.join(folder, "cache") },
   });
-  const said: Said = JSON.parse(result.stdout === "" ? "{}" : result.stdout);
-  return { said, stderr: result.stderr, status: result.status };
+  const output: Output = JSON.parse(result.stdout === "" ? "{}" : result.stdout);
+  return { output, stderr: result.stderr, status: result.status };
 }
 
 function bundle(): string {
@@ -94,13 +94,13 @@ function bundle(): string {
 }
 
 test("without a bundle, runs the sources and passes arguments unchanged", () => {
-  const { said } = run("bin/naru", "topic", "a b");
-  assert.equal(said.made, "first");
-  assert.deepEqual(said.words, ["topic", "a b"]);
+  const { output } = run("bin/naru", "topic", "a b");
+  assert.equal(output.made, "first");
+  assert.deepEqual(output.words, ["topic", "a b"]);
 });
 
 test("kafka-topics.sh runs the kafka-topics command", () => {
-  assert.deepEqual(run("bin/kafka-topics.sh", "--list").said.words, ["kafka-topics", "--list"]);
+  assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
 });
 
 test("--max-semi-space-size in NODE_OPTIONS overrides the launcher's default", () => {
@@ -119,10 +119,10 @@ test("runs the bundle only while it is newer than the sources", () => {
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
   age("packages/cli/src");
-  assert.equal(run("bin/naru").said.made, "first", "expected the bundle, which is newer");
+  assert.equal(run("bin/naru").output.made, "first", "expected the bundle, which is newer");
   age("dist/.stamp");
   write("packages/cli/src/lazy.ts", 'export const made: string = "third";\n');
-  assert.equal(run("bin/naru").said.made, "third", "expected the sources, which are newer");
+  assert.equal(run("bin/naru").output.made, "third", "expected the sources, which are newer");
 });
 
 test("the launcher execs the command, so the PID is the same and signals reach it", async () => {
@@ -130,8 +130,8 @@ test("the launcher execs the command, so the PID is the same and signals reach i
     stdio: ["ignore", "pipe", "inherit"],
   });
   const [line]: string[] = await once(child.stdout.setEncoding("utf8"), "data");
-  const said: Said = JSON.parse(line ?? "");
-  assert.equal(said.pid, child.pid);
+  const output: Output = JSON.parse(line ?? "");
+  assert.equal(output.pid, child.pid);
   child.kill("SIGTERM");
   const [, signal] = await once(child, "exit");
   assert.equal(signal, "SIGTERM");
@@ -148,7 +148,7 @@ test("in an installed package, which has no sources, the launcher uses the Node 
   bundle();
   fs.rmSync(path.join(folder, "node_modules"));
   fs.rmSync(path.join(folder, "packages/cli/src"), { recursive: true });
-  assert.deepEqual(run("bin/kafka-topics.sh", "--list").said.words, ["kafka-topics", "--list"]);
+  assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
 });
 
 test("a worker-thread job is bundled into a separate file", () => {
@@ -174,13 +174,13 @@ test("adding a test file neither rebuilds the bundle nor makes it stale", () => 
   assert.equal(fs.statSync(path.join(folder, built)).mtimeMs, before);
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
-  assert.equal(run("bin/naru").said.made, "first", "expected the bundle to run");
+  assert.equal(run("bin/naru").output.made, "first", "expected the bundle to run");
 });
 
 test("start runs from its own script, and start --secure from the main bundle", () => {
   assert.equal(bundle(), "");
-  assert.equal(run("bin/naru", "start").said.made, "start first");
-  assert.equal(run("bin/naru", "start", "--secure").said.made, "first");
+  assert.equal(run("bin/naru", "start").output.made, "start first");
+  assert.equal(run("bin/naru", "start", "--secure").output.made, "first");
 });
 
 test("the compile cache of start is not reused for a different script of the same length", () => {
@@ -188,7 +188,7 @@ test("the compile cache of start is not reused for a different script of the sam
   assert.equal(run("bin/naru", "start", "keep").status, 0);
   write("packages/cli/src/start-main.ts", startCommand("other"));
   bundle();
-  assert.equal(run("bin/naru", "start").said.made, "start other");
+  assert.equal(run("bin/naru", "start").output.made, "start other");
 });
 
 test("the compile cache of start is used, and is rebuilt if it is corrupt", () => {
@@ -199,9 +199,9 @@ test("the compile cache of start is used, and is rebuilt if it is corrupt", () =
   bytes.write("start FIRST", bytes.indexOf("start first"));
   fs.writeFileSync(file, bytes);
   const damaged = run("bin/naru", "start", "keep");
-  assert.deepEqual([damaged.said.made, damaged.status], ["start first", 0]);
+  assert.deepEqual([damaged.output.made, damaged.status], ["start first", 0]);
   // With a valid checksum the modified cache is accepted, which proves that the cache is used.
   bytes.set(new Uint8Array(Uint32Array.of(crc32(bytes.subarray(8))).buffer), 4);
   fs.writeFileSync(file, bytes);
-  assert.equal(run("bin/naru", "start").said.made, "start FIRST");
+  assert.equal(run("bin/naru", "start").output.made, "start FIRST");
 });

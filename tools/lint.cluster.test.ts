@@ -8,7 +8,7 @@ import * as path from "node:path";
 import { after, before, test } from "node:test";
 
 const root = path.dirname(import.meta.dirname);
-const planted: Readonly<Record<string, string>> = {
+const fixtures: Readonly<Record<string, string>> = {
   "packages/broker/src/log/layer.ts": 'import { x } from "../server/x.ts";\nexport const y = x;\n',
   "packages/broker/src/apis/sibling.ts": 'export { connect } from "@naru/client";\n',
   "packages/broker/src/log/files.ts": 'export { readFileSync } from "node:fs";\n',
@@ -46,7 +46,7 @@ before(() => {
     fs.symlinkSync(path.join(root, name), path.join(folder, name));
   }
   fs.writeFileSync(path.join(folder, "tsconfig.json"), '{"compilerOptions":{"strict":true}}');
-  for (const [name, text] of Object.entries(planted)) {
+  for (const [name, text] of Object.entries(fixtures)) {
     fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     fs.writeFileSync(path.join(folder, name), text);
   }

@@ -50,7 +50,7 @@ async function npm(...words) {
 }
 
 // npm 10 does not link the `node` binary when several platform packages provide it.
-async function putNodeBack() {
+async function relinkNode() {
   if (!fs.existsSync(nodeCommand)) await npm("rebuild", "--ignore-scripts");
   if (fs.existsSync(nodeCommand)) return;
   const platform = `${process.platform}-${process.arch}`;
@@ -89,15 +89,15 @@ function tryLock() {
 
 /** Runs `work` under a lock, so that concurrent commands do not both write to node_modules. */
 async function withLock(work) {
-  let hasSaid = false;
+  let hasLogged = false;
   while (!tryLock()) {
     const holder = lockHolder();
     if (holder === undefined) {
       fs.rmSync(lockFile, { force: true });
       continue;
     }
-    if (!hasSaid) console.error(`setup: waiting for the set-up that process ${holder} runs ...`);
-    hasSaid = true;
+    if (!hasLogged) console.error(`setup: waiting for the set-up that process ${holder} runs ...`);
+    hasLogged = true;
     await delay(LOCK_POLL_MS);
   }
   // process.exit in npm() would skip a `finally` block, so the lock is released on exit instead.
@@ -114,14 +114,14 @@ function writeStamp() {
 
 if (process.argv[2] === "after-install") {
   // npm has just installed the dependencies, so only the `node` link and the stamp remain.
-  await putNodeBack();
+  await relinkNode();
   writeStamp();
 } else if (!isReady()) {
   await withLock(async () => {
     if (isReady()) return;
     console.error("setup: installing the dependencies that package-lock.json names ...");
     await npm("ci", "--ignore-scripts");
-    await putNodeBack();
+    await relinkNode();
     writeStamp();
   });
 }

@@ -46,8 +46,8 @@ after(() => {
 function modulesOf(page: string): string[] {
   const modules: string[] = [];
   for (const [, block = ""] of page.matchAll(BLOCK)) {
-    const goesOn = modules.length > 0 && !/^import /m.test(block);
-    modules.push(goesOn ? `${modules.pop()}\n${block}` : block);
+    const isContinuation = modules.length > 0 && !/^import /m.test(block);
+    modules.push(isContinuation ? `${modules.pop()}\n${block}` : block);
   }
   return modules;
 }

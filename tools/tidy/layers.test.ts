@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkDependencies, checkNodeImports } from "./dependencies.ts";
 import { checkLayers } from "./layers.ts";
-import { plant } from "./tree.ts";
+import { treeOf } from "./tree.ts";
 
 const rootManifest = '{"name":"root","version":"1.0.0","devDependencies":{"fast-check":"4"}}';
 
@@ -14,7 +14,7 @@ function manifest(name: string, dependencies: Record<string, string>): string {
 }
 
 test("reports a forbidden package import with its file, its line and the allowed packages", () => {
-  const tree = plant({
+  const tree = treeOf({
     "packages/protocol/src/index.ts":
       'import { a } from "@naru/runtime";\nimport type { b } from "@naru/broker";\n',
   });
@@ -28,7 +28,7 @@ test("reports a forbidden package import with its file, its line and the allowed
 });
 
 test("detects multi-line imports, re-exports and dynamic imports", () => {
-  const tree = plant({
+  const tree = treeOf({
     "packages/runtime/src/a.ts": 'import {\n  a,\n  b,\n} from "@naru/protocol";\n',
     "packages/runtime/src/b.ts": 'export * from "@naru/protocol";\n',
     "packages/runtime/src/c.ts": `const c = await ${dynamicImport};\n`,
@@ -37,12 +37,12 @@ test("detects multi-line imports, re-exports and dynamic imports", () => {
 });
 
 test("reports a relative import into another package", () => {
-  const tree = plant({ "packages/client/src/a.ts": 'import "../../runtime/src/clock.ts";\n' });
+  const tree = treeOf({ "packages/client/src/a.ts": 'import "../../runtime/src/clock.ts";\n' });
   assert.match(checkLayers(tree)[0]?.message ?? "", /Import the package by its name/);
 });
 
 test("reports a broker directory that imports a higher layer", () => {
-  const tree = plant({
+  const tree = treeOf({
     "packages/broker/src/log/deep/a.ts": 'import { b } from "../../server/b.ts";\n',
     "packages/broker/src/partition/b.ts": 'import { c } from "../log/c.ts";\n',
   });
@@ -53,12 +53,12 @@ test("reports a broker directory that imports a higher layer", () => {
 });
 
 test("reports a broker directory that is missing from the layer table", () => {
-  const tree = plant({ "packages/broker/src/attic/a.ts": 'import { b } from "../log/b.ts";\n' });
+  const tree = treeOf({ "packages/broker/src/attic/a.ts": 'import { b } from "../log/b.ts";\n' });
   assert.match(checkLayers(tree)[0]?.message ?? "", /has no row/);
 });
 
 test("reports an undeclared import, but lets tests use the root's devDependencies", () => {
-  const tree = plant({
+  const tree = treeOf({
     "package.json": rootManifest,
     "packages/client/package.json": manifest("@naru/client", { "@naru/runtime": "1.0.0" }),
     "packages/client/src/a.ts": 'import "@naru/runtime/node";\nimport "@naru/protocol";\n',
@@ -78,7 +78,7 @@ test("reports a CommonJS build that lacks the npm dependencies of its bundled pa
     dependencies: { "@naru/protocol": "1.0.0", snappy: "7.0.0" },
     exports: { ".": { require: { types: "./index.d.ts", default: "./index.js" } } },
   };
-  const tree = plant({
+  const tree = treeOf({
     "package.json": rootManifest,
     "packages/broker/package.json": JSON.stringify(broker),
     "packages/protocol/package.json": JSON.stringify({
@@ -102,7 +102,7 @@ test("reports a CommonJS build that lacks the npm dependencies of its bundled pa
 });
 
 test("reports a workspace dependency that has the wrong version or violates the layers", () => {
-  const tree = plant({
+  const tree = treeOf({
     "package.json": rootManifest,
     "packages/client/package.json": manifest("@naru/client", { "@naru/broker": "0.9.0" }),
   });
@@ -117,7 +117,7 @@ test("reports a workspace dependency that has the wrong version or violates the 
 
 test("reports a Node.js built-in import, except where import-rules.ts allows it", () => {
   const net = 'import * as net from "node:net";\n';
-  const tree = plant({
+  const tree = treeOf({
     "packages/client/src/a.ts": net,
     "packages/client/src/a.test.ts": `${net}import { test } from "node:test";\n`,
     "packages/client/src/a.cluster.test.ts": net,

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkLock } from "./lock.ts";
-import { plant } from "./tree.ts";
+import { treeOf } from "./tree.ts";
 
-function lock(packages: Record<string, object>): ReturnType<typeof plant> {
-  return plant({ "package-lock.json": JSON.stringify({ packages }) });
+function lock(packages: Record<string, object>): ReturnType<typeof treeOf> {
+  return treeOf({ "package-lock.json": JSON.stringify({ packages }) });
 }
 
 test("reports an optional platform package that is missing from the lock file", () => {
@@ -31,5 +31,5 @@ test("reports a resolved URL, but not the resolved path of a workspace", () => {
 });
 
 test("reports a missing lock file", () => {
-  assert.match(checkLock(plant({}))[0]?.message ?? "", /is missing/);
+  assert.match(checkLock(treeOf({}))[0]?.message ?? "", /is missing/);
 });

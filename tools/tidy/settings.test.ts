@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkClientSettings, checkSettings, type SettingTables } from "./settings.ts";
-import { plant } from "./tree.ts";
+import { treeOf } from "./tree.ts";
 
 const tables: SettingTables = {
   broker: {
@@ -19,7 +19,7 @@ const reading = {
 };
 
 const found = (files: Readonly<Record<string, string>>): string[] =>
-  checkSettings(plant(files), tables).map(({ message }) => message.split(",")[0]!);
+  checkSettings(treeOf(files), tables).map(({ message }) => message.split(",")[0]!);
 
 test("accepts a has-effect key that the code reads", () => {
   assert.deepEqual(found(reading), []);
@@ -61,7 +61,7 @@ test("a client option must be read in the directories that its table applies to"
     "packages/client/src/producer/sender.ts": "settings.lingerMs + settings.checkCrcs",
     "packages/client/src/options/client-configs.ts": 'export const all = { "check.crcs": {} };',
   };
-  const messages = checkClientSettings(plant(files), tables).map(({ message }) => message);
+  const messages = checkClientSettings(treeOf(files), tables).map(({ message }) => message);
   assert.deepEqual(messages, [
     "check.crcs is said to have effect, and nothing reads it. Read it, or say why it does not apply.",
   ]);

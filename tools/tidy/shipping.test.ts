@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkShipping } from "./shipping.ts";
-import { plant } from "./tree.ts";
+import { treeOf } from "./tree.ts";
 
 const complete = {
   description: "Streams.",
@@ -11,7 +11,7 @@ const complete = {
 };
 
 test("reports a public package without a prepack script or a README", () => {
-  const tree = plant({
+  const tree = treeOf({
     "packages/streams/package.json": JSON.stringify({ ...complete, scripts: {} }),
     "packages/client/package.json": JSON.stringify(complete),
     "packages/client/README.md": "# client",

@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { report } from "./report.ts";
 import { checkSizes } from "./sizes.ts";
-import { plant } from "./tree.ts";
+import { treeOf } from "./tree.ts";
 
 test("allows 500 lines per file, reports 501, and exempts generated code", () => {
   const line = "export {};\n";
-  const tree = plant({
+  const tree = treeOf({
     "packages/client/src/long.ts": line.repeat(501),
     "packages/client/src/full.ts": line.repeat(500),
     "packages/client/src/generated/long.ts": line.repeat(5000),
@@ -18,7 +18,7 @@ test("allows 500 lines per file, reports 501, and exempts generated code", () =>
 });
 
 test("reports a line of 101 columns, and counts a box-drawing character as one column", () => {
-  const tree = plant({
+  const tree = treeOf({
     "a.ts": `// ${"x".repeat(98)}\n`,
     "b.ts": `// ${"─".repeat(97)}\n`,
   });
@@ -29,7 +29,7 @@ test("reports a line of 101 columns, and counts a box-drawing character as one c
 
 test("allows 140 columns for a sentence in a string, but not for a comment", () => {
   const sentence = "it's `one` sentence of several words, ".repeat(3);
-  const tree = plant({
+  const tree = treeOf({
     "a.ts": `fail("${sentence}");\n// ${sentence}\n// ${sentence}\nfail("${sentence.repeat(2)}");\n`,
   });
   assert.deepEqual(
@@ -39,7 +39,7 @@ test("allows 140 columns for a sentence in a string, but not for a comment", () 
 });
 
 test("the report counts sizes, comment lines and files without a test", () => {
-  const tree = plant({
+  const tree = treeOf({
     "packages/broker/src/log/a.ts": "// Why.\nexport const a = 1;\n\nexport const b = 2;\n",
     "packages/broker/src/log/b.ts": "export function b(): void {}\n",
     "packages/broker/src/log/b.property.test.ts": "export {};\n",

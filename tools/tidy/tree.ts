@@ -39,7 +39,7 @@ function byName(left: string, right: string): number {
 }
 
 /** Creates an in-memory tree, for tests of the checks. */
-export function plant(files: Readonly<Record<string, string>>): Tree {
+export function treeOf(files: Readonly<Record<string, string>>): Tree {
   return Object.entries(files).map(([name, text]) => ({ path: name, text }));
 }
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plant } from "./tree.ts";
+import { treeOf } from "./tree.ts";
 import { checkWords } from "./words.ts";
 
 // Split, so that the check does not flag this test file.
@@ -33,7 +33,7 @@ const faults: readonly (readonly [name: string, file: string, line: string])[] =
 
 for (const [name, file, line] of faults) {
   test(`reports ${name}`, () => {
-    const findings = checkWords(plant({ [file]: `first\n${line}\n` }));
+    const findings = checkWords(treeOf({ [file]: `first\n${line}\n` }));
     assert.deepEqual(
       findings.map((finding) => finding.line),
       [2],
@@ -43,16 +43,16 @@ for (const [name, file, line] of faults) {
 
 test("accepts a to-do comment with an issue number, and a lint exception with a reason", () => {
   const text = `// ${mark}(#12): later\n// ${except} complexity -- flat switch\n`;
-  assert.deepEqual(checkWords(plant({ "packages/client/src/a.ts": text })), []);
+  assert.deepEqual(checkWords(treeOf({ "packages/client/src/a.ts": text })), []);
 });
 
 test("accepts a test that is skipped conditionally", () => {
   const text = `test("x", { ${skip}: !fs.existsSync("/proc") && "no /proc" }, () => {});\n`;
-  assert.deepEqual(checkWords(plant({ "a.test.ts": text })), []);
+  assert.deepEqual(checkWords(treeOf({ "a.test.ts": text })), []);
 });
 
 test("reports a generic file name, but not a name that only starts with a generic word", () => {
-  const tree = plant({
+  const tree = treeOf({
     "packages/client/src/utils.ts": "",
     "packages/client/src/string-helpers.test.ts": "",
     "packages/client/src/base-offset.ts": "",

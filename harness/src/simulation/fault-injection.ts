@@ -9,9 +9,9 @@ import { BROKER, clientOn, startBrokerOn } from "./simulated-broker.ts";
 
 /** Probabilities of a broker power loss and a client outage. Other faults close connections. */
 const POWER_LOSS_SHARE = 0.1;
-const CABLE_SHARE = 0.4;
+const NETWORK_PARTITION_SHARE = 0.4;
 const OFF_MS_MAX = 500;
-const UNPLUGGED_MS_MAX = 6_000;
+const NETWORK_PARTITION_MS_MAX = 6_000;
 
 export interface FaultyWorldOptions {
   readonly seed: number;
@@ -37,7 +37,7 @@ export class FaultyWorld {
   readonly #sim: SimulatedRuntime;
   readonly #clients = new Set<string>();
   #broker: SimulatedNode;
-  #isCalm = false;
+  #isWorkDone = false;
 
   constructor(options: FaultyWorldOptions) {
     this.#options = options;
@@ -48,7 +48,7 @@ export class FaultyWorld {
   }
 
   /** Runs the setup and the verification without faults, and the work between them with faults. */
-  run(story: {
+  run(phases: {
     readonly prepare: () => Promise<unknown>;
     readonly work: () => Promise<unknown>;
     readonly check: () => Promise<void>;
@@ -58,12 +58,12 @@ export class FaultyWorld {
       const { level } = this.#options;
       const update = { name: "transaction.version", level, type: "safe-downgrade" } as const;
       if (level < 2) await this.kafka.admin().updateFeatures([update]);
-      await story.prepare();
-      const striking = this.#strike();
-      await story.work();
-      this.#isCalm = true;
-      await striking;
-      await story.check();
+      await phases.prepare();
+      const injecting = this.#injectFaults();
+      await phases.work();
+      this.#isWorkDone = true;
+      await injecting;
+      await phases.check();
     };
     return this.#sim.run(all());
   }
@@ -83,21 +83,21 @@ export class FaultyWorld {
     }
   }
 
-  async #strike(): Promise<void> {
+  async #injectFaults(): Promise<void> {
     const { clock, links } = this.#sim;
     while (this.#options.isPeaceful !== true) {
       await clock.after(this.chance.integer(this.#options.pauseMsMax));
-      if (this.#isCalm) return;
+      if (this.#isWorkDone) return;
       const kind = this.chance.next();
       if (kind < POWER_LOSS_SHARE) {
         this.#broker = this.#broker.crash();
         this.powerLosses += 1;
         await clock.after(this.chance.integer(OFF_MS_MAX));
         await startBrokerOn(this.#broker, settings);
-      } else if (kind < POWER_LOSS_SHARE + CABLE_SHARE) {
+      } else if (kind < POWER_LOSS_SHARE + NETWORK_PARTITION_SHARE) {
         const clients = [...this.#clients];
         links.partition([clients[this.chance.integer(clients.length)]!], [BROKER]);
-        await clock.after(this.chance.integer(UNPLUGGED_MS_MAX));
+        await clock.after(this.chance.integer(NETWORK_PARTITION_MS_MAX));
         links.heal();
       } else {
         for (const client of this.#clients) links.cut(client, BROKER);

@@ -32,7 +32,7 @@ const TIMEOUT_MS = 10_000;
 const FETCH_BYTES = 8 * 1024 * 1024;
 
 /** Disables time-based retention, because many test records have old timestamps. */
-const keptForEver = { "retention.ms": "-1" };
+const unlimitedRetention = { "retention.ms": "-1" };
 
 /** Creates a topic and waits for its leaders. Throws on failure. */
 export async function createTopic(
@@ -40,10 +40,12 @@ export async function createTopic(
   name: string,
   options: { partitions?: number; configs?: Readonly<Record<string, string>> } = {},
 ): Promise<void> {
-  const configs = Object.entries({ ...keptForEver, ...options.configs }).map(([key, value]) => ({
-    name: key,
-    value,
-  }));
+  const configs = Object.entries({ ...unlimitedRetention, ...options.configs }).map(
+    ([key, value]) => ({
+      name: key,
+      value,
+    }),
+  );
   const topic = {
     name,
     numPartitions: options.partitions ?? 1,

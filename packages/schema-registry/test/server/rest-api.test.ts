@@ -184,44 +184,44 @@ registryTest("web pages cannot use the registry", async (r) => {
     await r.rejects("GET /subjects", 40301);
 });
 
-registryTest("a read-only user can register only schemas that already exist", async (open, cluster) => {
-  await open.expect(REGISTER, {}, first);
-  const r = await SimulatedRegistry.start(cluster, "secure", {
-    authenticate: (_, password) => (password === "a:b" ? "read" : undefined),
-  });
-  await r.expect("GET /", {});
-  await r.rejects("GET /subjects", 401);
-  r.headers = { authorization: `Basic ${btoa("bob:a:b")}` };
-  await r.expect(REGISTER, { id: 1 }, first);
-  await r.rejects(REGISTER, 40301, second);
-  await r.rejects("DELETE /subjects/s", 40301);
-  await r.rejects("PUT /mode", 40301, { mode: "READONLY" });
-});
-
 registryTest(
-  "a user can be authorized per operation and per subject",
+  "a read-only user can register only schemas that already exist",
   async (open, cluster) => {
-    const granted = new Set(["register s", "configure mine", "delete mine"]);
+    await open.expect(REGISTER, {}, first);
     const r = await SimulatedRegistry.start(cluster, "secure", {
-      authenticate:
-        () =>
-        async ({ operation, subject }) =>
-          granted.has(`${operation} ${subject}`),
+      authenticate: (_, password) => (password === "a:b" ? "read" : undefined),
     });
-    r.headers = { authorization: `Basic ${btoa("bob:secret")}` };
+    await r.expect("GET /", {});
+    await r.rejects("GET /subjects", 401);
+    r.headers = { authorization: `Basic ${btoa("bob:a:b")}` };
     await r.expect(REGISTER, { id: 1 }, first);
-    await r.rejects("POST /subjects/other/versions", 40301, first);
-    await r.expect("PUT /config/mine", {}, { alias: "s" });
-    for (const path of ["subjects/s", "subjects/s/versions/1", "subjects/mine", "config", "mode"])
-      await r.rejects(`DELETE /${path}`, 40301);
-    for (const path of ["config", "config/s"]) await r.rejects(`PUT /${path}`, 40301, {});
-    await r.rejects("PUT /mode/mine", 40301, { mode: "IMPORT" });
-    await open.expect("PUT /mode?force=true", {}, { mode: "IMPORT" });
-    await r.rejects(REGISTER, 40301, { ...second, id: 7 });
-    granted.add("delete s");
-    await r.expect("DELETE /subjects/s", [1]);
+    await r.rejects(REGISTER, 40301, second);
+    await r.rejects("DELETE /subjects/s", 40301);
+    await r.rejects("PUT /mode", 40301, { mode: "READONLY" });
   },
 );
+
+registryTest("a user can be authorized per operation and per subject", async (open, cluster) => {
+  const granted = new Set(["register s", "configure mine", "delete mine"]);
+  const r = await SimulatedRegistry.start(cluster, "secure", {
+    authenticate:
+      () =>
+      async ({ operation, subject }) =>
+        granted.has(`${operation} ${subject}`),
+  });
+  r.headers = { authorization: `Basic ${btoa("bob:secret")}` };
+  await r.expect(REGISTER, { id: 1 }, first);
+  await r.rejects("POST /subjects/other/versions", 40301, first);
+  await r.expect("PUT /config/mine", {}, { alias: "s" });
+  for (const path of ["subjects/s", "subjects/s/versions/1", "subjects/mine", "config", "mode"])
+    await r.rejects(`DELETE /${path}`, 40301);
+  for (const path of ["config", "config/s"]) await r.rejects(`PUT /${path}`, 40301, {});
+  await r.rejects("PUT /mode/mine", 40301, { mode: "IMPORT" });
+  await open.expect("PUT /mode?force=true", {}, { mode: "IMPORT" });
+  await r.rejects(REGISTER, 40301, { ...second, id: 7 });
+  granted.add("delete s");
+  await r.expect("DELETE /subjects/s", [1]);
+});
 
 registryTest("a subject inherits each global setting that it does not override", async (r) => {
   const global = {

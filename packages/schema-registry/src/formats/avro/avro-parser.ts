@@ -69,7 +69,7 @@ export class AvroParser {
   readonly #purpose: Purpose;
   readonly #allowsDialect: boolean;
   /** Types that have a name, or a different namespace, only by avsc's rules. */
-  readonly #nicknamed = new Map<string, AvroType>();
+  readonly #dialectNamed = new Map<string, AvroType>();
 
   constructor(text: string, imported: ReadonlyMap<string, NamedType>, purpose: Purpose) {
     this.imported = imported;
@@ -78,7 +78,7 @@ export class AvroParser {
     const root = this.#type(parseJson(text), { namespace: "", place: "" });
     this.root = root;
     this.rootName =
-      "name" in root ? root.name : [...this.#nicknamed].find(([, type]) => type === root)?.[0];
+      "name" in root ? root.name : [...this.#dialectNamed].find(([, type]) => type === root)?.[0];
     if (purpose === "new") checkDefaults(this.defined.values());
   }
 
@@ -90,8 +90,8 @@ export class AvroParser {
     const kind = requiredText(json, "type", scope);
     const type = this.#definition(kind, json, scope);
     const name = this.#allowsDialect ? optionalText(json, "name") : undefined;
-    const nickname = name && qualify(name, { namespace: dialectNamespaceOf(json, scope) });
-    if (nickname && !this.defined.has(nickname)) this.#nicknamed.set(nickname, type);
+    const dialectName = name && qualify(name, { namespace: dialectNamespaceOf(json, scope) });
+    if (dialectName && !this.defined.has(dialectName)) this.#dialectNamed.set(dialectName, type);
     return type;
   }
 
@@ -112,7 +112,7 @@ export class AvroParser {
     const find = (fullName: string): NamedType | undefined =>
       this.defined.get(fullName) ?? this.imported.get(fullName);
     const fullName = qualify(name, scope);
-    const found = find(fullName) ?? find(name) ?? this.#nicknamed.get(fullName);
+    const found = find(fullName) ?? find(name) ?? this.#dialectNamed.get(fullName);
     if (this.#purpose === "scan") {
       if (!this.defined.has(fullName)) this.missing.push(fullName);
       return found ?? { kind: "null", properties };
@@ -127,9 +127,9 @@ export class AvroParser {
     const branches = json.map((branch) => this.#type(branch, scope));
     if (branches.some(({ kind }) => kind === "union"))
       fail(scope, "a union cannot contain a union. Merge the two");
-    const nicknamed = new Set(this.#nicknamed.values());
+    const dialectNamed = new Set(this.#dialectNamed.values());
     if (this.#purpose !== "scan")
-      checkUnique(branches.filter((type) => !nicknamed.has(type)).map(labelOf), scope);
+      checkUnique(branches.filter((type) => !dialectNamed.has(type)).map(labelOf), scope);
     return { kind: "union", branches };
   }
 
