@@ -22,7 +22,7 @@ type Broker = Pick<ApiBroker, "groups" | "transactions" | "config">;
 
 const PRODUCER_FENCED_SINCE_VERSION = 2;
 
-/** Adds the partition that keeps a group's offsets to a transaction. */
+/** Adds the `__consumer_offsets` partition of a group to a transaction. */
 export function addOffsetsToTxnApi(
   broker: Broker,
 ): Api<AddOffsetsToTxnRequest, AddOffsetsToTxnResponseDraft> {
@@ -45,7 +45,7 @@ function handleAddOffsetsToTxn(
   apiVersion: number,
 ): AddOffsetsToTxnResponseDraft | DeferredResponse<AddOffsetsToTxnResponseDraft> {
   if (transactionalId === "") return response("INVALID_REQUEST");
-  // The topic may not be there yet: it is made when the client looks for the group's coordinator.
+  // The offsets topic may not exist yet. It is created by the first FindCoordinator for a group.
   const partition =
     broker.groups.shards.partitionFor(groupId) ??
     coordinatorPartition(groupId, broker.config().offsetsTopicNumPartitions);

@@ -1,7 +1,7 @@
 // AddPartitionsToTxn, api key 24, versions 0-5.
 //   v2  PRODUCER_FENCED
 //   v3  flexible versions
-//   v4  between brokers: several transactions, or only whether they have the partitions (KIP-890)
+//   v4  inter-broker only: batches of transactions, and verifyOnly (KIP-890)
 //   v5  TRANSACTION_ABORTABLE
 import { codeOf, type ErrorName } from "@naru/protocol";
 import {
@@ -34,7 +34,7 @@ const BETWEEN_BROKERS_SINCE_VERSION = 4;
 const VERSION_OF_BROKERS = 2;
 const UNSUPPORTED_VERSION = codeOf("UNSUPPORTED_VERSION");
 
-/** Adds partitions to a transaction: all that the request names, or none. */
+/** Adds partitions to a transaction atomically: if one is rejected, none is added. */
 export function addPartitionsToTxnApi(
   broker: Broker,
 ): Api<AddPartitionsToTxnRequest, AddPartitionsToTxnResponseDraft> {
@@ -74,7 +74,7 @@ function isUnwritable({ resultsByPartition }: TopicResult): boolean {
 interface Asked extends Omit<AddPartitions, "partitions"> {
   readonly topics: readonly Topic[];
   readonly verifyOnly: boolean;
-  /** undefined for a broker, which has checked its client itself. */
+  /** Undefined for inter-broker requests, whose sender has already authorized the client. */
   readonly client: Caller | undefined;
 }
 
@@ -173,7 +173,7 @@ function refusalOf(
   { client }: Pick<Asked, "client">,
   { topic, partition }: TopicPartition,
 ): ErrorName | undefined {
-  // Only coordinators write to their topics; a client adds a group's offsets with AddOffsetsToTxn.
+  // Only coordinators write to internal topics. Clients add group offsets with AddOffsetsToTxn.
   if (client !== undefined && (isInternalTopic(topic) || !may(client, "WRITE", "TOPIC", topic))) {
     return "TOPIC_AUTHORIZATION_FAILED";
   }
@@ -181,7 +181,7 @@ function refusalOf(
   return exists ? undefined : "UNKNOWN_TOPIC_OR_PARTITION";
 }
 
-/** The results in the order of the request; `index` counts over all topics. */
+/** Builds the results in request order. `index` counts partitions across all topics. */
 function resultsOf(
   topics: readonly Topic[],
   errorOf: (partition: TopicPartition, index: number) => ErrorName,

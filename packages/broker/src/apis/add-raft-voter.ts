@@ -13,7 +13,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Asks the quorum to make a controller a voter. */
+/** Forwards a request to add a controller to the quorum's voters. */
 export function addRaftVoterApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<AddRaftVoterRequest, AddRaftVoterResponseDraft> {

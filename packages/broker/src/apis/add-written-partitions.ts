@@ -5,9 +5,9 @@ import type { ApiBroker } from "./api-broker.ts";
 type Broker = Pick<ApiBroker, "clock" | "transactions" | "verificationSettings">;
 
 /**
- * What the broker does for a client of some version (KIP-890). For new clients it adds partitions
- * to the transaction. Older clients add them themselves, and the broker verifies that they did; the
- * oldest do not know the error TRANSACTION_ABORTABLE.
+ * The transaction protocol that a client's request version supports (KIP-890). For new clients, the
+ * broker adds partitions to the transaction. Older clients add them explicitly, and the broker only
+ * verifies that. The oldest clients also do not support the TRANSACTION_ABORTABLE error.
  */
 export type TransactionSupportedOperation = "verify" | "verify-abortable" | "add";
 
@@ -16,7 +16,7 @@ export interface TransactionalProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly operation: TransactionSupportedOperation;
-  /** The broker retries while the producer's last transaction is still ending. */
+  /** Whether the broker retries while the producer's previous transaction is still completing. */
   readonly retries: boolean;
 }
 
@@ -25,7 +25,7 @@ export interface WrittenPartition {
   readonly baseSequence: number;
 }
 
-/** Whether a batch may be appended. The append takes the guard, which is undefined without one. */
+/** The result of verifying one partition. The guard, if there is one, is passed to the append. */
 export interface Verification {
   readonly error: ErrorName;
   readonly guard: number | undefined;
@@ -34,9 +34,9 @@ export interface Verification {
 const unverified: Verification = { error: "NONE", guard: undefined };
 
 /**
- * Adds the partitions that a producer writes to to its transaction, or verifies that they are part
- * of it. `done` gets one verification for each write, at once if all partitions are known to be in
- * the transaction.
+ * Adds the written partitions to the producer's transaction, or verifies that they are part of it.
+ * `done` receives one verification per write. It is called synchronously if all partitions are
+ * already known to be in the transaction.
  */
 export function addWrittenPartitions(
   broker: Broker,
@@ -61,7 +61,7 @@ export function addWrittenPartitions(
   attempt();
 }
 
-/** Tries again after the back-off, or earlier: as soon as the last transaction has ended. */
+/** Retries after the backoff, or as soon as the previous transaction completes. */
 function retry(
   { clock, transactions }: Broker,
   wait: { readonly transactionalId: string; readonly retryBackoffMs: number },
@@ -104,7 +104,7 @@ function addOrVerify(
   );
 }
 
-/** The guard is 0 when the log has an open transaction of this producer already. */
+/** Starts a verification. The guard is 0 if the producer has an open transaction in the log. */
 function beginVerification(
   producer: TransactionalProducer,
   { partition, baseSequence }: WrittenPartition,
@@ -122,7 +122,7 @@ function withoutGuard({ error }: Verification): Verification {
 }
 
 function errorInVersion(error: ErrorName, operation: TransactionSupportedOperation): ErrorName {
-  // Produce reports a fenced producer by the older name.
+  // Produce reports a fenced producer with the older error code.
   if (error === "PRODUCER_FENCED") return "INVALID_PRODUCER_EPOCH";
   if (error === "TRANSACTION_ABORTABLE" && operation === "verify") return "INVALID_TXN_STATE";
   return error;

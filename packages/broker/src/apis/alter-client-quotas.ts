@@ -13,7 +13,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Forwards quotas to set and remove to the controller. */
+/** Forwards client quota changes to the controller. */
 export function alterClientQuotasApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<AlterClientQuotasRequest, AlterClientQuotasResponseDraft> {

@@ -17,10 +17,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "nodeId" | "logger" | "controller" | "configLayers" | "checkStores">;
 
-/**
- * Replaces the whole configuration of a resource: keys that the request does not name go back to
- * their defaults.
- */
+/** Replaces the whole configuration of a resource. Omitted keys revert to their defaults. */
 export function alterConfigsApi(
   broker: Broker,
 ): Api<AlterConfigsRequest, AlterConfigsResponseDraft> {

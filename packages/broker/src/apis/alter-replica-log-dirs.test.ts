@@ -14,7 +14,7 @@ const codec = {
   decode: decodeAlterReplicaLogDirsResponse,
 };
 
-test("a replica may lie in its broker's folder and in no other", async () => {
+test("accepts only the broker's own log directory as the destination of a local replica", async () => {
   const broker = testBroker();
   broker.metadata = withTopic(broker.metadata, "orders", [{}, { replicas: [2] }]);
   const sizes = { totalBytes: -1, usableBytes: -1, replicas: [] };

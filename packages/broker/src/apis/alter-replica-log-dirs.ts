@@ -15,8 +15,8 @@ import type { Api } from "./api.ts";
 type Broker = Pick<ApiBroker, "nodeId" | "image" | "logDirs">;
 
 /**
- * Moves replicas between the folders of `log.dirs`. This broker has one folder, so there is nothing
- * to move: a request for another folder is refused.
+ * Handles requests to move replicas between `log.dirs`. The broker has a single log directory, so
+ * nothing is moved, and any other destination is rejected.
  */
 export function alterReplicaLogDirsApi(
   broker: Broker,
@@ -49,11 +49,11 @@ function moveError(
   if (dir.error !== "NONE") return dir.error;
   const replicas = broker.image().topics.byName(topic)?.partitions.get(partition)?.replicas;
   if (replicas === undefined) return "UNKNOWN_TOPIC_OR_PARTITION";
-  // A reassignment may be on its way here: kafka-reassign-partitions then asks again.
+  // A reassignment to this broker may be pending. kafka-reassign-partitions retries on this error.
   return replicas.includes(broker.nodeId) ? "NONE" : "REPLICA_NOT_AVAILABLE";
 }
 
-/** The results by topic. When a request sends a partition to two folders, the last one counts. */
+/** Groups the results by topic. If a partition is listed for two directories, the last wins. */
 function responseOf(
   { dirs }: AlterReplicaLogDirsRequest,
   errorOf: (path: string, topic: string, partition: number) => ErrorName,

@@ -12,7 +12,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Forwards SCRAM credentials to set and delete to the controller. */
+/** Forwards SCRAM credential upserts and deletions to the controller. */
 export function alterUserScramCredentialsApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponseDraft> {
@@ -37,7 +37,10 @@ export function alterUserScramCredentialsApi(
   };
 }
 
-/** Copies salts and passwords out of the frame, which is reused before the controller has them. */
+/**
+ * Decodes a request and copies its salts and passwords, as the frame buffer is reused before the
+ * controller reads them.
+ */
 export function decodeScramChanges(
   reader: Reader,
   version: number,

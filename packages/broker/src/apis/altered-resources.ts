@@ -16,7 +16,7 @@ type Broker = Pick<ApiBroker, "nodeId" | "logger" | "configLayers" | "checkStore
 
 const { TOPIC, BROKER, BROKER_LOGGER, GROUP, CLIENT_METRICS } = configResourceTypes;
 
-/** The resource of a configuration (a topic, a group, a broker), as requests name it. */
+/** Identifies a config resource, such as a topic, group or broker, in a request. */
 interface ConfigResourceName {
   readonly resourceType: number;
   readonly resourceName: string;
@@ -39,17 +39,17 @@ export type AlterBroker<Resource> = (
   resource: Resource,
 ) => AlterResult;
 
-/** The checks that a broker makes itself, by the type of the resource. */
+/** The caller, and the handlers for the resource types that the broker validates locally. */
 export interface OwnResources<Resource> {
   readonly caller: Caller;
   readonly broker: AlterBroker<Resource>;
-  /** Changes the levels of loggers at once. AlterConfigs has no such change. */
+  /** Applies log level changes immediately. Absent for AlterConfigs, which cannot change them. */
   readonly logger?: (resource: Resource) => ApiError;
 }
 
 /**
- * Checks the resources that concern this broker: its configuration and its loggers. Also refuses
- * resources that are named twice or have no configuration. The controller checks the others.
+ * Validates the broker and broker logger resources of a request. Also rejects duplicate resources
+ * and unknown resource types. The controller validates the remaining resources.
  */
 export function checkAltered<Resource extends AlteredResource>(
   broker: Broker,
@@ -108,7 +108,7 @@ function refuseBroker<Resource extends AlteredResource>(
   );
 }
 
-/** Tries the key and trust stores that a request names, before their keys are written. */
+/** Checks that the key and trust stores in a request can be loaded, before the change is stored. */
 function storeRefusal(
   broker: Broker,
   { configs }: AlteredResource,
@@ -137,10 +137,7 @@ const topicWithoutName: ApiError = {
   message: "Default topic resources are not allowed.",
 };
 
-/**
- * Forwards the resources that were not refused, and returns all results in the order of the
- * request.
- */
+/** Forwards the accepted resources to the controller, and returns all results in request order. */
 export async function forwardAltered<Resource extends ConfigResourceName>(
   resources: readonly Resource[],
   refusals: ReadonlyMap<Resource, ApiError>,

@@ -19,7 +19,7 @@ import type { Replicas } from "../partition/replicas.ts";
 import type { RootLogger } from "./root-logger.ts";
 import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
 
-/** The broker as its APIs see it. A handler names the members that it needs with `Pick`. */
+/** The broker's interface for API handlers. Each handler selects what it needs with `Pick`. */
 export interface ApiBroker {
   readonly nodeId: number;
   readonly clusterId: string;
@@ -43,33 +43,33 @@ export interface ApiBroker {
     topic: TopicImage,
     partitions: readonly number[],
   ) => Promise<ReadonlyMap<number, number | ErrorName>>;
-  /** Limits what this broker sends to replicas that catch up. */
+  /** Throttles replication traffic to followers that are catching up. */
   readonly leaderThrottle: ReplicationThrottle;
-  /** `replica.selector.class`: whether consumers are sent to a follower in their rack. */
+  /** `replica.selector.class`: whether consumers are redirected to a follower in their rack. */
   readonly selectsReplicaByRack: boolean;
-  /** The cluster metadata, as far as this broker has replayed it. */
+  /** Returns the latest metadata image that this broker has replayed. */
   image(): MetadataImage;
-  /** The metadata that clients discover. It omits new partitions until their logs exist here. */
+  /** Returns the image served to clients, which omits new partitions until their logs exist. */
   advertisedImage(): MetadataImage;
-  /** The finalized level of kraft.version, which the image does not hold; 0 when there is none. */
+  /** Returns the finalized kraft.version, or 0 if there is none. It is not part of the image. */
   kraftVersion(): number;
   config(): BrokerConfig;
   shareGroupConfig(groupId: string): ShareGroupConfig;
-  /** Where the values of `config` come from. */
+  /** Returns the configuration sources from which `config` is resolved. */
   configLayers(): BrokerConfigLayers;
-  /** Why a listener cannot take the key and trust stores of these layers; undefined when it can. */
+  /** Validates a listener's key and trust stores. Returns an error message if they are invalid. */
   checkStores(layers: BrokerConfigLayers, listenerName: string): string | undefined;
   logDirs(): Iterable<LogDirView>;
   verificationSettings(): VerificationSettings;
-  /** `fetch.max.bytes`: the most that one Fetch response holds, whatever the client allows. */
+  /** `fetch.max.bytes`: the maximum size of a Fetch response, regardless of the client's limit. */
   fetchMaxBytes(): number;
-  /** The next producer id, from the block that the controller gave this broker. */
+  /** Returns the next producer id from the block that the controller allocated to this broker. */
   nextProducerId(): Promise<number | ErrorName>;
-  /** Resolves when the broker has a producer id to give out, or cannot get one now. */
+  /** Resolves when a producer id is available, or when allocating a block has failed. */
   producerIdAtHand(): Promise<void>;
 }
 
-/** How the broker verifies that a partition belongs to a transaction. */
+/** Settings for verifying that a partition is part of a transaction. */
 export interface VerificationSettings {
   /** `transaction.partition.verification.enable`. */
   readonly isEnabled: boolean;
@@ -79,14 +79,14 @@ export interface VerificationSettings {
   readonly retryMaxMs: number;
 }
 
-/** One folder of `log.dirs` and the replicas in it. */
+/** A log directory and its replicas. */
 export interface LogDirView {
   readonly path: string;
-  /** KAFKA_STORAGE_ERROR for a folder that has failed. */
+  /** KAFKA_STORAGE_ERROR if the directory is offline. */
   readonly error: ErrorName;
-  /** Whether it takes no new replicas (KIP-1066). */
+  /** Whether the directory is excluded from new replica placements (KIP-1066). */
   readonly isCordoned?: boolean;
-  /** Of the volume; -1 when it cannot be known. */
+  /** Size of the volume, or -1 if unknown. */
   readonly totalBytes: number;
   readonly usableBytes: number;
   readonly replicas: Iterable<ReplicaSizeView>;

@@ -1,5 +1,5 @@
-// What the tests of the APIs share: a broker with metadata that a test describes, and calls of an
-// API through the codecs, as a client of one version sees it.
+// Fixtures for the API tests: a broker stub with configurable metadata, and a function that calls
+// an API through the codecs of a given version.
 import { Reader, Writer } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 
@@ -20,7 +20,7 @@ import type { ApiBroker } from "./api-broker.ts";
 import { RootLogger } from "./root-logger.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
 
-/** The members that APIs about the cluster, its topics and its configuration need. */
+/** The part of `ApiBroker` that the cluster, topic and configuration APIs use. */
 type ClusterBroker = Pick<
   ApiBroker,
   | "nodeId"
@@ -43,8 +43,8 @@ export interface TestBroker extends ClusterBroker {
 }
 
 /**
- * A cluster of broker 1 alone. Requests to its controller are noted in `asked` and answered from
- * `responses`.
+ * Creates the only broker of a cluster, with id 1. Its controller records requests in `asked` and
+ * replies from `responses`.
  */
 export function testBroker(responses: ScriptedResponses = {}): TestBroker {
   const asked: string[] = [];
@@ -131,13 +131,13 @@ const onePartition: PartitionImage = {
   unknownTags: [],
 };
 
-/** The client's codecs of an API: they encode its request and decode its response. */
+/** The client side of an API: the request encoder and the response decoder. */
 export interface ClientCodec<RequestDraft, Response> {
   readonly encode: (writer: Writer, request: RequestDraft, version: number) => void;
   readonly decode: (reader: Reader, version: number) => Response;
 }
 
-/** One call as a client of this version makes it: through bytes, there and back. */
+/** Calls an API, encoding and decoding both the request and the response in the given version. */
 export async function call<RequestDraft, Response>(
   api: AnyApi,
   codec: ClientCodec<RequestDraft, Response>,

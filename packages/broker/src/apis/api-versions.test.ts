@@ -25,7 +25,7 @@ function rig() {
 }
 
 for (const version of [0, 1, 2, 3, 4, 5]) {
-  test(`version ${version} lists what the table has, by key`, async () => {
+  test(`version ${version} lists the APIs of the table, sorted by key`, async () => {
     const { api } = rig();
     const response = await call(api, codec, { version, request: software });
     assert.equal(response.errorCode, 0);
@@ -37,14 +37,14 @@ for (const version of [0, 1, 2, 3, 4, 5]) {
   });
 }
 
-test("an API may be advertised from a lower version than it is served from", async () => {
+test("an API can advertise a lower minimum version than it supports", async () => {
   const { api, apis } = rig();
   apis.push({ ...apis[1]!, key: 0, minVersion: 3, advertisedMinVersion: 0 });
   const response = await call(api, codec, { version: 4, request: software });
   assert.deepEqual(response.apiKeys[0], { apiKey: 0, minVersion: 0, maxVersion: 13 });
 });
 
-test("features with a lowest level of 0 are left out of responses of version 3", async () => {
+test("version 3 responses omit features whose minimum level is 0", async () => {
   const { api } = rig();
   const names = async (version: number) => {
     const response = await call(api, codec, { version, request: software });
@@ -61,7 +61,7 @@ test("features with a lowest level of 0 are left out of responses of version 3",
   ]);
 });
 
-test("finalized features are told with the offset of the metadata image", async () => {
+test("reports finalized features, with the metadata offset as their epoch", async () => {
   const { api, broker } = rig();
   const levels = SortedMap.empty<string, number>().set("streams.version", 1);
   broker.metadata = { ...broker.metadata, offset: 42, features: { metadataVersion: 27, levels } };
@@ -74,7 +74,7 @@ test("finalized features are told with the offset of the metadata image", async 
 });
 
 for (const name of ["", "-naru", "naru-", "na ru", "naru\n", "ναρου"]) {
-  test(`the software name ${JSON.stringify(name)} is refused with error 42`, async () => {
+  test(`rejects the software name ${JSON.stringify(name)} with INVALID_REQUEST`, async () => {
     const { api } = rig();
     const request = { ...software, clientSoftwareName: name };
     const response = await call(api, codec, { version: 3, request });
@@ -83,14 +83,14 @@ for (const name of ["", "-naru", "naru-", "na ru", "naru\n", "ναρου"]) {
   });
 }
 
-test("the client's software name and version are kept for its connection", async () => {
+test("stores the client's software name and version on the connection", async () => {
   const { api } = rig();
   const context = testContext(4);
   await api.handle({ ...software, clusterId: null, nodeId: -1 }, context);
   assert.deepEqual(context.clientSoftware, { name: "naru-test", version: "1.0.0" });
 });
 
-test("an unknown version is answered in version 0 with error 35 and one row", () => {
+test("an unsupported version gets a version 0 response with UNSUPPORTED_VERSION and one API key", () => {
   const { api } = rig();
   const writer = new Writer();
   api.encode(writer, api.unsupportedVersion!(), 0);

@@ -26,7 +26,7 @@ const MIN_VERSION = 0;
 const MAX_VERSION = 5;
 const SOFTWARE_SINCE_VERSION = 3;
 const LEVEL_ZERO_SINCE_VERSION = 4;
-/** Longer names are not kept: a connection could hold 64 KiB in them before its login. */
+/** Longer values are not stored, or an unauthenticated connection could retain 64 KiB. */
 const SOFTWARE_LENGTH_MAX = 512;
 
 /** Kafka's rule for software names and versions: letters and digits, with `-` and `.` inside. */
@@ -57,7 +57,7 @@ export function apiVersionsApi(
     handle: (request, context) => handleApiVersions(request, context, { broker, apis, role }),
     encode: encodeApiVersionsResponse,
     failed,
-    // One row, for ApiVersions itself: the client sends its next request in a version from it.
+    // Lists only ApiVersions itself, so that the client can retry with a supported version.
     unsupportedVersion: () => ({
       errorCode: codeOf("UNSUPPORTED_VERSION"),
       apiKeys: [{ apiKey: KEY, minVersion: MIN_VERSION, maxVersion: MAX_VERSION }],
@@ -126,8 +126,7 @@ function supportedFeatures(
 ): NonNullable<ApiVersionsResponseDraft["supportedFeatures"]> {
   return (
     [...servedFeatures]
-      // Clients of version 3 fail on a lowest level of 0, so their response leaves such features
-      // out.
+      // Version 3 clients fail on a minimum level of 0, so those features are omitted.
       .filter(([, { min }]) => min > 0 || version >= LEVEL_ZERO_SINCE_VERSION)
       .map(([name, { min, max }]) => ({ name, minVersion: min, maxVersion: max }))
   );

@@ -1,2 +1,2 @@
-/** The types of an API. The network defines them; it serves APIs without knowing any. */
+/** The API types are defined in the network layer, which depends on no specific API. */
 export type { EventualResponse, AnyApi, Api, RequestContext } from "../network/api.ts";

@@ -6,12 +6,12 @@ type Topics<Partition> = readonly {
   readonly partitions: readonly (Partition & { readonly partitionIndex: number })[];
 }[];
 
-/** The changes that a request asks for in a group's offsets, by `topic-partition`. */
+/** Tracks the offset changes of a request for the audit log, keyed by `topic-partition`. */
 export class AuditedOffsets {
   readonly #groupId: string;
   readonly #asked = new Map<string, { before: number | null; after: number | null }>();
 
-  /** Call it before the coordinator decides. A partition without an offset is to be deleted. */
+  /** Must run before the coordinator applies the request. A missing offset means a deletion. */
   constructor(
     { offsets }: GroupShardState,
     { groupId, topics }: { groupId: string; topics: Topics<{ committedOffset?: number }> },
@@ -25,7 +25,7 @@ export class AuditedOffsets {
     }
   }
 
-  /** One change with the partitions that have succeeded; none when no offset has moved. */
+  /** Returns one change that covers the successful partitions, or none if no offset changed. */
   changes(results: Topics<{ errorCode: number }>): AuditedChange[] {
     const moved = results
       .flatMap(({ name, partitions }) =>

@@ -29,12 +29,12 @@ const onGroups: readonly AclOperation[] = [
   "ALTER_CONFIGS",
 ];
 
-/** The value of the field when the client did not ask for authorized operations. */
+/** The field's value when the client did not request authorized operations. */
 export const OPERATIONS_NOT_ASKED = -2_147_483_648;
 
 const supported = { TOPIC: onTopics, GROUP: onGroups, CLUSTER: onCluster } as const;
 
-/** One bit for each operation that a client may do with a resource (KIP-430). */
+/** Returns a bit field of the operations that a client may perform on a resource (KIP-430). */
 export function authorizedOperations(
   access: Access,
   type: keyof typeof supported,
@@ -47,7 +47,7 @@ export function authorizedOperations(
   );
 }
 
-/** The operations on the cluster; none for a client that may not describe it. */
+/** Returns the authorized cluster operations, or 0 if the client lacks DESCRIBE on the cluster. */
 export function clusterOperations(caller: Caller): number {
   if (!may(caller, "DESCRIBE", "CLUSTER", CLUSTER_NAME)) return 0;
   return authorizedOperations(caller.access, "CLUSTER", CLUSTER_NAME);

@@ -11,20 +11,20 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "logger" | "controller" | "config" | "configLayers">;
 
-/** The most topics that are created at a time. A client that asks for more must ask again. */
+/** Maximum number of topic creations in flight. Further topics wait for the client's retry. */
 const UNDER_WAY_MAX = 1_000;
 const TIMEOUT_MS = 30_000;
 
-/** The internal topics that are created with settings of their own. */
+/** Internal topics, which are created with their own settings. */
 const coordinatorTopics: ReadonlyMap<string, CoordinatorTopic> = new Map(
   [offsetsTopic, transactionTopic].map((topic) => [topic.name, topic]),
 );
 
 /**
- * Creates topics when a client's Metadata request names them (`auto.create.topics.enable`).
+ * Creates unknown topics that are named in a Metadata request (`auto.create.topics.enable`).
  *
- * The client does not wait: it learns that the topic is unknown and asks again, as with Apache
- * Kafka. The controller gets one request for a topic, however many clients ask.
+ * As in Apache Kafka, the response does not wait for the creation. It reports the topic as unknown,
+ * and the client retries. Concurrent requests for one topic cause a single controller request.
  */
 export class AutoTopicCreation {
   readonly #broker: Broker;
@@ -35,9 +35,9 @@ export class AutoTopicCreation {
     this.#broker = broker;
   }
 
-  /** Begins to create a topic. */
+  /** Starts creating a topic in the background. */
   begin(name: string, context: RequestContext): void {
-    // `__share_group_state` is created only for a share group: it marks the feature as used.
+    // Only share groups create `__share_group_state`, because it marks the feature as in use.
     if (isInternalTopic(name) && !coordinatorTopics.has(name)) return;
     if (this.#underWay.has(name) || this.#underWay.size >= UNDER_WAY_MAX) return;
     this.#underWay.add(name);
@@ -67,7 +67,7 @@ export class AutoTopicCreation {
     this.#warn(name, errorMessage === null ? error : `${error}: ${errorMessage}`);
   }
 
-  /** Clients ask several times a second, so each reason is logged once for a topic. */
+  /** Logs a failure once per topic and reason, because clients retry several times a second. */
   #warn(name: string, reason: string): void {
     if (this.#warned.get(name) === reason) return;
     if (this.#warned.size >= UNDER_WAY_MAX) this.#warned.clear();
@@ -79,7 +79,7 @@ export class AutoTopicCreation {
     const config = this.#broker.config();
     const coordinatorTopic = coordinatorTopics.get(name);
     if (coordinatorTopic !== undefined) return creatableTopic(coordinatorTopic, config);
-    // As in Kafka, the controller's values count unless this broker's own settings have some.
+    // As in Kafka, the controller's defaults apply unless this broker's static config sets them.
     const { fixed } = this.#broker.configLayers();
     const numPartitions = fixed.has("num.partitions") ? config.numPartitions : -1;
     const replicationFactor = fixed.has("default.replication.factor")

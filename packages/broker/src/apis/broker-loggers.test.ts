@@ -20,7 +20,7 @@ function rig(level?: "info") {
   return { lines, written, logger, set };
 }
 
-test("a level has effect at once, whether the logger has one of its own or not", () => {
+test("a level change takes effect immediately, whether or not the wrapped logger has a level", () => {
   const { lines, logger, set } = rig();
   logger.info("one");
   assert.equal(set("WARN").error, "NONE");
@@ -52,7 +52,7 @@ test("DescribeConfigs lists one logger, root, with the level that was set", () =
   });
 });
 
-test("an unknown level or logger is refused, with all changes of the request", () => {
+test("an unknown level or logger is rejected, and no change of the request is applied", () => {
   const { logger, set } = rig();
   set("ERROR");
   assert.equal(set("loud").error, "INVALID_CONFIG");

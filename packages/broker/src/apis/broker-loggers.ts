@@ -6,14 +6,14 @@ import type { ApiBroker } from "./api-broker.ts";
 
 const ROOT = "root";
 
-/** One change of a logger's level, as IncrementalAlterConfigs has it. */
+/** A log level change in an IncrementalAlterConfigs request. */
 interface LevelChange {
   readonly name: string;
   readonly configOperation: number;
   readonly value: string | null;
 }
 
-/** The loggers of a broker with their levels (KIP-412): there is one, `root`. */
+/** Describes the broker's loggers and their levels (KIP-412). The only logger is `root`. */
 export function describeLoggers(
   { nodeId, logger }: Pick<ApiBroker, "nodeId" | "logger">,
   resourceName: string,
@@ -39,7 +39,7 @@ export function describeLoggers(
   ];
 }
 
-/** Sets the level of `root`, at once and until the broker stops. All changes hold, or none. */
+/** Sets the level of `root` until the broker stops. Applies all changes or none. */
 export function alterLoggers(
   { nodeId, logger }: Pick<ApiBroker, "nodeId" | "logger">,
   resource: { readonly resourceName: string; readonly configs: readonly LevelChange[] },

@@ -42,7 +42,7 @@ function describeCluster(version: number, request: Partial<ClusterRequest> = {})
 }
 
 for (const version of [0, 1, 2]) {
-  test(`DescribeCluster version ${version} tells the brokers that are not fenced`, async () => {
+  test(`DescribeCluster version ${version} returns the unfenced brokers`, async () => {
     const response = await describeCluster(version);
     assert.deepEqual(
       [response.errorCode, response.clusterId, response.controllerId],
@@ -66,7 +66,7 @@ test("DescribeCluster lists fenced brokers on request", async () => {
   );
 });
 
-test("DescribeCluster for controllers is refused by a broker", async () => {
+test("a broker rejects DescribeCluster for controller endpoints and for unknown endpoint types", async () => {
   const controllers = await describeCluster(1, { endpointType: 2 });
   assert.equal(controllers.errorCode, 114);
   assert.match(controllers.errorMessage ?? "", /of type BROKER, but we wanted .* CONTROLLER/);
@@ -76,7 +76,7 @@ test("DescribeCluster for controllers is refused by a broker", async () => {
 
 const deleteCodec = { encode: encodeDeleteTopicsRequest, decode: decodeDeleteTopicsResponse };
 
-test("with delete.topic.enable=false DeleteTopics is refused, with an error that each version knows", async () => {
+test("delete.topic.enable=false rejects DeleteTopics with an error that the request version supports", async () => {
   const broker = testBroker();
   broker.settings.set("delete.topic.enable", "false");
   const api = deleteTopicsApi(broker);
@@ -133,7 +133,7 @@ test("ListConfigResources lists client metrics in version 0, and any type in ver
   ]);
 });
 
-test("a resource type that does not exist is answered with error 35", async () => {
+test("an unknown resource type returns UNSUPPORTED_VERSION", async () => {
   assert.deepEqual(await listResources(1, [2, 3]), { errorCode: 35, names: [] });
 });
 
@@ -143,7 +143,7 @@ const logDirsCodec = {
 };
 
 for (const version of [1, 2, 3, 4, 5]) {
-  test(`DescribeLogDirs version ${version} tells sizes, of all or of those asked for`, async () => {
+  test(`DescribeLogDirs version ${version} returns the sizes of all or of the requested partitions`, async () => {
     const replica = { sizeBytes: 100, logEndOffset: 7, highWatermark: 7 };
     const replicas = [
       { topic: "a", partition: 0, ...replica },

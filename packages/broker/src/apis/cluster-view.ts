@@ -2,10 +2,7 @@ import type { BrokerEndpoint, BrokerImage } from "../metadata/brokers-image.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import { lostReplicas, type PartitionImage } from "../metadata/partition-image.ts";
 
-/**
- * The cluster as clients of one listener see it: brokers that are not fenced and have that
- * listener.
- */
+/** The cluster as seen by clients of one listener: the unfenced brokers that have that listener. */
 export class ClusterView {
   readonly image: MetadataImage;
   readonly #listenerName: string;
@@ -15,7 +12,7 @@ export class ClusterView {
     this.#listenerName = listenerName;
   }
 
-  /** Brokers with their address on this listener. */
+  /** Returns the brokers that have this listener, with their endpoints. */
   brokers({ withFenced }: { withFenced: boolean }): {
     broker: BrokerImage;
     endpoint: BrokerEndpoint;
@@ -45,8 +42,8 @@ export class ClusterView {
   }
 
   /**
-   * The broker that Metadata names as the controller: this one if clients can reach it, else any.
-   * Every broker forwards requests for the controller. -1 when no broker can be reached.
+   * Returns the controller id for Metadata responses: this broker if it is reachable, otherwise any
+   * reachable broker, or -1. Any broker will do, because they all forward to the controller.
    */
   controllerFor(nodeId: number): number {
     if (this.isReachable(nodeId)) return nodeId;

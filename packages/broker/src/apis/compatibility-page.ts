@@ -5,9 +5,9 @@ import type { ApiBroker } from "./api-broker.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
 import { apiTable } from "./table.ts";
 
-/** `docs/reference/compatibility.md`: which APIs are served, held against Apache Kafka's. */
+/** Generates `docs/reference/compatibility.md`, which compares the supported APIs with Kafka's. */
 export function compatibilityPage(): string {
-  // Only the rows are read and no handler runs, so an empty object does for the broker.
+  // No handler runs here, so empty objects can stand in for the dependencies.
   const served = new Map(
     apiTable({} as ApiBroker, {} as FetchSessionCache).map((api) => [api.key, api]),
   );

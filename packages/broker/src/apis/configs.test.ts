@@ -66,7 +66,7 @@ function describe(version: number, resource: [type: number, name: string], keys:
 }
 
 for (const version of [1, 2, 3, 4]) {
-  test(`version ${version} describes a topic's value, where it comes from, and its synonyms`, async () => {
+  test(`version ${version} describes a topic config with its value, source and synonyms`, async () => {
     const response = await describe(version, [TOPIC, "orders"], ["retention.ms"]);
     const [result] = response.results;
     assert.equal(result?.errorCode, 0);
@@ -78,18 +78,18 @@ for (const version of [1, 2, 3, 4]) {
     );
     assert.deepEqual(config?.synonyms[0], { name: "retention.ms", value: "1000000", source: 1 });
     assert.equal(config?.configType, version >= 3 ? 5 : 0);
-    assert.ok(!config?.documentation, "nobody asked for it");
+    assert.ok(!config?.documentation, "documentation was not requested");
   });
 }
 
-test("without keys everything is described: 33 keys of a topic", async () => {
+test("a null or empty key list describes all 33 topic configs", async () => {
   const all = await describe(4, [TOPIC, "orders"], null);
   assert.equal(all.results[0]?.configs.length, 33);
   const empty = await describe(4, [TOPIC, "orders"], []);
   assert.equal(empty.results[0]?.configs.length, 33);
 });
 
-test("entries come in the order asked, each once, without keys that do not exist", async () => {
+test("returns entries in request order, without duplicates or unknown keys", async () => {
   const keys = ["retention.ms", "no.such.key", "cleanup.policy", "retention.ms"];
   const response = await describe(4, [TOPIC, "orders"], keys);
   const names = response.results[0]?.configs.map(({ name }) => name);
@@ -117,7 +117,7 @@ const describeRefusals: readonly [type: number, name: string, code: number, mess
 ];
 
 for (const [type, name, code, message] of describeRefusals) {
-  test(`describing resource type ${type} '${name}' answers error ${code}`, async () => {
+  test(`describing resource type ${type} '${name}' returns error ${code}`, async () => {
     const response = await describe(4, [type, name], null);
     assert.equal(response.results[0]?.errorCode, code);
     assert.match(response.results[0]?.errorMessage ?? "", message);
@@ -147,7 +147,7 @@ async function incremental(version: number, ...changes: Change[]) {
   return { responses: response.responses, asked: broker.asked };
 }
 
-test("a broker checks its own configuration, the controller the rest, and results keep their order", async () => {
+test("the broker validates its own configs, forwards the rest, and returns results in request order", async () => {
   const { responses, asked } = await incremental(
     1,
     [BROKER, "1", "num.partitions", SET, "5"],
@@ -178,7 +178,7 @@ test("a broker checks its own configuration, the controller the rest, and result
   assert.doesNotMatch(asked[0]!, /num\.partitions/);
 });
 
-test("a resource that a request names twice is refused both times", async () => {
+test("both occurrences of a duplicate resource are rejected", async () => {
   const { responses, asked } = await incremental(
     0,
     [TOPIC, "orders", "retention.ms", SET, "5"],
@@ -188,21 +188,21 @@ test("a resource that a request names twice is refused both times", async () => 
     responses.map(({ errorCode, errorMessage }) => [errorCode, errorMessage]),
     [1, 2].map(() => [42, "Each resource must appear at most once."]),
   );
-  assert.deepEqual(asked, [], "nothing is left for the controller");
+  assert.deepEqual(asked, [], "no resource is forwarded");
 });
 
-test("a key that is no list cannot be appended to", async () => {
+test("APPEND is rejected for a config that is not a list", async () => {
   const { responses } = await incremental(1, [BROKER, "1", "log.retention.ms", APPEND, "5"]);
   assert.equal(responses[0]?.errorCode, 40);
 });
 
-test("an operation that does not exist is refused", async () => {
+test("an unknown operation is rejected", async () => {
   const { responses } = await incremental(1, [BROKER, "1", "log.retention.ms", 9, "5"]);
   assert.equal(responses[0]?.errorCode, 42);
 });
 
 for (const version of [0, 1, 2]) {
-  test(`AlterConfigs version ${version} hands topics on and judges brokers`, async () => {
+  test(`AlterConfigs version ${version} forwards topic configs and validates broker configs locally`, async () => {
     const broker = rig();
     const configs = [{ name: "log.retention.ms", value: "many" }];
     const resources = [

@@ -42,7 +42,7 @@ function rig(groupVersion: number) {
   const { features } = broker.metadata;
   const levels = groupVersion === 0 ? features.levels : features.levels.set(GROUP_VERSION, 1);
   broker.metadata = { ...broker.metadata, features: { ...features, levels } };
-  const nothing = (): never => assert.fail("no machine is made");
+  const nothing = (): never => assert.fail("no shard should be loaded");
   const groups = new GroupCoordinator({
     latestOffsets: async () => new Map(),
     clock: new SimulatedClock(),
@@ -77,7 +77,7 @@ function rig(groupVersion: number) {
 }
 
 describe("the APIs of the consumer protocol", () => {
-  test("are served from group.version 1 on, in every version", async () => {
+  test("require group.version 1 in every API version", async () => {
     for (const version of [0, 1]) {
       assert.equal(await rig(1).heartbeat({}, version), "NOT_COORDINATOR");
       assert.equal(await rig(0).heartbeat({}, version), "UNSUPPORTED_VERSION");
@@ -87,13 +87,13 @@ describe("the APIs of the consumer protocol", () => {
     }
   });
 
-  test("are not served when group.coordinator.rebalance.protocols leaves them out", async () => {
+  test("are unsupported when group.coordinator.rebalance.protocols omits consumer", async () => {
     const { broker, heartbeat } = rig(1);
     broker.settings.set("group.coordinator.rebalance.protocols", "classic");
     assert.equal(await heartbeat({}), "UNSUPPORTED_VERSION");
   });
 
-  test("refuse a malformed request before the coordinator sees it", async () => {
+  test("reject a malformed request before it reaches the coordinator", async () => {
     const { broker, heartbeat } = rig(1);
     assert.equal(await heartbeat({ memberId: "" }), "INVALID_REQUEST MemberId can't be empty.");
     // In version 0 the coordinator chooses the member ids.

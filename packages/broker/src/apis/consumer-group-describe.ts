@@ -1,5 +1,5 @@
 // ConsumerGroupDescribe, api key 69, versions 0-1 (KIP-848).
-//   v1  which protocol each member speaks
+//   v1  the member type (classic or consumer protocol)
 import type { ErrorName } from "@naru/protocol";
 import {
   decodeConsumerGroupDescribeRequest,
@@ -22,7 +22,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "image" | "config">;
 
-/** State, epochs, members and assignments of consumer groups. */
+/** Describes the state, epochs, members and assignments of consumer groups. */
 export function consumerGroupDescribeApi(
   broker: Broker,
 ): Api<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponseDraft> {

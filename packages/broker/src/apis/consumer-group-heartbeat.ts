@@ -1,5 +1,5 @@
 // ConsumerGroupHeartbeat, api key 68, versions 0-1 (KIP-848).
-//   v1  regular expressions; members choose their ids themselves
+//   v1  regex subscriptions; client-generated member ids
 import { codeOf } from "@naru/protocol";
 import type { ErrorName } from "@naru/protocol";
 import {
@@ -28,8 +28,8 @@ type Broker = Pick<ApiBroker, "groups" | "image" | "config">;
 type Response = ConsumerGroupHeartbeatResponseDraft;
 
 /**
- * The one request of a consumer group's member: it joins, stays and leaves with it, and receives
- * its assignment.
+ * Handles the heartbeat with which a member joins a consumer group, keeps its session alive,
+ * receives its assignment and leaves.
  */
 export function consumerGroupHeartbeatApi(
   broker: Broker,

@@ -1,7 +1,7 @@
 import type { ApiBroker } from "./api-broker.ts";
 import { GROUP_VERSION } from "../metadata/feature-levels.ts";
 
-/** From this level of group.version on groups may speak the consumer protocol. */
+/** The lowest group.version that enables the consumer protocol. */
 const CONSUMER_PROTOCOL_LEVEL = 1;
 
 /**

@@ -9,19 +9,19 @@ type Broker = Pick<ApiBroker, "controller" | "config"> & { readonly logger: Logg
 
 const TIMEOUT_MS = 30_000;
 
-/** A coordinator's topic, and how it is created when a client first needs it. */
+/** Definition of a coordinator's internal topic, which is created on first use. */
 export interface CoordinatorTopic {
   readonly name: string;
-  /** What clients cannot use without the topic, for the message in the log. */
+  /** The features that depend on the topic, for the error message. */
   readonly uses: string;
-  /** The key of its replication factor, for the same message. */
+  /** The config key of the topic's replication factor, for the error message. */
   readonly replicasKey: string;
   numPartitions(config: BrokerConfig): number;
   replicationFactor(config: BrokerConfig): number;
   configs(config: BrokerConfig): Readonly<Record<string, string>>;
 }
 
-/** The topic as CreateTopics takes it, with the settings that hold now. */
+/** Builds the CreateTopics entry for a topic from the current broker config. */
 export function creatableTopic(
   topic: CoordinatorTopic,
   config: BrokerConfig,
@@ -35,10 +35,7 @@ export function creatableTopic(
   };
 }
 
-/**
- * Creates a coordinator's topic when the first client looks for the coordinator, configured as in
- * Kafka.
- */
+/** Creates a coordinator's internal topic, with Kafka's settings, on the first FindCoordinator. */
 export class CoordinatorTopicCreation {
   readonly #broker: Broker;
   readonly #topic: CoordinatorTopic;
@@ -50,7 +47,7 @@ export class CoordinatorTopicCreation {
     this.#topic = topic;
   }
 
-  /** Resolves when the topic is served, or could not be created; the log then says why. */
+  /** Resolves when the topic has been created or the creation has failed. Failures are logged. */
   create(): Promise<void> {
     this.#underWay ??= this.#ask()
       .catch((error: unknown) => this.#refused(String(error)))
@@ -63,7 +60,7 @@ export class CoordinatorTopicCreation {
   async #ask(): Promise<void> {
     const topic = creatableTopic(this.#topic, this.#broker.config());
     const request = { topics: [topic], timeoutMs: TIMEOUT_MS, validateOnly: false };
-    // The broker asks in its own name: the client needs no permission to create topics.
+    // Sent as the broker's principal, so the client needs no ACL to create topics.
     const response = await this.#broker.controller.request(controllerCalls.createTopics, request);
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};
     const error = errorByCode(errorCode);
@@ -76,7 +73,7 @@ export class CoordinatorTopicCreation {
   }
 
   #refused(why: string): void {
-    // Clients ask ten times a second.
+    // Log each reason once, because clients retry ten times a second.
     if (why === this.#lastRefusal) return;
     this.#lastRefusal = why;
     const { name, uses } = this.#topic;

@@ -1,5 +1,5 @@
 // CreateAcls, api key 30, versions 1-3 (KIP-140).
-//   v1  patterns of resource names (KIP-290)
+//   v1  resource pattern types (KIP-290)
 //   v2  flexible versions
 //   v3  the resource type User
 import { codeOf } from "@naru/protocol";

@@ -1,6 +1,6 @@
 // CreateDelegationToken, api key 38, versions 1-3 (KIP-48).
 //   v2  flexible versions
-//   v3  a token for another owner, and who asked for it (KIP-373)
+//   v3  tokens for another owner; the requester's principal (KIP-373)
 import { codeOf } from "@naru/protocol";
 import {
   decodeCreateDelegationTokenRequest,
@@ -13,7 +13,7 @@ import type { Api } from "./api.ts";
 
 const REQUESTER_SINCE_VERSION = 3;
 
-/** Refuses, as Apache Kafka does on a connection without authentication. */
+/** Always rejects the request, as Apache Kafka does on an unauthenticated connection. */
 export function createDelegationTokenApi(): Api<
   CreateDelegationTokenRequest,
   CreateDelegationTokenResponseDraft
@@ -30,7 +30,7 @@ export function createDelegationTokenApi(): Api<
     decode: decodeCreateDelegationTokenRequest,
     handle: ({ ownerPrincipalType, ownerPrincipalName }, { apiVersion, principal }) => {
       const [requesterType = "", requesterName = ""] = principal.split(":", 2);
-      // Empty before version 3, where a token always belongs to the client that asks.
+      // Empty before version 3, where the owner is always the requester.
       const hasOwner = ownerPrincipalName !== null && ownerPrincipalName !== "";
       const requester = {
         tokenRequesterPrincipalType: requesterType,

@@ -14,7 +14,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Forwards new partitions of existing topics to the controller. */
+/** Forwards requests that add partitions to existing topics to the controller. */
 export function createPartitionsApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<CreatePartitionsRequest, CreatePartitionsResponseDraft> {

@@ -16,7 +16,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Forwards topics to create to the controller. */
+/** Forwards topic creation requests to the controller. */
 export function createTopicsApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<CreateTopicsRequest, CreateTopicsResponseDraft> {

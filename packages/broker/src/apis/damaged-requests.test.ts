@@ -1,6 +1,6 @@
-// Goal: whatever bytes a client sends as a request about the cluster, they are refused by the
-// decoder or answered, and every response can be written.
-// Method: valid requests of every version with bytes changed and cut; fast-check prints its seed.
+// Goal: any bytes sent as a cluster request either fail with a DecodeError or get a response that
+// can be encoded.
+// Method: mutate and truncate valid requests of every version. fast-check prints its seed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -107,7 +107,7 @@ const samples: readonly Sample[] = [
   ],
 ];
 
-/** Bytes to change, and how much to keep. */
+/** Byte mutations as (position, value), and the length to truncate to. */
 const damage = fc.record({
   changes: fc.array(fc.tuple(fc.nat(200), fc.nat(255)), { maxLength: 4 }),
   keep: fc.oneof({ weight: 4, arbitrary: fc.constant(1_000) }, fc.nat(60)),
@@ -125,7 +125,7 @@ async function serve(api: AnyApi, bytes: Uint8Array, version: number): Promise<v
   try {
     response = await api.handle(request, testContext(version));
   } catch (error) {
-    // The test's controller has no responses, so forwarded requests end with this error.
+    // The scripted controller has no responses, so forwarded requests fail with this error.
     const { code, message } = error as { code?: string; message: string };
     const isKnown = code !== undefined && Object.hasOwn(errors, code);
     assert.ok(isKnown || message.includes("The test's controller has no"), String(error));
@@ -136,7 +136,7 @@ async function serve(api: AnyApi, bytes: Uint8Array, version: number): Promise<v
 
 for (const [makeApi, encode, requestOf] of samples) {
   const { name, minVersion, maxVersion } = makeApi(testBroker());
-  test(`damaged requests for ${name} are refused or answered`, async () => {
+  test(`a corrupted ${name} request fails to decode or gets an encodable response`, async () => {
     const broker = testBroker();
     broker.metadata = withTopic(broker.metadata, "orders", [{}, {}]);
     const api = makeApi(broker);

@@ -1,5 +1,5 @@
 // DeleteAcls, api key 31, versions 1-3 (KIP-140).
-//   v1  patterns of resource names (KIP-290)
+//   v1  resource pattern types (KIP-290)
 //   v2  flexible versions
 //   v3  the resource type User
 import { codeOf } from "@naru/protocol";
@@ -15,7 +15,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
-/** Forwards filters of ACLs to remove to the controller. */
+/** Forwards ACL deletion requests to the controller. */
 export function deleteAclsApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<DeleteAclsRequest, DeleteAclsResponseDraft> {

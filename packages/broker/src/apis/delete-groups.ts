@@ -17,7 +17,7 @@ import type { Api, RequestContext } from "./api.ts";
 import { runGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Removes groups without members, with their offsets. */
+/** Deletes empty groups and their offsets. */
 export function deleteGroupsApi(
   broker: Pick<ApiBroker, "groups">,
 ): Api<DeleteGroupsRequest, DeleteGroupsResponseDraft> {

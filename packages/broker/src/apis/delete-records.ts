@@ -19,12 +19,12 @@ import type { Partition } from "../partition/partition.ts";
 type Broker = Pick<ApiBroker, "clock" | "replicas" | "image">;
 
 const UP_TO_HIGH_WATERMARK = -1;
-/** How often a request looks whether the followers have deleted the records, too. */
+/** Interval at which a request checks whether the followers have also deleted the records. */
 const LOOK_AGAIN_MS = 20;
 
 /**
- * Raises the log start offset of partitions. The response waits until it is durable on all live
- * replicas, so that no crash or failover brings the records back.
+ * Advances the log start offset of partitions. The response waits until the new offset is durable
+ * on all live replicas, so that a crash or failover cannot restore the records.
  */
 export function deleteRecordsApi(
   broker: Broker,
@@ -72,7 +72,7 @@ async function deleteFrom(
     after: partition.log.logStartOffset,
   };
   caller.guard.changed(caller, [{ what: "log start offset", ...change }]);
-  // Any other failure of the disk is already stopping the broker.
+  // The error can be ignored here, because a disk failure already stops the broker.
   const isDurable = await partition.log.syncLogStartOffset().catch(() => false);
   if (!isDurable && partition.isLeader) return failed(asked, "KAFKA_STORAGE_ERROR");
   return awaitFollowers(broker, partition, { ...asked, offset }, deadlineMs);
@@ -96,7 +96,7 @@ async function awaitFollowers(
   return failed(asked, "NOT_LEADER_OR_FOLLOWER");
 }
 
-/** The lowest log start offset of the replicas whose brokers are alive. */
+/** Returns the lowest log start offset among the replicas on unfenced brokers. */
 function lowWatermarkOf(broker: Broker, { replicas, inSync, log }: Partition): number {
   const { brokers } = broker.image();
   const alive = replicas.filter((id) => inSync.isFollower(id) && brokers.get(id)?.fenced === false);

@@ -20,7 +20,7 @@ type Broker = Pick<ApiBroker, "controller" | "config">;
 
 const DISABLED_SINCE_VERSION = 3;
 
-/** Forwards topics to delete to the controller. */
+/** Forwards topic deletion requests to the controller. */
 export function deleteTopicsApi(
   broker: Broker,
 ): Api<DeleteTopicsRequest, DeleteTopicsResponseDraft> {

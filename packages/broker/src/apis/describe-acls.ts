@@ -1,5 +1,5 @@
 // DescribeAcls, api key 29, versions 1-3 (KIP-140).
-//   v1  patterns of resource names (KIP-290)
+//   v1  resource pattern types (KIP-290)
 //   v2  flexible versions
 //   v3  the resource type User
 import { codeOf, type ErrorName } from "@naru/protocol";

@@ -16,7 +16,7 @@ const codec = {
   decode: decodeDescribeClientQuotasResponse,
 };
 
-test("entities and their quotas come in Apache Kafka's order", async () => {
+test("returns entities and their quotas in Apache Kafka's order", async () => {
   const user = { entityType: "user", entityName: "User1" };
   const client = { entityType: "client-id", entityName: "Client1" };
   const ops = ["producer_byte_rate", "consumer_byte_rate", "request_percentage"].map((key) => ({

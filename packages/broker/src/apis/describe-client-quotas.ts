@@ -58,8 +58,9 @@ export function describeClientQuotasApi(
 }
 
 /**
- * The protocol promises no order, but tests of clients rely on Kafka's: that of a HashMap which is
- * just large enough and was filled from one of the default size. Kafka's may differ after removals.
+ * Sorts items into Kafka's order, which client test suites rely on although the protocol does not
+ * specify it. Kafka iterates over a minimally sized HashMap that was copied from one of the default
+ * size. Its order may differ after removals.
  */
 function inKafkaOrder<Item>(items: readonly Item[], hashOf: (item: Item) => number): Item[] {
   return hashMapOrder(hashMapOrder(items, hashOf), hashOf, 0);
@@ -74,7 +75,7 @@ function entityHash(entity: QuotaEntity): number {
   return hash | 0;
 }
 
-/** A strict filter names all parts of an entity; without components it matches nothing. */
+/** Checks a filter. A strict filter must name every part of the entity, so an empty one fails. */
 function isMatch(
   entity: QuotaEntity,
   { components, strict }: { readonly components: readonly Component[]; readonly strict: boolean },

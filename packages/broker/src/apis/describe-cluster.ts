@@ -65,7 +65,7 @@ function handleDescribeCluster(
       host: endpoint.host,
       port: endpoint.port,
       rack,
-      // Set only when the request includes fenced brokers: older versions lack the field.
+      // Can be true only with includeFencedBrokers, so older versions never need the field.
       isFenced: fenced,
     })),
     clusterAuthorizedOperations: request.includeClusterAuthorizedOperations

@@ -1,5 +1,5 @@
 // DescribeConfigs, api key 32, versions 1-4.
-//   v1  where a value comes from, and its synonyms (KIP-226)
+//   v1  config sources and synonyms (KIP-226)
 //   v3  types and documentation (KIP-569)
 //   v4  flexible versions
 import { codeOf, type ApiError } from "@naru/protocol";
@@ -92,8 +92,7 @@ function describeResource(
     configs: askedConfigs(found, resource.configurationKeys).map((config) => ({
       ...config,
       synonyms: request.includeSynonyms ? config.synonyms : [],
-      // Loggers have no documentation; Kafka then returns "" whether the client asked for it or
-      // not.
+      // Loggers have no documentation. Kafka returns "" for them, even if it was not requested.
       documentation:
         request.includeDocumentation || config.documentation === "" ? config.documentation : null,
     })),
@@ -101,8 +100,8 @@ function describeResource(
 }
 
 /**
- * The keys that a request names, each once and in its order, without unknown ones; all when it
- * names none.
+ * Returns the requested configs in request order, without duplicates or unknown keys. Returns all
+ * configs if no key is given.
  */
 function askedConfigs(
   configs: readonly DescribedConfig[],

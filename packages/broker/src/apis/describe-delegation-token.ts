@@ -1,6 +1,6 @@
 // DescribeDelegationToken, api key 41, versions 1-3 (KIP-48).
 //   v2  flexible versions
-//   v3  who asked for a token (KIP-373)
+//   v3  the requester's principal (KIP-373)
 import { codeOf } from "@naru/protocol";
 import {
   decodeDescribeDelegationTokenRequest,
@@ -11,7 +11,7 @@ import {
 
 import type { Api } from "./api.ts";
 
-/** Refuses, as Apache Kafka does on a connection without authentication. */
+/** Always rejects the request, as Apache Kafka does on an unauthenticated connection. */
 export function describeDelegationTokenApi(): Api<
   DescribeDelegationTokenRequest,
   DescribeDelegationTokenResponseDraft

@@ -19,7 +19,7 @@ import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operati
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** State and members of classic groups. */
+/** Describes the state and members of classic groups. */
 export function describeGroupsApi(
   broker: Pick<ApiBroker, "groups">,
 ): Api<DescribeGroupsRequest, DescribeGroupsResponseDraft> {

@@ -1,8 +1,8 @@
 // DescribeLogDirs, api key 35, versions 1-5 (KIP-113).
 //   v2  flexible versions
-//   v3  an error of the whole response
+//   v3  a top-level error code
 //   v4  size and free space of the volume (KIP-827)
-//   v5  cordoned folders (KIP-1066)
+//   v5  cordoned log directories (KIP-1066)
 import { codeOf } from "@naru/protocol";
 import {
   decodeDescribeLogDirsRequest,
@@ -17,7 +17,7 @@ import { onCluster } from "../security/needs.ts";
 import type { ApiBroker, LogDirView } from "./api-broker.ts";
 import type { Api } from "./api.ts";
 
-/** Returns the size of each replica on this broker, and the space on the volumes of its folders. */
+/** Returns the size of each local replica, and the total and usable space of each log directory. */
 export function describeLogDirsApi(
   broker: Pick<ApiBroker, "logDirs">,
 ): Api<DescribeLogDirsRequest, DescribeLogDirsResponseDraft> {
@@ -43,7 +43,7 @@ export function describeLogDirsApi(
 
 type IsAsked = (topic: string, partition: number) => boolean;
 
-/** null asks for everything. */
+/** Returns a filter for the requested partitions. A null topic list matches all partitions. */
 function askedFor({ topics }: DescribeLogDirsRequest): IsAsked {
   if (topics === null) return () => true;
   const asked = new Map<string, Set<number>>();
@@ -62,7 +62,7 @@ function describeDir(dir: LogDirView, isAsked: IsAsked): DirResponse {
     partitions.push({
       partitionIndex: replica.partition,
       partitionSize: replica.sizeBytes,
-      // The records above the high watermark, as Kafka computes a replica's lag: never below 0.
+      // As in Kafka, the distance from the log end offset up to the high watermark, at least 0.
       offsetLag: Math.max(replica.highWatermark - replica.logEndOffset, 0),
       isFutureKey: false,
     });

@@ -16,7 +16,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 const ENDPOINTS_SINCE_VERSION = 2;
 
-/** Asks the controller for the state of the metadata quorum. */
+/** Forwards a request for the state of the metadata quorum to the controller. */
 export function describeQuorumApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<DescribeQuorumRequest, DescribeQuorumResponseDraft> {
@@ -51,7 +51,7 @@ export function encodeQuorum(
   );
 }
 
-/** Versions below 2 have no directory ids and endpoints; the rest is the same. */
+/** Removes the directory ids and endpoints, which versions below 2 cannot encode. */
 function withoutEndpoints(response: DescribeQuorumResponseDraft): DescribeQuorumResponseDraft {
   const withoutDirectory = <Replica>(replica: Replica) => ({
     ...replica,

@@ -33,14 +33,14 @@ function names(...topics: string[]) {
   return topics.map((name) => ({ name }));
 }
 
-/** `apples 0 1 2` for each topic. */
+/** Formats each topic with its partition indexes, such as `apples 0 1 2`. */
 function shown(response: Awaited<ReturnType<typeof ask>>): string[] {
   return response.topics.map(({ name, partitions }) =>
     [name, ...partitions.map(({ partitionIndex }) => partitionIndex)].join(" "),
   );
 }
 
-test("without names all topics are described, sorted, with their eligible leaders", async () => {
+test("an empty topic list describes all topics, sorted by name, with their eligible leader replicas", async () => {
   const response = await ask({ topics: [] });
   assert.deepEqual(shown(response), ["apples 0 1 2", "bananas", "cherries 0 1"]);
   assert.equal(response.nextCursor, null);
@@ -50,7 +50,7 @@ test("without names all topics are described, sorted, with their eligible leader
   assert.equal(response.topics[0]?.topicAuthorizedOperations, 3_576);
 });
 
-test("pages of one partition follow each other to the end", async () => {
+test("following the cursor with a limit of 1 returns every partition once", async () => {
   const pages: string[] = [];
   let cursor: Request["cursor"] = null;
   for (let page = 0; page < 10; page += 1) {
@@ -68,12 +68,12 @@ test("pages of one partition follow each other to the end", async () => {
   ]);
 });
 
-test("a limit that ends with a topic goes on at the next", async () => {
+test("the cursor points to the next topic when the limit is reached at the end of a topic", async () => {
   const response = await ask({ topics: [], responsePartitionLimit: 3 });
   assert.deepEqual(response.nextCursor, { topicName: "bananas", partitionIndex: 0 });
 });
 
-test("named topics that do not exist are answered with errors", async () => {
+test("returns errors for unknown topics and invalid topic names", async () => {
   const response = await ask({ topics: names("dates", "cherries", "no/name") });
   assert.deepEqual(
     response.topics.map(({ name, errorCode }) => [name, errorCode]),
@@ -85,12 +85,12 @@ test("named topics that do not exist are answered with errors", async () => {
   );
 });
 
-test("a cursor may name a topic that is gone when all topics are asked for", async () => {
+test("a request for all topics accepts a cursor on a topic that no longer exists", async () => {
   const response = await ask({ topics: [], cursor: { topicName: "bb", partitionIndex: 7 } });
   assert.deepEqual(shown(response), ["cherries 0 1"]);
 });
 
-test("a cursor outside the names that are asked for is refused", async () => {
+test("rejects a cursor on a topic that is not in the request", async () => {
   const cursor = { topicName: "bananas", partitionIndex: 0 };
   const response = await ask({ topics: names("cherries"), cursor });
   assert.deepEqual(

@@ -1,5 +1,5 @@
-// DescribeTopicPartitions, api key 75, version 0 (KIP-966). Topics in the order of their names, a
-// limited number of partitions, and a cursor for the next page.
+// DescribeTopicPartitions, api key 75, version 0 (KIP-966). Returns topics sorted by name, up to a
+// partition limit, with a cursor for the next page.
 import { codeOf, ProtocolError, ZERO_UUID } from "@naru/protocol";
 import {
   decodeDescribeTopicPartitionsRequest,
@@ -24,7 +24,7 @@ type Cursor = NonNullable<DescribeTopicPartitionsResponseDraft["nextCursor"]>;
 type TopicResponse = DescribeTopicPartitionsResponseDraft["topics"][number];
 type PartitionResponse = TopicResponse["partitions"][number];
 
-/** Describes partitions, those of all topics when none is named. */
+/** Describes the partitions of the named topics, or of all topics if none is named. */
 export function describeTopicPartitionsApi(
   broker: Broker,
 ): Api<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponseDraft> {
@@ -58,7 +58,8 @@ function handleDescribeTopicPartitions(
   const topics: TopicResponse[] = [];
   const { access } = context;
   const names = namesOf(request, view);
-  // A request for all topics leaves refused ones out. Named ones come last, with an error.
+  // Unauthorized topics are omitted when listing all topics. If named, they come last with an
+  // error.
   const refused = (request.topics.length === 0 ? [] : names)
     .filter((name) => !may(context, "DESCRIBE", "TOPIC", name))
     .map(refusedTopic);
@@ -90,7 +91,7 @@ function refusedTopic(name: string): TopicResponse {
   };
 }
 
-/** The names that the request asks for, from the cursor on, sorted. */
+/** Returns the sorted names of the requested topics, starting at the cursor. */
 function namesOf(request: DescribeTopicPartitionsRequest, view: ClusterView): string[] {
   const { cursor } = request;
   const from = cursor?.topicName ?? "";
@@ -111,7 +112,7 @@ function namesOf(request: DescribeTopicPartitionsRequest, view: ClusterView): st
   return names.toSorted();
 }
 
-/** At most `limit` partitions of a topic, and the index of the first one that is left out. */
+/** Describes up to `limit` partitions of a topic. `next` is the first partition omitted. */
 function describe(
   view: ClusterView,
   name: string,

@@ -17,7 +17,7 @@ import type { Api } from "./api.ts";
 import { sendTransactionRequest } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** State, producer and partitions of transactional ids. */
+/** Describes the state, producer and partitions of each transactional id. */
 export function describeTransactionsApi(
   broker: Pick<ApiBroker, "transactions">,
 ): Api<DescribeTransactionsRequest, DescribeTransactionsResponseDraft> {

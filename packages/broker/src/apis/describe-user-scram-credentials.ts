@@ -14,8 +14,8 @@ import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /**
- * Lists the SCRAM mechanisms and iterations of users, never the keys; of all users when none is
- * named.
+ * Lists the SCRAM mechanisms and iteration counts of the named users, or of all users if none is
+ * named. Never returns keys.
  */
 export function describeUserScramCredentialsApi(
   broker: Pick<ApiBroker, "image">,

@@ -1,5 +1,5 @@
 // ElectLeaders, api key 43, versions 0-2 (KIP-183).
-//   v1  an election of any replica, and an error of the whole response (KIP-460)
+//   v1  unclean elections, and a top-level error code (KIP-460)
 //   v2  flexible versions
 import { codeOf, type Writer } from "@naru/protocol";
 import {
@@ -42,7 +42,7 @@ export function electLeadersApi(
   };
 }
 
-/** Encodes the controller's response. Version 0 has errors of partitions only. */
+/** Encodes the controller's response. Version 0 has no top-level error code. */
 export function encodeElections(
   writer: Writer,
   response: ElectLeadersResponseDraft,

@@ -2,7 +2,7 @@
 //   v2  PRODUCER_FENCED
 //   v3  flexible versions
 //   v4  TRANSACTION_ABORTABLE
-//   v5  the end bumps the producer's epoch, and the response brings it (KIP-890)
+//   v5  bumps the producer epoch, and returns it in the response (KIP-890)
 import { codeOf } from "@naru/protocol";
 import {
   decodeEndTxnRequest,
@@ -28,8 +28,8 @@ const PRODUCER_FENCED_SINCE_VERSION = 2;
 const EPOCH_BUMP_SINCE_VERSION = 5;
 
 /**
- * Commits or aborts a transaction. The response comes once the decision is durable, before the
- * markers are written.
+ * Commits or aborts a transaction. Responds once the decision is durable, before the markers are
+ * written.
  */
 export function endTxnApi(broker: Broker): Api<EndTxnRequest, EndTxnResponseDraft> {
   return {
@@ -52,11 +52,12 @@ async function end(
 ): Promise<ProducerIdentity> {
   if (transactionalId === "") return noIdentity("INVALID_REQUEST");
   const bumpsEpoch = apiVersion >= EPOCH_BUMP_SINCE_VERSION;
-  // A producer whose epochs are used up gets a new producer id.
+  // If the epoch is exhausted, the bump needs a new producer id.
   if (bumpsEpoch) await broker.producerIdAtHand();
   const outcome = committed ? "COMMIT" : "ABORT";
   const sender = { transactionalId, producerId, producerEpoch };
-  // Such an abort is written also without a transaction, which a deposed coordinator cannot do.
+  // An abort with an epoch bump is written even if no transaction is open. That write fails on a
+  // deposed coordinator, so only the producer id and epoch need checking.
   const isAhead = bumpsEpoch && !committed ? isProducerAhead : isEndAhead;
   const identity = await sendTransactionRequest<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => {

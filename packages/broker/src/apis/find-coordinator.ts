@@ -45,7 +45,7 @@ const SHARE_SINCE_VERSION = 6;
 const SHARE_KEY = /^.+:[\w-]{22}:\d{1,10}$/s;
 const KEYS_SINCE_VERSION = 4;
 
-/** A kind of coordinator: the topic with its state, and the partition for a key. */
+/** A coordinator type: its state topic, and how a key maps to a partition of that topic. */
 interface Coordination {
   readonly topic: string;
   readonly resourceType: "GROUP" | "TRANSACTIONAL_ID" | "CLUSTER";
@@ -174,7 +174,7 @@ function failed(key: string, error: ErrorName, message: string | null = null): C
   return { key, ...nowhere, errorCode: codeOf(error), errorMessage: message };
 }
 
-/** Before version 4 there is one key, and the response's own fields tell of it. */
+/** Builds the response. Before version 4, the single result is in the top-level fields. */
 function inVersion(
   { key: only, coordinatorKeys }: FindCoordinatorRequest,
   { apiVersion }: Pick<RequestContext, "apiVersion">,
@@ -184,7 +184,7 @@ function inVersion(
     return { coordinators: coordinatorKeys.map((key) => find(key)) };
   }
   const { nodeId, host, port, errorCode, errorMessage } = find(only);
-  // Like Kafka, the older response has the message "NONE" where there is no error.
+  // As in Kafka, these versions return the message "NONE" on success.
   const told = errorCode === 0 ? "NONE" : errorMessage;
   return { nodeId, host, port, errorCode, errorMessage: told };
 }

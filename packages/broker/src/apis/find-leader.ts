@@ -13,18 +13,18 @@ export type Found =
   | { readonly partition: Partition }
   | { readonly partition: undefined; readonly error: ErrorName };
 
-/** A topic as the request names it: by its name or, where its version has them, by its id. */
+/** A topic in a request, identified by name or, in newer versions, by id. */
 export type AskedTopic = { readonly name: string } | { readonly topicId: string };
 
 const notLeader: Found = { partition: undefined, error: "NOT_LEADER_OR_FOLLOWER" };
 
-/** The leader's replica of a partition named in a request, or the error that says why not here. */
+/** Returns the local replica of a partition if it is the leader, otherwise the error to report. */
 export function findLeader(broker: Broker, topic: AskedTopic, index: number): Found {
   const found = findReadable(broker, topic, index);
   return found.partition?.isLeader === false ? notLeader : found;
 }
 
-/** The same for a consumer, which may also read from a follower that is in sync (KIP-392). */
+/** Like `findLeader`, but also accepts an in-sync follower, which consumers can read (KIP-392). */
 export function findReadable(broker: Broker, topic: AskedTopic, index: number): Found {
   const { replicas } = broker;
   const partition =
@@ -33,13 +33,16 @@ export function findReadable(broker: Broker, topic: AskedTopic, index: number): 
   return partition.isLeader || partition.isFollowerInSync ? { partition } : notLeader;
 }
 
-/** The topic in the metadata image; undefined when there is none. */
+/** Looks up a topic in the metadata image, by name or id. */
 export function topicImageOf(broker: Broker, topic: AskedTopic): TopicImage | undefined {
   const { topics } = broker.image();
   return "name" in topic ? topics.byName(topic.name) : topics.byId(topic.topicId);
 }
 
-/** Whether a topic is refused, existing or not. An unknown id is not: it has its own error. */
+/**
+ * Returns whether the caller is unauthorized for a topic, even one that does not exist. Returns
+ * false for an unknown topic id, which has its own error code.
+ */
 export function isTopicRefused(
   broker: Broker,
   caller: Caller,
@@ -51,7 +54,9 @@ export function isTopicRefused(
   return name !== undefined && !may(caller, operation, "TOPIC", name);
 }
 
-/** The replicas of a new topic serve a moment before the image has it. */
+/**
+ * Checks the replicas first, because a new topic's replicas are online before it is in the image.
+ */
 function nameOfId(broker: Broker, topicId: string): string | undefined {
   return broker.replicas.topicNameOf(topicId) ?? broker.image().topics.byId(topicId)?.name;
 }

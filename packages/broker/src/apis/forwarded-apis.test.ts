@@ -20,10 +20,7 @@ import { unregisterBrokerApi } from "./unregister-broker.ts";
 import { unregisterControllerApi } from "./unregister-controller.ts";
 import { updateFeaturesApi } from "./update-features.ts";
 
-/**
- * An API whose requests are forwarded: a request, the controller's response, and where its error
- * is.
- */
+/** A test case for a forwarded API: a request, the controller's response, and its error code. */
 interface Forwarded {
   readonly call: ApiCall<never, unknown>;
   readonly api: (broker: TestBroker) => AnyApi;
@@ -198,14 +195,14 @@ for (const { call: codec, api, request, response, errorIn } of forwarded) {
   for (let version = minVersion; version <= maxVersion; version += 1) {
     const asked = { version, request: request(version) as never };
 
-    test(`${name} version ${version} is the controller's to answer`, async () => {
+    test(`${name} version ${version} is forwarded to the controller`, async () => {
       const broker = testBroker({ [name]: () => response });
       const received = await call(api(broker), codec, asked);
       assert.equal(errorIn(received as never), 0);
       assert.equal(broker.asked.length, 1);
     });
 
-    test(`${name} version ${version} says so when the controller cannot be asked`, async () => {
+    test(`${name} version ${version} returns UNKNOWN_SERVER_ERROR when forwarding fails`, async () => {
       const received = await call(api(testBroker()), codec, asked);
       assert.equal(errorIn(received as never), -1);
     });

@@ -15,7 +15,7 @@ import type { Api } from "./api.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Keeps a member of a classic group alive, and tells it whether it must join again. */
+/** Keeps a classic group member's session alive, and signals when the member must rejoin. */
 export function heartbeatApi(
   broker: Pick<ApiBroker, "groups">,
 ): Api<HeartbeatRequest, HeartbeatResponseDraft> {
@@ -32,8 +32,8 @@ export function heartbeatApi(
         : sendGroupRequest<HeartbeatResponseDraft>(broker, request.groupId, {
             run: (context, to) => heartbeat(context, { request, to }),
             dependsOn: (record) => isAboutMembers(record, request.groupId),
-            // While the coordinator loads the group, a heartbeat succeeds: sessions begin after the
-            // load.
+            // Heartbeats succeed while the coordinator is loading, because session timers start
+            // only after the load.
             failed: (error) => failed(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),
           }),
     encode: encodeHeartbeatResponse,

@@ -20,7 +20,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "nodeId" | "logger" | "controller" | "configLayers" | "checkStores">;
 
-/** Sets, deletes, appends to and subtracts from single configurations. */
+/** Applies SET, DELETE, APPEND and SUBTRACT operations to individual config keys. */
 export function incrementalAlterConfigsApi(
   broker: Broker,
 ): Api<IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponseDraft> {

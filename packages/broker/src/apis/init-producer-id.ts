@@ -1,7 +1,7 @@
-// InitProducerId, api key 22, versions 0-5 (6 is not stable in Kafka 4.3: two-phase commit,
-// KIP-939).
+// InitProducerId, api key 22, versions 0-5. Version 6 (two-phase commit, KIP-939) is unstable in
+// Kafka 4.3.
 //   v2  flexible versions
-//   v3  the producer's present id and epoch, for recovery (KIP-360)
+//   v3  the producer's current id and epoch, for recovery (KIP-360)
 //   v4  PRODUCER_FENCED
 //   v5  TRANSACTION_ABORTABLE
 import { codeOf, type ErrorName } from "@naru/protocol";
@@ -28,7 +28,7 @@ type Broker = Pick<ApiBroker, "transactions" | "config" | "nextProducerId" | "pr
 
 const PRODUCER_FENCED_SINCE_VERSION = 4;
 
-/** Gives an idempotent or transactional producer its id and epoch. */
+/** Assigns a producer id and epoch to an idempotent or transactional producer. */
 export function initProducerIdApi(
   broker: Broker,
 ): Api<InitProducerIdRequest, InitProducerIdResponseDraft> {
@@ -52,7 +52,7 @@ export function initProducerIdApi(
   };
 }
 
-/** The value of a producer id or an epoch that is not given. */
+/** Sentinel for an absent producer id or epoch. */
 const NONE = -1;
 
 function refusalOf(
@@ -79,7 +79,7 @@ async function identify(
   const { transactionalId, producerId, producerEpoch } = request;
   if ((producerId === NONE) !== (producerEpoch === NONE)) return noIdentity("INVALID_REQUEST");
   if (transactionalId !== null) return identifyTransactional(broker, request, transactionalId);
-  // Without a transactional id, the producer's old id and epoch do not matter: it gets a new id.
+  // Without a transactional id, the producer always gets a new id, whatever it had before.
   const newId = await broker.nextProducerId();
   if (typeof newId === "string") return noIdentity(newId);
   return { error: "NONE", producerId: newId, producerEpoch: 0 };

@@ -1,11 +1,11 @@
 // JoinGroup, api key 11, versions 0-9.
 //   v1  rebalanceTimeoutMs
-//   v4  a new member is given its id first: MEMBER_ID_REQUIRED (KIP-394)
+//   v4  a new member must rejoin with its assigned id: MEMBER_ID_REQUIRED (KIP-394)
 //   v5  groupInstanceId, for static members (KIP-345)
 //   v6  flexible versions
 //   v7  protocolType in the response
 //   v8  the reason for joining (KIP-800)
-//   v9  skipAssignment, for a static leader that is back (KIP-814)
+//   v9  skipAssignment, for a static leader that rejoins (KIP-814)
 import type { ErrorName } from "@naru/protocol";
 import {
   decodeJoinGroupRequest,
@@ -25,7 +25,7 @@ type Broker = Pick<ApiBroker, "groups" | "config">;
 
 const NULL_PROTOCOL_SINCE_VERSION = 7;
 
-/** Joins the next generation of a classic group. The response comes when that generation begins. */
+/** Joins a member to a classic group. Responds when the next generation begins. */
 export function joinGroupApi(broker: Broker): Api<JoinGroupRequest, JoinGroupResponseDraft> {
   return {
     key: 11,
@@ -67,7 +67,7 @@ function requestError(broker: Broker, request: JoinGroupRequest): ErrorName | un
   return isAllowed ? undefined : "INVALID_SESSION_TIMEOUT";
 }
 
-/** Older versions cannot have null for the protocol name, and get "". */
+/** Replaces a null protocol name with "" in versions where the field is not nullable. */
 function inVersion(response: JoinGroupResponseDraft, version: number): JoinGroupResponseDraft {
   if (version >= NULL_PROTOCOL_SINCE_VERSION || response.protocolName !== null) return response;
   return { ...response, protocolName: "" };

@@ -18,7 +18,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 const MEMBERS_SINCE_VERSION = 3;
 
-/** Members leave a classic group. */
+/** Removes members from a classic group. */
 export function leaveGroupApi(
   broker: Pick<ApiBroker, "groups">,
 ): Api<LeaveGroupRequest, LeaveGroupResponseDraft> {
@@ -49,7 +49,7 @@ export function leaveGroupApi(
   };
 }
 
-/** A member that leaves knows its id. Admin clients name an instance id, or give their reason. */
+/** Detects a removal by an admin client, which omits the member id or sends a known reason. */
 function isNamedByAdmin({ memberId, reason }: LeaveGroupRequest["members"][number]): boolean {
   return memberId === "" || reason?.includes("by an admin") === true;
 }
@@ -72,7 +72,7 @@ function failed(error: ErrorName): LeaveGroupResponseDraft {
   return { errorCode: codeOf(error), members: [] };
 }
 
-/** Older versions have one member, whose error is that of the whole response. */
+/** Before version 3, the error of the only member becomes the top-level error. */
 function inVersion(response: LeaveGroupResponseDraft, version: number): LeaveGroupResponseDraft {
   if (version >= MEMBERS_SINCE_VERSION || response.errorCode !== 0) return response;
   return { errorCode: response.members?.[0]?.errorCode ?? 0 };

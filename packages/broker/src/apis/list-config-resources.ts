@@ -71,7 +71,7 @@ function namesOf(
     const view = new ClusterView(image, listenerName);
     return view.brokers({ withFenced: true }).map(({ broker: { id } }) => String(id));
   }
-  // Groups and client metrics are listed when something is configured for them.
+  // Groups and client metrics resources are listed only if they have configs.
   return [...image.configs.resources()]
     .filter((resource) => resource.type === type)
     .map(({ name }) => name);

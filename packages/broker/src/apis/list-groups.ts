@@ -18,7 +18,7 @@ import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** The groups that this broker coordinates. */
+/** Lists the groups that this broker coordinates. */
 export function listGroupsApi(
   broker: Pick<ApiBroker, "groups">,
 ): Api<ListGroupsRequest, ListGroupsResponseDraft> {

@@ -49,7 +49,7 @@ async function errorOf(rig: RecordRig, timestamp: number, asked?: Asked): Promis
   return errorByCode((await ask(rig, timestamp, asked)).errorCode);
 }
 
-/** Offsets 0-1 at 1000 and 1001, 2-3 at 3000 and 3001, 4 at 2000; the log starts at 1. */
+/** Creates a log with offsets 0-4 at times 1000, 1001, 3000, 3001 and 2000, and log start 1. */
 async function filled(): Promise<RecordRig> {
   const rig = await recordRig({ orders: 1 }, { tailBytes: 0 });
   await rig.append("orders", batch({ records: 2, timestamp: 1_000 }));
@@ -60,7 +60,7 @@ async function filled(): Promise<RecordRig> {
 }
 
 describe("ListOffsets", () => {
-  test("finds the ends in every version", async () => {
+  test("returns the earliest and latest offsets in every version", async () => {
     const rig = await filled();
     for (let version = 1; version <= NEWEST; version += 1) {
       assert.equal((await ask(rig, LATEST, { version })).offset, 5, `version ${version}`);
@@ -70,7 +70,7 @@ describe("ListOffsets", () => {
     assert.equal((await ask(rig, EARLIEST_LOCAL)).offset, 1);
   });
 
-  test("finds the first record at or after a time", async () => {
+  test("finds the first record at or after a timestamp", async () => {
     const rig = await filled();
     const cases = [
       [1_001, 1, 1_001],
@@ -84,7 +84,7 @@ describe("ListOffsets", () => {
     }
   });
 
-  test("finds the record with the largest time, which need not be the last", async () => {
+  test("finds the record with the maximum timestamp, even if it is not the last record", async () => {
     const rig = await filled();
     const response = await ask(rig, MAX_TIMESTAMP);
     assert.deepEqual(
@@ -93,7 +93,7 @@ describe("ListOffsets", () => {
     );
   });
 
-  test("finds no offsets in tiered storage", async () => {
+  test("returns offset -1 for the tiered storage timestamps", async () => {
     const rig = await filled();
     for (const timestamp of [LATEST_TIERED, EARLIEST_PENDING_UPLOAD]) {
       const response = await ask(rig, timestamp);
@@ -101,7 +101,7 @@ describe("ListOffsets", () => {
     }
   });
 
-  test("refuses each special time before the version that brought it", async () => {
+  test("rejects each special timestamp before the version that introduced it", async () => {
     const rig = await filled();
     for (const [timestamp, since] of [
       [MAX_TIMESTAMP, 7],
@@ -114,7 +114,7 @@ describe("ListOffsets", () => {
     }
   });
 
-  test("refuses a negative time without a meaning before it looks for the topic", async () => {
+  test("rejects an unknown negative timestamp before looking up the topic", async () => {
     const rig = await recordRig({ orders: 1 });
     for (let version = 1; version <= NEWEST; version += 1) {
       for (const topic of ["orders", "nowhere", ""]) {
@@ -127,7 +127,7 @@ describe("ListOffsets", () => {
     assert.equal(await errorOf(rig, LATEST, { topic: "" }), "UNKNOWN_TOPIC_OR_PARTITION");
   });
 
-  test("ends for read_committed where the first open transaction begins", async () => {
+  test("stops at the last stable offset for read_committed", async () => {
     const rig = await recordRig({ orders: 1 });
     const origin = "coordinator";
     await rig.append("orders", batch({ timestamp: 1_000 }));
@@ -142,7 +142,7 @@ describe("ListOffsets", () => {
     assert.equal((await ask(rig, LATEST, { isolationLevel })).offset, 3);
   });
 
-  test("does not see records above the high watermark", async () => {
+  test("hides records above the high watermark from consumers only", async () => {
     const rig = await filled();
     const partition = rig.partition("orders");
     partition.append({
@@ -152,7 +152,7 @@ describe("ListOffsets", () => {
       done() {},
     });
     await rig.clock.settle();
-    // No time passes: the sync is under way.
+    // The clock has not advanced, so the sync is still in flight.
     assert.equal(partition.log.writtenEndOffset, 6);
     assert.equal(partition.endFor("read_uncommitted"), 5);
     // Only consumers have the replica id -1. kafka-python 3.0.0 to 3.0.11 sent 0.
@@ -161,7 +161,7 @@ describe("ListOffsets", () => {
     }
   });
 
-  test("refuses other epochs and leaders, and partitions that are named twice", async () => {
+  test("rejects a wrong leader epoch, an unknown or duplicate partition, and a request to a follower", async () => {
     const rig = await filled();
     assert.equal(await errorOf(rig, LATEST, { epoch: LEADER_EPOCH - 1 }), "FENCED_LEADER_EPOCH");
     assert.equal(await errorOf(rig, LATEST, { epoch: LEADER_EPOCH + 1 }), "UNKNOWN_LEADER_EPOCH");
@@ -177,7 +177,7 @@ describe("ListOffsets", () => {
     assert.equal(await errorOf(rig, LATEST), "NOT_LEADER_OR_FOLLOWER");
   });
 
-  test("has an error for a partition whose log cannot be read, and for no other", async () => {
+  test("returns KAFKA_STORAGE_ERROR only for lookups that need the failed disk", async () => {
     const rig = await filled();
     rig.disk.failAt(({ kind }) => kind === "readAt" || kind === "readCold", "EIO");
     assert.equal(await errorOf(rig, 1_001), "KAFKA_STORAGE_ERROR");

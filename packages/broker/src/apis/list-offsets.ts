@@ -1,13 +1,13 @@
 // ListOffsets, api key 2, versions 1-11.
 //   v2   isolation level
-//   v4   leader epochs, asked and answered
-//   v5   OFFSET_NOT_AVAILABLE from a new leader, so that ends never go back (KIP-207)
+//   v4   leader epochs in the request and the response
+//   v5   OFFSET_NOT_AVAILABLE from a new leader, so that offsets never go backwards (KIP-207)
 //   v6   flexible versions
 //   v7   offset of the largest timestamp (-3, KIP-734)
 //   v8   earliest local offset (-4, KIP-405)
-//   v9   latest tiered offset (-5, KIP-1005); nothing is tiered here, so it is -1
-//   v10  time-out of remote look-ups, which do not happen here
-//   v11  earliest offset pending upload (-6, KIP-1023); -1 here
+//   v9   latest tiered offset (-5, KIP-1005); always -1, as Naru has no tiered storage
+//   v10  timeout for remote lookups; unused
+//   v11  earliest offset pending upload (-6, KIP-1023); always -1
 import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeListOffsetsRequest,
@@ -32,7 +32,7 @@ const MAX_TIMESTAMP = -3;
 const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
-/** The version that brought each special timestamp. */
+/** The version that introduced each special timestamp. */
 const SINCE: ReadonlyMap<number, number> = new Map([
   [MAX_TIMESTAMP, 7],
   [EARLIEST_LOCAL, 8],
@@ -44,7 +44,9 @@ const OFFSET_NOT_AVAILABLE_SINCE_VERSION = 5;
 const CONSUMER_REPLICA_ID = -1;
 const DEBUGGING_REPLICA_ID = -2;
 
-/** Finds offsets: the ends of a partition, or the first record at or after a time. */
+/**
+ * Looks up a partition's earliest or latest offset, or the first offset at or after a timestamp.
+ */
 export function listOffsetsApi(broker: Broker): Api<ListOffsetsRequest, ListOffsetsResponseDraft> {
   return {
     key: 2,
@@ -110,8 +112,8 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
   const { partition } = found;
   const epochError = checkLeaderEpoch(partition, asked.currentLeaderEpoch);
   if (epochError !== "NONE") return failed(asked, epochError);
-  // As in Kafka, only consumers are held to the high watermark. Followers, debugging tools and
-  // clients that leave the replica id at 0 see the whole log.
+  // As in Kafka, only consumers are limited to the high watermark. Followers, debugging tools and
+  // clients that leave the replica id at 0 can see the whole log.
   const end =
     request.replicaId === CONSUMER_REPLICA_ID
       ? partition.endFor(request.isolationLevel === 1 ? "read_committed" : "read_uncommitted")
@@ -123,13 +125,13 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
     const response = { partitionIndex: asked.partitionIndex, errorCode: 0, timestamp, offset };
     return version >= LEADER_EPOCH_SINCE_VERSION ? { ...response, leaderEpoch } : response;
   } catch (error) {
-    // A batch that cannot be opened fails its own partition only.
+    // An unreadable batch fails only its own partition.
     broker.logger.warn(`ListOffsets of ${name}-${asked.partitionIndex} failed: ${String(error)}`);
     return failed(asked, partition.errorOf(error));
   }
 }
 
-/** As in Kafka, the debugging replica id may ask any replica. Brokers compare logs with it. */
+/** As in Kafka, the debugging replica id may query any replica. Brokers use it to compare logs. */
 function findReplica(broker: Broker, { request, name, asked }: Question): Found {
   const partition = broker.replicas.byName(name, asked.partitionIndex);
   if (partition !== undefined && request.replicaId === DEBUGGING_REPLICA_ID) return { partition };
@@ -137,7 +139,8 @@ function findReplica(broker: Broker, { request, name, asked }: Question): Found 
 }
 
 /**
- * Until its high watermark reaches the start of its epoch, the leader before may have shown more.
+ * Returns an error while a new leader's high watermark is below the start of its epoch, because the
+ * previous leader may have exposed a higher offset.
  */
 function endErrorOf(
   { highWatermark, inSync }: Partition,
@@ -170,7 +173,8 @@ async function findOffset(
   const { log } = partition;
   switch (timestamp) {
     case LATEST: {
-      // Without a leader, the epoch of the last record shows which replica is the most complete.
+      // Without a leader, report the last record's epoch, which identifies the most complete
+      // replica.
       const leaderEpoch = partition.leaderId < 0 ? log.epochAt(end - 1) : partition.leaderEpoch;
       return { timestamp: -1, offset: end, leaderEpoch };
     }
@@ -190,7 +194,7 @@ async function findOffset(
           ? readable.maxTimestampOffset()
           : readable.offsetForTimestamp(timestamp),
       );
-      // Records at or above the end that this client can read do not exist for it yet.
+      // Records at or above the client's readable end offset are not visible yet.
       return found === undefined || found.offset >= end ? NOTHING : found;
     }
   }

@@ -12,9 +12,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/**
- * Asks the controller which partitions are being reassigned. `kafka-topics --describe` sends it.
- */
+/** Forwards a request for the ongoing reassignments. `kafka-topics --describe` sends it. */
 export function listPartitionReassignmentsApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponseDraft> {

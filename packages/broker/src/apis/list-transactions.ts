@@ -22,7 +22,7 @@ import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** The transactional ids that this broker coordinates. */
+/** Lists the transactional ids that this broker coordinates. */
 export function listTransactionsApi(
   broker: Pick<ApiBroker, "transactions">,
 ): Api<ListTransactionsRequest, ListTransactionsResponseDraft> {

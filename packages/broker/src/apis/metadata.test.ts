@@ -33,12 +33,12 @@ function named(...names: string[]) {
 type Request = Parameters<typeof encodeMetadataRequest>[1];
 
 async function ask(broker: TestBroker, version: number, request: Request) {
-  // The field is true in versions below 4, which do not have it.
+  // allowAutoTopicCreation defaults to true in versions below 4, which lack the field.
   return call(metadataApi(broker), codec, { version, request });
 }
 
 for (const version of versions) {
-  test(`version ${version} tells brokers, topics and leaders`, async () => {
+  test(`version ${version} returns brokers, topics and leaders`, async () => {
     const response = await ask(brokerWithTopics(), version, { topics: named("orders") });
     assert.deepEqual(
       response.brokers.map(({ nodeId, host, port }) => [nodeId, host, port]),
@@ -63,7 +63,7 @@ for (const version of versions) {
   });
 }
 
-test("version 0 asks for all topics with an empty list, later ones with null", async () => {
+test("an empty list selects all topics in version 0, and null does in later versions", async () => {
   const broker = brokerWithTopics();
   const all = ["__consumer_offsets", "orders"];
   const names = async (version: number, topics: [] | null) =>
@@ -82,7 +82,7 @@ test("internal topics are marked", async () => {
   );
 });
 
-test("topics may be asked for by id", async () => {
+test("topics can be requested by id", async () => {
   const topics = [topicId("o"), topicId("u")].map((id) => ({ topicId: id, name: null }));
   const response = await ask(brokerWithTopics(), 12, { topics });
   assert.deepEqual(
@@ -94,7 +94,7 @@ test("topics may be asked for by id", async () => {
   );
 });
 
-test("a topic id is refused in versions whose requests have none", async () => {
+test("a topic id in the request is rejected before version 12", async () => {
   const topics = [{ topicId: topicId("o"), name: "orders" }];
   const response = await ask(brokerWithTopics(), 10, { topics });
   assert.deepEqual(
@@ -112,7 +112,7 @@ for (const name of ["", ".", "..", "a/b", "a b", "ü", "x".repeat(250)]) {
   });
 }
 
-test("an unknown topic is created once, and its client told that it is unknown", async () => {
+test("an unknown topic is reported as unknown, and repeated requests create it only once", async () => {
   let created: (response: unknown) => void = () => {};
   const broker = brokerWithTopics({
     CreateTopics: () =>
@@ -133,10 +133,10 @@ test("an unknown topic is created once, and its client told that it is unknown",
   created({ topics: [{ errorCode: 0, errorMessage: null }] });
   for (let turns = 0; turns < 5; turns += 1) await Promise.resolve();
   await call(api, codec, { version: 12, request });
-  assert.equal(broker.asked.length, 2, "it is not there: it may be tried again");
+  assert.equal(broker.asked.length, 2, "creation is retried if the topic is still missing");
 });
 
-test("the topics of groups and transactions are created with settings of their own", async () => {
+test("the offsets and transaction state topics are auto-created with their own settings", async () => {
   const broker = testBroker({ createTopics: () => ({ topics: [{}] }) });
   broker.settings.set("offsets.topic.num.partitions", "7");
   const topics = [...named("__consumer_offsets"), ...named("__transaction_state")];
@@ -149,7 +149,7 @@ test("the topics of groups and transactions are created with settings of their o
   assert.match(transactions, /"__transaction_state","numPartitions":50,.*"min.insync.replicas"/);
 });
 
-test("no topic is created when the client or the configuration forbids it, nor for share groups", async () => {
+test("auto-creation is skipped if the client or the config disables it, and for __share_group_state", async () => {
   const broker = brokerWithTopics();
   await ask(broker, 12, { topics: named("new"), allowAutoTopicCreation: false });
   await ask(broker, 12, { topics: named("__share_group_state"), allowAutoTopicCreation: true });
@@ -159,7 +159,7 @@ test("no topic is created when the client or the configuration forbids it, nor f
   assert.deepEqual(broker.asked, []);
 });
 
-test("a fenced broker is not shown, and its replicas are offline", async () => {
+test("a fenced broker is omitted, and its replicas are offline", async () => {
   const broker = testBroker();
   broker.metadata = withBroker(broker.metadata, { id: 2, fenced: true });
   broker.metadata = withTopic(broker.metadata, "orders", [{ replicas: [1, 2], isr: [1] }]);
@@ -175,7 +175,7 @@ test("a fenced broker is not shown, and its replicas are offline", async () => {
   assert.equal(old.topics[0]!.partitions[0]?.errorCode, 9, "REPLICA_NOT_AVAILABLE");
 });
 
-test("a partition without a leader says so", async () => {
+test("a partition without a leader has the error LEADER_NOT_AVAILABLE", async () => {
   const broker = testBroker();
   broker.metadata = withTopic(broker.metadata, "orders", [{ leader: -1 }]);
   const response = await ask(broker, 9, { topics: null });

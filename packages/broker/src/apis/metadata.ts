@@ -1,14 +1,14 @@
 // Metadata, api key 3, versions 0-13.
-//   v1   rack, controller, internal topics; null asks for all topics, no longer the empty list
+//   v1   rack, controller, internal topics; null instead of an empty list selects all topics
 //   v2   cluster id
 //   v3   throttleTimeMs in the response
 //   v4   allowAutoTopicCreation in the request
 //   v5   offline replicas
 //   v7   leader epochs
-//   v8   authorized operations (those of the cluster: 8-10 only)
+//   v8   authorized operations (for the cluster, only in versions 8-10)
 //   v9   flexible versions
 //   v10  topic ids in the response; in requests since v12 (KIP-516)
-//   v13  an error of the whole response (KIP-1102)
+//   v13  a top-level error code (KIP-1102)
 import { codeOf, ProtocolError, ZERO_UUID, type ErrorName } from "@naru/protocol";
 import {
   decodeMetadataRequest,
@@ -86,7 +86,7 @@ function handleMetadata(
     clusterId: broker.clusterId,
     controllerId: view.controllerFor(broker.nodeId),
     topics: responses.of(request).map((topic) =>
-      // Like Kafka, unknown names have authorized operations, too, and unknown ids have none.
+      // As in Kafka, authorized operations are returned for unknown names, but not for unknown ids.
       withOperations &&
       request.includeTopicAuthorizedOperations &&
       topic.name !== null &&
@@ -104,7 +104,7 @@ function handleMetadata(
   };
 }
 
-/** Refuses null names and topic ids in versions that do not allow them. */
+/** Rejects null names and topic ids in versions that do not allow them. */
 function checkTopics(request: MetadataRequest, version: number): void {
   if (version >= TOPIC_IDS_SINCE_VERSION) return;
   for (const { name, topicId } of request.topics ?? []) {
@@ -119,12 +119,12 @@ function checkTopics(request: MetadataRequest, version: number): void {
   }
 }
 
-/** The topics of one response. */
+/** Builds the topic entries of one response. */
 class TopicResponses {
   readonly #view: ClusterView;
   readonly #version: number;
   readonly #context: RequestContext;
-  /** undefined when this request creates no topics. */
+  /** Undefined if auto-creation is disabled for this request. */
   readonly #creation: AutoTopicCreation | undefined;
 
   constructor(view: ClusterView, context: RequestContext, creation: AutoTopicCreation | undefined) {
@@ -136,13 +136,13 @@ class TopicResponses {
 
   of(request: MetadataRequest): TopicResponse[] {
     const { topics } = request;
-    // Version 0 has no null: there the empty list asks for all.
+    // In version 0 the list is not nullable, and an empty list selects all topics.
     if (topics === null || (this.#version === 0 && topics.length === 0)) {
       return [...this.#view.image.topics.all()]
         .filter(({ name }) => this.#context.access.allows("DESCRIBE", "TOPIC", name))
         .map((topic) => this.#known(topic));
     }
-    // Like Kafka, a request with an id in it is answered by ids alone.
+    // As in Kafka, if a request contains any topic id, its topic names are ignored.
     const ids = new Set(topics.map(({ topicId }) => topicId).filter((id) => id !== ZERO_UUID));
     if (ids.size > 0) return [...ids].map((id) => this.#byId(id));
     return [...new Set(topics.map(({ name }) => name ?? ""))].map((name) => this.#byName(name));
@@ -193,7 +193,7 @@ class TopicResponses {
 
   #partition(partitionIndex: number, partition: PartitionImage): PartitionResponse {
     const view = this.#view;
-    // Version 0 has no list of offline replicas: they are left out, and the partition has an error.
+    // Version 0 has no offlineReplicas field. It omits those replicas and sets an error instead.
     const isVisible = (id: number): boolean => this.#version > 0 || view.isReachable(id);
     const replicaNodes = partition.replicas.filter(isVisible);
     const isrNodes = partition.isr.filter(isVisible);

@@ -8,7 +8,7 @@ export interface NodeEndpointResponse {
   readonly rack: string | null;
 }
 
-/** The addresses of the brokers that are not fenced, on the client's own listener. */
+/** Returns the endpoints of the unfenced brokers on the client's listener. */
 export function endpointsOf(image: MetadataImage, listenerName: string): NodeEndpointResponse[] {
   const responses: NodeEndpointResponse[] = [];
   for (const broker of image.brokers.values()) {

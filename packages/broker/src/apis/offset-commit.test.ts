@@ -13,7 +13,7 @@ import { offsetCommitApi } from "./offset-commit.ts";
 
 const codec = { encode: encodeOffsetCommitRequest, decode: decodeOffsetCommitResponse };
 
-/** A coordinator that numbers the partitions it is given, from 1,000 on, in place of errors. */
+/** A coordinator stub that returns 1000, 1001, ... as the error codes of its partitions. */
 function run(_groupId: string, request: GroupRequest<OffsetCommitResponseDraft>): void {
   let errorCode = 1_000;
   const topics = request.failed("NONE").topics.map((topic) => ({
@@ -27,7 +27,7 @@ for (const [version, unknownTopic] of [
   [9, codeOf("UNKNOWN_TOPIC_OR_PARTITION")],
   [10, codeOf("UNKNOWN_TOPIC_ID")],
 ] as const) {
-  test(`OffsetCommit v${version} gives each partition its own result, among unknown ones`, async () => {
+  test(`OffsetCommit v${version} maps each result to its partition when some partitions are unknown`, async () => {
     const image = withTopic(withTopic(testBroker().metadata, "orders", [{}, {}]), "bills", [{}]);
     const groups = { shards: { run } } as unknown as ApiBroker["groups"];
     const asked = [

@@ -1,5 +1,5 @@
 // OffsetCommit, api key 8, versions 2-10.
-//   v5   no retention time of the client's own any longer
+//   v5   retentionTimeMs removed
 //   v6   committedLeaderEpoch
 //   v7   groupInstanceId, for static members (KIP-345)
 //   v8   flexible versions
@@ -55,7 +55,7 @@ function handleOffsetCommit(
   const known = { ...request, topics: knownTopics(found) };
   if (known.topics.length === 0) return responseOf(found, []);
   const later = new DeferredResponse<OffsetCommitResponseDraft>();
-  // Tools reset offsets by a commit without a member.
+  // Admin tools reset offsets with a commit that has no member id.
   const isAudited = request.memberId === "" && caller.guard.hasAuditFile;
   let audited: AuditedOffsets | undefined;
   broker.groups.shards.run<OffsetCommitResponseDraft>(request.groupId, {
@@ -74,12 +74,12 @@ function handleOffsetCommit(
   return later;
 }
 
-/** A topic of the request. */
+/** A requested topic, resolved against the metadata image. */
 interface Found {
   readonly topic: TopicToCommit;
   /** undefined when the topic does not exist, or the caller may not read it. */
   readonly image: TopicImage | undefined;
-  /** Of the partitions that do not go to the coordinator. */
+  /** The error for partitions that are not passed to the coordinator. */
   readonly error: ErrorName;
 }
 
@@ -94,7 +94,7 @@ function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): Fou
     : { topic, image: undefined, error: "TOPIC_AUTHORIZATION_FAILED" };
 }
 
-/** The partitions that exist, under the name and id of their topics. */
+/** Returns the existing partitions, with both the name and the id of each topic filled in. */
 function knownTopics(found: readonly Found[]): TopicToCommit[] {
   const known: TopicToCommit[] = [];
   for (const { topic, image } of found) {
@@ -105,7 +105,7 @@ function knownTopics(found: readonly Found[]): TopicToCommit[] {
   return known;
 }
 
-/** `results` are the coordinator's, in the order of `knownTopics`. A topic may come twice. */
+/** Merges in the coordinator's `results`, ordered like `knownTopics`. A topic may repeat. */
 function responseOf(
   found: readonly Found[],
   results: readonly TopicResponse[],

@@ -63,7 +63,7 @@ export function offsetDeleteApi(
 
 type TopicResponse = OffsetDeleteResponseDraft["topics"][number];
 
-/** The result of each partition. Partitions that the coordinator did not get have `error`. */
+/** Builds a topic's result. Partitions that were not passed to the coordinator get `error`. */
 function responseOf(
   { name, partitions }: OffsetDeleteRequest["topics"][number],
   response: OffsetDeleteResponseDraft,

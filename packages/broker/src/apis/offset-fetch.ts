@@ -1,8 +1,8 @@
 // OffsetFetch, api key 9, versions 1-10.
-//   v2   null topics ask for everything; an error of the whole response
+//   v2   a null topic list selects all topics; a top-level error code
 //   v5   committedLeaderEpoch
 //   v6   flexible versions
-//   v7   requireStable: offsets of open transactions are not passed over in silence (KIP-447)
+//   v7   requireStable: pending transactional offsets cause an error (KIP-447)
 //   v8   several groups in one request
 //   v9   member id and epoch, for the consumer protocol (KIP-848)
 //   v10  topic ids instead of names
@@ -73,7 +73,8 @@ async function handleOffsetFetch(
 }
 
 /**
- * Before version 8 a request has one group; before version 2 its error is that of each partition.
+ * Builds the single-group response used before version 8. Before version 2, a group error is
+ * reported on each partition.
  */
 function single(
   request: OffsetFetchRequest,
@@ -131,7 +132,7 @@ async function fetchGroup(
   const shown = fetched.topics.flatMap((topic): TopicResponse[] => {
     if (!caller.access.allows("DESCRIBE", "TOPIC", topic.name ?? "")) return [];
     if (!isById) return [topic];
-    // Offsets of a topic that is gone cannot be named by id.
+    // A deleted topic has no id, so its offsets are omitted.
     const id = images.byName(topic.name ?? "")?.id;
     return id === undefined ? [] : [{ ...topic, topicId: id }];
   });

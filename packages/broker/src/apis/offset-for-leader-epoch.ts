@@ -19,7 +19,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "replicas" | "image">;
 
-/** Returns where a leader epoch ended, with which a reader finds out that its log diverged. */
+/** Returns the end offset of a leader epoch, which clients use to detect log divergence. */
 export function offsetForLeaderEpochApi(
   broker: Broker,
 ): Api<OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponseDraft> {

@@ -1,7 +1,7 @@
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import type { CoordinatorTopic } from "./coordinator-topic-creation.ts";
 
-/** `offsets.topic.compression.codec` is a number; a topic's configuration has a name. */
+/** The topic's `compression.type`. `offsets.topic.compression.codec` is not applied to it. */
 const PRODUCER = "producer";
 
 /** `__consumer_offsets`, created for the first group. */

@@ -5,9 +5,9 @@ import { controllerTable } from "./controller/controller-table.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
 import { apiTable } from "./table.ts";
 
-/** `docs/reference/permissions.md`: the ACLs that each API asks for. */
+/** Generates `docs/reference/permissions.md`, which lists the ACLs that each API requires. */
 export function permissionsPage(): string {
-  // Only the rows are read and no handler runs, so empty objects do for broker and controller.
+  // No handler runs here, so empty objects can stand in for the broker and the controller.
   const ofBrokers = apiTable({} as ApiBroker, {} as FetchSessionCache);
   const shared = new Set(rowsOf(ofBrokers));
   const ofControllers = rowsOf(controllerTable({} as ApiController)).filter(

@@ -10,9 +10,9 @@ export interface RackedConsumer {
 }
 
 /**
- * The follower that a consumer should read from, as Kafka's RackAwareReplicaSelector chooses it
- * (KIP-392): in sync, in the consumer's rack, holding the offset, and furthest ahead. undefined
- * when there is none, or the leader is in that rack.
+ * Selects a follower for a consumer to read from, like Kafka's RackAwareReplicaSelector (KIP-392).
+ * Picks the most caught-up in-sync follower in the consumer's rack that has the fetch offset.
+ * Returns undefined if there is none, or if the leader is in that rack.
  */
 export function preferredReadReplica(
   partition: Partition,

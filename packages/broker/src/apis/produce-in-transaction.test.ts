@@ -15,7 +15,7 @@ const codec = { encode: encodeProduceRequest, decode: decodeProduceResponse };
 /** From this version on the broker adds partitions to a transaction for the client. */
 const ADDING = 12;
 const NOT_ADDING = 11;
-/** The last version whose clients do not know TRANSACTION_ABORTABLE. */
+/** The last version that does not support TRANSACTION_ABORTABLE. */
 const OLD = 10;
 
 interface Asked {
@@ -39,7 +39,7 @@ async function errorOf(rig: RecordRig, asked?: Asked): Promise<string> {
   return errorByCode((await produce(rig, asked))[0]!.errorCode);
 }
 
-/** The error that a producer gets when the coordinator returns `error`. */
+/** Returns the error that the producer receives when the coordinator returns `error`. */
 async function told(
   version: number,
   error: ErrorName,
@@ -53,7 +53,7 @@ async function told(
 }
 
 describe("Produce in a transaction", () => {
-  test("adds the partitions that the transaction is new to, and only those", async () => {
+  test("adds only the partitions that are not yet in the transaction", async () => {
     const rig = await recordRig({ orders: 3 });
     await produce(rig, { partitions: [0, 2] });
     await produce(rig, { partitions: [0, 1], shape: { sequence: 1 } });
@@ -70,7 +70,7 @@ describe("Produce in a transaction", () => {
     assert.deepEqual(rig.written[1]?.partitions, [{ topic: "orders", partition: 1 }]);
   });
 
-  test("verifies what an older client has added, unless verification is switched off", async () => {
+  test("verifies the partitions that an older client added, unless verification is disabled", async () => {
     const rig = await recordRig({ orders: 1 });
     assert.equal(await errorOf(rig, { version: NOT_ADDING }), "NONE");
     assert.equal(rig.written[0]?.verifyOnly, true);
@@ -81,21 +81,21 @@ describe("Produce in a transaction", () => {
     assert.equal(trusting.partition("orders").log.lastStableOffset, 0);
   });
 
-  test("adds also where verification is switched off", async () => {
+  test("adds partitions even when verification is disabled", async () => {
     const rig = await recordRig({ orders: 1 });
     rig.settings.isEnabled = false;
     assert.equal(await errorOf(rig), "NONE");
     assert.equal(rig.written.length, 1);
   });
 
-  test("keeps the bytes of a batch while the coordinator is asked", async () => {
+  test("copies the batch while it waits for the coordinator", async () => {
     const rig = await recordRig({ orders: 1 });
     const bytes = Buffer.from(batch({ producerId: 7, sequence: 0, isTransactional: true }));
     const { context } = watchedContext(ADDING);
     const topicData = [{ name: "orders", partitionData: [{ index: 0, records: bytes }] }];
     const request = { transactionalId: "t", acks: 1, timeoutMs: 1_000, topicData };
     const handled = produceApi(rig).handle(request as never, context);
-    // The network reads the next request into the same memory.
+    // Simulates the network layer reusing the buffer for the next request.
     const kept = Buffer.from(bytes);
     bytes.fill(0xff);
     await rig.clock.advance(100);
@@ -111,7 +111,7 @@ describe("Produce in a transaction", () => {
     assert.deepEqual(Buffer.from(appended!.batchBytes).subarray(61), kept.subarray(61));
   });
 
-  test("keeps the order behind a request that waits for the coordinator", async () => {
+  test("holds later requests only while a request waits for the coordinator", async () => {
     const rig = await recordRig({ orders: 1 });
     const held: string[] = [];
     const send = (name: string, sequence: number): unknown => {
@@ -124,11 +124,11 @@ describe("Produce in a transaction", () => {
     };
     send("begins", 0);
     await rig.clock.advance(100);
-    send("goes on", 1);
+    send("continues", 1);
     assert.deepEqual(held, ["begins"]);
   });
 
-  test("retries while the producer's last transaction is still ending", async () => {
+  test("retries while the producer's previous transaction is completing", async () => {
     const rig = await recordRig({ orders: 1 });
     rig.verificationErrors.push("CONCURRENT_TRANSACTIONS", "CONCURRENT_TRANSACTIONS");
     assert.equal(await errorOf(rig), "NONE");
@@ -143,7 +143,7 @@ describe("Produce in a transaction", () => {
     assert.equal(tooLong.written.length, 6);
   });
 
-  test("retries at once when the producer's last transaction has ended", async () => {
+  test("retries immediately when the producer's previous transaction completes", async () => {
     const rig = await recordRig({ orders: 1 });
     rig.settings.retryBackoffMs = 5_000;
     rig.verificationErrors.push("CONCURRENT_TRANSACTIONS");
@@ -164,8 +164,8 @@ describe("Produce in a transaction", () => {
   });
 });
 
-describe("When the coordinator refuses, a producer is told", () => {
-  test("to send it again, in words that the oldest understand", async () => {
+describe("When the coordinator rejects a partition, the producer receives", () => {
+  test("NOT_ENOUGH_REPLICAS for coordinator errors, which all client versions retry", async () => {
     for (const error of ["NOT_COORDINATOR", "COORDINATOR_LOAD_IN_PROGRESS"] as const) {
       for (const version of [OLD, ADDING]) {
         const message =
@@ -176,7 +176,7 @@ describe("When the coordinator refuses, a producer is told", () => {
     }
   });
 
-  test("that the partition is not part of the transaction", async () => {
+  test("INVALID_TXN_STATE or TRANSACTION_ABORTABLE if the partition is not in the transaction", async () => {
     const message = "Partition was not added to the transaction";
     const expected = { error: "INVALID_TXN_STATE", message };
     assert.deepEqual(await told(ADDING, "INVALID_TXN_STATE"), expected);
@@ -191,20 +191,20 @@ describe("When the coordinator refuses, a producer is told", () => {
     assert.deepEqual(await told(ADDING, "PRODUCER_FENCED"), expected);
   });
 
-  test("of an unknown producer id as it is", async () => {
+  test("INVALID_PRODUCER_ID_MAPPING unchanged", async () => {
     const expected = { error: "INVALID_PRODUCER_ID_MAPPING", message: null };
     assert.deepEqual(await told(OLD, "INVALID_PRODUCER_ID_MAPPING"), expected);
   });
 });
 
-describe("Produce refuses in a transaction", () => {
+describe("A transactional Produce request rejects", () => {
   test("a batch without a transactional id", async () => {
     const rig = await recordRig({ orders: 1 });
     const expected = "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
     assert.equal(await errorOf(rig, { transactionalId: null }), expected);
   });
 
-  test("batches of two producers", async () => {
+  test("batches from two different producers", async () => {
     const rig = await recordRig({ orders: 2 });
     const partitionData = [7, 8].map((producerId, index) => ({
       index,
@@ -219,13 +219,13 @@ describe("Produce refuses in a transaction", () => {
     }
   });
 
-  test("a batch that fails another check, without asking the coordinator", async () => {
+  test("a batch for an unknown partition, without contacting the coordinator", async () => {
     const rig = await recordRig({ orders: 1 });
     assert.equal(await errorOf(rig, { partitions: [5] }), "UNKNOWN_TOPIC_OR_PARTITION");
     assert.equal(rig.written.length, 0);
   });
 
-  test("an old epoch, without asking the coordinator", async () => {
+  test("a stale producer epoch, without contacting the coordinator", async () => {
     const rig = await recordRig({ orders: 1 });
     await produce(rig, { shape: { producerEpoch: 3 } });
     const old = { shape: { producerEpoch: 2 } };
@@ -233,7 +233,7 @@ describe("Produce refuses in a transaction", () => {
     assert.equal(rig.written.length, 1);
   });
 
-  test("a batch whose transaction has ended while the coordinator was asked", async () => {
+  test("a batch whose transaction ended while the coordinator request was in flight", async () => {
     const rig = await recordRig({ orders: 1 });
     const { transactions } = rig;
     const ask = transactions.addOrVerifyPartitions.bind(transactions);
@@ -247,14 +247,14 @@ describe("Produce refuses in a transaction", () => {
   });
 });
 
-test("a batch outside a transaction may come with a transactional id", async () => {
+test("a request with a transactional id may contain a non-transactional batch", async () => {
   const rig = await recordRig({ orders: 1 });
   const shape = { producerId: -1, sequence: -1, isTransactional: false };
   assert.equal(await errorOf(rig, { shape }), "NONE");
   assert.equal(rig.written.length, 0);
 });
 
-test("a batch without a producer id is in no transaction, whatever its header says", async () => {
+test("a batch without a producer id is non-transactional, even with the transactional flag set", async () => {
   const rig = await recordRig({ orders: 1 });
   assert.equal(await errorOf(rig, { shape: { producerId: -1, sequence: -1 } }), "NONE");
   assert.equal(rig.written.length, 0);

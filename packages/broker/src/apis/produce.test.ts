@@ -44,7 +44,7 @@ async function errorOf(rig: RecordRig, records: Uint8Array | null, asked?: Asked
   return errorByCode((await produce(rig, records, asked)).errorCode);
 }
 
-/** A batch with some bytes of its header changed, and a CRC that fits again. */
+/** Creates a batch, mutates its header and recomputes the CRC. */
 function changed(
   change: (bytes: Buffer) => void,
   shape: Parameters<typeof batch>[0] = {},
@@ -56,7 +56,7 @@ function changed(
 }
 
 describe("Produce", () => {
-  test("answers every version with the offset of the first record", async () => {
+  test("returns the base offset in every version", async () => {
     const rig = await recordRig({ orders: 1 });
     for (let version = 3; version <= NEWEST; version += 1) {
       const response = await produce(rig, batch({ records: 2 }), { version });
@@ -66,7 +66,7 @@ describe("Produce", () => {
     }
   });
 
-  test("returns the time of the append on topics with LogAppendTime", async () => {
+  test("returns the append time on topics with LogAppendTime", async () => {
     const rig = await recordRig(
       { orders: 1 },
       { config: { messageTimestampType: "LogAppendTime" } },
@@ -75,7 +75,7 @@ describe("Produce", () => {
     assert.equal((await produce(rig, batch({ timestamp: 5 }))).logAppendTimeMs, nowMs);
   });
 
-  test("answers for each partition on its own", async () => {
+  test("returns a separate result for each partition", async () => {
     const rig = await recordRig({ orders: 2 });
     const partitionData = [0, 5, 1].map((index) => ({ index, records: batch() }));
     const request = { acks: -1, timeoutMs: 0, topicData: [{ name: "orders", partitionData }] };
@@ -93,7 +93,7 @@ describe("Produce", () => {
     );
   });
 
-  test("waits with acks=all for the slowest partition's sync", async () => {
+  test("with acks=all, responds only after every partition is synced", async () => {
     const rig = await recordRig({ orders: 2 });
     const partitionData = [0, 1].map((index) => ({ index, records: batch() }));
     const request = { acks: -1, timeoutMs: 0, topicData: [{ name: "orders", partitionData }] };
@@ -104,8 +104,8 @@ describe("Produce", () => {
   });
 });
 
-describe("Produce refuses, with Kafka's codes", () => {
-  test("unknown topics, partitions and ids", async () => {
+describe("Produce rejects, with Kafka's error codes,", () => {
+  test("unknown topics, partitions and topic ids", async () => {
     const rig = await recordRig({ orders: 1 });
     assert.equal(await errorOf(rig, batch(), { topic: "nowhere" }), "UNKNOWN_TOPIC_OR_PARTITION");
     assert.equal(await errorOf(rig, batch(), { partition: 1 }), "UNKNOWN_TOPIC_OR_PARTITION");
@@ -113,7 +113,7 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.equal(await errorOf(rig, batch(), byId), "UNKNOWN_TOPIC_ID");
   });
 
-  test("an empty name where topics have names, and no id where they have ids", async () => {
+  test("an empty topic name before version 13, and a missing topic id in version 13", async () => {
     const rig = await recordRig({ orders: 1 });
     const data = { partitionData: [{ index: 0, records: batch() }] };
     for (const version of [3, NEWEST_WITH_NAMES, NEWEST]) {
@@ -125,7 +125,7 @@ describe("Produce refuses, with Kafka's codes", () => {
     }
   });
 
-  test("with the log start offset, but for the errors to which Kafka adds none", async () => {
+  test("invalid writes, and includes the log start offset for the same errors as Kafka", async () => {
     const rig = await recordRig({ orders: 1, __consumer_offsets: 1 });
     for (let count = 0; count < 3; count += 1) await rig.append("orders", batch());
     rig.partition("orders").log.raiseLogStartOffset(2);
@@ -157,7 +157,7 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.deepEqual([errorByCode(few.errorCode), few.logStartOffset], ["NOT_ENOUGH_REPLICAS", 2]);
   });
 
-  test("partitions of another leader, whom it names", async () => {
+  test("writes to a follower, and returns the current leader", async () => {
     const rig = await recordRig({ orders: 1 });
     rig.partition("orders").become(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
     const response = await produce(rig, batch());
@@ -169,15 +169,15 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.equal(errorByCode(old.errorCode), "NOT_LEADER_OR_FOLLOWER");
   });
 
-  test("any other acks than -1, 0 and 1", async () => {
+  test("acks values other than -1, 0 and 1", async () => {
     const rig = await recordRig({ orders: 1 });
     assert.equal(await errorOf(rig, batch(), { acks: 2 }), "INVALID_REQUIRED_ACKS");
-    // An unknown topic is reported before wrong acks.
+    // An unknown topic takes precedence over invalid acks.
     const nowhere = { acks: 2, topic: "nowhere" };
     assert.equal(await errorOf(rig, batch(), nowhere), "UNKNOWN_TOPIC_OR_PARTITION");
   });
 
-  test("no records, several batches, a part of a batch, an older format", async () => {
+  test("empty records, multiple batches, a truncated batch and an older message format", async () => {
     const rig = await recordRig({ orders: 1 });
     assert.equal(await errorOf(rig, null), "INVALID_RECORD");
     assert.equal(await errorOf(rig, new Uint8Array(0)), "INVALID_RECORD");
@@ -185,7 +185,7 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.equal(await errorOf(rig, batch().subarray(0, 70)), "INVALID_RECORD");
     const old = changed((bytes) => bytes.writeInt8(1, 16));
     assert.equal(await errorOf(rig, old), "INVALID_RECORD");
-    // In the older format other bytes are where the transaction's bit would be.
+    // In the older format, the position of the transactional flag holds another field.
     const oldWithBit = changed((bytes) => {
       bytes.writeInt8(1, 16);
       bytes.writeInt16BE(0x10, 21);
@@ -193,7 +193,7 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.equal(await errorOf(rig, oldWithBit), "INVALID_RECORD");
   });
 
-  test("damaged batches, and headers that contradict themselves", async () => {
+  test("corrupt batches and inconsistent batch headers", async () => {
     const rig = await recordRig({ orders: 1 });
     const damaged = Buffer.from(batch());
     damaged[damaged.length - 1]! ^= 1;
@@ -212,33 +212,33 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.equal(rig.partition("orders").log.logEndOffset, 0);
   });
 
-  test("batches that are too large for the topic or for a segment", async () => {
+  test("batches larger than max.message.bytes or segment.bytes", async () => {
     const large = await recordRig({ orders: 1 }, { config: { maxMessageBytes: 100 } });
     assert.equal(await errorOf(large, batch({ valueBytes: 200 })), "MESSAGE_TOO_LARGE");
     const long = await recordRig({ orders: 1 }, { config: { segmentBytes: 100 } });
     assert.equal(await errorOf(long, batch({ valueBytes: 200 })), "RECORD_LIST_TOO_LARGE");
   });
 
-  test("timestamps outside the topic's range, and names the records", async () => {
+  test("out-of-range timestamps, and identifies the offending records", async () => {
     const rig = await recordRig({ orders: 1 }, { config: { messageTimestampBeforeMaxMs: 1_000 } });
     const response = await produce(rig, batch({ timestamp: 1 }));
     assert.equal(errorByCode(response.errorCode), "INVALID_TIMESTAMP");
     assert.equal(response.recordErrors.length, 1);
     assert.match(response.errorMessage!, /invalid timestamp/);
-    // Versions below 8 have no field for single records.
+    // Versions below 8 have no recordErrors field.
     const old = await produce(rig, batch({ timestamp: 1 }), { version: 7 });
     assert.equal(errorByCode(old.errorCode), "INVALID_TIMESTAMP");
     assert.equal(old.recordErrors.length, 0);
   });
 
-  test("zstd from a client that is too old for it", async () => {
+  test("zstd before version 7", async () => {
     const rig = await recordRig({ orders: 1 });
     const zstd = batch({ compression: "zstd" });
     assert.equal(await errorOf(rig, zstd, { version: 6 }), "UNSUPPORTED_COMPRESSION_TYPE");
     assert.equal(await errorOf(rig, zstd, { version: 7 }), "NONE");
   });
 
-  test("records for Kafka's own topics", async () => {
+  test("writes to internal topics", async () => {
     const rig = await recordRig({ __consumer_offsets: 1 });
     const response = await produce(rig, batch(), { topic: "__consumer_offsets" });
     assert.equal(errorByCode(response.errorCode), "INVALID_TOPIC_EXCEPTION");
@@ -254,7 +254,7 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.equal(await errorOf(rig, batch(), { acks: 1 }), "NONE");
   });
 
-  test("sequences that are out of order, and old epochs", async () => {
+  test("out-of-order sequence numbers and stale producer epochs", async () => {
     const rig = await recordRig({ orders: 1 });
     const of = (sequence: number, producerEpoch = 1): Uint8Array =>
       batch({ producerId: 7, producerEpoch, sequence });
@@ -266,7 +266,7 @@ describe("Produce refuses, with Kafka's codes", () => {
     assert.deepEqual([again.errorCode, again.baseOffset], [0, 0]);
   });
 
-  test("everything while the disk is full, and nothing afterwards", async () => {
+  test("writes while the disk is full, and accepts them once space is available", async () => {
     const rig = await recordRig({ orders: 1 });
     const makeRoom = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
     for (const acks of [-1, 1]) {
@@ -285,7 +285,7 @@ describe("Produce with acks=0", () => {
     topicData: [{ name: "orders", topicId: topicId("o"), partitionData: [{ index: 0, records }] }],
   });
 
-  test("is not answered", async () => {
+  test("gets no response", async () => {
     const rig = await recordRig({ orders: 1 });
     const { context, closeReasons } = watchedContext(NEWEST_WITH_NAMES);
     const response = produceApi(rig).handle(request(batch()), context);
@@ -294,7 +294,7 @@ describe("Produce with acks=0", () => {
     assert.deepEqual(closeReasons, []);
   });
 
-  test("closes the connection when it is refused", async () => {
+  test("closes the connection when the write is rejected", async () => {
     const rig = await recordRig({ orders: 1 });
     const early = watchedContext(NEWEST_WITH_NAMES);
     assert.equal(produceApi(rig).handle(request(null), early.context), undefined);

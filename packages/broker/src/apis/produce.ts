@@ -1,11 +1,11 @@
-// Produce, api key 0, versions 3-13 (advertised from 0: librdkafka otherwise switches compression
-// off).
+// Produce, api key 0, versions 3-13. Advertised from version 0, because librdkafka disables
+// compression otherwise.
 //   v3   transactionalId; only record batches v2
 //   v5   logStartOffset in the response
 //   v7   zstd
 //   v8   recordErrors and errorMessage in the response
 //   v9   flexible versions
-//   v10  currentLeader and nodeEndpoints when a partition has moved
+//   v10  currentLeader and nodeEndpoints after a leader change
 //   v12  the broker adds partitions to the transaction (KIP-890)
 //   v13  topic ids instead of names (KIP-516)
 import { RecordBatch, batchFrameAt, codeOf, type ApiError, type ErrorName } from "@naru/protocol";
@@ -86,15 +86,15 @@ export function produceApi(broker: Broker): Api<ProduceRequest, ProduceResponseD
   };
 }
 
-/** One Produce request, with a response for each partition and the count of those still open. */
+/** A Produce request in progress: the response of each partition, and a count of pending writes. */
 class ProduceCall {
   readonly #broker: Broker;
   readonly #request: ProduceRequest;
   readonly #context: RequestContext;
-  /** Made in their sizes: an array that is pushed to reserves room for seventeen. */
+  /** Created at their final size, because V8 reserves 17 slots on the first push. */
   readonly #responses: TopicResponse[];
   #open = 1;
-  /** Of partitions whose followers are waited for, at most `timeoutMs`. */
+  /** Responses of the partitions that are waiting for replication, bounded by `timeoutMs`. */
   #waiting: Set<PartitionResponse> | undefined;
   #timer: Timer | undefined;
   #hasError = false;
@@ -146,8 +146,8 @@ class ProduceCall {
   }
 
   /**
-   * Transactional batches are added to the transaction first; batches that fail the other checks
-   * are not.
+   * Adds the partitions of transactional batches to the transaction before appending. Partitions
+   * that fail the other checks are not added.
    */
   #startInTransaction(transaction: ProducedTransaction | ApiError): void {
     const writes: TransactionalWrite[] = [];
@@ -194,8 +194,8 @@ class ProduceCall {
       this.#closeOne();
     });
     if (!isWaiting) return;
-    // The frame is reused once this returns, so the batches are copied. Later requests of the
-    // connection wait, so that they do not overtake this one.
+    // Copy the batches, because the frame buffer is reused after this returns. Hold later requests
+    // on the connection, so that they cannot overtake this one.
     for (const write of writes) write.bytes = new Uint8Array(write.bytes);
     this.#context.holdLaterRequests();
   }
@@ -221,7 +221,7 @@ class ProduceCall {
       return;
     }
     this.#open += 1;
-    // Checked now, because the frame with these bytes is reused before the append is answered.
+    // Checked now, because the frame buffer is reused before the append completes.
     const isOne = isOneBatch(bytes);
     if (this.#request.acks === ACKS_ALL && !partition.inSync.isAlone)
       (this.#waiting ??= new Set()).add(response);
@@ -234,7 +234,8 @@ class ProduceCall {
       done: (error, result) => {
         this.#waiting?.delete(response);
         this.#fill(response, error, result);
-        // Kafka refuses anything but exactly one batch before it reaches the log.
+        // Unless there is exactly one batch, Kafka rejects the data before it reaches the log, and
+        // so returns no log start offset.
         if (error !== "NONE" && isOne) {
           this.#tellLogStart(response, error, result.logStartOffset);
         }
@@ -256,9 +257,7 @@ class ProduceCall {
     return undefined;
   }
 
-  /**
-   * The version decides whether topics are named by name or by id: an empty name is a name, too.
-   */
+  /** Identifies the topic by name or by id. The version decides, because a name may be empty. */
   #asked({ name, topicId }: TopicData): AskedTopic {
     return this.#context.apiVersion < IDS_SINCE_VERSION ? { name } : { topicId };
   }
@@ -308,7 +307,7 @@ class ProduceCall {
     this.#later?.resolve(this.#response());
   }
 
-  /** The records stay: their replicas may still get them. */
+  /** Fails the waiting partitions. Their records stay in the log and may still be replicated. */
   #timeIsOver(): void {
     for (const response of this.#waiting ?? []) {
       this.#fail(response, { error: "REQUEST_TIMED_OUT", message: null });
@@ -318,8 +317,7 @@ class ProduceCall {
 
   #response(): ProduceResponseDraft | undefined {
     if (this.#request.acks === 0) {
-      // With acks=0 there is no response. Like Kafka, a closed connection says that a batch was
-      // refused.
+      // With acks=0 there is no response. As in Kafka, closing the connection signals the error.
       if (this.#hasError)
         this.#context.closeConnection("a Produce request with acks=0 was rejected");
       return undefined;
@@ -351,7 +349,8 @@ interface Verified extends Pick<Verification, "guard"> {
 }
 
 /**
- * Whether the bytes are one batch. The beginning of another one behind it is ignored, as in Kafka.
+ * Returns whether the bytes hold exactly one batch. As in Kafka, a truncated batch after it is
+ * ignored.
  */
 function isOneBatch(records: Uint8Array): boolean {
   if (batchFrameAt(records, 0) !== "whole") return false;

@@ -8,7 +8,7 @@ const CURRENT_MAGIC = 2;
 const ADDS_SINCE_VERSION = 12;
 const KNOWS_ABORTABLE_SINCE_VERSION = 11;
 
-/** The producer in whose transaction a request writes. */
+/** The producer id and epoch of a transactional Produce request. */
 export interface ProducedTransaction {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -20,8 +20,8 @@ const NOT_ALLOWED: ApiError = {
 };
 
 /**
- * The transaction of a Produce request; undefined outside a transaction, or why the request is
- * refused.
+ * Returns the transaction of a Produce request, undefined if it is not transactional, or an error
+ * if the request is rejected.
  */
 export function transactionOf(
   request: ProduceRequest,
@@ -31,7 +31,7 @@ export function transactionOf(
   for (const { partitionData } of request.topicData) {
     for (const { records } of partitionData) {
       if (records === null || !isTransactional(records)) continue;
-      // The flag of the batch decides, so that leaving the id out does not avoid the check.
+      // Authorize based on the batch's flag, so that omitting the transactional id is no bypass.
       if (!mayUse(request, caller)) return NOT_ALLOWED;
       if (!isInTransaction(records)) continue;
       const { producerId, producerEpoch } = RecordBatch.at(records);
@@ -49,18 +49,18 @@ function mayUse({ transactionalId }: ProduceRequest, caller: Caller): boolean {
   return transactionalId !== null && may(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId);
 }
 
-/** Like Kafka, a batch without a producer id is in no transaction, whatever its header says. */
+/** As in Kafka, a batch without a producer id is non-transactional, even if its flag is set. */
 export function isInTransaction(records: Uint8Array): boolean {
   return isTransactional(records) && RecordBatch.at(records).hasProducerId;
 }
 
-/** In older formats the bytes at these positions mean something else. */
+/** Checks the magic byte first, because older message formats have a different layout. */
 function isTransactional(records: Uint8Array): boolean {
   const hasHeader = records.length >= BATCH_HEADER_BYTES && records[MAGIC_AT] === CURRENT_MAGIC;
   return hasHeader && RecordBatch.at(records).isTransactional;
 }
 
-/** What the broker does for a client of this version of Produce. */
+/** Returns the transaction protocol that a Produce version supports. */
 export function supportedOperationOf(apiVersion: number): TransactionSupportedOperation {
   if (apiVersion >= ADDS_SINCE_VERSION) return "add";
   return apiVersion >= KNOWS_ABORTABLE_SINCE_VERSION ? "verify-abortable" : "verify";
@@ -86,7 +86,7 @@ export function verificationError(
   }
 }
 
-/** Old producers do not expect these errors from Produce. All of them retry after this one. */
+/** Maps errors that old producers do not expect from Produce to one that all producers retry. */
 function sendAgain(underlying: ErrorName): ApiError {
   const message =
     "Unable to verify the partition has been added to the transaction. " +

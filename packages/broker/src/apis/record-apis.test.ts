@@ -53,22 +53,22 @@ describe("DeleteRecords", () => {
     return [errorByCode(errorCode), lowWatermark];
   }
 
-  test("moves the log start and tells it, in every version", async () => {
+  test("advances and returns the log start offset in every version", async () => {
     const rig = await withRecords(4);
     for (let version = 0; version <= 2; version += 1) {
       assert.deepEqual(await deleteUpTo(rig, version + 1, { version }), ["NONE", version + 1]);
     }
     assert.equal(rig.partition("orders").log.logStartOffset, 3);
-    // An offset below the log start offset is no error.
+    // An offset below the log start offset is not an error.
     assert.deepEqual(await deleteUpTo(rig, 1), ["NONE", 3]);
   });
 
-  test("takes -1 for the high watermark", async () => {
+  test("treats offset -1 as the high watermark", async () => {
     const rig = await withRecords(4);
     assert.deepEqual(await deleteUpTo(rig, -1), ["NONE", 4]);
   });
 
-  test("refuses invalid offsets, internal topics and unknown partitions", async () => {
+  test("rejects invalid offsets, unknown partitions, and internal or compact-only topics", async () => {
     const rig = await withRecords(4);
     assert.deepEqual(await deleteUpTo(rig, 5), ["OFFSET_OUT_OF_RANGE", -1]);
     assert.deepEqual(await deleteUpTo(rig, -2), ["OFFSET_OUT_OF_RANGE", -1]);
@@ -104,7 +104,7 @@ describe("OffsetForLeaderEpoch", () => {
     return [errorByCode(found.errorCode), found.leaderEpoch, found.endOffset];
   }
 
-  test("returns the largest epoch at or below the requested one, and where it ended", async () => {
+  test("returns the largest epoch at or below the requested one, with its end offset", async () => {
     const rig = await withRecords(2);
     rig.partition("orders").become(image({ leaderEpoch: 8, partitionEpoch: 9 }), 1);
     await rig.append("orders", batch());
@@ -114,11 +114,11 @@ describe("OffsetForLeaderEpoch", () => {
     assert.deepEqual(await endOf(rig, 6), ["NONE", LEADER_EPOCH, 2]);
     assert.deepEqual(await endOf(rig, 8), ["NONE", 8, 3]);
     assert.deepEqual(await endOf(rig, 9), ["NONE", -1, -1]);
-    // An epoch before the first one ended where the first one began.
+    // For an epoch before the first, the end offset is the start of the first epoch.
     assert.deepEqual(await endOf(rig, 1), ["NONE", 1, 0]);
   });
 
-  test("refuses clients with another leader epoch, and unknown partitions", async () => {
+  test("rejects a mismatched leader epoch and unknown partitions", async () => {
     const rig = await withRecords(1);
     const older = { currentLeaderEpoch: LEADER_EPOCH - 1 };
     assert.deepEqual(await endOf(rig, 3, older), ["FENCED_LEADER_EPOCH", -1, -1]);
@@ -153,7 +153,7 @@ describe("InitProducerId", () => {
       partitionCount: () => undefined,
       exists: () => false,
       newProducerId: () => undefined,
-      config: () => assert.fail("no transaction is looked at"),
+      config: () => assert.fail("the config should not be read"),
     });
     const broker = {
       transactions,
@@ -165,7 +165,7 @@ describe("InitProducerId", () => {
     return [errorByCode(response.errorCode), response.producerId, response.producerEpoch];
   }
 
-  test("gives the next id with epoch 0, in every version", async () => {
+  test("returns the next producer id with epoch 0 in every version", async () => {
     const rig = await recordRig({});
     for (let version = 0; version <= 5; version += 1) {
       rig.producerIds.push(4_000 + version);
@@ -178,14 +178,14 @@ describe("InitProducerId", () => {
     assert.deepEqual(await init(rig, null), ["COORDINATOR_LOAD_IN_PROGRESS", -1, -1]);
   });
 
-  test("refuses a transactional id that another broker coordinates", async () => {
+  test("rejects a transactional id that another broker coordinates", async () => {
     const rig = await recordRig({});
     rig.producerIds.push(4_000);
     assert.deepEqual(await init(rig, "t"), ["NOT_COORDINATOR", -1, -1]);
     assert.equal(rig.producerIds.length, 1);
   });
 
-  test("refuses requests that no coordinator could accept", async () => {
+  test("rejects invalid requests before looking up the coordinator", async () => {
     const rig = await recordRig({});
     const request = { transactionalId: "t", transactionTimeoutMs: 1_000 };
     const refused = async (change: Partial<InitProducerIdRequestDraft>): Promise<string> =>
@@ -201,7 +201,7 @@ describe("InitProducerId", () => {
 describe("DescribeProducers", () => {
   const codec = { encode: encodeDescribeProducersRequest, decode: decodeDescribeProducersResponse };
 
-  test("refuses in Kafka's words", async () => {
+  test("returns Kafka's error codes and messages", async () => {
     const rig = await withRecords(1);
     const failure = async (name: string, index = 0): Promise<[string, string | null]> => {
       const request = { topics: [{ name, partitionIndexes: [index] }] };

@@ -1,5 +1,5 @@
-// What the tests of the APIs that touch records share: a broker whose partitions are real logs on a
-// simulated disk, and calls through the codecs.
+// Fixtures for testing the record APIs: a broker stub whose partitions are real logs on a simulated
+// disk, called through the codecs.
 import type { ErrorName } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
@@ -27,7 +27,7 @@ import { ReplicationThrottle } from "../partition/replication-throttle.ts";
 const SYNC_MS = 5;
 export const LEADER_EPOCH = 3;
 
-/** The members that APIs about records need. */
+/** The part of `ApiBroker` that the record APIs use. */
 type RecordBroker = Pick<
   ApiBroker,
   | "nodeId"
@@ -52,22 +52,19 @@ export interface RecordRig extends RecordBroker {
   metadata: MetadataImage;
   maxBytes: number;
   partition(topic: string, index?: number): Partition;
-  /**
-   * The requests that reached the transaction coordinator, and the errors that it returns, in
-   * order.
-   */
+  /** The requests sent to the transaction coordinator stub, and the errors it returns, in order. */
   readonly written: WrittenPartitions[];
   readonly verificationErrors: ErrorName[];
-  /** Set while somebody waits for the end of a transaction. */
+  /** Set while a request is waiting for a transaction to complete. */
   onEnd: (() => void) | undefined;
   readonly settings: { isEnabled: boolean; retryBackoffMs: number; retryMaxMs: number };
-  /** Appends a batch as it is, as the leader, and lets it become durable. */
+  /** Appends a raw batch as the leader, and advances the clock until it is durable. */
   append(
     topic: string,
     bytes: Uint8Array,
     options?: { partition?: number; origin?: "client" | "coordinator"; acks?: number },
   ): Promise<ErrorName>;
-  /** One call through the codecs, as a client makes it. Virtual time passes until the response. */
+  /** Calls an API through the codecs, advancing virtual time until it responds. */
   call<Draft, Response>(
     api: AnyApi,
     codec: ClientCodec<Draft, Response>,
@@ -75,7 +72,7 @@ export interface RecordRig extends RecordBroker {
   ): Promise<Response>;
 }
 
-/** A broker that leads `topics`: how many partitions each has. */
+/** Creates a broker that leads `topics`, a map from topic name to partition count. */
 export async function recordRig(
   topics: Readonly<Record<string, number>>,
   options: { config?: Partial<LogConfig>; tailBytes?: number; seed?: number } = {},
@@ -166,7 +163,7 @@ export async function recordRig(
   return rig;
 }
 
-/** A request context that notes what the handler does with the connection. */
+/** Creates a request context that records the handler's callbacks and connection closes. */
 export function watchedContext(apiVersion: number): {
   context: RequestContext;
   closeReasons: string[];

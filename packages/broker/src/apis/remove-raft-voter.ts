@@ -12,7 +12,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/** Asks the quorum to remove one of its voters. */
+/** Forwards a request to remove a voter from the quorum. */
 export function removeRaftVoterApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<RemoveRaftVoterRequest, RemoveRaftVoterResponseDraft> {

@@ -10,7 +10,7 @@ import {
 
 import type { Api } from "./api.ts";
 
-/** Refuses, as Apache Kafka does on a connection without authentication. */
+/** Always rejects the request, as Apache Kafka does on an unauthenticated connection. */
 export function renewDelegationTokenApi(): Api<
   RenewDelegationTokenRequest,
   RenewDelegationTokenResponseDraft

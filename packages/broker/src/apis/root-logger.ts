@@ -1,6 +1,6 @@
 import { componentLogger, type Logger, type LogLevel } from "@naru/runtime";
 
-/** Kafka's log levels, each with the least severe of our levels that it writes. */
+/** Maps each Kafka log level to the most verbose Naru level that it enables. */
 const levels = {
   FATAL: undefined,
   ERROR: "error",
@@ -17,12 +17,12 @@ export function isLogLevel(name: string): name is KafkaLogLevel {
   return Object.hasOwn(levels, name);
 }
 
-/** The names of all levels, in the order of the alphabet. */
+/** The names of all levels, in alphabetical order. */
 export const logLevelNames: readonly string[] = Object.keys(levels).toSorted();
 
 /**
- * The broker's one logger, which Kafka's tools know as `root`: its level can be changed while the
- * broker runs. A logger that has no level counts as one that writes everything.
+ * The broker's only logger, exposed to Kafka's tools as `root`. Its level can be changed at
+ * runtime. If the wrapped logger has no level, it initially receives all messages.
  */
 export class RootLogger implements Logger {
   readonly #logger: Logger;

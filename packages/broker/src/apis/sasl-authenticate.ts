@@ -1,5 +1,5 @@
 // SaslAuthenticate, api key 36, versions 0-2 (KIP-152).
-//   v1  the life of the session (KIP-368)
+//   v1  the session lifetime, for re-authentication (KIP-368)
 //   v2  flexible versions
 import { codeOf } from "@naru/protocol";
 import {
@@ -18,7 +18,7 @@ const notExpected: SaslReply = {
   sessionMs: 0,
 };
 
-/** Carries one message of a login. */
+/** Handles one step of a SASL authentication exchange. */
 export function saslAuthenticateApi(): Api<SaslAuthenticateRequest, SaslAuthenticateResponseDraft> {
   return {
     key: 36,

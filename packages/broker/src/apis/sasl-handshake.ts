@@ -1,5 +1,5 @@
 // SaslHandshake, api key 17, versions 0-1 (KIP-43).
-//   v1  the messages of SASL follow in SaslAuthenticate requests (KIP-152)
+//   v1  SASL messages are wrapped in SaslAuthenticate requests (KIP-152)
 import { codeOf } from "@naru/protocol";
 import {
   decodeSaslHandshakeRequest,
@@ -9,7 +9,7 @@ import {
 } from "@naru/protocol/messages/sasl-handshake";
 import type { Api } from "./api.ts";
 
-/** Chooses the mechanism of a login. */
+/** Selects the SASL mechanism for the connection. */
 export function saslHandshakeApi(): Api<SaslHandshakeRequest, SaslHandshakeResponseDraft> {
   return {
     key: 17,

@@ -38,7 +38,7 @@ const acl = {
   permissionType: 3,
 };
 
-test("without an authorizer, ACLs can be neither described nor changed", async () => {
+test("without an authorizer, the ACL APIs return SECURITY_DISABLED", async () => {
   const view = new ControllerRig().view;
   const broker = testBroker({
     CreateAcls: (request) => createAcls(view, request).response,
@@ -74,7 +74,7 @@ test("without an authorizer, ACLs can be neither described nor changed", async (
   }
 });
 
-test("without authentication, no request about delegation tokens is allowed", async () => {
+test("without authentication, delegation token requests are rejected", async () => {
   const errorCode = codeOf("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED");
   const hmac = new Uint8Array([1]);
   const described = await call(
@@ -106,7 +106,7 @@ test("without authentication, no request about delegation tokens is allowed", as
   assert.deepEqual(expired, { errorCode, expiryTimestampMs: -1, throttleTimeMs: 0 });
 });
 
-test("a refused delegation token names its owner, and from version 3 on who asked for it", async () => {
+test("a rejected CreateDelegationToken returns the owner, and from version 3 the requester", async () => {
   const codec = {
     encode: tokenCreations.encodeCreateDelegationTokenRequest,
     decode: tokenCreations.decodeCreateDelegationTokenResponse,

@@ -13,7 +13,7 @@ import {
   type ShareRig,
 } from "./share-rig.test.ts";
 
-/** Member `a` has acquired all records. */
+/** Creates two members, of which `a` has acquired all records. */
 async function acquired(records: number): Promise<{ rig: ShareRig; a: Member; b: Member }> {
   const rig = await shareRig();
   await rig.append("jobs", batch({ records }));
@@ -46,7 +46,7 @@ test("acknowledgements are stored as Apache Kafka stores them", async () => {
   assert.deepEqual(rig.sharePartitions.all(), []);
 });
 
-test("records that keep failing are delivered in halves, and finally alone", async () => {
+test("repeatedly released records are redelivered in smaller batches, and finally one at a time", async () => {
   const { a } = await acquired(8);
   const deliveries = ["0-7/1"];
   while (deliveries.length < 20 && deliveries.at(-1) !== "") {

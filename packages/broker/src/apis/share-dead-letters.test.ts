@@ -61,7 +61,7 @@ test("ARCHIVING is stored before the dead letter, and ARCHIVED after it", async 
   assert.deepEqual(topic.letters, ["1:k1:rejected"]);
 });
 
-test("a reject that was not stored has no dead letter", async () => {
+test("no dead letter is written if the REJECT could not be stored", async () => {
   const [rig, member, topic] = await setUp(batch());
   await member.fetch();
   rig.coordinatorError = "COORDINATOR_NOT_AVAILABLE";

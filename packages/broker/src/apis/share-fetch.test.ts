@@ -45,7 +45,7 @@ test("waiting share fetches receive new records in order of arrival", async () =
   assert.deepEqual(responses.map(summaryOf), ["0-0/1", "1-1/1", "2-2/1", ""]);
 });
 
-test("concurrent share fetches from a cold segment each receive other records", async () => {
+test("concurrent share fetches from a cold segment acquire distinct records", async () => {
   const rig = await shareRig({}, { tailBytes: 1 });
   for (let count = 0; count < 5; count += 1)
     await rig.append("jobs", batch({ valueBytes: 300_000 }));
@@ -54,7 +54,7 @@ test("concurrent share fetches from a cold segment each receive other records", 
   assert.deepEqual(responses.map(summaryOf), ["0-0/1", "1-1/1", "2-2/1"]);
 });
 
-test("a share fetch waits for minBytes, and takes fewer bytes at its timeout", async () => {
+test("a share fetch waits for minBytes, and returns fewer bytes on timeout", async () => {
   const rig = await shareRig();
   const member = new Member(rig, "a");
   const waiting = member.send({ minBytes: 1_000 });
@@ -162,7 +162,7 @@ test("a share fetch waits while the share coordinator is unavailable", async () 
   assert.equal(summaryOf(await rig.clock.run(waiting)), "0-0/1");
 });
 
-test("a leader change ends a waiting share fetch, which names the new leader", async () => {
+test("a leader change completes a waiting share fetch with the new leader", async () => {
   const rig = await shareRig();
   const waiting = new Member(rig, "a").send();
   await rig.clock.advance(10);
@@ -203,7 +203,7 @@ test("a waiting share fetch acquires nothing after its ACL is removed", async ()
   assert.equal(await new Member(rig, "b").fetch(), "0-0/1");
 });
 
-test("share sessions check their epoch and their limits", async () => {
+test("share requests are validated, including the session epoch and the session limits", async () => {
   const rig = await shareRig();
   const a = new Member(rig, "a");
   assert.equal(await a.fetch({ topics: topicsOf(0, ack(0, 0, ACCEPT)) }), "INVALID_REQUEST");
@@ -258,7 +258,7 @@ test("records archived at the delivery limit are counted, and logged once per in
   );
 });
 
-test("a start offset beyond the end of the log hides no new record", async () => {
+test("a start offset beyond the log end does not skip new records", async () => {
   const rig = await shareRig();
   await rig.append("jobs", batch({ records: 2 }));
   rig.stored = { ...rig.stored, startOffset: 50 };

@@ -25,7 +25,7 @@ import {
 } from "./share-request.ts";
 import { failedShareRequest, ShareResponse } from "./share-response.ts";
 
-/** A session with more partitions that do not exist is closed. Each request could add more. */
+/** Maximum number of unknown partitions in a session, which could otherwise grow without bound. */
 const UNKNOWN_PARTITIONS_MAX = 1_000;
 
 /** Applies a member's acknowledgements, and then acquires records for it. */
@@ -71,7 +71,7 @@ async function handleShareFetch(
   const fetch = new ShareFetchCall(call, session, request);
   const acknowledging = acknowledgeAll(call, request);
   if (epoch === CLOSE_EPOCH) sessions.close(session);
-  // The response waits for the write anyway. Acquiring afterwards uses the locks that it frees.
+  // The response must wait for the write anyway, and acquiring afterwards can use the freed locks.
   const acknowledged = await acknowledging;
   return responseOf(call, acknowledged, await fetch.run());
 }
@@ -130,7 +130,7 @@ function updatePartitions(
   return unknown.length <= UNKNOWN_PARTITIONS_MAX;
 }
 
-/** The response has the partitions that the request named, and those with records or an error. */
+/** Builds a response with the requested partitions, plus any others that have records or errors. */
 function responseOf(
   call: ShareCall,
   acknowledged: readonly AcknowledgeResult[],

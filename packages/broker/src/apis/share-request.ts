@@ -17,7 +17,7 @@ import { areShareGroupsEnabled } from "./share-groups-enabled.ts";
 const MEMBER_ID_LENGTH_MAX = 36;
 const REQUEST_PARTITIONS_MAX = 50_000;
 
-/** The broker as ShareFetch and ShareAcknowledge see it. */
+/** The part of `ApiBroker` that ShareFetch and ShareAcknowledge use. */
 export type ShareBroker = Pick<
   ApiBroker,
   | "clock"
@@ -39,7 +39,7 @@ export interface ShareCall {
   readonly member: ShareMember;
 }
 
-/** A partition as the share APIs name it. */
+/** Identifies a partition in the share APIs. */
 export interface SharePartitionId {
   readonly topicId: string;
   readonly index: number;

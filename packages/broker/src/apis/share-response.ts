@@ -30,7 +30,7 @@ export class ShareResponse<PartitionData> {
     const { broker } = this.#call;
     const image = topicImageOf(broker, id)?.partitions.get(id.index);
     const fromImage = image && { leaderId: image.leader, leaderEpoch: image.leaderEpoch };
-    // A replica ends its waiting fetches before the image with the new leader is published.
+    // Prefer the replica, which completes its waiting fetches before the new image is published.
     const { leaderId, leaderEpoch } =
       broker.replicas.byId(id.topicId, id.index) ?? fromImage ?? NO_LEADER;
     this.#leaderIds.push(leaderId);

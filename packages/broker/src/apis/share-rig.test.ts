@@ -48,7 +48,7 @@ export type ShareRig = RecordRig &
     produce: (batch: Uint8Array) => DeadLetterFailure | undefined;
   };
 
-/** Creates the leader of the two partitions of the topic `jobs`, with room for four sessions. */
+/** Creates the leader of both partitions of the topic `jobs`, with a limit of four sessions. */
 export async function shareRig(
   config: Partial<ShareGroupConfig> = {},
   options: Parameters<typeof recordRig>[1] = {},

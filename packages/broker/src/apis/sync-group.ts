@@ -1,7 +1,7 @@
 // SyncGroup, api key 14, versions 0-5.
 //   v3  groupInstanceId, for static members (KIP-345)
 //   v4  flexible versions
-//   v5  protocolType and protocolName, which must be there (KIP-559)
+//   v5  protocolType and protocolName, both required (KIP-559)
 import {
   decodeSyncGroupRequest,
   encodeSyncGroupResponse,
@@ -17,7 +17,7 @@ import type { ApiBroker } from "./api-broker.ts";
 
 const PROTOCOL_SINCE_VERSION = 5;
 
-/** Brings the assignments of a generation from its leader, and returns to each member its own. */
+/** Receives a generation's assignments from the group leader, and returns each member's own. */
 export function syncGroupApi(
   broker: Pick<ApiBroker, "groups">,
 ): Api<SyncGroupRequest, SyncGroupResponseDraft> {
@@ -39,8 +39,7 @@ export function syncGroupApi(
       if (groupId === "") return failedSync("INVALID_GROUP_ID");
       return sendGroupRequest<SyncGroupResponseDraft>(broker, groupId, {
         run: (context, to) => syncGroup(context, { request, to }),
-        // While the coordinator loads the group it does not know the generation yet, so the member
-        // joins again.
+        // A loading coordinator does not know the generation yet, so make the member rejoin.
         failed: (error) =>
           failedSync(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "REBALANCE_IN_PROGRESS" : error),
       });

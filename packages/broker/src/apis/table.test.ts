@@ -10,7 +10,7 @@ import { apiTable, requestTable } from "./table.ts";
 
 const served = apiTable({} as ApiBroker, {} as FetchSessionCache);
 
-test("every API is served in exactly the versions that Apache Kafka advertises", () => {
+test("every API supports exactly the versions that Apache Kafka advertises", () => {
   for (const api of served) {
     const { name, minVersion, maxStableVersion } = apiByKey(api.key)!;
     assert.deepEqual(
@@ -27,7 +27,7 @@ test("each API is in the table once, and found by its key", () => {
   assert.equal(table.find(-1), undefined);
 });
 
-test("only Produce is advertised from a lower version, for librdkafka", () => {
+test("only Produce advertises a lower minimum version than it supports, for librdkafka", () => {
   const lower = served.filter(({ advertisedMinVersion }) => advertisedMinVersion !== undefined);
   assert.deepEqual(
     lower.map(({ name, advertisedMinVersion }) => [name, advertisedMinVersion]),

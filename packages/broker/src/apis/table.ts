@@ -68,7 +68,7 @@ import { updateFeaturesApi } from "./update-features.ts";
 import { txnOffsetCommitApi } from "./txn-offset-commit.ts";
 import { writeTxnMarkersApi } from "./write-txn-markers.ts";
 
-/** Every API that this broker serves. An API without a row is not advertised either. */
+/** Returns all APIs that the broker supports. ApiVersions advertises exactly this list. */
 export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): readonly AnyApi[] {
   const apis: readonly AnyApi[] = [
     produceApi(broker),
@@ -140,7 +140,7 @@ export function apiTable(broker: ApiBroker, fetchSessions: FetchSessionCache): r
   return apis;
 }
 
-/** The APIs by their key, as the network looks them up. */
+/** Indexes the APIs by key for request dispatch. */
 export function requestTable(apis: readonly AnyApi[]): RequestTable {
   const byKey: (AnyApi | undefined)[] = [];
   for (const api of apis) byKey[api.key] = api;

@@ -1,5 +1,5 @@
 // TxnOffsetCommit, api key 28, versions 0-6.
-//   v2  committedLeaderEpoch; COORDINATOR_LOAD_IN_PROGRESS is told
+//   v2  committedLeaderEpoch; COORDINATOR_LOAD_IN_PROGRESS
 //   v3  flexible versions; member, generation and groupInstanceId (KIP-447)
 //   v4  TRANSACTION_ABORTABLE
 //   v5  the broker adds the offsets to the transaction (KIP-890)
@@ -41,7 +41,7 @@ const KNOWS_LOADING_SINCE_VERSION = 2;
 /** The records that a group coordinator writes have no sequence. */
 const NO_SEQUENCE = -1;
 
-/** Commits offsets of a group as a part of a transaction: they count once it is committed. */
+/** Commits a group's offsets in a transaction. They take effect when the transaction commits. */
 export function txnOffsetCommitApi(
   broker: Broker,
 ): Api<TxnOffsetCommitRequest, TxnOffsetCommitResponseDraft> {
@@ -98,7 +98,7 @@ function withTopicNames(broker: Broker, request: TxnOffsetCommitRequest): TxnOff
   return { ...request, topics };
 }
 
-/** Adds the partition that keeps the group's offsets to the transaction. */
+/** Adds the group's `__consumer_offsets` partition to the transaction, or verifies that it is. */
 function addOffsetsPartition(
   broker: Broker,
   call: { readonly request: TxnOffsetCommitRequest; readonly apiVersion: number },
@@ -132,7 +132,8 @@ function commit(
   },
 ): void {
   const { producerId, producerEpoch } = request;
-  // Like Kafka, a commit without a producer id counts at once where transactions are not verified.
+  // As in Kafka, a commit without a producer id is non-transactional. It can get here only if
+  // verification is disabled.
   const transaction: BatchTransaction | undefined =
     producerId < 0 ? undefined : { producerId, producerEpoch, verificationGuard: how.guard };
   const failed = (error: ErrorName): TxnOffsetCommitResponseDraft =>
@@ -159,8 +160,8 @@ function knownTopics(broker: Broker, asked: readonly TopicToCommit[]): TopicToCo
 }
 
 /**
- * The results of all topics of the request, in its order. The coordinator did not get the unknown
- * ones.
+ * Builds the response in request order, adding errors for the unknown topics and partitions that
+ * were not passed to the coordinator.
  */
 function forAll(
   { topics }: TxnOffsetCommitRequest,
@@ -197,7 +198,7 @@ function forAll(
 /** Translates errors of a partition's leader into those that clients expect from a coordinator. */
 function asCoordinator(error: ErrorName): ErrorName {
   switch (error) {
-    // All clients know this error, and retry without looking for another coordinator.
+    // All clients retry on this error without rediscovering the coordinator.
     case "NETWORK_EXCEPTION":
       return "COORDINATOR_LOAD_IN_PROGRESS";
     case "UNKNOWN_TOPIC_OR_PARTITION":

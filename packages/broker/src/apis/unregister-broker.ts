@@ -12,9 +12,7 @@ import { controllerCalls } from "../controller/controller-calls.ts";
 import type { Api } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-/**
- * Asks the controller to remove a broker's registration. A broker that is running registers again.
- */
+/** Forwards a request to remove a broker's registration. A running broker registers again. */
 export function unregisterBrokerApi(
   broker: Pick<ApiBroker, "controller">,
 ): Api<UnregisterBrokerRequest, UnregisterBrokerResponseDraft> {

@@ -1,6 +1,6 @@
 // UpdateFeatures, api key 57, versions 0-2 (KIP-584).
-//   v1  how a level may change (upgradeType), instead of a flag; validateOnly (KIP-778)
-//   v2  no results for single features: all are changed, or none is (KIP-1022)
+//   v1  upgradeType replaces allowDowngrade; validateOnly (KIP-778)
+//   v2  updates are atomic, so there are no per-feature results (KIP-1022)
 import { codeOf } from "@naru/protocol";
 import {
   decodeUpdateFeaturesRequest,

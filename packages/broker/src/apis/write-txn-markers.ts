@@ -20,8 +20,8 @@ import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /**
- * Ends transactions in partitions that this broker leads. A coordinator asks for it, or an operator
- * who aborts a hanging transaction.
+ * Writes transaction markers to partitions that this broker leads. Sent by transaction
+ * coordinators, and by operators who abort a hanging transaction.
  */
 export function writeTxnMarkersApi(
   broker: Pick<ApiBroker, "markers">,
@@ -61,9 +61,7 @@ function failedMarkers(
 
 type ErrorCodes = Map<string, Map<number, number>>;
 
-/**
- * One WriteTxnMarkers request. Like Kafka, it has one result for a producer that it names twice.
- */
+/** A WriteTxnMarkers request in progress. As in Kafka, a repeated producer id gets one result. */
 class MarkersCall {
   readonly asked: readonly { marker: EndMarker; partitions: readonly TopicPartition[] }[];
   readonly #codes = new Map<number, ErrorCodes>();
@@ -87,7 +85,7 @@ class MarkersCall {
       this.#open -= 1;
       if (this.#open === 0) later.resolve(this.response());
     };
-    // Every result gets its place first, so that the response keeps the order of the request.
+    // Insert placeholders first, so that the response keeps the order of the request.
     for (const { marker, partitions } of this.asked) {
       for (const each of partitions) this.answered(marker.producerId, each, "NONE");
     }
@@ -128,7 +126,7 @@ class MarkersCall {
   }
 }
 
-/** An admin client's abort has transaction version 0, as do those of producers before KIP-890. */
+/** Audits aborts with transaction version 0, which admin clients and pre-KIP-890 producers use. */
 function auditAbort(caller: RequestContext, marker: EndMarker, where: TopicPartition): void {
   if (marker.outcome !== "ABORT" || marker.transactionVersion !== 0) return;
   const name = `${where.topic}-${where.partition} producer ${marker.producerId}`;

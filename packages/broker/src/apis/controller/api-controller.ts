@@ -1,12 +1,12 @@
 import type { Clock, Logger } from "@naru/runtime";
 import type { ApiBroker } from "../api-broker.ts";
 
-/** Committed metadata from an offset on, or why it cannot be read from there. */
+/** The result of a metadata log read: committed records, or the reason why there are none. */
 export type MetadataRead =
   | { readonly kind: "records"; readonly records: readonly Uint8Array[] }
-  /** The reader's log parts from this one: the reader cuts its log off there. */
+  /** The reader's log diverges from this log, and must be truncated to `endOffset`. */
   | { readonly kind: "diverging"; readonly epoch: number; readonly endOffset: number }
-  /** The offset is below the log: the reader takes the snapshot first. */
+  /** The offset is below the log start offset, so the reader must fetch the snapshot first. */
   | { readonly kind: "snapshot"; readonly id: SnapshotId };
 
 export interface SnapshotId {
@@ -14,22 +14,22 @@ export interface SnapshotId {
   readonly epoch: number;
 }
 
-/** The metadata log as brokers read it. All that can be read is committed. */
+/** The metadata log as exposed to brokers. Only committed records can be read. */
 export interface MetadataSource {
   readonly epoch: number;
   readonly endOffset: number;
   read(from: { readonly offset: number; readonly epoch: number }, maxBytes: number): MetadataRead;
-  /** A part of a snapshot; undefined when there is none of this id. */
+  /** Reads a chunk of a snapshot. Returns undefined if the snapshot does not exist. */
   readSnapshot(
     id: SnapshotId,
     position: number,
     maxBytes: number,
   ): { readonly bytes: Uint8Array; readonly sizeBytes: number } | undefined;
-  /** Calls back once when the log goes beyond `offset`. Returns how to stop waiting. */
+  /** Calls back once when the log grows past `offset`. Returns a function that cancels the wait. */
   onLonger(offset: number, callback: () => void): () => void;
 }
 
-/** The controller as the APIs of its own listener see it. */
+/** The controller's interface for the API handlers of the controller listener. */
 export interface ApiController extends Pick<
   ApiBroker,
   "controller" | "image" | "kraftVersion" | "nodeId" | "clusterId" | "configLayers"
@@ -37,8 +37,8 @@ export interface ApiController extends Pick<
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metadataLog: MetadataSource;
-  /** A broker has sent a heartbeat on this connection. */
+  /** Records that a broker sent a heartbeat on this connection. */
   heardOf(brokerId: number, connectionId: string): void;
-  /** Where this controller is reached. */
+  /** The advertised address of this controller. */
   readonly endpoint: { readonly host: string; readonly port: number };
 }

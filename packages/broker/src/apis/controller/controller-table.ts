@@ -12,7 +12,7 @@ import { fetchMetadataApi } from "./fetch-metadata.ts";
 import { fetchSnapshotApi } from "./fetch-snapshot.ts";
 import { brokersOwnApis, forwardedApis } from "./controller-handlers.ts";
 
-/** Every API of a controller's listener: for brokers, and tools with --bootstrap-controller. */
+/** Returns all APIs of the controller listener, used by brokers and by `--bootstrap-controller`. */
 export function controllerTable(controller: ApiController): readonly AnyApi[] {
   const forwarded = forwardedApis(controller);
   const apis: readonly AnyApi[] = [

@@ -1,4 +1,4 @@
-// DescribeCluster on a controller's listener, api key 60, versions 0-2: who the controllers are.
+// DescribeCluster on the controller listener, api key 60, versions 0-2. Lists the controllers.
 import { codeOf } from "@naru/protocol";
 import {
   decodeDescribeClusterRequest,

@@ -14,7 +14,7 @@ import { onCluster } from "../../security/needs.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
-/** Serves what brokers forward; `table` has the requests that may be forwarded. */
+/** Handles requests forwarded by brokers. `table` contains the APIs that may be forwarded. */
 export function envelopeApi(
   { clock, logger }: Pick<ApiController, "clock" | "logger">,
   table: RequestTable,
@@ -52,7 +52,7 @@ function handleEnvelope(
   const later = new DeferredResponse<EnvelopeResponseDraft>();
   const { listenerName, connectionId, clientSoftware, guard } = context;
   const clientHost = addressText(request.clientHostAddress);
-  // The frame around it is used again once this returns.
+  // Copied, because the envelope's frame buffer is reused after this function returns.
   dispatch.serve(new Uint8Array(request.requestData), {
     clientHost,
     guard,
@@ -73,7 +73,7 @@ function handleEnvelope(
   return later;
 }
 
-/** `int16 version | DefaultPrincipalData`, as Kafka's default principal builder writes it. */
+/** Decodes `int16 version | DefaultPrincipalData`, Kafka's default principal format. */
 function principalOf(bytes: Uint8Array | null): string | undefined {
   if (bytes === null) return undefined;
   try {

@@ -16,7 +16,7 @@ import { onCluster } from "../../security/needs.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
 
-/** Kafka's controllers answer after this time at the latest, whatever the request says. */
+/** Upper bound on a request's `maxWaitMs`, as in Kafka's controllers. */
 const WAIT_MS_MAX = 500;
 const MAX_BYTES = 8_388_608;
 
@@ -61,7 +61,7 @@ function handleFetch(
   const asked = request.topics[0]?.partitions[0];
   if (asked === undefined) return refused("INVALID_REQUEST");
   const answer = (): FetchResponseDraft => responseOf(controller, context, asked);
-  // As Kafka's controllers do, it waits whatever `minBytes` says.
+  // As in Kafka's controllers, a fetch at the log end waits regardless of `minBytes`.
   const waits =
     asked.fetchOffset === metadataLog.endOffset && asked.currentLeaderEpoch === metadataLog.epoch;
   if (!waits || request.maxWaitMs <= 0) return answer();

@@ -1,4 +1,4 @@
-// FetchSnapshot, api key 59, versions 0-1: brokers that are far behind take a snapshot first.
+// FetchSnapshot, api key 59, versions 0-1. Used by brokers that are behind the metadata log start.
 import { codeOf, type ErrorName } from "@naru/protocol";
 import {
   decodeFetchSnapshotRequest,

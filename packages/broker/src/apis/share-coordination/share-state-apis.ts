@@ -47,7 +47,7 @@ interface Definition<Fields, Value> extends Pick<AnyApi, "key" | "name" | "maxVe
     response: ShareStateResponse<NoInfer<Value>>,
     version: number,
   ) => void;
-  /** The fields of a partition that has failed. */
+  /** Default response fields for a failed partition. */
   readonly empty: NoInfer<Value>;
   readonly run: (key: SharePartitionKey, fields: Fields) => Promise<ShareStateResult<Value>>;
 }
