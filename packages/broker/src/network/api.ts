@@ -6,51 +6,51 @@ import type { DeferredResponse } from "./deferred-response.ts";
 import type { SaslAuthenticator } from "./sasl-authenticator.ts";
 
 /**
- * One API of the broker: its key, the versions it serves, and how a request becomes a response.
+ * Definition of one Kafka API: its key, supported versions, codecs and handler.
  *
- * Memory: `decode` copies strings, but byte fields (records, metadata of a member) are views into
- * the frame, which is valid until `handle` returns. An asynchronous handler must copy the byte
- * fields that it still needs before it returns.
+ * `decode` copies strings, but byte fields such as records and member metadata are views into the
+ * frame buffer, which is valid only until `handle` returns. An asynchronous handler must copy any
+ * byte fields that it needs before it returns.
  */
 export interface Api<Request, Response> {
   readonly key: number;
   readonly name: string;
-  /** The versions that are served. Like Apache Kafka, any other version ends the connection. */
+  /** The supported versions. As in Apache Kafka, any other version closes the connection. */
   readonly minVersion: number;
   readonly maxVersion: number;
   /**
-   * The lowest version in ApiVersions, when it is below the lowest served one: Produce is
-   * advertised from 0.
+   * The minimum version to advertise in ApiVersions, if it is lower than `minVersion`. Produce is
+   * advertised from version 0.
    */
   readonly advertisedMinVersion?: number;
-  /** What Apache Kafka does in these versions and we do not, in sentences for the documentation. */
+  /** Limitations compared with Apache Kafka, as sentences for the documentation. */
   readonly gaps?: readonly string[];
-  /** The permissions that a sender needs, in the order in which they are checked. */
+  /** The required ACLs, in the order in which they are checked. */
   readonly needs: readonly Need<Request>[];
-  /** Tells brokers from clients, where both send this API. Brokers have no quota of time. */
+  /** Returns whether a broker sent the request. Brokers are exempt from the request time quota. */
   isFromNode?(request: Request): boolean;
   decode(reader: Reader, version: number): Request;
   handle(request: Request, context: RequestContext): EventualResponse<Response>;
   encode(writer: Writer, response: Response, version: number): void;
   /**
-   * The whole response with every item failed, for an exception after decoding. Without it (or when
-   * it returns undefined) the connection is closed.
+   * Builds a response in which every item has failed, used for errors after decoding. If this is
+   * absent or returns undefined, the connection is closed.
    */
   failed?(request: Request, error: ErrorName, message: string | null): Response | undefined;
   /** Lets metrics skip the generic search for error codes in the responses of a frequent API. */
   hasErrors?(response: Response): boolean;
-  /** Whether another pipelined request of the connection may begin before this one is answered. */
+  /** Whether the connection may start another pipelined request while this one is in flight. */
   readonly pipelined?: boolean;
   /**
-   * The response, in the format of version 0, to a version that is not served. Only ApiVersions has
-   * one: a client asks it before it knows what the broker speaks.
+   * Returns the version 0 response to an unsupported version. Only ApiVersions defines this,
+   * because clients send it before they know which versions the broker supports.
    */
   unsupportedVersion?(): Response;
 }
 
 /**
- * What a handler returns: the response; undefined when none is sent (acks=0); a promise only when
- * the response must wait for something.
+ * A handler's result: the response, undefined if none is sent (acks=0), or a promise or deferred
+ * response if the request has to wait.
  */
 export type EventualResponse<Response> =
   | Response
@@ -58,15 +58,15 @@ export type EventualResponse<Response> =
   | Promise<Response | undefined>
   | DeferredResponse<Response>;
 
-/** An API of any request and response, as tables hold it. */
-// oxlint-disable-next-line typescript/no-explicit-any -- argument and result: only any fits.
+/** An API with its request and response types erased, for use in tables. */
+// oxlint-disable-next-line typescript/no-explicit-any -- invariant types, so unknown fails.
 export type AnyApi = Api<any, any>;
 
-/** The request's connection and header, for handlers. One object a request: it may be kept. */
+/** A request's header and connection. It is created per request, so handlers may retain it. */
 export interface RequestContext extends Caller {
   readonly apiVersion: number;
   readonly correlationId: number;
-  /** The client id as the request has it. Apache Kafka treats null and "" as the same client. */
+  /** The client id from the request header. Apache Kafka treats null and "" as the same client. */
   readonly clientId: string | null;
   readonly clientHost: string;
   readonly listenerName: string;
@@ -74,38 +74,35 @@ export interface RequestContext extends Caller {
   readonly connectionId: string;
   readonly principal: string;
   readonly guard: Guard;
-  /** undefined on a PLAINTEXT listener. */
+  /** Undefined on a PLAINTEXT listener. */
   readonly login?: SaslAuthenticator | undefined;
   /** The size of the request on the wire. */
   readonly sizeBytes: number;
-  /** Set by a handler whose client is over a quota: the connection is not read for so long. */
+  /** Set by a handler when a quota is exceeded. The connection is muted for this long. */
   throttleMs: number;
-  /** Monotonic. */
+  /** Time at which the request was received, on the monotonic clock. */
   readonly receivedMs: number;
-  /** What the client said in ApiVersions (KIP-511); kept for the connection. */
+  /** The software that the client reported in ApiVersions (KIP-511), shared per connection. */
   readonly clientSoftware: ClientSoftware;
   /**
-   * Calls back once this request's response has been handed to the operating system or is lost with
-   * the connection: when memory that the response refers to may be used again.
+   * Calls back once the response has been passed to the operating system, or dropped because the
+   * connection closed. Buffers that the response references can then be reused.
    */
   onSent(callback: () => void): void;
-  /**
-   * Calls back when the connection ends while this request waits: a waiting Fetch can then be
-   * dropped.
-   */
+  /** Calls back if the connection closes while the request is pending, so it can be cancelled. */
   onClosed(callback: () => void): void;
-  /** Calls back when the connection ends, even after the response. Call it once per connection. */
+  /** Calls back when the connection closes, even after the response. Use once per connection. */
   onDisconnected(callback: () => void): void;
   /**
-   * Holds later requests of the connection until this one is answered, for a pipelined request that
-   * must not be overtaken.
+   * Blocks later requests on the connection until this one completes, so that they cannot overtake
+   * it. Only pipelined requests need this.
    */
   holdLaterRequests(): void;
-  /** Ends the connection after what is queued; `reason` goes to the log. */
+  /** Closes the connection after sending the queued responses, and logs `reason`. */
   closeConnection(reason: string): void;
 }
 
-/** Name and version of the client library; "unknown" until it says. */
+/** Name and version of the client library, or "unknown" until the client reports them. */
 export interface ClientSoftware {
   name: string;
   version: string;

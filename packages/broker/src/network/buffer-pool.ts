@@ -1,13 +1,13 @@
 const SMALLEST_BYTES = 1_024;
 
 /**
- * Memory for unfinished frames and for responses, used again instead of allocated: the first touch
- * of fresh memory costs more than copying into used memory does.
+ * Pools buffers for partial frames and responses, because page faults on fresh memory cost more
+ * than copying into reused memory.
  *
- * Sizes are powers of two. At most `retainBytesMax` of unused buffers are kept.
+ * Sizes are powers of two. At most `retainBytesMax` bytes of unused buffers are retained.
  */
 export class BufferPool {
-  /** Bytes in buffers that are out. */
+  /** Total size of the buffers in use. */
   takenBytes = 0;
   retainedBytes = 0;
   readonly #retainBytesMax: number;
@@ -17,18 +17,18 @@ export class BufferPool {
     this.#retainBytesMax = retainBytesMax;
   }
 
-  /** A buffer of at least `bytes`; what it holds is left over from its last use. */
+  /** Returns a buffer of at least `bytes`. Its contents are uninitialized. */
   take(bytes: number): Uint8Array {
     const size = sizeFor(bytes);
     this.takenBytes += size;
     const buffer = this.#free.get(size)?.pop();
-    // Not zeroed, and a plain array, whose views cost less than those of a Buffer.
+    // Not zeroed. Wrapped in a plain Uint8Array, whose views are cheaper than a Buffer's.
     if (buffer === undefined) return new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
     this.retainedBytes -= size;
     return buffer;
   }
 
-  /** Takes back a buffer that `take` gave; nobody may hold a view of it any longer. */
+  /** Returns a buffer to the pool. No view of it may remain in use. */
   giveBack(buffer: Uint8Array): void {
     const size = buffer.length;
     this.takenBytes -= size;

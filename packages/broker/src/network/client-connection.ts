@@ -21,7 +21,7 @@ import { READ_BYTES, type MemoryOwner, type RequestMemory } from "./request-memo
 import { InFlightRequest, type RequestHead } from "./in-flight-request.ts";
 import { REQUEST_BYTES, type EventLoopBudget, type BudgetWaiter } from "./event-loop-budget.ts";
 
-/** Frames that wait for a later turn are copied. Beyond so many bytes they are served at once. */
+/** Deferred frames must be copied. Above this many buffered bytes, frames are not deferred. */
 const WAITING_BYTES_MAX = 8_388_608;
 
 const bareMessageHead: RequestHead = {
@@ -37,7 +37,7 @@ const bareMessageHead: RequestHead = {
 export interface ConnectionName {
   readonly listenerName: string;
   readonly connectionId: string;
-  /** undefined on a PLAINTEXT listener. */
+  /** Undefined on a PLAINTEXT listener. */
   readonly security: ListenerSecurity | undefined;
 }
 
@@ -51,23 +51,27 @@ export interface SharedByConnections {
   readonly writer: ResponseWriter;
   readonly budget: EventLoopBudget;
   limits: NetworkLimits;
-  /** A line for the operator: a client's connection was ended because of what it sent. */
+  /** Logs a warning, such as why a connection was closed. */
   warn(message: string): void;
-  /** Asks for a call of `check` at this monotonic time or earlier. */
+  /** Schedules a timeout check no later than this monotonic time. */
   lookAgainAt(atMs: number): void;
   ended(connection: ClientConnection): void;
 }
 
 /**
- * One client's connection: reads frames and writes responses in order, within the limits of one
- * connection.
+ * A client connection. Reads frames, writes responses in request order, and enforces the
+ * per-connection limits.
  *
- *   open ──> ending (no request is taken any longer; what is queued is sent) ──> over
- *     └──────────────────────────────────────────────────────────────────────────^
+ *   open ──> ending (accepts no new requests, sends queued responses) ──> over
+ *     └────────────────────────────────────────────────────────────────────^
  *
- * Reading pauses while a frame waits for its turn or for the end of a throttle, while the peer does
- * not read its responses, while the memory for requests is used up, while it has given way to
- * keep a turn of the event loop short, and for good once the connection is ending.
+ * Reading pauses:
+ * - while a frame is waiting for an earlier request or for a throttle to end
+ * - while the peer is not reading its responses (backpressure)
+ * - while request memory is exhausted
+ * - while the connection is yielding to the event loop
+ *
+ * Once the connection is ending, received bytes are discarded.
  */
 export class ClientConnection
   implements Receiver, FrameSink, Requester, MemoryOwner, AuthenticatorOwner, BudgetWaiter
@@ -85,18 +89,18 @@ export class ClientConnection
   readonly #outbox: Outbox;
   readonly #time: ReadTimeouts;
   readonly #anonymousAccess: Access;
-  /** Set while the connection takes no request: until its turn, or the end of a throttle. */
+  /** Set while the connection is muted by the connection rate limit or by a quota. */
   #rest: { readonly timer: Timer; readonly untilMs: number } | undefined;
-  /** The size of the last frame, whose content a login keeps while it checks it. */
+  /** Size of the last frame, which the authenticator retains while verifying it. */
   #frameBytes = 0;
-  /** It has filled the usual read buffer once, and gets the large one from then on. */
+  /** Set once a read has filled the default buffer. Later reads use the large buffer. */
   #sendsMuch = false;
-  /** It waits for `turnCame`. */
+  /** Set while the connection is yielding to the event loop, until `turnCame` is called. */
   #hasGivenWay = false;
   #state: "open" | "ending" | "over" = "open";
   #onDisconnected: (() => void)[] | undefined;
   #isPaused = false;
-  /** Ending because the server closes, not because of what the client sent. */
+  /** Whether the connection is ending because of a server shutdown, not a client error. */
   #isGraceful = false;
   #endingUntilMs = Number.POSITIVE_INFINITY;
 
@@ -123,7 +127,7 @@ export class ClientConnection
     return this.login?.access ?? this.#anonymousAccess;
   }
 
-  // The bytes (Receiver).
+  // Receiver implementation.
 
   receiveInto(): Uint8Array | undefined {
     const rest = this.#frames.receiveInto();
@@ -158,7 +162,7 @@ export class ClientConnection
     this.#takeWaiting();
   }
 
-  // The frames (FrameSink).
+  // FrameSink implementation.
 
   frameRefusal(size: number): string | undefined {
     if (this.login?.access === noAccess) return this.login.frameRefusal(size);
@@ -193,7 +197,7 @@ export class ClientConnection
     this.destroy();
   }
 
-  // The requests (Requester).
+  // Requester implementation.
 
   begin(request: InFlightRequest): void {
     request.hasBegun = true;
@@ -206,7 +210,7 @@ export class ClientConnection
       return;
     }
     if (!request.hasBegun) {
-      // The request is answered at once. With others under way its response waits behind theirs.
+      // The request completed synchronously. If others are in flight, it queues behind them.
       if (this.#responses.count === 0) return this.#write(request, write);
       this.begin(request);
     }
@@ -232,14 +236,14 @@ export class ClientConnection
   endAfterResponse(): void {
     if (this.#state !== "open") return;
     this.#startEnding();
-    // Ends after the responses of this turn, so that the client gets all of them.
+    // Close after this event-loop iteration's responses are flushed, so that none is lost.
     const { clock } = this.#shared;
     clock.atEndOfTurn(() => clock.atEndOfTurn(() => this.#connection.end()));
   }
 
-  // The server.
+  // Methods called by the socket server.
 
-  /** Begins to read a connection that was paused when it came: TLS first, if it has any. */
+  /** Starts reading an accepted, paused connection, after the TLS handshake if there is one. */
   start({ delayMs, refusal }: Admission): void {
     const begin = async (): Promise<void> => {
       if (this.#state !== "open") return;
@@ -252,7 +256,7 @@ export class ClientConnection
     else this.#restFor(delayMs, () => void begin());
   }
 
-  /** Answers the requests under way, and accepts no new ones. */
+  /** Stops accepting requests, and closes the connection once those in flight have completed. */
   closeGracefully(): void {
     if (this.#state !== "open") return;
     if (this.access === noAccess) return this.destroy();
@@ -261,14 +265,14 @@ export class ClientConnection
     this.#endWhenAnswered();
   }
 
-  /** Ends at once. */
+  /** Closes the connection immediately. */
   destroy(): void {
     if (this.#state === "over") return;
     this.#connection.destroy();
     this.#end();
   }
 
-  /** Infinity while a request or a response is under way. */
+  /** Time of the last activity, or Infinity while a request or response is in progress. */
   get idleSinceMs(): number {
     const isIdle =
       this.#state === "open" &&
@@ -278,11 +282,11 @@ export class ClientConnection
     return isIdle ? this.#time.activeMs : Number.POSITIVE_INFINITY;
   }
 
-  /** Ends the connection if one of its times is up; returns when to look again. */
+  /** Closes the connection if a timeout has expired. Returns the time of the next check. */
   checkTime(nowMs: number): number {
     const { limits } = this.#shared;
     if (this.#state === "ending") {
-      // The time for a peer to read its responses and end the connection is over.
+      // Stop waiting for the peer to read its responses and close its side.
       if (nowMs >= this.#endingUntilMs && !this.#isGraceful) this.destroy();
       return this.#endingUntilMs > nowMs ? this.#endingUntilMs : Number.POSITIVE_INFINITY;
     }
@@ -294,7 +298,7 @@ export class ClientConnection
           `${limits.frameTimeoutMs} ms (naru.frame.timeout.ms)`,
       );
     } else if (finding === "idle" && this.#responses.count === 0) {
-      // Like Kafka, an idle connection is closed without a line in the log.
+      // As in Kafka, closing an idle connection is not logged.
       this.destroy();
     } else if (finding === "idle") {
       this.#time.active(nowMs);
@@ -303,8 +307,8 @@ export class ClientConnection
   }
 
   /**
-   * Handles waiting frames, and decides whether to read on. Called after each read, and when a
-   * limit allows more.
+   * Pauses or resumes reading, and updates the frame timeout and memory accounting. Called after
+   * each read, and whenever a limit is lifted.
    */
   #afterFrames(): void {
     if (this.#state !== "open") return;
@@ -338,7 +342,7 @@ export class ClientConnection
     this.#rest = { timer, untilMs };
   }
 
-  /** A SASL message without a request around it. A failure has no response: the connection ends. */
+  /** Handles a raw SASL token (SaslHandshake v0). On failure, closes without a response. */
   #takeBareMessage(login: SaslAuthenticator, message: Uint8Array): void {
     const request = new InFlightRequest(this, bareMessageHead);
     this.begin(request);
@@ -352,7 +356,7 @@ export class ClientConnection
     );
   }
 
-  /** A response has left or has been taken by the peer: frames that wait may have their turn. */
+  /** Processes waiting frames after a response was sent or another limit was lifted. */
   #takeWaiting(): void {
     if (this.#state === "ending") this.#endWhenAnswered();
     if (this.#state !== "open" || !this.#isPaused) return;
@@ -385,8 +389,8 @@ export class ClientConnection
   }
 
   /**
-   * From here on what is received is dropped, and read only to see the peer's end. The frames'
-   * buffer is kept: the network may have been told to receive into it.
+   * Discards all further input, but keeps reading to detect the peer's close. The frame buffer is
+   * not released, because the socket may still read into it.
    */
   #startEnding(): void {
     this.#state = "ending";
@@ -433,7 +437,7 @@ export class ClientConnection
     }
   }
 
-  /** A bug in Naru ends this connection, and no other. */
+  /** Handles an unexpected exception by closing only this connection. */
   #broken(error: unknown): void {
     const stack = isError(error) ? error.stack : String(error);
     this.#shared.warn(`${this.connectionId}: a request failed inside the broker: ${stack}`);

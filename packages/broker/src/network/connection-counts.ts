@@ -1,13 +1,13 @@
 import type { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 
-/** Where a connection comes from, and which listener it comes to. */
+/** The client address and listener of a connection. */
 export interface ConnectionPlace {
   readonly clientHost: string;
   readonly listenerName: string;
 }
 
-/** How many connections there are: in all, per listener and per address. */
+/** Counts open connections in total, per listener and per address, and enforces their limits. */
 export class ConnectionCounts {
   total = 0;
   readonly #perListener = new Map<string, number>();
@@ -22,7 +22,7 @@ export class ConnectionCounts {
     return this.#perListener.get(name) ?? 0;
   }
 
-  /** Counts a new connection, or returns the limit that forbids it. */
+  /** Counts a new connection, or returns a message that names the limit it would exceed. */
   admit(
     { clientHost: host, listenerName }: ConnectionPlace,
     limits: NetworkLimits,
@@ -50,7 +50,7 @@ export class ConnectionCounts {
     return undefined;
   }
 
-  /** Counts a connection that has ended. */
+  /** Removes a closed connection from the counts. */
   release({ clientHost: host, listenerName }: ConnectionPlace): void {
     this.total -= 1;
     this.#perListener.set(listenerName, (this.#perListener.get(listenerName) ?? 1) - 1);

@@ -4,24 +4,26 @@ import type { ConnectionPlace } from "./connection-counts.ts";
 import type { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 
-/** The fate of a new connection: after the delay it is served, or closed for the reason given. */
+/**
+ * The decision on a new connection: after the delay it is served, or closed if `refusal` is set.
+ */
 export interface Admission {
   readonly delayMs: number;
   readonly refusal?: string;
 }
 
-/** A connection that would wait longer for its turn is closed: its client has given up by then. */
+/** Maximum queueing delay. Beyond it a connection is closed, as its client will have timed out. */
 const WAIT_MS_MAX = 10_000;
 const ADDRESSES_MAX = 10_000;
-/** Kafka's default for the limits of connections. */
+/** Kafka's default value for the connection limits. */
 const UNLIMITED = 2_147_483_647;
 
-/** The rates of new connections: of the node, of each listener, and of each address (KIP-612). */
+/** Limits the connection creation rate per node, per listener and per address (KIP-612). */
 export class ConnectionRates {
   readonly #quotas: ClientQuotas;
   readonly #hosts: HostNames;
   readonly #byAddress = new Map<string, SampledRate>();
-  /** By the name of a listener, and under "" for the node. */
+  /** Keyed by listener name, or by "" for the whole node. */
   readonly #queues = new Map<string, { readonly rate: SampledRate; nextTurnMs: number }>();
 
   constructor(quotas: ClientQuotas, hosts: HostNames) {
@@ -29,7 +31,7 @@ export class ConnectionRates {
     this.#quotas = quotas;
   }
 
-  /** Counts a new connection. */
+  /** Records a new connection, and decides whether to delay or reject it. */
   admit(
     { clientHost, listenerName }: ConnectionPlace,
     limits: NetworkLimits,
@@ -66,7 +68,7 @@ export class ConnectionRates {
     };
   }
 
-  /** Connections beyond the rate are served one after the other, at that rate. */
+  /** Returns the delay for a connection. Excess connections are queued and paced at the limit. */
   #waitMs(name: string, perSecond: number, nowMs: number): number {
     if (perSecond >= UNLIMITED) return 0;
     const { window } = this.#quotas;

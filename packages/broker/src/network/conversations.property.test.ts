@@ -11,7 +11,7 @@ const PIPELINED = 10;
 interface Ask {
   readonly key: number;
   readonly length: number;
-  /** How long the handler takes; 0: it answers at once. */
+  /** Duration of the handler. 0 responds synchronously. */
   readonly takesMs: number;
 }
 
@@ -21,7 +21,7 @@ const ask: fc.Arbitrary<Ask> = fc.record({
   takesMs: fc.oneof(fc.constant(0), fc.nat(20)),
 });
 
-/** Several clients with their requests, and small limits, so that they are reached. */
+/** Several clients and their requests, with limits small enough to be reached. */
 const scenario = fc.record({
   seed: fc.nat(),
   clients: fc.array(fc.array(ask, { maxLength: 15 }), { minLength: 1, maxLength: 4 }),
@@ -30,11 +30,11 @@ const scenario = fc.record({
   piece: fc.integer({ min: 1, max: 5_000 }),
 });
 
-// Goal: each client gets exactly its own responses, in order, and all memory is released, whatever
-// the requests, the network and the limits.
-// Method: the simulated network cuts and delays by seed, and spoils its shared buffer after each
-// read; handlers copy nothing but strings.
-test("every client gets its responses, whole and in order", async () => {
+// Goal: for any requests, network behaviour and limits, each client receives exactly its own
+// responses in order, and all memory is released.
+// Method: the simulated network splits and delays data by seed, and overwrites its shared buffer
+// after each read. Handlers copy only strings.
+test("every client receives all of its responses, intact and in order", async () => {
   await fc.assert(
     fc.asyncProperty(scenario, async ({ seed, clients, piece, ...limits }) => {
       const delays = new Map<string, number>();

@@ -31,7 +31,7 @@ export class DeferredResponse<Response> implements PromiseLike<Response | undefi
     if (this.#outcome !== undefined) this.#tell(this.#outcome);
   }
 
-  // oxlint-disable-next-line unicorn/no-thenable -- It stands for a promise, and tests await it.
+  // oxlint-disable-next-line unicorn/no-thenable -- It replaces a promise, so it is awaitable.
   then<Result, Failure = never>(
     onFulfilled?: ((response: Response | undefined) => Result | PromiseLike<Result>) | null,
     onRejected?: ((reason: unknown) => Failure | PromiseLike<Failure>) | null,

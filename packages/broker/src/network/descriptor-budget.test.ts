@@ -6,7 +6,7 @@ import { echoApi, echoRequest, startRig, type RawClient } from "./network-rig.te
 
 const PLAIN = 3;
 
-test("connections leave two thirds of the descriptors to files, and 1,024 at most", () => {
+test("two thirds of the file descriptors, up to 1,024, are reserved for files", () => {
   for (const [descriptorsMax, connectionsMax] of [
     [256, 86],
     [1_024, 342],
@@ -25,13 +25,13 @@ test("connections leave two thirds of the descriptors to files, and 1,024 at mos
   assert.equal(unknown.refusal({ descriptor: -1, connectionCount: 1e6 }), undefined);
 });
 
-test("the last free descriptors are kept for files, however few connections there are", () => {
+test("the last free descriptors are reserved for files, even with few connections", () => {
   const budget = new DescriptorBudget(256);
   assert.equal(budget.refusal({ descriptor: 200, connectionCount: 3 }), undefined);
   assert.match(budget.refusal({ descriptor: 230, connectionCount: 3 }) ?? "", /ulimit -n/);
 });
 
-test("without a free descriptor the connection that was idle longest is closed for a new one", async () => {
+test("when descriptors run out, a new connection evicts the one that has been idle longest", async () => {
   const { sim, lines, connect } = await startRig({
     apis: [echoApi(PLAIN, (text) => text)],
     descriptorsMax: 9,
@@ -46,7 +46,7 @@ test("without a free descriptor the connection that was idle longest is closed f
     lines.join("\n"),
     /is refused: 3 connections are open, and the rest of the process's 9 file/,
   );
-  assert.deepEqual(clients.map(isClosed), [false, false, false], "nobody was idle long enough");
+  assert.deepEqual(clients.map(isClosed), [false, false, false], "none was idle long enough");
 
   await connect();
   await sim.clock.advance(100);

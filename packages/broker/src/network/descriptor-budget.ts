@@ -1,13 +1,14 @@
-/** The most descriptors that are reserved for files. */
+/** Maximum number of descriptors reserved for files. */
 const KEPT_FOR_FILES_MAX = 1_024;
 const WARNING_RATIO = 0.75;
 
 /**
- * Connections and files share one limit of descriptors (`ulimit -n`). A refused client connects
- * again, but a broker that cannot open its next segment has to stop. So two thirds of the limit are
- * reserved for files, 1,024 at most: enough for the 50 partitions of each internal topic under a
- * limit of 256. When files need more than that, connections still leave the last free descriptors
- * to them.
+ * Divides the file descriptor limit (`ulimit -n`) between connections and files.
+ *
+ * A refused client reconnects, but a broker that cannot open its next segment has to stop. Two
+ * thirds of the limit, up to 1,024, are therefore reserved for files. With a limit of 256, that
+ * covers the 50 partitions of each internal topic. If files use more than their share, connections
+ * still cannot take the last free descriptors.
  */
 export class DescriptorBudget {
   readonly #max: number;
@@ -38,8 +39,8 @@ export class DescriptorBudget {
   }
 
   /**
-   * Why a new connection cannot stay; undefined when it can. The system gives the lowest free
-   * descriptor, so a high one says that all below it are in use.
+   * Returns the reason to refuse a new connection, if any. The operating system assigns the lowest
+   * free descriptor, so a high number means that all lower ones are in use.
    */
   refusal(options: { descriptor: number; connectionCount: number }): string | undefined {
     const isFull = options.connectionCount >= this.#max - this.#keptForFiles;

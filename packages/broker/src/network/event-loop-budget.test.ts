@@ -7,7 +7,7 @@ import { EventLoopBudget } from "./event-loop-budget.ts";
 
 const MIB = 1_048_576;
 
-test("the budget is spent after 2 MiB, and new in the next turn", async () => {
+test("the budget is exhausted after 2 MiB, and renewed in the next event-loop iteration", async () => {
   const clock = new SimulatedClock();
   const budget = new EventLoopBudget(clock);
   budget.spend(2 * MIB - 1);
@@ -18,7 +18,7 @@ test("the budget is spent after 2 MiB, and new in the next turn", async () => {
   assert.equal(budget.isSpent, false);
 });
 
-test("waiting connections go on in their order, a few in each turn, and nobody overtakes them", async () => {
+test("waiting connections resume in FIFO order, a few per iteration, ahead of new work", async () => {
   const clock = new SimulatedClock();
   const budget = new EventLoopBudget(clock);
   const seen: string[] = [];

@@ -54,7 +54,7 @@ export class EventLoopBudget {
 
   readonly #serveWaiting = (): void => {
     this.#renew();
-    // Half as many at a time: fewer of them are alive at a garbage collection.
+    // Serve only half a budget, so that fewer requests are live during a garbage collection.
     this.#spentBytes = TURN_BYTES / 2;
     while (!this.isSpent && this.#waiting.size > 0) this.#waiting.shift()!.turnCame();
   };

@@ -47,7 +47,7 @@ function frameOf(text: string): Buffer {
 const shared = Buffer.alloc(65_536);
 
 /**
- * Delivers bytes like the network: into the assembler's buffer, or into a shared one that is
+ * Delivers bytes as the network does: into the assembler's buffer, or into a shared buffer that is
  * overwritten afterwards.
  */
 function deliver(assembler: FrameAssembler, bytes: Uint8Array): void {
@@ -64,7 +64,7 @@ function deliver(assembler: FrameAssembler, bytes: Uint8Array): void {
   }
 }
 
-test("frames that arrive whole are handed on in place and leave no memory held", () => {
+test("complete frames are delivered in place, without holding memory", () => {
   const { sink, memory, assembler } = rig();
   deliver(
     assembler,
@@ -74,14 +74,14 @@ test("frames that arrive whole are handed on in place and leave no memory held",
   assert.equal(memory.heldBytes, 0);
 });
 
-test("a frame that arrives byte by byte is whole in the end, and its buffer is given back", () => {
+test("a frame that arrives byte by byte is reassembled, and its buffer is released", () => {
   const { sink, memory, assembler } = rig();
   for (const byte of frameOf("one byte at a time")) deliver(assembler, Uint8Array.of(byte));
   assert.deepEqual(sink.frames, ["one byte at a time"]);
   assert.equal(memory.heldBytes, 0);
 });
 
-test("memory grows with the bytes that arrived, not with the announced size", () => {
+test("memory grows with the bytes received, not with the declared frame size", () => {
   const { memory, assembler } = rig();
   const announced = Buffer.alloc(100_000);
   announced.writeInt32BE(100_000_000);
@@ -93,9 +93,9 @@ test("memory grows with the bytes that arrived, not with the announced size", ()
   assert.equal(memory.heldBytes, 0);
 });
 
-// Goal: whatever the chunks, frames and waiting do, all frames come out once, in order.
-// Method: random frames cut at random places; the sink closes and opens at random.
-test("any cutting and any waiting gives the same frames in the same order", () => {
+// Goal: every frame is delivered once and in order, however the stream is split or paused.
+// Method: split random frames at random positions, and block and unblock the sink at random.
+test("any splitting and pausing of the stream yields the same frames in the same order", () => {
   const frames = fc.array(
     fc.nat({ max: 5_000 }).map((n) => "x".repeat(8 + n)),
     { maxLength: 20 },
@@ -113,7 +113,7 @@ test("any cutting and any waiting gives the same frames in the same order", () =
         const [length, mayTake] = cuts[step % cuts.length]!;
         sink.mayTake = mayTake;
         assembler.takeLeftOver();
-        // Like a connection, nothing is read while a frame waits.
+        // As on a real connection, nothing is read while a frame is waiting.
         if (assembler.hasWaitingFrame) {
           sink.mayTake = true;
           assembler.takeLeftOver();
@@ -132,8 +132,8 @@ test("any cutting and any waiting gives the same frames in the same order", () =
 const refusals: readonly [what: string, size: number, expected: RegExp][] = [
   ["a negative size", -5, /announced a frame of -5 bytes, expected 8 or more/],
   ["a size of zero", 0, /announced a frame of 0 bytes/],
-  ["less than the shortest header", 7, /announced a frame of 7 bytes/],
-  ["2 GiB", 0x7fff_ffff, /the limit is 104857600 \(socket\.request\.max\.bytes\)/],
+  ["a size below the shortest header", 7, /announced a frame of 7 bytes/],
+  ["a size of 2 GiB", 0x7fff_ffff, /the limit is 104857600 \(socket\.request\.max\.bytes\)/],
   ["a TLS hello", 0x1603_0102, /looks like a TLS hello/],
   ["an HTTP request", Buffer.from("GET ").readInt32BE(), /looks like an HTTP request/],
   ["an SSH client", Buffer.from("SSH-").readInt32BE(), /looks like an SSH client/],
@@ -141,7 +141,7 @@ const refusals: readonly [what: string, size: number, expected: RegExp][] = [
 ];
 
 for (const [what, size, expected] of refusals) {
-  test(`${what} is refused with what it looks like`, () => {
+  test(`${what} is rejected with a descriptive reason`, () => {
     const { sink, memory, assembler } = rig();
     const bytes = Buffer.alloc(64);
     bytes.writeInt32BE(size);

@@ -3,38 +3,38 @@ import type { RequestMemory } from "./request-memory.ts";
 const NOTHING = new Uint8Array(0);
 const SMALLEST_BYTES = 1_024;
 
-/** Where the frames go. */
+/** The consumer of assembled frames. */
 export interface FrameSink {
-  /** Why a frame of this size is refused; undefined when it is accepted. */
+  /** Returns the reason to reject a frame of this size, or undefined to accept it. */
   frameRefusal(size: number): string | undefined;
-  /** Whether a request of this API may begin now. If not, its frame waits until `takeLeftOver`. */
+  /** Returns whether a request for this API may start. If not, it waits for `takeLeftOver`. */
   mayBegin(apiKey: number): boolean;
-  /** The connection has ended: what follows is dropped. */
+  /** Returns whether the connection is closing, in which case remaining bytes are discarded. */
   isOver(): boolean;
-  /** One frame, without its size; valid until this returns. */
+  /** Receives one frame without its size prefix. The bytes are valid only during the call. */
   frame(bytes: Uint8Array): void;
   /** Called when the bytes are not Kafka's protocol. The rest of the stream is ignored. */
   refused(reason: string): void;
 }
 
 /**
- * Cuts a byte stream into frames.
+ * Splits a byte stream into size-prefixed frames.
  *
  *   0        4                4 + size
  *   ┌────────┬────────────────┬────────┬───
  *   │ size   │ header, body   │ size   │ ...      size: int32, big-endian
  *   └────────┴────────────────┴────────┴───
  *
- * Frames that arrive whole are handed on where they lie, in the buffer that all connections share.
- * Only what is left over (the beginning of a frame, or frames that must wait) is copied into a
- * buffer of the connection's own. The rest of the frame is received into that, and it is given back
- * as soon as nothing is left over.
+ * Complete frames are delivered in place from the read buffer that all connections share. Only
+ * leftover bytes (a partial frame, or frames that must wait) are copied into a per-connection
+ * buffer, `own`. The rest of a partial frame is read directly into that buffer, which returns to
+ * the pool as soon as it is empty.
  *
  * Invariants:
- *   0 <= start <= end <= own.length;  own is empty  <=>  nothing is left over
- *   own.length <= max(1 KiB, 8 * bytes left over), whatever size was announced
- *   what receiveInto() gave is moved or given back only by received() and release(): the network
- *   asks for it before it waits for the next bytes
+ *   0 <= start <= end <= own.length;  own is empty  <=>  there are no leftover bytes
+ *   own.length <= max(1 KiB, 8 * leftover bytes), regardless of the declared frame size
+ *   only received() and release() may move or free the buffer returned by receiveInto(), because
+ *   the socket obtains it before waiting for the next bytes
  */
 export class FrameAssembler {
   readonly #memory: RequestMemory;
@@ -50,7 +50,7 @@ export class FrameAssembler {
     this.#sink = sink;
   }
 
-  /** Bytes received and not handed on. */
+  /** Bytes received but not yet delivered to the sink. */
   get leftOverBytes(): number {
     return this.#end - this.#start;
   }
@@ -60,23 +60,24 @@ export class FrameAssembler {
     return this.#own.length;
   }
 
-  /** Whether the first frame left over is whole, and only waits for its turn. */
+  /** Whether the first buffered frame is complete, and the sink has not accepted it yet. */
   get hasWaitingFrame(): boolean {
     return this.#hasWaitingFrame;
   }
 
-  /** The buffer for the rest of an unfinished frame; undefined when any buffer will do. */
+  /** Returns the buffer for the rest of a partial frame, or undefined to use the shared one. */
   receiveInto(): Uint8Array | undefined {
-    // While frames wait their buffer may be given back at any time, so nothing may land in it.
+    // The buffer of waiting frames can be released at any time, so the socket must not use it.
     if (this.#own === NOTHING || this.#hasWaitingFrame) return undefined;
     const frameEnd = this.#start + announcedBytes(this.#own, this.#start, this.#end);
     const end = Math.min(this.#own.length, frameEnd);
-    // The buffer is full, as there was no memory for a larger one. Further bytes are copied.
+    // If the buffer is full, the memory limit kept it from growing. Further bytes are copied.
     return end === this.#end ? undefined : this.#own.subarray(this.#end, end);
   }
 
   /**
-   * Bytes from the socket: in what `receiveInto` gave, or elsewhere and valid until this returns.
+   * Processes bytes from the socket. They are either in the buffer from `receiveInto`, or in
+   * another buffer that is valid only during the call.
    */
   received(bytes: Uint8Array): void {
     const own = this.#own;
@@ -92,7 +93,7 @@ export class FrameAssembler {
     this.takeLeftOver();
   }
 
-  /** Hands on what is left over, as far as it is whole and the sink takes it. */
+  /** Delivers the buffered frames that are complete, for as long as the sink accepts them. */
   takeLeftOver(): void {
     if (this.#own === NOTHING || this.#isTaking) return;
     this.#start = this.#takeFrames(this.#own, this.#start, this.#end);
@@ -100,9 +101,9 @@ export class FrameAssembler {
     else this.#makeRoom();
   }
 
-  /** Gives the own buffer back; what is left over is lost. */
+  /** Returns the buffer to the pool, discarding any leftover bytes. */
   release(): void {
-    // A frame that is being handled may lie in it: `takeLeftOver` comes here again after it.
+    // A frame in the buffer may still be in use. `takeLeftOver` then releases it afterwards.
     if (this.#own === NOTHING || this.#isTaking) return;
     this.#memory.giveBack(this.#own);
     this.#own = NOTHING;
@@ -111,7 +112,7 @@ export class FrameAssembler {
     this.#hasWaitingFrame = false;
   }
 
-  /** Returns where the first frame begins that was not taken. */
+  /** Delivers complete frames, and returns the position of the first unconsumed byte. */
   #takeFrames(bytes: Uint8Array, from: number, to: number): number {
     this.#isTaking = true;
     this.#hasWaitingFrame = false;
@@ -153,10 +154,10 @@ export class FrameAssembler {
     this.#end += bytes.length;
   }
 
-  /** Enlarges the buffer of an unfinished frame, in proportion to the bytes that arrived. */
+  /** Grows the buffer of a partial frame in proportion to the bytes received. */
   #makeRoom(): void {
     if (this.#end < this.#own.length) return;
-    // While a frame waits for its turn, or all for memory, nothing is received.
+    // No need to grow while reading is paused for a waiting frame or by the memory limit.
     if (this.#hasWaitingFrame || !this.#memory.hasRoom) return;
     const announced = announcedBytes(this.#own, this.#start, this.#end);
     const capacity = capacityFor(this.leftOverBytes, announced);
@@ -180,16 +181,14 @@ export class FrameAssembler {
 }
 
 /**
- * The buffer size for a frame of which `heldBytes` have arrived: four times as much, so that there
- * are few copies, and a false size costs little.
+ * Returns the buffer size for a partial frame: up to four times the bytes received. This keeps
+ * copies rare, and limits the memory that a false size prefix can claim.
  */
 function capacityFor(heldBytes: number, announced: number): number {
   return Math.max(heldBytes, Math.min(announced, Math.max(SMALLEST_BYTES, 4 * heldBytes)));
 }
 
-/**
- * The whole length of the frame at `start`, size included; without end when too little has come.
- */
+/** Returns the length of the frame at `start` including its prefix, or Infinity if unknown. */
 function announcedBytes(bytes: Uint8Array, start: number, end: number): number {
   if (end - start < 4) return Number.POSITIVE_INFINITY;
   return 4 + readInt32(bytes, start);

@@ -5,14 +5,14 @@ import { errors, type ErrorName } from "@naru/protocol";
 export interface HandlerFailure {
   readonly error: ErrorName;
   readonly message: string | null;
-  /** True when the exception has no error of the protocol. `stack` is then logged. */
+  /** True if the exception carries no protocol error code. `stack` is then logged. */
   readonly isUnexpected: boolean;
   readonly stack: string;
 }
 
 /**
- * The error that an exception names in its `code`, or UNKNOWN_SERVER_ERROR without a message,
- * because details of a bug are for the log and not for clients.
+ * Maps an exception to the protocol error in its `code`. Anything else becomes UNKNOWN_SERVER_ERROR
+ * without a message, so that the details of a bug are not exposed to clients.
  */
 export function failureOf(exception: unknown): HandlerFailure {
   if (!isError(exception)) return unexpected(String(exception));

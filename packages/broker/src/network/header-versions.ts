@@ -2,7 +2,7 @@ import { apiByKey, requestHeaderVersion, responseHeaderVersion } from "@naru/pro
 
 import type { RequestStart } from "./request-header.ts";
 
-/** Whether the header before this request, and before its response, has tagged fields. */
+/** Returns the request and response header versions, which determine if there are tagged fields. */
 export function headerVersions(start: RequestStart): { request: 1 | 2; response: 0 | 1 } {
   const api = apiByKey(start.apiKey);
   if (api === undefined) return { request: 1, response: 0 };

@@ -4,8 +4,8 @@ import { javaAddress } from "../security/addresses.ts";
 const IP_ADDRESS = /^[\d.]+$|:/;
 
 /**
- * The hosts that limits on connections name, with their addresses. As in Kafka, a name is looked up
- * once: at the start, or when its limit is set.
+ * Resolves the host names in connection limits to addresses. As in Kafka, each name is resolved
+ * once, at startup or when its limit is set.
  */
 export class HostNames {
   readonly #network: Pick<Network, "addressesOf">;
@@ -17,12 +17,12 @@ export class HostNames {
     this.#logger = logger;
   }
 
-  /** Keeps these hosts and no others. Resolves when the new ones have been looked up. */
+  /** Replaces the set of tracked hosts. Resolves when the new names have been looked up. */
   async follow(hosts: ReadonlySet<string>): Promise<void> {
     for (const host of this.#addresses.keys()) if (!hosts.has(host)) this.#addresses.delete(host);
     const added = [...hosts].filter((host) => !this.#addresses.has(host));
     for (const host of added) this.#addresses.set(host, [javaAddress(host)]);
-    // One after the other: lookups share their threads with the disk.
+    // Resolve sequentially, because DNS lookups share the thread pool with disk I/O.
     for (const name of added.filter((host) => !IP_ADDRESS.test(host))) {
       const found = await this.#network.addressesOf(name);
       this.#addresses.set(name, found.map(javaAddress));
@@ -33,7 +33,7 @@ export class HostNames {
     }
   }
 
-  /** The limit of the first host that has this address. */
+  /** Returns the limit of the first host that resolves to this address. */
   limitOf(address: string, limits: ReadonlyMap<string, number>): number | undefined {
     const wanted = javaAddress(address);
     for (const [host, limit] of limits)

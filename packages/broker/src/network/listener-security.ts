@@ -1,10 +1,10 @@
 import type { TlsServer } from "@naru/runtime";
 import type { SaslExchange } from "../security/sasl/sasl-exchange.ts";
 
-/** How a listener protects its connections, and learns who is there. */
+/** The encryption and authentication settings of a listener. */
 export interface ListenerSecurity {
   readonly tls: ListenerTls | undefined;
-  /** By their names; undefined on a listener without SASL. */
+  /** SASL mechanisms by name. Undefined on a listener without SASL. */
   readonly mechanisms: ReadonlyMap<string, SaslMechanism> | undefined;
   /** `naru.login.timeout.ms` */
   readonly loginTimeoutMs: number;
@@ -16,26 +16,26 @@ export interface ListenerSecurity {
 }
 
 export interface ListenerTls {
-  /** The certificate of the moment. */
+  /** The TLS server with the current certificate. */
   readonly server: TlsServer;
-  /** The user that a client's certificate (DER) stands for; throws when no rule names one. */
+  /** Maps a client certificate (DER) to a user name. Throws if no mapping rule matches. */
   userOf(certificate: Uint8Array): string;
 }
 
 export interface SaslMechanism {
   readonly exchange: SaslExchange;
-  /** `connections.max.reauth.ms`; Infinity for sessions without an end. */
+  /** `connections.max.reauth.ms`, or Infinity if sessions do not expire. */
   readonly sessionMaxMs: number;
 }
 
-/** A login that has succeeded or failed. */
+/** The outcome of an authentication attempt. */
 export interface LoginReport {
   readonly clientHost: string;
   readonly listenerName: string;
-  /** A SASL mechanism, or SSL; undefined when the client has named none. */
+  /** The SASL mechanism, or SSL. Undefined if the client has not selected one. */
   readonly mechanism: string | undefined;
-  /** After a failure: whom the client said it is. */
+  /** The user name. After a failure, this is only the name that the client claimed. */
   readonly user: string | undefined;
-  /** Kafka's sentence, and what the client is not told. */
+  /** Kafka's error message, and the detailed reason, which is not sent to the client. */
   readonly failure?: { readonly message: string; readonly reason: string };
 }

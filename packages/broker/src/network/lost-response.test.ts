@@ -6,7 +6,7 @@ import { echoApi, echoRequest, gate, startRig } from "./network-rig.test.ts";
 
 const PLAIN = 3;
 
-test("a response that cannot be written releases its memory", async () => {
+test("a response that fails to encode releases its memory", async () => {
   const events: string[] = [];
   const api = {
     ...echoApi(PLAIN, (text, context) => {
@@ -25,7 +25,7 @@ test("a response that cannot be written releases its memory", async () => {
   assert.deepEqual(events, ["given back"]);
 });
 
-test("onClosed calls back at once when the connection has ended already", async () => {
+test("onClosed calls back immediately if the connection is already closed", async () => {
   const events: string[] = [];
   const reading = gate<undefined>();
   const never = gate<string>();

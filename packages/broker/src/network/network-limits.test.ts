@@ -7,7 +7,7 @@ import { echoApi, echoRequest, gate, startRig, type RawClient } from "./network-
 const PLAIN = 3;
 const echo = echoApi(PLAIN, (text) => text);
 
-test("connections over max.connections are closed at once, until others have ended", async () => {
+test("connections beyond max.connections are closed immediately, until another one closes", async () => {
   const { sim, lines, connect } = await startRig({ apis: [echo], limits: { connectionsMax: 2 } });
   const first = await connect();
   await connect();
@@ -24,7 +24,7 @@ test("connections over max.connections are closed at once, until others have end
   assert.deepEqual(fourth.echoes(), ["1: in"]);
 });
 
-test("max.connections.per.ip counts each address, with its override", async () => {
+test("max.connections.per.ip.overrides takes precedence over max.connections.per.ip", async () => {
   const { sim, lines, connect } = await startRig({
     apis: [echo],
     limits: { connectionsPerHostMax: 1, connectionsPerHostOverrides: new Map([["localhost", 2]]) },
@@ -38,7 +38,7 @@ test("max.connections.per.ip counts each address, with its override", async () =
   assert.match(lines.join("\n"), /the limit is 2 \(max\.connections\.per\.ip\.overrides\)/);
 });
 
-test("an idle connection is closed without a word after connections.max.idle.ms", async () => {
+test("an idle connection is closed silently after connections.max.idle.ms", async () => {
   const { sim, server, lines, connect } = await startRig({
     apis: [echo],
     limits: { idleMaxMs: 60_000 },
@@ -68,7 +68,7 @@ test("a connection that waits for its response is not idle", async () => {
   assert.deepEqual(client.echoes(), ["1: at last"]);
 });
 
-test("half a frame is waited for as long as naru.frame.timeout.ms, and its memory is freed", async () => {
+test("a partial frame times out after naru.frame.timeout.ms, and its memory is freed", async () => {
   const { sim, server, lines, connect } = await startRig({ apis: [echo] });
   const client = await connect();
   client.send(echoRequest(PLAIN, 1, "half").subarray(0, 9));
@@ -81,7 +81,7 @@ test("half a frame is waited for as long as naru.frame.timeout.ms, and its memor
   assert.equal(server.stats.heldRequestBytes, 0);
 });
 
-test("a frame that grows by one byte a second is cut; a large one on a slow line is not", async () => {
+test("a frame sent at one byte per second times out, but a large frame on a slow link does not", async () => {
   const length = 30_000;
   const { sim, connect } = await startRig({ apis: [echo], limits: { frameTimeoutMs: 10_000 } });
   const drip = await connect();
@@ -99,7 +99,7 @@ test("a frame that grows by one byte a second is cut; a large one on a slow line
   assert.equal(slow.echoes().length, 1);
 });
 
-test("past queued.max.request.bytes large frames wait, small ones do not, and all are answered", async () => {
+test("above queued.max.request.bytes, large frames wait, small ones do not, and all get a response", async () => {
   const limit = 100_000;
   const { sim, server, connect } = await startRig({
     apis: [echo],
@@ -116,7 +116,7 @@ test("past queued.max.request.bytes large frames wait, small ones do not, and al
     await sim.clock.advance(10);
     held = Math.max(held, server.stats.heldRequestBytes);
   }
-  // The limit, one frame in a buffer that is a power of two, and one read for each of the others.
+  // The limit, plus one frame rounded up to a power of two, plus one read per other connection.
   assert.ok(held <= limit + 262_144 + 9 * 65_536, `${held} bytes were held`);
   const small = await connect();
   small.send(echoRequest(PLAIN, 1, "small"));
@@ -132,7 +132,7 @@ test("past queued.max.request.bytes large frames wait, small ones do not, and al
   assert.equal(server.stats.heldRequestBytes, 0);
 });
 
-test("a client that does not read its responses is not served further, and has a bounded backlog", async () => {
+test("a client that does not read its responses gets backpressure, which bounds its backlog", async () => {
   let served = 0;
   const api = echoApi(PLAIN, () => {
     served += 1;
@@ -155,7 +155,7 @@ test("a client that does not read its responses is not served further, and has a
 
   deaf.readOn();
   await sim.clock.advance(60_000);
-  assert.equal(deaf.echoes().length, 1_000, "once it reads, all is answered");
+  assert.equal(deaf.echoes().length, 1_000, "all responses arrive once it reads");
   assert.equal(server.stats.heldRequestBytes, 0);
 });
 
@@ -170,7 +170,7 @@ test("a hundred idle connections hold no buffer", async () => {
   assert.equal(server.stats.heldRequestBytes, 0);
 });
 
-test("new limits hold for connections that exist", async () => {
+test("updated limits apply to existing connections", async () => {
   const { sim, server, connect } = await startRig({ apis: [echo] });
   const client = await connect();
   server.updateLimits({ ...defaultNetworkLimits, requestMaxBytes: 20, idleMaxMs: 5_000 });
@@ -182,7 +182,7 @@ test("new limits hold for connections that exist", async () => {
   assert.equal(idle.isClosed, true);
 });
 
-test("once 8 MiB wait for the next event-loop iteration, requests are handled at once", async (t) => {
+test("requests are no longer deferred once 8 MiB are waiting for the next event-loop iteration", async (t) => {
   const { sim, server, connect } = await startRig({ apis: [echo] });
   const clients: RawClient[] = [];
   for (let index = 0; index < 200; index += 1) clients.push(await connect());

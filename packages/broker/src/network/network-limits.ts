@@ -1,43 +1,41 @@
-/** The limits for clients. `SocketServer.updateLimits` replaces them while the broker runs. */
+/** Connection and request limits. `SocketServer.updateLimits` replaces them at runtime. */
 export interface NetworkLimits {
   /** `socket.request.max.bytes` */
   readonly requestMaxBytes: number;
   /** `max.connections` */
   readonly connectionsMax: number;
-  /** `max.connection.creation.rate`, in connections a second. */
+  /** `max.connection.creation.rate`, in connections per second. */
   readonly creationRateMax: number;
   readonly byListener: ReadonlyMap<string, ListenerLimits>;
   /** `max.connections.per.ip` */
   readonly connectionsPerHostMax: number;
   /** `max.connections.per.ip.overrides` */
   readonly connectionsPerHostOverrides: ReadonlyMap<string, number>;
-  /** `connections.max.idle.ms`; negative: never. */
+  /** `connections.max.idle.ms`. A negative value disables the timeout. */
   readonly idleMaxMs: number;
   /**
-   * `naru.frame.timeout.ms`: how long a frame that has begun may take for each 64 KiB of it. Time
-   * in which we do not read does not count.
+   * `naru.frame.timeout.ms`: the maximum time to receive each 64 KiB of a partial frame. Time
+   * during which reading is paused does not count.
    */
   readonly frameTimeoutMs: number;
   /**
-   * `queued.max.request.bytes`: bytes of unfinished or waiting frames over all connections; -1: no
-   * limit.
+   * `queued.max.request.bytes`: the maximum size of partial and waiting frames across all
+   * connections, or -1 for no limit.
    */
   readonly requestBytesInFlightMax: number;
-  /** Responses that one connection may leave unread before nothing more is read from it. */
+  /** Maximum bytes of unsent responses on a connection before the broker stops reading from it. */
   readonly responseBacklogBytes: number;
 }
 
-/** The limits of one listener, which hold beside those of the node. */
+/** Per-listener limits, which apply in addition to the node's limits. */
 export interface ListenerLimits {
   readonly connectionsMax: number | undefined;
   readonly creationRateMax: number | undefined;
-  /**
-   * The node's limits spare the listener between brokers, so that clients cannot lock those out.
-   */
+  /** Exempts the inter-broker listener from node limits, so clients cannot lock out brokers. */
   readonly isProtected: boolean;
 }
 
-/** Apache Kafka's defaults, and ours for the two keys that it does not have. */
+/** Apache Kafka's defaults, plus Naru's for the two limits that Kafka does not have. */
 export const defaultNetworkLimits: NetworkLimits = {
   requestMaxBytes: 104_857_600,
   connectionsMax: 2_147_483_647,

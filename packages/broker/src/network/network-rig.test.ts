@@ -1,5 +1,4 @@
-// What the tests of the network share: a server on a simulated world, and a client that sends
-// bytes.
+// Fixtures for the network tests: a server on a simulated runtime, and a raw byte client.
 import { Writer } from "@naru/protocol";
 import type { Connection, Logger, Network, Receiver } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
@@ -21,7 +20,7 @@ export async function startRig(options: {
   readonly seed?: number;
   /** `ulimit -n` of the server's process. */
   readonly descriptorsMax?: number;
-  /** Told of each write of the server's. */
+  /** Called for each socket write by the server. */
   readonly onWrite?: (chunks: readonly Uint8Array[]) => void;
 }): Promise<Rig> {
   const sim = simulatedRuntime({ seed: options.seed ?? 1 });
@@ -44,7 +43,7 @@ export async function startRig(options: {
   };
 }
 
-/** The same network, which tells of what is written to accepted connections. */
+/** Wraps a network to override its descriptor limit and observe writes to accepted connections. */
 function watched(
   network: Network,
   options: {
@@ -80,13 +79,13 @@ export function loggerInto(lines: string[]): Logger {
   return { error: add, warn: add, info: add, debug: () => {} };
 }
 
-/** Sends bytes and collects what comes back. */
+/** A client that sends raw bytes and collects the responses. */
 export class RawClient implements Receiver {
   #connection: Connection | undefined;
-  /** Joined when they are looked at: to join them at each arrival takes the square of the time. */
+  /** Concatenated on demand, because concatenating on each read would take quadratic time. */
   readonly #pieces: Buffer[] = [];
   isClosed = false;
-  /** How often bytes came: the number of writes, where the network does not cut them. */
+  /** Number of reads. Equals the number of writes unless the network splits them. */
   arrivals = 0;
 
   static async connect(
@@ -129,7 +128,7 @@ export class RawClient implements Receiver {
     this.#connection?.end();
   }
 
-  /** The responses so far, each without its size. */
+  /** Returns the responses received so far, without their size prefixes. */
   responses(): Buffer[] {
     const bytes = Buffer.concat(this.#pieces);
     const frames: Buffer[] = [];
@@ -143,7 +142,7 @@ export class RawClient implements Receiver {
     return frames;
   }
 
-  /** `correlation id: text` of each response of an `echoApi`. */
+  /** Formats each `echoApi` response as `correlation id: text`. */
   echoes(): string[] {
     return this.responses().map((frame) => {
       const text = frame.subarray(6, 6 + frame.readInt16BE(4)).toString();
@@ -155,7 +154,7 @@ export class RawClient implements Receiver {
 type EchoHandler = (text: string, context: RequestContext) => ReturnType<EchoApi["handle"]>;
 type EchoApi = Api<string, string>;
 
-/** A key of Kafka's, with a request and a response that are one string: enough for the network. */
+/** Creates a test API under a real Kafka key, whose request and response are a single string. */
 export function echoApi(
   key: number,
   handle: EchoHandler,

@@ -47,8 +47,9 @@ test("a response counts as unsent until it has been handed to the operating syst
   assert.equal(outbox.unsentBytes, 0);
 });
 
-// 1. a is written. 2. b is answered in the next turn, before its end. 3. The socket drains: of a.
-test("a drained socket does not count responses that were written after it", async () => {
+// Sequence: a is written to the socket, b is added in the next iteration, and the socket drains
+// before b is written.
+test("a drain does not complete responses that have not been written to the socket yet", async () => {
   const { clock, outbox, events, response } = rig();
   response("a");
   await clock.settle();
@@ -61,7 +62,7 @@ test("a drained socket does not count responses that were written after it", asy
   assert.deepEqual(events, ["a", "b"]);
 });
 
-test("onSent is also called for responses that are lost with the connection", async () => {
+test("onSent is also called for responses that are dropped when the connection closes", async () => {
   const { clock, writes, outbox, events, response } = rig();
   response("queued");
   await clock.settle();

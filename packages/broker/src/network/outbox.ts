@@ -4,12 +4,12 @@ import type { ResponseWriter } from "./response-writer.ts";
 import type { InFlightRequest } from "./in-flight-request.ts";
 
 /**
- * The responses of one connection that are not sent yet.
+ * Buffers the unsent responses of one connection.
  *
- *   written in this turn  ->  queued in the socket  ->  handed to the operating system
- *          (turn)                  (queued)
+ *   encoded in this iteration  ->  queued in the socket  ->  passed to the operating system
+ *           (#turn*)                   (#queued*)
  *
- * Callbacks of `onSent` follow the bytes of their response through the same two stages.
+ * The `onSent` callbacks of a response move through the same two stages as its bytes.
  */
 export class Outbox {
   readonly #connection: Connection;
@@ -26,12 +26,12 @@ export class Outbox {
     this.#writer = writer;
   }
 
-  /** Bytes of responses that the peer has not taken. */
+  /** Bytes of responses that have not been passed to the operating system. */
   get unsentBytes(): number {
     return this.#turnBytes + this.#queuedBytes;
   }
 
-  /** Writes one response and returns its length; throws what `write` throws. */
+  /** Encodes one response and returns its length. Errors from `write` propagate. */
   add(request: InFlightRequest, write: Parameters<ResponseWriter["frame"]>[1]): number {
     const bytes = this.#writer.frame(this, write);
     this.#turnBytes += bytes;
@@ -44,7 +44,7 @@ export class Outbox {
     else this.#turnChunks.push(...chunks);
   }
 
-  /** The end of the turn: everything in one write. */
+  /** Sends the responses of this event-loop iteration in a single write. */
   send(): void {
     const chunks = this.#turnChunks;
     this.#turnChunks = undefined;
@@ -58,7 +58,7 @@ export class Outbox {
     this.#connection.write(chunks);
   }
 
-  /** All that was queued has been sent. */
+  /** Called when the socket has sent all queued bytes. */
   drained(): void {
     this.#queuedBytes = 0;
     const callbacks = this.#queuedCallbacks;
@@ -67,7 +67,7 @@ export class Outbox {
     for (const callback of callbacks) callback();
   }
 
-  /** The connection is gone, and with it what was not sent. */
+  /** Discards the unsent responses of a closed connection, and runs their callbacks. */
   close(): void {
     if (this.#isOver) return;
     this.#isOver = true;

@@ -33,7 +33,7 @@ export class ReadTimeouts {
       return;
     }
     const hasGrown = bytes >= this.#progressBytes + PROGRESS_BYTES;
-    // Fewer bytes than before: it is another frame.
+    // A lower count than before means that a new frame has started.
     if (this.#progressMs === undefined || hasGrown || bytes < this.#progressBytes) {
       this.#progressMs = nowMs;
       this.#progressBytes = bytes;

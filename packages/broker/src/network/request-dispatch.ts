@@ -11,22 +11,20 @@ import { readClientId, readRequestStart, type RequestStart } from "./request-hea
 import { InFlightRequest, type RequestOrigin } from "./in-flight-request.ts";
 import { describeRequest } from "./describe-request.ts";
 
-/** Which APIs are served. */
+/** Looks up the supported APIs. */
 export interface RequestTable {
   find(apiKey: number): AnyApi | undefined;
 }
 
 /** The part of a connection that the dispatch uses. */
 export interface Requester extends RequestOrigin {
-  /** Ends the connection at once, with a line in the log. */
+  /** Closes the connection immediately and logs the reason. */
   refused(reason: string): void;
-  /** Takes no further request for so long. Forwarded requests leave that to their broker. */
+  /** Mutes the connection for this long. For a forwarded request, the broker does it instead. */
   throttle?(delayMs: number): void;
-  /**
-   * Notes that the response to this request comes later. Responses to later requests wait for it.
-   */
+  /** Registers a request with a deferred response. Later responses are queued behind it. */
   begin(request: InFlightRequest): void;
-  /** Writes the response, or queues it until its turn. undefined when the request has none. */
+  /** Writes the response, or queues it behind earlier ones. `write` is undefined for acks=0. */
   respond(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void;
 }
 
@@ -35,7 +33,7 @@ export interface ObservedCall {
   readonly api: AnyApi;
   readonly body: unknown;
   readonly request: InFlightRequest;
-  /** Set by the observer: when the handler returned without a response. */
+  /** Set by the observer to the time at which the handler deferred its response. */
   deferredMs: number | undefined;
 }
 
@@ -56,7 +54,7 @@ export interface DispatchOptions {
   onBug(error: AssertionError): void;
 }
 
-/** Takes a frame to its response: reads the header, decodes the request, runs the handler. */
+/** Dispatches a frame: parses the header, decodes the request, runs the handler and responds. */
 export class RequestDispatch {
   readonly #options: DispatchOptions;
   requestCount = 0;
@@ -65,7 +63,7 @@ export class RequestDispatch {
     this.#options = options;
   }
 
-  /** Whether requests of this API may begin before earlier ones are answered. */
+  /** Returns whether requests for this API may start while earlier ones are in flight. */
   isPipelined(apiKey: number): boolean {
     return this.#options.table.find(apiKey)?.pipelined === true;
   }
@@ -137,7 +135,7 @@ export class RequestDispatch {
     }
     if (requester.guard.quotas.isActive) {
       call.overtimeMs = this.#chargeTime(call, request.receivedMs);
-      // Pipelined requests must not get in before the response that tells of the throttle.
+      // Mute now, or pipelined requests could start before the throttled response is sent.
       requester.throttle?.(request.throttleMs);
     }
     if (handled instanceof DeferredResponse) {
@@ -164,7 +162,7 @@ export class RequestDispatch {
     this.#options.observer?.deferred(call);
   }
 
-  /** Counts the time since `sinceMs` against `request_percentage`; returns the throttle time. */
+  /** Charges the time since `sinceMs` to `request_percentage`, and returns the throttle time. */
   #chargeTime({ api, body, request }: Call, sinceMs: number): number {
     const { access, guard, login } = request;
     const isOfNode =
@@ -199,7 +197,8 @@ export class RequestDispatch {
   }
 
   /**
-   * The response for an exception after decoding; undefined when the connection was closed instead.
+   * Returns the error response for an exception after decoding, or undefined if the connection was
+   * closed instead.
    */
   #failed(call: Call, error: unknown): unknown {
     if (isAssertionError(error)) this.#options.onBug(error);
@@ -221,7 +220,7 @@ export class RequestDispatch {
   }
 }
 
-/** The response leaves at once with the throttle time, and the connection rests (KIP-219). */
+/** Adds the throttle time to a response, and mutes the connection for that long (KIP-219). */
 function throttled(
   { request, requester, overtimeMs = 0 }: Call,
   response: { throttleTimeMs?: number },
@@ -232,7 +231,7 @@ function throttled(
 }
 
 interface Call extends ObservedCall {
-  /** The throttle time by `request_percentage`. A request without a response is spared it. */
+  /** The throttle time from `request_percentage`. Not applied to requests without a response. */
   overtimeMs?: number;
   readonly start: RequestStart;
   readonly requester: Requester;

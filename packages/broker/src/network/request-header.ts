@@ -16,7 +16,7 @@ export interface RequestStart {
   readonly correlationId: number;
 }
 
-/** The part that can be read before the API and its version are known to be served. */
+/** Reads the header fields that can be parsed without knowing the API or its version. */
 export function readRequestStart(reader: Reader): RequestStart {
   return {
     apiKey: reader.int16("requestApiKey"),
@@ -25,7 +25,9 @@ export function readRequestStart(reader: Reader): RequestStart {
   };
 }
 
-/** The rest: the client id, which is a classic string in flexible versions too. */
+/**
+ * Reads the rest of the header. The client id is not a compact string, even in flexible versions.
+ */
 export function readClientId(reader: Reader, headerVersion: 1 | 2): string | null {
   reader.begin("RequestHeader", headerVersion, 1, 2);
   const clientId = reader.nullableString("clientId", false);

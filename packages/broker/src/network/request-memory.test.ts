@@ -10,7 +10,7 @@ class Owner implements MemoryOwner {
   }
 }
 
-test("above the limit one connection reads on, and the others wait until it is done", () => {
+test("above the limit, only one connection may read, and the others wait until it finishes", () => {
   const memory = new RequestMemory(1_024);
   const [a, b, c] = [new Owner(), new Owner(), new Owner()];
   const buffer = memory.take(4_096);
@@ -20,7 +20,7 @@ test("above the limit one connection reads on, and the others wait until it is d
   assert.equal(memory.mayReceive(a), true);
 
   memory.released(a);
-  assert.equal(b.freed, 1, "there is still no room: the next in line goes on alone");
+  assert.equal(b.freed, 1, "still above the limit, so only the next one resumes");
   assert.equal(c.freed, 0);
 
   memory.giveBack(buffer);
@@ -28,13 +28,13 @@ test("above the limit one connection reads on, and the others wait until it is d
   assert.equal(c.freed, 1);
 });
 
-test("without a limit nobody waits", () => {
+test("without a limit, a connection may always read", () => {
   const memory = new RequestMemory(-1);
   memory.take(1_000_000);
   assert.equal(memory.mayReceive(new Owner()), true);
 });
 
-test("a buffer that was given back is used again", () => {
+test("a released buffer is reused", () => {
   const memory = new RequestMemory(-1);
   const buffer = memory.take(5_000);
   assert.equal(buffer.length, 8_192);

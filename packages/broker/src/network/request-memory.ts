@@ -1,22 +1,21 @@
 import { BufferPool } from "./buffer-pool.ts";
 
-/** What one read brings at most, in the buffer that all connections of the process share. */
+/** Size of the default read buffer, which all connections in the process share. */
 export const READ_BYTES = 65_536;
-/** Five requests of 16 KiB need three reads of the usual size, and one of this. */
+/** Size of the large read buffer. Five 16 KiB requests fit in one read instead of three. */
 const LARGE_READ_BYTES = 262_144;
-/** Unused buffers kept for the next frames. */
+/** Maximum bytes of unused buffers retained in the pool. */
 const RETAIN_BYTES_MAX = 16 * 1_048_576;
 
-/** A connection that holds memory of unfinished or waiting frames. */
+/** A connection that holds memory for partial or waiting frames. */
 export interface MemoryOwner {
-  /** Called when there is room again, so that the connection reads on. */
+  /** Called when the connection may resume reading. */
   memoryFreed(): void;
 }
 
 /**
- * The memory of frames that are unfinished or wait for their turn, over all connections
- * (`queued.max.request.bytes`). A frame that is whole when it arrives is handled where it lies and
- * needs none of it.
+ * Accounts for the memory of partial and waiting frames across all connections
+ * (`queued.max.request.bytes`). A frame that arrives complete is handled in place and uses none.
  *
  * Received bytes are always kept. Above the limit, the broker applies backpressure: it reads only
  * from one connection, which may finish its frame. Otherwise, large incomplete frames could block
@@ -38,12 +37,12 @@ export class RequestMemory {
     return this.#pool.takenBytes;
   }
 
-  /** Whether buffers may be larger than the bytes that they hold now. */
+  /** Whether usage is within the limit, so that buffers may be allocated ahead of need. */
   get hasRoom(): boolean {
     return this.limitBytes < 0 || this.#pool.takenBytes <= this.limitBytes;
   }
 
-  /** Shared by connections that send much. Bytes in it are valid until `received` returns. */
+  /** Shared by high-throughput connections. Its contents are valid until `received` returns. */
   get largeReadBuffer(): Uint8Array {
     return (this.#largeReadBuffer ??= new Uint8Array(LARGE_READ_BYTES));
   }
@@ -57,8 +56,8 @@ export class RequestMemory {
   }
 
   /**
-   * Whether a connection may receive more of its unfinished frame. If not, `memoryFreed` is called
-   * later.
+   * Returns whether a connection may read more of its partial frame. If not, `memoryFreed` is
+   * called once it may.
    */
   mayReceive(owner: MemoryOwner): boolean {
     if (this.hasRoom) return true;
@@ -68,7 +67,7 @@ export class RequestMemory {
     return false;
   }
 
-  /** Notes that the connection holds no memory any more. */
+  /** Records that a connection no longer holds memory, and wakes the waiting connections. */
   released(owner: MemoryOwner): void {
     this.#waiting.delete(owner);
     if (this.#favoured === owner) this.#favoured = undefined;

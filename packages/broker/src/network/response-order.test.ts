@@ -4,11 +4,11 @@ import { test } from "node:test";
 import type { RequestContext } from "./api.ts";
 import { connectTo, echoApi, echoRequest, gate, startRig } from "./network-rig.test.ts";
 
-// Keys of Kafka's whose version 0 has a classic header: Metadata and FindCoordinator.
+// API keys whose version 0 has a non-flexible header: Metadata and FindCoordinator.
 const PLAIN = 3;
 const PIPELINED = 10;
 
-test("a request begins only when the one before it is answered", async () => {
+test("a request starts only after the previous one has completed", async () => {
   const begun: string[] = [];
   const slow = gate<string>();
   const api = echoApi(PLAIN, (text) => {
@@ -28,7 +28,7 @@ test("a request begins only when the one before it is answered", async () => {
   assert.deepEqual(client.echoes(), ["1: slow", "2: fast"]);
 });
 
-test("pipelined requests begin together, and their responses keep the order", async () => {
+test("pipelined requests run concurrently, and their responses stay in order", async () => {
   const first = gate<string>();
   const second = gate<string>();
   const gates = new Map([
@@ -43,7 +43,7 @@ test("pipelined requests begin together, and their responses keep the order", as
   }
   second.open("second");
   await sim.clock.advance(100);
-  assert.deepEqual(client.echoes(), [], "the third was answered at once, and waits its turn");
+  assert.deepEqual(client.echoes(), [], "completed responses wait for the first one");
 
   first.open("first");
   await sim.clock.advance(100);
@@ -72,7 +72,7 @@ test("a request that is not pipelined waits for earlier ones, and later ones wai
   assert.deepEqual(client.echoes(), ["1: produced", "2: plain", "3: produced"]);
 });
 
-test("a pipelined request can hold later ones until it is answered", async () => {
+test("a pipelined request can block later requests until it completes", async () => {
   const gates = new Map(["first", "held"].map((name) => [name, gate<string>()]));
   const begun: string[] = [];
   const handle = (text: string, context: RequestContext): Promise<string> | string => {
@@ -94,7 +94,7 @@ test("a pipelined request can hold later ones until it is answered", async () =>
   assert.deepEqual(client.echoes(), ["0: first", "1: held", "2: later"]);
 });
 
-test("a request without a response leaves no gap", async () => {
+test("a request without a response does not block later responses", async () => {
   const { sim, connect } = await startRig({
     apis: [echoApi(PIPELINED, (text) => (text === "acks=0" ? undefined : text))],
   });
@@ -104,7 +104,7 @@ test("a request without a response leaves no gap", async () => {
   assert.deepEqual(client.echoes(), ["2: b"]);
 });
 
-test("a slow handler of one connection holds up no other", async () => {
+test("a slow handler does not block other connections", async () => {
   const never = gate<string>();
   const api = echoApi(PLAIN, (text) => (text === "slow" ? never.promise : text));
   const { sim, connect } = await startRig({ apis: [api] });
@@ -117,7 +117,7 @@ test("a slow handler of one connection holds up no other", async () => {
   assert.deepEqual(fast.echoes(), ["1: fast"]);
 });
 
-test("all responses of a turn leave a connection in one write", async () => {
+test("a connection's responses from one event-loop iteration are sent in a single write", async () => {
   const writes: number[] = [];
   const { sim, server } = await startRig({
     apis: [echoApi(PLAIN, (text) => text)],
@@ -131,6 +131,6 @@ test("all responses of a turn leave a connection in one write", async () => {
   }
   await sim.clock.advance(100);
   for (const client of clients) assert.equal(client.echoes().length, 50);
-  // The simulated network cuts what the clients sent into a few pieces, each a turn of its own.
+  // The simulated network splits the requests into a few chunks, each read in its own iteration.
   assert.ok(writes.length < 20, `${writes.length} writes`);
 });

@@ -1,13 +1,13 @@
 import type { InFlightRequest } from "./in-flight-request.ts";
 
-/** Requests of one connection that may be under way at once. */
+/** Maximum number of in-flight requests per connection. */
 export const PENDING_MAX = 1_000;
 
 /**
- * Keeps the responses of one connection in the order of its requests.
+ * Keeps the responses of one connection in request order.
  *
- * A request begins when no other is under way, or when both it and the one before are pipelined. A
- * response that is ready too early waits for its turn.
+ * A request may start if no other is in flight, or if both it and the previous request are
+ * pipelined. A response that completes early waits for all earlier responses.
  */
 export class ResponseQueue {
   readonly #pending: InFlightRequest[] = [];
@@ -27,8 +27,8 @@ export class ResponseQueue {
   }
 
   /**
-   * Notes that a response is ready, and writes all responses whose turn it is. Returns whether
-   * there were any.
+   * Marks a response as ready, and writes the ready responses at the head of the queue. Returns
+   * whether any were written.
    */
   ready(request: InFlightRequest, write: () => void): boolean {
     request.write = write;
@@ -37,7 +37,7 @@ export class ResponseQueue {
     return true;
   }
 
-  /** The connection is gone. */
+  /** Abandons all pending requests when the connection closes. */
   abandonAll(): void {
     for (const request of this.#pending.splice(0)) request.abandon();
   }

@@ -1,27 +1,28 @@
 import { Writer } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 
-/** Where a connection's responses go. */
+/** Receives the encoded responses of one connection. */
 export interface ResponseSink {
-  /** Keeps chunks of this turn, which come in order. */
+  /** Buffers the next chunks of this event-loop iteration. */
   keep(chunks: Uint8Array[]): void;
-  /** Sends all that it has kept. It may be called several times at the end of one turn. */
+  /** Sends all buffered chunks. May be called more than once at the end of an iteration. */
   send(): void;
 }
 
 /**
- * The writer that all connections share. All responses of a connection within one turn of the event
- * loop are sent by one write at its end: a write for each response costs up to sixty times as much.
+ * The response encoder shared by all connections. It coalesces each connection's responses into one
+ * socket write at the end of the event-loop iteration, because one write per response costs up to
+ * sixty times as much.
  */
 export class ResponseWriter {
   readonly #clock: Clock;
   readonly #writer = new Writer();
   /**
-   * The connections of this turn. A Map that is emptied at each turn would keep its old contents
-   * alive until the next full garbage collection: V8 links each of its tables to the next one.
+   * The connections with responses in this iteration. Not a Map, because V8 links a cleared Map's
+   * old table to the new one, which retains the entries until the next full garbage collection.
    */
   #turn: ResponseSink[] = [];
-  /** The connection whose responses are in the writer, and not among its chunks yet. */
+  /** The connection whose responses are still in the writer's buffer. */
   #owner: ResponseSink | undefined;
 
   constructor(clock: Clock) {
@@ -29,8 +30,8 @@ export class ResponseWriter {
   }
 
   /**
-   * Writes one frame for `sink` and returns its length. When `write` throws, nothing of the frame
-   * remains, and the error is passed on.
+   * Writes one frame for `sink` and returns its length. If `write` throws, the frame is discarded
+   * and the error is rethrown.
    */
   frame(sink: ResponseSink, write: (writer: Writer) => void): number {
     const writer = this.#writer;
@@ -44,15 +45,15 @@ export class ResponseWriter {
       write(writer);
       writer.endFrame(mark);
     } catch (error) {
-      // Earlier responses in the writer are lost, too. The connection is closed after a broken
-      // response anyway.
+      // This also discards the connection's earlier responses in the buffer, which is acceptable
+      // because the connection is about to be closed.
       writer.reset();
       throw error;
     }
     return writer.size - before;
   }
 
-  /** Drops the responses of a connection that has ended. */
+  /** Discards the responses of a closed connection. */
   drop(sink: ResponseSink): void {
     if (this.#owner !== sink) return;
     this.#writer.reset();

@@ -91,7 +91,7 @@ export class SaslAuthenticator {
       this.#mechanism = "SSL";
       this.#letIn({ user: certificate === undefined ? "ANONYMOUS" : tls.userOf(certificate) });
     } catch (error) {
-      // A health check that only connects is no failed login.
+      // A health check that connects and disconnects is not an authentication failure.
       const isGone = (error as { code?: unknown }).code === "ECONNRESET";
       if (!isGone) this.#report({ message: "SSL handshake failed", reason: messageOf(error) });
       this.#owner.destroy();
@@ -114,7 +114,7 @@ export class SaslAuthenticator {
   admits({ apiKey, apiVersion }: RequestStart, nowMs: number): boolean {
     if (this.#state === "in" && (nowMs < this.#sessionEndsMs || apiKey === HANDSHAKE)) return true;
     if (this.#isNext(apiKey)) {
-      // A client that asks in too new a version asks again.
+      // After an unsupported ApiVersions version, the client retries, so the state must not change.
       const isGreeting =
         apiKey === apis.ApiVersions.key && apiVersion <= apis.ApiVersions.maxStableVersion;
       if (isGreeting) this.#state = "greeted";

@@ -1,5 +1,5 @@
-// The network on real sockets: what the simulated one cannot show (buffers that the operating
-// system fills, memory that stays flat).
+// Tests on real sockets, for what the simulated network cannot show: operating system buffers and
+// bounded memory use.
 import assert from "node:assert/strict";
 import * as net from "node:net";
 import { test } from "node:test";
@@ -17,7 +17,7 @@ const ECHO = 3;
 const SUM = 10;
 const MIB = 1_048_576;
 
-/** Adds up the bytes of its body, so that one wrong byte shows. */
+/** Returns a checksum of the request body, to detect corrupted bytes. */
 const sumApi: Api<Uint8Array, number> = {
   key: SUM,
   name: "Sum",
@@ -48,7 +48,7 @@ async function start(receiveBy: "onread" | "data", limits: Partial<NetworkLimits
   return { server, lines, port: server.endpoints[0]!.port };
 }
 
-/** A socket with the frames that came back. */
+/** A socket that collects response frames. */
 class Client {
   readonly socket: net.Socket;
   #bytes = Buffer.alloc(0);
@@ -95,7 +95,7 @@ function bytesOf(length: number, seed: number): Uint8Array {
 }
 
 for (const receiveBy of ["onread", "data"] as const) {
-  test(`frames of all sizes arrive whole, read by ${receiveBy}`, async () => {
+  test(`frames of all sizes arrive intact when reading with ${receiveBy}`, async () => {
     const { server, port } = await start(receiveBy);
     const client = new Client(port);
     const other = new Client(port);
@@ -115,7 +115,7 @@ for (const receiveBy of ["onread", "data"] as const) {
   });
 }
 
-/** The most requests that one turn of the event loop serves, until `count` are served. */
+/** Waits for `count` requests, and returns the most that one event-loop iteration handled. */
 async function mostInTurn(server: SocketServer, count: number): Promise<number> {
   let most = 0;
   for (let served = server.stats.requests; served < count; served = server.stats.requests) {
@@ -125,7 +125,7 @@ async function mostInTurn(server: SocketServer, count: number): Promise<number> 
   return most;
 }
 
-test("a busy connection gives way to the others after a MiB", async () => {
+test("a busy connection yields to the event loop after 1 MiB", async () => {
   const { server, port } = await start("onread");
   const client = new Client(port);
   const frame = sumRequest(bytesOf(MIB / 16, 0), 0);
@@ -134,11 +134,11 @@ test("a busy connection gives way to the others after a MiB", async () => {
   const most = await mostInTurn(server, frameCount);
   client.socket.destroy();
   await server.close(0);
-  // A MiB, and what a read had brought when the turn before ran out.
-  assert.ok(most <= 24, `one turn served ${most} frames of 64 KiB`);
+  // 1 MiB, plus the frames left over from the previous iteration's last read.
+  assert.ok(most <= 24, `one iteration served ${most} frames of 64 KiB`);
 });
 
-test("a connection that sends much is read 256 KiB at a time, others 64 KiB", async (context) => {
+test("a high-throughput connection reads 256 KiB at a time, and others read 64 KiB", async (context) => {
   const { mock } = context.mock.method(ClientConnection.prototype, "receiveInto");
   const { server, port } = await start("onread");
   const client = new Client(port);
@@ -154,7 +154,7 @@ test("a connection that sends much is read 256 KiB at a time, others 64 KiB", as
   assert.deepEqual(sizes, [undefined, 262_144]);
 });
 
-test("three thousand requests at once are served in several turns", async () => {
+test("3,000 simultaneous requests are spread over several event-loop iterations", async () => {
   const { server, port } = await start("onread");
   const clients = Array.from({ length: 100 }, () => new Client(port));
   const ask = (count: number): Promise<unknown> =>
@@ -170,10 +170,10 @@ test("three thousand requests at once are served in several turns", async () => 
   assert.equal(server.stats.heldRequestBytes, 0);
   for (const { socket } of clients) socket.destroy();
   await server.close(0);
-  assert.ok(most <= 700, `one turn served ${most} requests`);
+  assert.ok(most <= 700, `one iteration served ${most} requests`);
 });
 
-test("requests that wait for a later turn are served though their client has ended", async () => {
+test("deferred requests still get responses after the client half-closes the connection", async () => {
   const { server, port } = await start("onread");
   const client = new Client(port);
   const requests = Array.from({ length: 2_000 }, (_, id) => echoRequest(ECHO, id, "hello"));
@@ -185,7 +185,7 @@ test("requests that wait for a later turn are served though their client has end
   await server.close(0);
 });
 
-test("a hundred idle connections, half a frame, garbage and 2 GiB announced harm nobody", async () => {
+test("idle connections, a partial frame, garbage and a 2 GiB size prefix do not affect other clients", async () => {
   const { server, lines, port } = await start("onread", { frameTimeoutMs: 300 });
   const idle = Array.from({ length: 100 }, () => new Client(port));
   const half = new Client(port);
@@ -207,7 +207,7 @@ test("a hundred idle connections, half a frame, garbage and 2 GiB announced harm
   await server.close(0);
 });
 
-test("a client that never reads is held back, not kept in memory", async () => {
+test("a client that never reads gets backpressure instead of unbounded buffering", async () => {
   const { server, port } = await start("onread");
   const deaf = new Client(port);
   deaf.socket.pause();
@@ -220,8 +220,8 @@ test("a client that never reads is held back, not kept in memory", async () => {
     asking.socket.write(echoRequest(ECHO, id, "fine"));
     await asking.next();
   }
-  // 3,000 were asked for: 90 MB of responses. The backlog and the sockets' own buffers take a few
-  // MB.
+  // The 3,000 requests would produce 90 MB of responses. The backlog and the socket buffers hold
+  // only a few MB.
   const served = server.stats.requests - 500;
   assert.ok(served > 30 && served < 1_000, `${served} requests were served`);
   deaf.socket.destroy();
@@ -229,7 +229,7 @@ test("a client that never reads is held back, not kept in memory", async () => {
   await server.close(0);
 });
 
-test("closing answers a request under way and refuses new connections", async () => {
+test("close() closes open connections and refuses new ones", async () => {
   const { server, port } = await start("onread");
   const client = new Client(port);
   client.socket.write(echoRequest(ECHO, 1, "a"));

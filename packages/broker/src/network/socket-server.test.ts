@@ -25,17 +25,17 @@ const echo = echoApi(PLAIN, (text) => text);
 const refusals: readonly [what: string, bytes: Uint8Array, line: RegExp][] = [
   ["an unknown API key", echoRequest(999, 1, ""), /API key 999, which is not supported/],
   [
-    "a version that is not served",
+    "an unsupported version",
     requestFrame({ key: PLAIN, version: 9, correlationId: 1 }, () => {}),
     /Echo3 request of version 9, but the supported versions are 0 to 3/,
   ],
   [
-    "a body that is cut short",
+    "a truncated body",
     requestFrame({ key: PLAIN, version: 0, correlationId: 1 }, (writer) => writer.int16(100)),
     /malformed Echo3 request: .*text: found 0 bytes/,
   ],
   [
-    "a client id past the end",
+    "a client id longer than the frame",
     Uint8Array.of(0, 0, 0, 10, 0, PLAIN, 0, 0, 0, 0, 0, 1, 0x7f, 0xff),
     /clientId/,
   ],
@@ -43,7 +43,7 @@ const refusals: readonly [what: string, bytes: Uint8Array, line: RegExp][] = [
 ];
 
 for (const [what, bytes, line] of refusals) {
-  test(`${what} closes the connection, with one line that names the peer`, async () => {
+  test(`${what} closes the connection, and logs one line with the peer's address`, async () => {
     const { sim, lines, connect } = await startRig({ apis: [echo] });
     const client = await connect();
     client.send(bytes);
@@ -56,7 +56,7 @@ for (const [what, bytes, line] of refusals) {
   });
 }
 
-test("the lines about refused connections are few, however many there are", async () => {
+test("log messages about rejected connections are rate-limited", async () => {
   const { sim, lines, connect } = await startRig({ apis: [echo] });
   for (let index = 0; index < 50; index += 1) {
     const client = await connect();
@@ -71,7 +71,7 @@ test("the lines about refused connections are few, however many there are", asyn
   assert.match(lines[10]!, /40 more connections were refused or closed/);
 });
 
-test("an API that has a response for versions it does not serve gives it in version 0", async () => {
+test("an API that defines unsupportedVersion responds in version 0 and keeps the connection open", async () => {
   const api = echoApi(API_VERSIONS, (text) => text, { unsupportedVersion: () => "35" });
   const { sim, connect } = await startRig({ apis: [api] });
   const client = await connect();
@@ -94,7 +94,7 @@ test("bytes after a request's body are ignored", async () => {
   assert.deepEqual(client.echoes(), ["1: body"]);
 });
 
-test("an exception in a handler is answered with the API's own failure, and the log says where", async () => {
+test("a handler exception returns UNKNOWN_SERVER_ERROR and logs the stack trace", async () => {
   const api = echoApi(
     PLAIN,
     (text) => {
@@ -114,7 +114,7 @@ test("an exception in a handler is answered with the API's own failure, and the 
   assert.match(lines[0]!, /the handler failed: Error: broken\n.*socket-server\.test/s);
 });
 
-test("an exception that names an error of the protocol is answered with it", async () => {
+test("an exception with a protocol error code returns that error", async () => {
   const api = echoApi(
     PLAIN,
     () => {
@@ -139,7 +139,7 @@ test("an exception closes the connection of an API without an error response", a
   assert.equal(client.isClosed, true);
 });
 
-test("a response that cannot be written closes its connection and no other", async () => {
+test("a response that fails to encode closes only its own connection", async () => {
   const api = echoApi(PLAIN, (text) => (text === "bad" ? (7 as never) : text));
   const { sim, connect } = await startRig({ apis: [api] });
   const bad = await connect();
@@ -151,7 +151,7 @@ test("a response that cannot be written closes its connection and no other", asy
   assert.deepEqual(good.echoes(), ["1: good"]);
 });
 
-test("a broken invariant stops the broker, also from an asynchronous handler", async () => {
+test("an assertion failure is reported to onBug, also from an asynchronous handler", async () => {
   const sim = (await startRig({ apis: [] })).sim;
   const bugs: string[] = [];
   const later = new DeferredResponse<string>();
@@ -181,7 +181,7 @@ test("a broken invariant stops the broker, also from an asynchronous handler", a
   assert.deepEqual(bugs, ["offsets go backwards", "an epoch shrinks"]);
 });
 
-test("onSent is called once the response has left, onClosed when the client is gone before it", async () => {
+test("onSent runs after the response is sent, and onClosed if the client disconnects first", async () => {
   const events: string[] = [];
   const never = gate<string>();
   const api = echoApi(PLAIN, (text, context) => {
@@ -203,7 +203,7 @@ test("onSent is called once the response has left, onClosed when the client is g
   await sim.clock.advance(100);
 });
 
-test("a handler may end the connection; its response and those before still arrive", async () => {
+test("a handler that closes the connection still delivers its own and earlier responses", async () => {
   const api = echoApi(PLAIN, (text, context) => {
     if (text === "bye") context.closeConnection("the client asked for it");
     return text;
@@ -217,7 +217,7 @@ test("a handler may end the connection; its response and those before still arri
   assert.match(lines.join(), /the client asked for it/);
 });
 
-test("closing answers requests under way, accepts no new ones, and ends after its grace time", async () => {
+test("close() completes in-flight requests, and accepts no new requests or connections", async () => {
   const slow = gate<string>();
   const api = echoApi(PLAIN, (text) => (text === "slow" ? slow.promise : text));
   const { sim, server, connect } = await startRig({ apis: [api] });
@@ -237,7 +237,7 @@ test("closing answers requests under way, accepts no new ones, and ends after it
   await assert.rejects(connect(), /connection refused/);
 });
 
-test("a request that never ends does not hold up the close", async () => {
+test("close() stops waiting for a stuck request after the grace period", async () => {
   const { sim, server, connect } = await startRig({
     apis: [echoApi(PLAIN, () => gate<string>().promise)],
   });
@@ -249,10 +249,10 @@ test("a request that never ends does not hold up the close", async () => {
   assert.equal(client.isClosed, true);
 });
 
-// Goal: nothing that a client sends ends the server or harms another connection.
-// Method: random bytes, and valid frames with bytes changed, cut or repeated; another client asks
-// after each.
-test("random and damaged bytes never harm the server", async () => {
+// Goal: no client input crashes the server or affects another connection.
+// Method: send random bytes, and mutated or truncated valid frames. A second client sends a request
+// after each input.
+test("random and corrupted input does not affect the server or other clients", async () => {
   const { sim, server, connect } = await startRig({ apis: [echo] });
   const valid = Buffer.concat([echoRequest(PLAIN, 1, "one"), echoRequest(PLAIN, 2, "two")]);
   const damaged = fc

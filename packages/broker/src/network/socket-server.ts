@@ -24,7 +24,7 @@ import { RequestDispatch, type RequestObserver, type RequestTable } from "./requ
 import { RequestMemory } from "./request-memory.ts";
 import { EventLoopBudget } from "./event-loop-budget.ts";
 
-/** The shortest idle time. A pause between two requests is shorter. */
+/** Minimum idle time before a connection can be evicted. Longer than a gap between requests. */
 const IDLE_BEFORE_GIVING_WAY_MS = 5_000;
 
 export interface ListenerAddress {
@@ -33,9 +33,9 @@ export interface ListenerAddress {
   readonly port: number;
 }
 
-/** The security of a node, as its listeners use it. */
+/** The node's security configuration, as used by its listeners. */
 export interface ServerSecurity extends Guard {
-  /** undefined for a PLAINTEXT listener. */
+  /** Returns undefined for a PLAINTEXT listener. */
   ofListener(name: string): ListenerSecurity | undefined;
   /** Calls back whenever credentials or quotas have changed. */
   onChanged(callback: () => void): void;
@@ -48,13 +48,13 @@ export interface SocketServerOptions {
   readonly table: RequestTable;
   readonly limits: NetworkLimits;
   readonly observer?: RequestObserver | undefined;
-  /** Default: every listener is PLAINTEXT, and nobody is checked. */
+  /** By default, every listener is PLAINTEXT and authorization is disabled. */
   readonly security?: ServerSecurity;
-  /** How many connections of each listener may wait to be accepted. */
+  /** Maximum length of each listener's accept queue. */
   readonly backlog?: number;
-  /** Connections are accepted, and what they send stays unread until `open`. */
+  /** If true, connections are accepted but not read until `open` is called. */
   readonly isHeld?: boolean;
-  /** Called when a connection has ended, by its `connectionId`. */
+  /** Called when a connection has closed. */
   onEnded?(connectionId: string): void;
   /** Called when a handler breaks an invariant. The broker should then stop. */
   onBug?(error: AssertionError): void;
@@ -63,11 +63,11 @@ export interface SocketServerOptions {
 export interface SocketServerStats {
   readonly connections: number;
   readonly requests: number;
-  /** Bytes of buffers that hold unfinished or waiting frames. */
+  /** Bytes of buffers that hold partial or waiting frames. */
   readonly heldRequestBytes: number;
 }
 
-/** The listeners of a broker and their connections. */
+/** Manages a node's listeners and their connections. */
 export class SocketServer {
   readonly #runtime: Runtime;
   readonly #refusals: RejectionLog;
@@ -83,12 +83,12 @@ export class SocketServer {
   #endpoints: ListenerAddress[] = [];
   #connectionIndex = 0;
   #isClosing = false;
-  /** Accepted before `open`; undefined once it was called. */
+  /** Starts the connections accepted before `open`. Undefined once the server is open. */
   #held: (() => void)[] | undefined;
   #timer: { readonly timer: Timer; readonly atMs: number } | undefined;
   #whenEmpty: (() => void) | undefined;
 
-  /** Listens on every address, or on none: then the promise rejects. */
+  /** Binds all listeners. If one fails, closes the others and rejects. */
   static async listen(options: SocketServerOptions): Promise<SocketServer> {
     const server = new SocketServer(options);
     await server.#followHosts();
@@ -139,7 +139,7 @@ export class SocketServer {
     };
   }
 
-  /** The addresses that it listens on, with the real port for port 0. */
+  /** The bound addresses, with port 0 replaced by the actual port. */
   get endpoints(): readonly ListenerAddress[] {
     return this.#endpoints;
   }
@@ -156,14 +156,14 @@ export class SocketServer {
     return this.#counts.ofListener(listenerName);
   }
 
-  /** Serves the connections that were held since `listen`, and those to come. */
+  /** Starts serving the connections held since `listen`, and all new ones. */
   open(): void {
     const held = this.#held ?? [];
     this.#held = undefined;
     for (const start of held) start();
   }
 
-  /** For configurations that change while the broker runs. Connections that exist stay. */
+  /** Applies a dynamic configuration change. Lower connection limits do not close connections. */
   updateLimits(limits: NetworkLimits): void {
     const before = this.#shared.limits;
     this.#shared.limits = limits;
@@ -176,7 +176,7 @@ export class SocketServer {
   }
 
   /**
-   * Accepts no more connections, answers requests under way for up to `graceMs`, and ends all
+   * Stops accepting connections, waits up to `graceMs` for in-flight requests, and closes all
    * connections.
    */
   async close(graceMs: number): Promise<void> {
@@ -233,7 +233,9 @@ export class SocketServer {
     return client;
   }
 
-  /** Kafka lets such connections go on; an operator who deletes a user expects them to end. */
+  /**
+   * Closes connections whose credential was deleted. Kafka keeps them, which surprises operators.
+   */
   #closeRevoked(): void {
     for (const connection of this.#connections) {
       if (connection.login?.isRevoked === true)
@@ -241,7 +243,7 @@ export class SocketServer {
     }
   }
 
-  /** Counts a connection that is accepted, or logs why it is refused. */
+  /** Counts an accepted connection, or logs why it is refused. */
   #admit(connection: Connection, listenerName: string): boolean {
     const { remoteHost, remotePort, descriptor } = connection;
     const connectionCount = this.#connections.size;
@@ -276,7 +278,7 @@ export class SocketServer {
     if (this.#connections.size === 0) this.#whenEmpty?.();
   }
 
-  /** One timer for the times of all connections, at the earliest of them. */
+  /** Schedules the timer shared by all connection timeouts, unless it already fires earlier. */
   #lookAt(atMs: number): void {
     if (atMs === Number.POSITIVE_INFINITY) return;
     if (this.#timer !== undefined && this.#timer.atMs <= atMs) return;
