@@ -1,4 +1,4 @@
-/** What the command line needs beyond the public interface. It may change with any version. */
+/** Internal exports for the command line. They may change in any version. */
 export { isLoopbackHost } from "./config/listeners.ts";
 export { isCombinedNode, quorumConfigOf } from "./config/combined-node.ts";
 export type { ControllerProperties } from "./server/combined-node/controller-properties.ts";

@@ -2,14 +2,14 @@ import type { Network } from "@naru/runtime";
 import { securityProtocols, type BrokerListeners } from "../config/listeners.ts";
 import type { ListenerAddress } from "../network/socket-server.ts";
 
-/** An address that clients are told, as it is registered with the controller. */
+/** An address advertised to clients, in the form registered with the controller. */
 export interface AdvertisedListener extends ListenerAddress {
   readonly securityProtocol: number;
 }
 
 /**
- * The advertised listeners: as configured, with the machine's canonical name for an empty host, and
- * the real port for port 0.
+ * Resolves `advertised.listeners`. An empty host becomes the machine's canonical name, and port 0
+ * becomes the bound port.
  */
 export async function advertisedListeners(
   { advertised }: BrokerListeners,

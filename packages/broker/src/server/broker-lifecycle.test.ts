@@ -13,12 +13,12 @@ import { BrokerLifecycle } from "./broker-lifecycle.ts";
 
 const HEARTBEAT_MS = 2_000;
 
-/** A controller whose responses the test chooses. */
+/** A controller stub with scripted responses. */
 class Script {
   registrations: ErrorName[] = [];
   readonly beats: (Beat & { atMs: number })[] = [];
   heartbeatError: ErrorName | "gone" = "NONE";
-  /** How many heartbeats it takes until it agrees to what is asked for. */
+  /** Number of heartbeats before the controller grants an unfence or a shutdown. */
   patience = 0;
   readonly #clock: SimulatedClock;
 
@@ -80,7 +80,7 @@ function lifecycleOf(): {
   return { clock, script, lifecycle, lines };
 }
 
-describe("the life of a broker", () => {
+describe("BrokerLifecycle", () => {
   test("registers, sends heartbeats while fenced, and is unfenced", async () => {
     const { clock, script, lifecycle } = lifecycleOf();
     await clock.run(lifecycle.register([]));
@@ -101,7 +101,7 @@ describe("the life of a broker", () => {
     assert.equal(script.beats.length, length);
   });
 
-  test("retries while an earlier registration of its id has a session", async () => {
+  test("retries while a previous registration of its id has an active session", async () => {
     const { clock, script, lifecycle } = lifecycleOf();
     script.registrations = ["DUPLICATE_BROKER_REGISTRATION", "DUPLICATE_BROKER_REGISTRATION"];
     await clock.run(lifecycle.register([]));
@@ -115,7 +115,7 @@ describe("the life of a broker", () => {
     assert.equal(clock.monotonicMs(), 3 * HEARTBEAT_MS);
   });
 
-  test("gives up after initial.broker.registration.timeout.ms, and at once after a permanent error", async () => {
+  test("fails after initial.broker.registration.timeout.ms, or immediately on a permanent error", async () => {
     const { clock, script, lifecycle } = lifecycleOf();
     script.registrations = Array.from({ length: 100 }, () => "DUPLICATE_BROKER_REGISTRATION");
     await assert.rejects(clock.run(lifecycle.register([])), /DUPLICATE_BROKER_REGISTRATION/);
@@ -124,7 +124,7 @@ describe("the life of a broker", () => {
     await assert.rejects(clock.run(lifecycle.register([])), /INCONSISTENT_CLUSTER_ID/);
   });
 
-  test("asks for a controlled shutdown, and stops when the controller agrees", async () => {
+  test("requests a controlled shutdown, and completes it when the controller approves", async () => {
     const { clock, script, lifecycle, lines } = lifecycleOf();
     await clock.run(lifecycle.register([]));
     script.patience = 5;
@@ -134,7 +134,7 @@ describe("the life of a broker", () => {
     assert.deepEqual(lines, []);
   });
 
-  test("stops without the controller when that does not answer", async () => {
+  test("abandons the controlled shutdown after 10 seconds if the controller is unreachable", async () => {
     const { clock, script, lifecycle, lines } = lifecycleOf();
     await clock.run(lifecycle.register([]));
     script.heartbeatError = "gone";
@@ -145,7 +145,7 @@ describe("the life of a broker", () => {
     assert.match(lines.at(-1)!, /controlled shutdown timed out/);
   });
 
-  test("ends all waiting when it is stopped", async () => {
+  test("stop() ends a pending unfence()", async () => {
     const { clock, script, lifecycle } = lifecycleOf();
     await clock.run(lifecycle.register([]));
     script.heartbeatError = "STALE_BROKER_EPOCH";

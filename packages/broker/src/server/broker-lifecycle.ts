@@ -12,33 +12,33 @@ import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { assignDirectory, type ReplicaId } from "../replication/assign-directory.ts";
 import { METADATA_VERSION_CORDONS } from "../metadata/feature-levels.ts";
 
-/** How often to ask while something is awaited: Kafka's constant. */
+/** Heartbeat interval while waiting for a state change. Kafka uses the same value. */
 const IMPATIENT_MS = 10;
-/**
- * How long a stop waits for the end of the controlled shutdown. The broker then stops without it.
- */
+/** Maximum time to wait for a controlled shutdown. The broker then stops regardless. */
 const CONTROLLED_SHUTDOWN_MAX_MS = 10_000;
 
 export interface LifecycleOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly controller: ControllerChannel;
-  /** The registration without the listeners, whose ports are known once they are open. */
+  /** The registration fields except the listeners, whose ports are known only once bound. */
   readonly identity: Omit<BrokerRegistrationRequestDraft, "listeners" | "previousBrokerEpoch">;
   readonly heartbeatIntervalMs: number;
   readonly registrationTimeoutMs: number;
   /** `controlled.shutdown.enable` */
   readonly hasControlledShutdown: boolean;
-  /** Another process has registered under this id: this one must stop. */
+  /**
+   * Called when another process has registered with this broker id. This process must then stop.
+   */
   onReplaced(error: Error): void;
   /** The last metadata offset that this broker has applied. */
   appliedOffset(): number;
-  /** Whether `cordoned.log.dirs` names the data folder. */
+  /** Whether `cordoned.log.dirs` includes the data directory. */
   isCordoned(): boolean;
 }
 
 /**
- * This broker's registration and heartbeats, and the states that they lead through:
+ * Registers the broker with the controller and sends its heartbeats. The states are:
  *
  *   register -> caught up (still fenced) -> unfenced, serving -> shutting down -> fenced
  *
@@ -51,20 +51,20 @@ export class BrokerLifecycle {
   #previousBrokerEpoch = -1;
   #wantsFence = true;
   #wantsShutDown = false;
-  /** As the last heartbeat has reported it. */
+  /** The cordon state sent in the last heartbeat. */
   #isCordoned = false;
   #acceptedMs = 0;
   #timer: Timer | undefined;
   #isStopped = false;
   readonly #stopped = deferred<undefined>();
-  /** The problem that was logged last. It is not logged again while it lasts. */
+  /** The last warning, kept so that a persistent problem is logged only once. */
   #problem: string | undefined;
 
   constructor(options: LifecycleOptions) {
     this.#options = options;
   }
 
-  /** The offset of this registration in the metadata log; -1 before it. */
+  /** The offset of this registration in the metadata log, or -1 before registering. */
   get brokerEpoch(): number {
     return this.#brokerEpoch;
   }
@@ -81,7 +81,7 @@ export class BrokerLifecycle {
     };
   }
 
-  /** Registers this broker, and sends heartbeats from then on. */
+  /** Registers this broker and starts sending heartbeats. */
   async register(
     listeners: BrokerRegistrationRequestDraft["listeners"],
     previousBrokerEpoch = -1,
@@ -92,7 +92,7 @@ export class BrokerLifecycle {
     this.#beatLater();
   }
 
-  /** Resolves when the metadata has this registration, and so no leadership of an earlier life. */
+  /** Resolves when the metadata includes this registration, and thus no stale leaderships. */
   untilInMetadata(): Promise<void> {
     return this.#untilRegistration((broker) => (broker?.epoch ?? -1) >= this.#brokerEpoch);
   }
@@ -126,8 +126,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Called after each change of the metadata. A broker that was unregistered while it serves
-   * (UnregisterBroker) registers again at once.
+   * Called after each metadata change. If a running broker was removed with UnregisterBroker, it
+   * registers again immediately.
    */
   published({ brokers, image }: Pick<MetadataDelta, "brokers" | "image">): void {
     const { logger, identity } = this.#options;
@@ -146,8 +146,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * While an earlier registration of the same id has a session, registering is retried until that
-   * expires.
+   * Sends the registration. Retries on transient errors, such as an unexpired session of the same
+   * broker id.
    */
   async #takePlace(): Promise<void> {
     const { clock, controller, identity, registrationTimeoutMs, heartbeatIntervalMs } =
@@ -163,7 +163,7 @@ export class BrokerLifecycle {
       try {
         response = await controller.request(controllerCalls.registerBroker, request);
       } catch (error) {
-        // The controller is away: it is waited for as long as for a place.
+        // An unreachable controller is retried until the same deadline.
         if (this.#isStopped || clock.monotonicMs() >= deadlineMs) throw error;
         await clock.after(heartbeatIntervalMs);
         continue;
@@ -187,14 +187,16 @@ export class BrokerLifecycle {
     await this.#beatUntil((response) => !response.isFenced);
   }
 
-  /** Makes the controlled shutdown: other brokers become leaders, and this one is fenced. */
+  /**
+   * Performs a controlled shutdown, which moves leaderships to other brokers and fences this one.
+   */
   async controlledShutdown(): Promise<void> {
     const { clock, logger, hasControlledShutdown } = this.#options;
     if (!hasControlledShutdown) return;
     this.#wantsShutDown = true;
     const timer = clock.schedule(CONTROLLED_SHUTDOWN_MAX_MS, () => this.stop());
     const leaving = this.#beatUntil((response) => response.shouldShutDown);
-    // A heartbeat to a silent controller would take longer.
+    // Race against the timeout, because a heartbeat to an unresponsive controller can outlast it.
     const left = await Promise.race([leaving, this.#stopped.promise]);
     timer.cancel();
     if (left === undefined) {
@@ -208,7 +210,7 @@ export class BrokerLifecycle {
     this.#timer?.cancel();
   }
 
-  /** The response that was waited for; undefined when the broker stops. */
+  /** Sends heartbeats until `isDone` accepts a response. Returns undefined if the broker stops. */
   async #beatUntil(
     isDone: (response: BrokerHeartbeatResponse) => boolean,
   ): Promise<BrokerHeartbeatResponse | undefined> {
@@ -216,7 +218,7 @@ export class BrokerLifecycle {
     for (let beats = 1; !this.#isStopped; beats += 1) {
       const response = await this.#beat();
       if (response !== undefined && isDone(response)) return response;
-      // The first heartbeat changes the state, and the second one, sent at once, returns it.
+      // The first heartbeat changes the state and the second reports it, so skip the first delay.
       if (beats > 1 || response === undefined) await clock.after(IMPATIENT_MS);
     }
     return undefined;
@@ -265,7 +267,7 @@ export class BrokerLifecycle {
   }
 }
 
-/** What the controller's errors mean for a broker, where Kafka's description would mislead. */
+/** Explanations of controller errors whose standard Kafka description would be misleading. */
 const reasons: Partial<Record<ErrorName, string>> = {
   DUPLICATE_BROKER_REGISTRATION:
     "Another process has an active session with this node id. If that process was killed, " +

@@ -7,8 +7,8 @@ function listenersOf(options: BrokerOptions): string[] {
   return listeners.map(({ listenerName, host, port }) => `${listenerName}://${host}:${port}`);
 }
 
-describe("the options of a broker", () => {
-  test("listen on a free port of this machine unless told otherwise", () => {
+describe("broker options", () => {
+  test("default to a free port on the loopback address, unless a listener is configured", () => {
     assert.deepEqual(listenersOf({}), ["PLAINTEXT://127.0.0.1:0"]);
     assert.deepEqual(listenersOf({ port: 9_092 }), ["PLAINTEXT://127.0.0.1:9092"]);
     assert.deepEqual(listenersOf({ host: "::1", port: 1 }), ["PLAINTEXT://::1:1"]);
@@ -16,7 +16,7 @@ describe("the options of a broker", () => {
     assert.deepEqual(listenersOf({ config }), ["PLAINTEXT://localhost:7000"]);
   });
 
-  test("the options port and host override a file, and config overrides configEntries", () => {
+  test("port overrides the listeners of a file, and config overrides configEntries", () => {
     const configEntries = [
       { key: "listeners", value: "PLAINTEXT://localhost:7000", source: "server.properties:3" },
       { key: "num.partitions", value: "5", source: "server.properties:4" },
@@ -28,7 +28,7 @@ describe("the options of a broker", () => {
     assert.deepEqual(parsed.config.logDirs, ["/data"]);
   });
 
-  test("a listener on other than loopback needs insecureListen", () => {
+  test("a non-loopback listener requires insecureListen", () => {
     for (const listeners of ["PLAINTEXT://:9092", "PLAINTEXT://192.168.7.7:9092"]) {
       const options = { dataDir: "/data", config: { listeners } };
       assert.throws(() => readBrokerOptions(options), /9092 can be reached.*--insecure-listen/);

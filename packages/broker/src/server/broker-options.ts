@@ -59,7 +59,7 @@ export function reportUnknownSettings(
 ): void {
   if (rejectsUnknownKeys && unknownKeys.length > 0) throw new ConfigError(unknownKeys);
   const { logger } = options;
-  // A logger receives the unknown keys with the other notes.
+  // With a logger, unknown keys are already logged with the other configuration notes.
   const problems = [
     ...unknownOptions("startBroker", options, optionNames),
     ...(logger ? [] : unknownKeys),
@@ -101,7 +101,7 @@ export function resolvePlaceholders(entries: readonly ConfigEntry[]): readonly C
   });
 }
 
-/** The listener that `host` and `port` stand for. */
+/** The default name and port of the listener that the `host` and `port` options configure. */
 interface DefaultListener {
   readonly name: string;
   readonly port: number;
@@ -129,7 +129,7 @@ function isSafe(settings: ParsedBrokerConfig, endpoint: Endpoint): boolean {
   return securityProtocol === "SSL" && clientAuthOf(settings, endpoint) === "required";
 }
 
-/** In order of precedence: a later entry overrides an earlier one with the same key. */
+/** Collects the config entries in order of precedence. A later entry overrides an earlier one. */
 function entriesOf(options: BrokerOptions, listener: DefaultListener): ConfigEntry[] {
   const { configEntries = [], config = {}, dataDir, port, host } = options;
   const entries: ConfigEntry[] = [

@@ -52,7 +52,7 @@ export interface BrokerServicesOptions {
   readonly logDir: string;
 }
 
-/** The broker as its APIs see it. */
+/** Implements `ApiBroker` on top of the broker's components. */
 export class BrokerServices implements ApiBroker {
   readonly nodeId: number;
   readonly clusterId: string;

@@ -11,12 +11,12 @@ function set(image: ConfigsImage, of: ConfigResource, name: string, value: strin
   return replayConfig(image, { resourceType, resourceName, name, value, unknownTaggedFields: [] });
 }
 
-test("a group has its own values or the broker's, also after either has changed", () => {
+test("a group's config overrides the broker default, and both can change dynamically", () => {
   const configs = new ClusterConfigs({ fixed: new Map(), nodeId: 1, image: ConfigsImage.none });
   const intervals = (): number[] =>
     ["plain", "special"].map((group) => configs.consumerGroup(group).heartbeatIntervalMs);
   assert.deepEqual(intervals(), [5_000, 5_000]);
-  assert.equal(configs.consumerGroup("a"), configs.consumerGroup("b"), "worked out once");
+  assert.equal(configs.consumerGroup("a"), configs.consumerGroup("b"), "the default is cached");
 
   const special = { type: GROUP, name: "special" };
   let image = set(ConfigsImage.none, special, "consumer.heartbeat.interval.ms", "6000");

@@ -12,8 +12,8 @@ import {
 } from "../metadata/configs-image.ts";
 
 /**
- * The present configuration on this broker: its own settings, overridden by the metadata log's
- * values for all brokers, for this one, and for each topic.
+ * The broker's effective configuration: its static settings, overridden by the dynamic
+ * cluster-wide, per-broker and per-topic configs in the metadata log.
  */
 export class ClusterConfigs {
   readonly #fixed: ConfigTexts;
@@ -22,12 +22,12 @@ export class ClusterConfigs {
   #layers: BrokerConfigLayers;
   #broker: BrokerConfig;
   /**
-   * A cache by the overrides of a group, because every heartbeat needs its configuration. Most
-   * groups share the empty map.
+   * Cached by the group's overrides, because every heartbeat needs the config. Most groups share
+   * the empty map.
    */
   #consumerGroups = new WeakMap<ConfigValues, ConsumerGroupConfig>();
   #shareGroups = new WeakMap<ConfigValues, ShareGroupConfig>();
-  /** The same for topics, because every throttled fetch needs their configuration. */
+  /** Cached in the same way, because every throttled fetch needs the topic config. */
   #topics = new WeakMap<ConfigValues, TopicConfig>();
 
   constructor(options: { fixed: ConfigTexts; nodeId: number; image: ConfigsImage }) {
@@ -56,7 +56,7 @@ export class ClusterConfigs {
     this.#topics = new WeakMap();
   }
 
-  /** A line for the log when the cluster's min.insync.replicas wins over this broker's own. */
+  /** Returns a warning if the cluster-wide min.insync.replicas overrides the static setting. */
   describeOverruled(): string | undefined {
     const key = "min.insync.replicas";
     const [own, cluster] = [this.#fixed.get(key), this.#layers.clusterDefault.get(key)];
@@ -80,7 +80,7 @@ export class ClusterConfigs {
     return config;
   }
 
-  /** The configuration that the members of a consumer group receive. */
+  /** Returns the effective settings of a consumer group. */
   consumerGroup(groupId: string): ConsumerGroupConfig {
     const values = this.#image.of(configResourceTypes.GROUP, groupId);
     let found = this.#consumerGroups.get(values);
@@ -107,8 +107,8 @@ export class ClusterConfigs {
   }
 
   /**
-   * The topics whose logs a change concerns: "all" for a broker's values, which are the defaults of
-   * topics.
+   * Returns the topics affected by a config change, or "all" if it changed this broker's configs,
+   * which are the topic defaults.
    */
   topicsTouchedBy(changed: readonly ConfigResource[]): readonly string[] | "all" {
     if (changed.some((resource) => this.#isOurs(resource))) return "all";

@@ -20,7 +20,7 @@ const markersCall = apiCall(
 export interface ClusterMarkersOptions {
   readonly clock: Clock;
   readonly nodeId: number;
-  /** For the partitions that this broker leads. */
+  /** Writes markers to the partitions that this broker leads. */
   readonly own: MarkerWriter;
   readonly others: OtherBrokers;
   readonly image: () => MetadataImage;
@@ -33,8 +33,8 @@ interface Waiting {
 }
 
 /**
- * Ends transactions wherever their partitions are led: here, or by WriteTxnMarkers at another
- * broker, which gets all markers of a turn together. Kafka's TransactionMarkerChannelManager.
+ * Routes transaction markers to partition leaders, like Kafka's TransactionMarkerChannelManager.
+ * Markers for another broker are batched into one WriteTxnMarkers request per event-loop iteration.
  */
 export class ClusterMarkers implements MarkerWriter {
   readonly #options: ClusterMarkersOptions;
@@ -49,7 +49,7 @@ export class ClusterMarkers implements MarkerWriter {
     const topic = image().topics.byName(partition.topic);
     const leader = topic?.partitions.get(partition.partition)?.leader ?? nodeId;
     if (leader === nodeId) return own.write(marker, partition, done);
-    // It is tried again, until somebody leads.
+    // The coordinator retries until the partition has a leader.
     if (leader < 0) return done("NOT_LEADER_OR_FOLLOWER");
     const waiting = this.#waiting.get(leader);
     if (waiting !== undefined) {
@@ -85,7 +85,7 @@ export class ClusterMarkers implements MarkerWriter {
       errorOf = ({ marker, partition }) =>
         errors.get(keyOf(marker.producerId, partition)) ?? "UNKNOWN_SERVER_ERROR";
     } catch {
-      // The broker is away, or no leader any more: the coordinator sends the marker again.
+      // The broker is unreachable or no longer the leader. The coordinator retries the marker.
       errorOf = () => "NOT_LEADER_OR_FOLLOWER";
     }
     for (const each of waiting) each.done(errorOf(each));

@@ -20,14 +20,14 @@ export interface ControllerListenerOptions {
   readonly clusterId: string;
   readonly controller: EmbeddedController;
   readonly metadataLog: MetadataLog;
-  /** As configured: port 0 stands for the one that the system gives. */
+  /** The configured endpoint. Port 0 is replaced by the bound port. */
   readonly voterEndpoint: VoterEndpoint;
   onFailure(error: unknown): void;
 }
 
-/** The open listeners of a controller, alone or inside a broker. */
+/** The open listeners of a standalone or embedded controller. */
 export interface ControllerListener {
-  /** Where brokers reach it. */
+  /** The address at which brokers reach the controller. */
   readonly endpoint: VoterEndpoint;
   close(): Promise<void>;
 }

@@ -41,7 +41,7 @@ export interface CoordinatorsOptions {
 export interface Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
-  /** For the partitions that this broker leads. */
+  /** Writes markers to the partitions that this broker leads. */
   readonly markers: MarkerWriter;
   readonly shareCoordinator: ShareCoordinator;
   readonly shareState: ClusterShareState;
@@ -106,7 +106,7 @@ export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
   };
 }
 
-/** Answers waiting requests, and ends all timers. */
+/** Completes the pending requests of all coordinators, and cancels their timers. */
 export function closeCoordinators(coordinators: Coordinators): void {
   const { groups, transactions, shareCoordinator, shareState } = coordinators;
   coordinators.deadLetters.close();

@@ -8,7 +8,7 @@ export interface CrashedBrokerDetectorOptions {
   readonly controller: Pick<EmbeddedController, "image" | "lostConnection" | "fenceEnded">;
 }
 
-/** The delays between probes. The system closes the sockets of a killed process one by one. */
+/** Delays between probes, needed because the OS closes a killed process's sockets one by one. */
 const PROBE_AGAIN_MS = [10, 100, 1_000];
 
 /**
@@ -18,7 +18,9 @@ const PROBE_AGAIN_MS = [10, 100, 1_000];
  */
 export class CrashedBrokerDetector {
   readonly #options: CrashedBrokerDetectorOptions;
-  /** The connection of each broker's last heartbeat. An earlier one may never be seen to close. */
+  /**
+   * The connection of each broker's latest heartbeat. The close of an older one may go unnoticed.
+   */
   readonly #connections = new Map<number, string>();
   readonly #stop = new AbortController();
 
@@ -27,8 +29,8 @@ export class CrashedBrokerDetector {
   }
 
   /**
-   * No broker is connected to a controller that has just started. After a power cut all start
-   * together, and none waits until the session of its earlier life is over.
+   * Marks all brokers as disconnected at controller startup. After a power failure, the restarted
+   * brokers then need not wait for their previous sessions to expire.
    */
   begin(): void {
     const { controller } = this.#options;
@@ -44,7 +46,7 @@ export class CrashedBrokerDetector {
     if (brokerId === undefined) return;
     this.#connections.delete(brokerId);
     this.#options.controller.lostConnection(brokerId);
-    // It rejects after `close`, and after a failure of the metadata log, which was reported.
+    // Rejects only after `close`, or after a metadata log failure that is already reported.
     this.#look(brokerId).catch(() => {});
   }
 

@@ -1,11 +1,11 @@
 /**
- * Opens the logs of a broker before it registers, and compares each with what it should hold:
+ * Opens a broker's logs before it registers, and checks that each log:
  *
- *   it exists          if the recovery point checkpoint lists it; without that file, if the
+ *   exists             if the recovery point checkpoint lists it; without that file, if the
  *                      metadata says that the replica may be elected
- *   it begins          at the checkpointed log start offset
- *   it has no gap      between its segments, and no corrupt batch where recovery reads it
- *   it ends            at or above the checkpointed recovery point and high watermark, and at or
+ *   starts             at the checkpointed log start offset
+ *   has no gap         between its segments, and no corrupt batch where recovery reads it
+ *   ends               at or above the checkpointed recovery point and high watermark, and at or
  *                      above its last entry in the journal, whose replay raises the recovery point
  *
  * A power loss violates none of these. No checkpoint is written here, so a crash during the check
@@ -46,7 +46,7 @@ export interface DamageCheck {
   readonly configOf: (topic: string) => LogConfig;
 }
 
-/** A replica that this broker should have. */
+/** A replica that the metadata assigns to this broker. */
 export interface AssignedReplica extends ReplicaId {
   readonly image: PartitionImage;
 }
@@ -54,7 +54,7 @@ export interface AssignedReplica extends ReplicaId {
 export interface DamageReport {
   /** Replicas that have lost records, or may have. */
   readonly damaged: readonly AssignedReplica[];
-  /** Replicas whose recovery a full disk has prevented. They are checked when there is space. */
+  /** Replicas that could not be recovered because the disk is full. They are checked later. */
   readonly unchecked: readonly AssignedReplica[];
 }
 
@@ -116,8 +116,8 @@ export function* assignedReplicas(
 
 /**
  * Returns the compacted replicas that are being added to this broker and are not in sync yet. Such
- * a log may be left from before the replica was moved away, and lack tombstones that have expired
- * since. Call this only after the registration, when no earlier process can still join an ISR.
+ * a log may be left over from an earlier assignment, and lack tombstones that have since expired.
+ * Call this only after the registration, when no earlier process can still join an ISR.
  */
 export function outdatedReplicas(
   check: Pick<DamageCheck, "folder" | "topics" | "configOf">,
@@ -156,7 +156,7 @@ function checkForeign(
   replica: AssignedReplica,
   directory: FoundPartition,
 ): string | undefined {
-  // A topic that is recreated just after a crash may have this broker in its ISR. Nothing is lost.
+  // A topic recreated just after a crash can have this broker in its ISR without any data loss.
   const mayBeRecreated = check.folder.cleanShutdown === undefined && !check.last.isUnknown;
   if (mayBeRecreated || !isElectable(check, replica)) return undefined;
   return `${directory.path} belongs to topic id ${directory.topicId}, expected ${replica.topicId}.`;
@@ -175,7 +175,7 @@ async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<s
     return checkEnd(check, replica, log);
   }
   const wasDamaged = logs.rebuilds.has(replica) ? "the log is still damaged." : undefined;
-  // Fetching from the end restores neither tombstones that have expired since, nor old segments.
+  // Fetching from the log end would restore neither expired tombstones nor old segments.
   if (config.cleanupCompact && last.isUnknown) await logs.rebuilds.request(replica);
   const { log, corruption } = await openIntactPart(logs, replica, config);
   const missing = checkStart(check, replica, log) ?? checkOrphans(log);
@@ -186,7 +186,7 @@ async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<s
   return damage ?? wasDamaged;
 }
 
-/** The same checks without a repair, for a broker that has registered already. */
+/** Runs the same checks without repairing the log, because the broker has already registered. */
 function checkLater(check: DamageCheck, replica: AssignedReplica, log: Log): string | undefined {
   if (isReplicated(replica)) {
     if (log.layout.findGaps().length > 0) return "a segment is incomplete.";
@@ -198,14 +198,16 @@ function checkLater(check: DamageCheck, replica: AssignedReplica, log: Log): str
   return undefined;
 }
 
-/** Replicas that a reassignment is still filling cannot repair this one. */
+/** Returns whether no other replica can repair this one. Those still being added do not count. */
 function isOnlyCopy({ folder }: DamageCheck, { image }: AssignedReplica): boolean {
   const { replicas, adding, isr, elr } = image;
   const isFilling = (id: number): boolean => adding.includes(id) && ![...isr, ...elr].includes(id);
   return replicas.every((id) => id === folder.nodeId || isFilling(id));
 }
 
-/** A gap in an only replica is permanent, so it must not make every registration unclean. */
+/**
+ * Only logs the gaps of a sole replica. They are permanent, and would make every restart unclean.
+ */
 function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
   const gaps = log.layout
     .findGaps()
@@ -217,7 +219,7 @@ function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
   }
 }
 
-/** Other replicas have the records from a damaged batch on, so the log is cut there. */
+/** Opens a log, truncating it at the first damaged batch. Other replicas have the rest. */
 async function openIntactPart(
   logs: Logs,
   replica: ReplicaId,
@@ -250,7 +252,9 @@ function checkStart({ logs }: DamageCheck, replica: ReplicaId, log: Log): string
   return `the segments from offset ${expected} to ${firstOffset - 1} are missing.`;
 }
 
-/** A compacted log has gaps anyway. There, only its leftover index shows that a segment is gone. */
+/**
+ * Finds a missing segment by its orphaned index, since offset gaps are normal in a compacted log.
+ */
 function checkOrphans({ recovery: { leftovers }, layout, logEndOffset }: Log): string | undefined {
   if (leftovers.some((name) => name.endsWith(SWAP_SUFFIX))) return undefined;
   const offset = leftovers
@@ -268,7 +272,7 @@ function checkEnd(
 ): string | undefined {
   const name = nameOf(replica);
   const recoveryPoint = logs.checkpoints.offsetOf("recoveryPoint", name) ?? 0;
-  // The high watermark is checkpointed more often, and may pass what is synced in other cases.
+  // Trust the checkpointed high watermark only if it could not have passed the synced offset.
   const isSynced = last.isSynced && isReplicated(replica);
   const highWatermark = isSynced ? (logs.checkpoints.offsetOf("highWatermark", name) ?? 0) : 0;
   const expected = Math.max(recoveryPoint, highWatermark);

@@ -28,8 +28,7 @@ export interface GroupLeadershipOptions {
 }
 
 /**
- * The group coordinator of a broker, with a shard for each partition of the offsets topic that the
- * broker leads.
+ * Creates the group coordinator, with one shard per offsets topic partition that the broker leads.
  */
 export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordinator {
   const { logger, replicas, publisher, configs } = options;
@@ -69,7 +68,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   return coordinator;
 }
 
-/** Every request asks for it, and the broker's configuration is a new object when it changes. */
+/** Caches the group config, which every request reads, by the identity of the broker config. */
 function knownConfig(of: BrokerConfig): { of: BrokerConfig; config: GroupConfig } {
   return { of, config: groupConfigOf(of) };
 }

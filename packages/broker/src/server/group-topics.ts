@@ -3,14 +3,12 @@ import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
 
-/** Shows the group coordinator the topics of an image. */
+/** Adapts the topics of a metadata image for the group coordinator. */
 export class GroupTopics {
   #newestTopicVersion = 0;
-  /**
-   * An unchanged topic is the same object as before, so that its hash need not be computed again.
-   */
+  /** Returns the same object for an unchanged topic, so that its hash is not recomputed. */
   #shown = new WeakMap<TopicImage, SubscribedTopic>();
-  /** A change of a broker can change racks, which are part of a topic's hash. */
+  /** Invalidates the cache, because broker racks are part of a topic's hash. */
   #brokers: MetadataImage["brokers"] | undefined;
 
   follow({ image, topics }: MetadataDelta): void {
@@ -44,7 +42,7 @@ export class GroupTopics {
   }
 }
 
-/** The names of all topics that a commit has touched. */
+/** Returns the names of the topics that a metadata delta creates, deletes or changes. */
 export function changedTopics({ topics }: MetadataDelta): ReadonlySet<string> {
   const touched = [...topics.created, ...topics.deleted, ...topics.changed.map((one) => one.topic)];
   return new Set(touched.map(({ name }) => name));

@@ -7,7 +7,7 @@ import { cleanerConfigOf } from "./log-settings.ts";
 import type { Logs } from "./logs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 
-/** The time between checks of `flush.ms`. Kafka's own default never checks it. */
+/** Maximum interval between checks of `flush.ms`. With Kafka's default, it is never checked. */
 const MAINTAIN_MS_MAX = 1_000;
 const WARNING_INTERVAL_MS = 3_600_000;
 
@@ -23,7 +23,7 @@ export interface HousekeepingOptions {
   onFailure(error: unknown): void;
 }
 
-/** The periodic work of a broker: retention, cleaning, time-based flushes, checkpoints. */
+/** Runs the broker's periodic tasks: retention, compaction, time-based flushes and checkpoints. */
 export class Housekeeping {
   readonly #clock: Clock;
   readonly #timers = new Set<Timer>();
@@ -94,7 +94,7 @@ export class Housekeeping {
     );
   }
 
-  /** Every task fails at every interval while the disk is full, so the warning is limited. */
+  /** Logs a rate-limited warning, because every task keeps failing while the disk is full. */
   #diskFull(logger: Logger, error: Error): void {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
@@ -109,13 +109,15 @@ export class Housekeeping {
     await this.cleaner.stop();
   }
 
-  /** Each run begins an interval after the last one ended, whatever it took. */
+  /** Schedules a task with a fixed delay: each run starts one interval after the previous ends. */
   #arm(
     delayMs: number,
     task: {
       intervalMs: () => number;
       work: () => void | Promise<unknown>;
-      /** A full disk may have room later. Any other failure stops the broker. */
+      /**
+       * Decides whether to continue. A full disk is retried, and other failures stop the broker.
+       */
       failed(error: unknown): "go on" | "stop";
     },
   ): void {

@@ -33,7 +33,7 @@ export interface LocalStateOptions {
   readonly onFailure: (error: unknown) => void;
 }
 
-/** A broker's logs and replicas, and what applies the metadata to them. */
+/** A broker's logs and replicas, and the components that apply metadata to them. */
 export interface LocalState {
   readonly configs: ClusterConfigs;
   readonly logs: Logs;
@@ -42,7 +42,7 @@ export interface LocalState {
   readonly replication: Replication;
 }
 
-/** Connects the parts. No log is opened yet. */
+/** Creates and wires the components, without opening any log. */
 export function localStateOf(options: LocalStateOptions): LocalState {
   const { runtime, logger, settings, data, identity, onFailure } = options;
   const { folder, controller } = data;
@@ -93,7 +93,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
   publisher.onPublished((delta) => {
     followBrokers(replication, delta);
     replication.offline.published(delta);
-    // A controller in this process logs them already.
+    // An embedded controller logs these changes itself.
     if (!hasRemoteController(settings.config)) return;
     logClusterChanges(delta, metadataLogger);
     warnOfListeners(delta, metadataLogger);

@@ -5,7 +5,10 @@ import type { TopicsImage } from "../metadata/topics-image.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import { nameOf } from "./logs.ts";
 
-/** The logs that consecutive commits delete and create. They share syncs and checkpoint writes. */
+/**
+ * A batch of log deletions and creations from consecutive metadata commits, which share their syncs
+ * and checkpoint writes.
+ */
 export class LogChanges {
   /** The last metadata offset that does not depend on these changes. */
   readonly previousOffset: number;
@@ -13,9 +16,11 @@ export class LogChanges {
   readonly deleted: ReplicaId[] = [];
   /** Resolve when the fetchers no longer write to the deleted logs. */
   readonly releases: Promise<void>[] = [];
-  /** By the name of the log. */
+  /** Keyed by log name. */
   readonly created: Map<string, PartitionDelta> = new Map();
-  /** Only internal topics stay hidden then, because some clients do not retry NOT_COORDINATOR. */
+  /**
+   * Once overdue, only internal topics stay hidden, as some clients do not retry NOT_COORDINATOR.
+   */
   isOverdue = false;
   overdueTimer: Timer | undefined;
   /** The earlier partition count of each topic that is new or has new partitions, by topic id. */

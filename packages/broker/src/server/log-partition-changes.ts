@@ -12,7 +12,7 @@ export function logPartitionChanges(delta: MetadataDelta, logger: Logger, broker
   const isSingleNode = brokerId === undefined && delta.image.brokers.size < 2;
   for (const change of changedPartitions(delta)) {
     const { replicas } = change.after;
-    // A single node gives up and regains every partition at each restart.
+    // A single node loses and regains leadership of every partition at each restart.
     if (isSingleNode && replicas.length === 1) continue;
     if (brokerId === undefined || replicas.includes(brokerId)) logOne(change, logger);
   }

@@ -3,12 +3,12 @@ import type { LogConfig } from "../log/log-config.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { TopicConfig } from "../config/topic-config.ts";
 
-/** The configuration of a log, from the effective configuration of its topic. */
+/** Derives a log's configuration from the effective configuration of its topic. */
 export function logConfigOf(topic: TopicConfig): LogConfig {
   const cleanupCompact = topic.cleanupPolicy.includes("compact");
   return {
     segmentBytes: topic.segmentBytes,
-    // The active segment is never cleaned, so it rolls before its records have to be.
+    // The active segment is never compacted, so it must roll within max.compaction.lag.ms.
     segmentMs: cleanupCompact
       ? Math.min(topic.segmentMs, topic.maxCompactionLagMs)
       : topic.segmentMs,

@@ -34,7 +34,7 @@ export interface LogsOptions {
   readonly decompressedBatchBytesMax: number;
   /** `num.recovery.threads.per.data.dir` */
   readonly recoveryThreads: number;
-  /** `naru.acks.all.flush` is `disk`. */
+  /** Whether `naru.acks.all.flush` is `disk`. */
   readonly countsSynced: boolean;
   /** `naru.journal.bytes`, or 0 for no journal. An existing one is replayed in any case. */
   readonly journalBytes: number;
@@ -42,23 +42,25 @@ export interface LogsOptions {
   readonly saved: SavedRecords;
   readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: unknown): void;
-  /** The disk is full or hangs. */
+  /** Called when the disk is full or unresponsive. */
   onUnwritable(replica: ReplicaId, reason: string): void;
 }
 
-/** A new log waits for several syncs, and holds up to three file descriptors meanwhile. */
+/**
+ * Maximum concurrent log opens. Each waits for several syncs, and holds up to three descriptors.
+ */
 const OPENS_AT_ONCE = 16;
 const LOADS_WITHOUT_YIELDING = 64;
 /** Deletions that share one sync of the data directory. Each blocks the event loop briefly. */
 const DELETIONS_AT_ONCE = 200;
-/** A log that closes cleanly waits for six syncs. A file system takes those of many together. */
+/** Maximum concurrent log closes. Each needs six syncs, which the file system can batch. */
 const CLOSES_AT_ONCE = 16;
 
 /** The logs of a data directory, and their checkpoints. */
 export class Logs {
   readonly checkpoints: OffsetCheckpoints;
   readonly rebuilds: RebuildRequests;
-  /** Connections share the file descriptor limit. Set once the broker listens. */
+  /** Returns the number of connections, which share the descriptor limit. Set once listening. */
   connectionCount = (): number => 0;
   readonly #descriptors: DescriptorBudget;
   readonly #options: LogsOptions;
@@ -67,11 +69,11 @@ export class Logs {
   readonly #syncFolder: () => Promise<void>;
   readonly #syncQueue = new SyncQueue();
   readonly #journal: Journal | undefined;
-  /** Of deleted logs: the files go a while later. */
+  /** Timers for the delayed removal of deleted logs' files. */
   readonly #removals = new Set<Timer>();
-  /** Damage checks that a full disk has postponed. */
+  /** Damage checks that were postponed because the disk was full. */
   readonly #checks = new Map<string, (log: Log) => string | undefined>();
-  /** Only while logs are recovered after an unclean stop. */
+  /** Set only while logs are being recovered after an unclean shutdown. */
   #recoveryWorkers: Workers | undefined;
 
   constructor(options: LogsOptions) {
@@ -110,7 +112,7 @@ export class Logs {
     return this.#options.saved;
   }
 
-  /** Restores what only the journal had when the power failed. Call it before any log is opened. */
+  /** Restores the records that were durable only in the journal. Call it before opening any log. */
   async replayJournal(): Promise<void> {
     const { runtime, logger, folder } = this.#options;
     const isClean = folder.isNew || folder.cleanShutdown !== undefined;
@@ -132,8 +134,8 @@ export class Logs {
   }
 
   /**
-   * Tidies the directory before the first log is served: completes interrupted deletions, and, like
-   * Kafka, renames logs that the metadata does not have to `-stray`.
+   * Cleans up the data directory at startup. Completes interrupted deletions and, like Kafka,
+   * renames logs that are not in the metadata to `-stray`.
    */
   async tidy(topics: TopicsImage): Promise<void> {
     const { runtime, logger, folder } = this.#options;
@@ -152,7 +154,7 @@ export class Logs {
       }
       if (found.kind !== "log" || reason === undefined) continue;
       if (found.topicId === undefined && holdsNoRecords(disk, found.path)) {
-        // A crash while the log was being made: set aside, such folders would only pile up.
+        // Left by a crash during log creation. Keeping these as strays would only accumulate them.
         await disk.removeFolder(found.path);
         logger.info(`${found.path}: ${reason} and no records. The directory was removed.`);
       } else {
@@ -166,19 +168,19 @@ export class Logs {
     await disk.syncFolder(folder.path);
   }
 
-  /** How many calls of `open` should be under way at a time. */
+  /** Maximum number of concurrent `open` calls. */
   get opensAtOnce(): number {
     return this.#recoveryWorkers === undefined ? OPENS_AT_ONCE : this.#options.recoveryThreads;
   }
 
-  /** Ends the threads of the recovery. Call it when the logs that the folder had are open. */
+  /** Stops the recovery threads. Call it after all existing logs are open. */
   async endRecovery(): Promise<void> {
     const workers = this.#recoveryWorkers;
     this.#recoveryWorkers = undefined;
     await workers?.close();
   }
 
-  /** One line for the log about the recovery of all logs; undefined after a clean stop. */
+  /** Returns a log message that summarizes the recovery, or undefined after a clean shutdown. */
   describeRecovery(): string | undefined {
     const { folder } = this.#options;
     if (folder.isNew || folder.cleanShutdown !== undefined) return undefined;
@@ -233,12 +235,12 @@ export class Logs {
     this.#checks.set(keyOf(replica), check);
   }
 
-  /** Saves the segments of an open log and empties it, so that all of it is fetched again. */
+  /** Saves the segments of an open log and empties it, so that it is fetched again in full. */
   async rebuild(replica: ReplicaId, log: Log): Promise<void> {
     const { logger, saved } = this.#options;
     const name = nameOf(replica);
     await log.truncateFullyAndStartAt(0, (segment) => saved.moveSegment(name, segment));
-    // A crash before this line looks like damage, and the rebuild is repeated.
+    // After a crash before this write, the log appears damaged and the rebuild is repeated.
     await this.checkpoints.writeIfSpace();
     logger.warn(
       `${name}: copying the entire log from the leader again. The old segments are saved as ` +
@@ -254,7 +256,9 @@ export class Logs {
       await this.checkpoints.writeIfSpace(["recoveryPoint"]);
   }
 
-  /** Deletes logs. Their checkpoints go first, or after a crash the logs would count as lost. */
+  /**
+   * Deletes logs. Their checkpoint entries are removed first, or a crash would report data loss.
+   */
   async delete(replicas: readonly ReplicaId[]): Promise<void> {
     const names = new Set(replicas.map(nameOf));
     const logs = [...names].flatMap((name) => this.#open.get(name)?.log ?? []);
@@ -263,7 +267,7 @@ export class Logs {
     try {
       await this.checkpoints.forget((name) => names.has(name));
       for (const log of logs) await log.close({ clean: false });
-      // Entries without a log would look stale to the next start.
+      // Flush their journal entries, which the next startup would treat as stale without a log.
       if (logs.some((log) => log.isInJournal)) await this.#journal?.checkpoint();
       await forEachConcurrently(logs, DELETIONS_AT_ONCE, (log) => log.delete(this.#removals));
       for (const replica of unopened) await this.#deleteUnopened(replica);
@@ -272,12 +276,12 @@ export class Logs {
     }
   }
 
-  /** The logs that are open, for the cleaner. */
+  /** Yields the open logs with their names, for the cleaner. */
   *named(): Generator<{ name: string; log: Log }> {
     for (const [name, { log }] of this.#open) yield { name, log };
   }
 
-  /** Applies retention to every log; returns how many segments were deleted. */
+  /** Applies retention to every log, and returns the number of deleted segments. */
   async retain(): Promise<number> {
     const nowMs = this.#options.runtime.clock.nowMs();
     const due = [...this.#open.values()].filter(({ log }) => log.prepareRetention(nowMs));
@@ -298,8 +302,8 @@ export class Logs {
   }
 
   /**
-   * Closes every log. With `clean` they are synced and have snapshots, so that the next start need
-   * not verify them.
+   * Closes every log. With `clean`, logs are synced and snapshotted, so that the next startup can
+   * skip recovery.
    */
   async close(options: { clean: boolean }): Promise<void> {
     if (options.clean) await this.#journal?.drain();
@@ -314,7 +318,7 @@ export class Logs {
     this.#open.clear();
   }
 
-  /** Above the checkpointed recovery point, a lost segment looks like an interrupted write. */
+  /** Checkpoints early, because a lost segment above the recovery point passes for a torn write. */
   #checkpointSoon(): void {
     this.checkpoints.writePaced((error) => this.#failed(error));
   }
@@ -325,7 +329,7 @@ export class Logs {
     this.#options.onDiskFailure(error);
   }
 
-  /** Removes the directory of a log that a full disk has kept from opening. */
+  /** Removes the directory of a log that could not be opened because the disk was full. */
   async #deleteUnopened(replica: ReplicaId): Promise<void> {
     const { runtime, folder } = this.#options;
     const path = `${folder.path}/${nameOf(replica)}`;
@@ -363,7 +367,7 @@ export class Logs {
       folder: path,
       logStartOffset: this.checkpoints.offsetOf("logStart", name) ?? 0,
       cleanedOffset: this.checkpoints.offsetOf("cleanedOffset", name),
-      // A thread cannot read a disk in memory.
+      // Worker threads cannot access an in-memory disk.
       recoveryWorkers: runtime.disk.outlivesProcess === true ? this.#recoveryWorkers : undefined,
       tail,
       fileLimits: this.#fileLimits,
@@ -394,7 +398,7 @@ export class Logs {
   }
 }
 
-/** Whether all segments in a folder are empty. */
+/** Returns whether all segments in a directory are empty. */
 function holdsNoRecords(disk: Disk, path: string): boolean {
   return disk.list(path).every(({ name, bytes }) => !name.endsWith(".log") || bytes === 0);
 }

@@ -16,7 +16,7 @@ const marker: EndMarker = {
   transactionVersion: 2,
 };
 
-/** A broker that leads topics, and a group coordinator whose responses the test chooses. */
+/** A partition leader with a stub group coordinator that returns `groupError`. */
 class Rig {
   readonly records: RecordRig;
   readonly #markers: PartitionMarkers;
@@ -44,7 +44,7 @@ class Rig {
   async write(more: Partial<EndMarker> = {}, topic = "orders", partition = 0): Promise<string> {
     let outcome: ErrorName | undefined;
     this.#markers.write({ ...marker, ...more }, { topic, partition }, (error) => {
-      assert.equal(outcome, undefined, "it is answered once");
+      assert.equal(outcome, undefined, "done is called once");
       outcome = error;
     });
     await this.records.clock.advance(200);
@@ -53,7 +53,7 @@ class Rig {
   }
 }
 
-test("a marker ends the transaction, and is answered when it is synced", async () => {
+test("a marker ends the transaction, and is acknowledged once it is synced", async () => {
   const rig = await Rig.open();
   await rig.records.append("orders", batch({ producerId: 7, sequence: 0, isTransactional: true }));
   const { log } = rig.records.partition("orders");
@@ -65,7 +65,7 @@ test("a marker ends the transaction, and is answered when it is synced", async (
   assert.deepEqual([producer?.producerEpoch, producer?.coordinatorEpoch], [1, 4]);
 });
 
-test("a marker with an old epoch of its coordinator or producer is refused", async () => {
+test("a marker with a stale coordinator epoch or producer epoch is rejected", async () => {
   const rig = await Rig.open();
   assert.equal(await rig.write(), "NONE");
   assert.equal(await rig.write({ producerEpoch: 0 }), "INVALID_PRODUCER_EPOCH");
@@ -73,7 +73,7 @@ test("a marker with an old epoch of its coordinator or producer is refused", asy
   assert.equal(await rig.write(older), "TRANSACTION_COORDINATOR_FENCED");
 });
 
-test("a marker is refused when this broker does not lead the partition", async () => {
+test("a marker is rejected for an unknown partition, below the minimum ISR, and on a follower", async () => {
   const rig = await Rig.open();
   assert.equal(await rig.write({}, "nowhere"), "UNKNOWN_TOPIC_OR_PARTITION");
   assert.equal(await rig.write({}, "orders", 1), "UNKNOWN_TOPIC_OR_PARTITION");

@@ -15,7 +15,7 @@ export interface PartitionMarkersOptions {
   readonly clock: Clock;
 }
 
-/** Ends transactions in the partitions that this broker leads. */
+/** Writes transaction markers to the partitions that this broker leads. */
 export class PartitionMarkers implements MarkerWriter {
   readonly #options: PartitionMarkersOptions;
 
@@ -46,8 +46,7 @@ export class PartitionMarkers implements MarkerWriter {
 }
 
 /**
- * Translates errors of coordinators into those of a partition's leader, which a transaction
- * coordinator expects.
+ * Maps coordinator errors to the partition leader errors that a transaction coordinator expects.
  */
 function withoutCoordinator(error: ErrorName): ErrorName {
   switch (error) {

@@ -32,7 +32,7 @@ interface Rig {
   readonly remove: (name: string) => Promise<void>;
 }
 
-/** A controller with its log, and the publisher that applies its commits. */
+/** Starts a controller and a publisher that applies its commits. */
 async function open(sim: SimulatedRuntime): Promise<Rig> {
   const settings = parseBrokerConfig([
     { key: "log.dirs", value: "/data", source: "test" },
@@ -129,8 +129,8 @@ function inRig(script: (rig: Rig) => Promise<void>, seed = 1): Promise<void> {
   return sim.run(open(sim).then(script));
 }
 
-describe("what the controller commits", () => {
-  test("is advertised only once a topic can be produced to", async () => {
+describe("MetadataPublisher", () => {
+  test("advertises a topic only once it can accept writes", async () => {
     await inRig(async ({ data, publisher, replicas, create }) => {
       const seen: string[] = [];
       publisher.onPublished(() => {
@@ -147,8 +147,8 @@ describe("what the controller commits", () => {
     });
   });
 
-  // A coordinator loads its partition only when it is told of it.
-  test("is told again once a log has been made for which the disk was full", async () => {
+  // A coordinator loads its partition only when a published delta includes it.
+  test("republishes a partition once its log, delayed by a full disk, is created", async () => {
     await inRig(async ({ sim, publisher, replicas, create }) => {
       const makeRoom = sim.disk.failAt(({ path }) => path.includes("orders"), "ENOSPC");
       await create("orders");
@@ -167,7 +167,7 @@ describe("what the controller commits", () => {
     });
   });
 
-  test("is applied in order, one commit after the other", async () => {
+  test("applies commits in order", async () => {
     await inRig(async ({ data, publisher, create, remove, failures }) => {
       const offsets: number[] = [];
       publisher.onPublished(({ image }) => offsets.push(image.offset));
@@ -184,7 +184,7 @@ describe("what the controller commits", () => {
     });
   });
 
-  test("deleting a topic refuses its waiting appends", async () => {
+  test("deleting a topic completes its pending appends without a broker failure", async () => {
     for (let seed = 0; seed < 20; seed += 1) {
       await inRig(async ({ sim, data, publisher, replicas, create, remove, failures }) => {
         await create("orders");
@@ -204,7 +204,7 @@ describe("what the controller commits", () => {
         await publisher.whenPublished(data.controller.image.offset);
         await sim.clock.after(200);
         assert.ok(responses.length > 0);
-        assert.equal(responses.length % 2, 0, "each is answered");
+        assert.equal(responses.length % 2, 0, "every append completes");
         const known = ["NONE", "NOT_LEADER_OR_FOLLOWER", "KAFKA_STORAGE_ERROR"];
         assert.deepEqual(
           responses.filter((response) => !known.includes(response)),
@@ -217,7 +217,7 @@ describe("what the controller commits", () => {
     }
   });
 
-  test("a configuration that changes reaches the logs of its topic, and no others", async () => {
+  test("a topic config change applies only to that topic's logs", async () => {
     await inRig(async ({ data, publisher, replicas, create }) => {
       await create("orders", 2, { "retention.ms": "1000" });
       await create("payments");
@@ -237,7 +237,7 @@ describe("what the controller commits", () => {
     });
   });
 
-  test("a broker's configuration reaches all logs whose topics do not say otherwise", async () => {
+  test("a broker config change applies to all logs without a topic override", async () => {
     await inRig(async ({ data, publisher, replicas, create }) => {
       await create("orders", 1, { "retention.ms": "1000" });
       await create("payments");
@@ -253,7 +253,7 @@ describe("what the controller commits", () => {
     });
   });
 
-  test("a log that cannot be opened stops the broker, and ends all waiting", async () => {
+  test("a log that cannot be opened stops the broker and releases whenPublished callers", async () => {
     await inRig(async ({ sim, data, publisher, create, failures }) => {
       sim.disk.failAt(({ path }) => path.includes("/orders-0"), "EIO");
       await create("orders");
@@ -300,7 +300,7 @@ describe("what the controller commits", () => {
       }));
   }
 
-  test("a topic that is recreated during its disk work gets the logs of its last id", async () => {
+  test("a topic recreated while its logs are still changing ends up with only the newest id's logs", async () => {
     for (let seed = 0; seed < 20; seed += 1) {
       await inRig(async ({ sim, data, publisher, replicas, create, remove, failures }) => {
         for (const partitionCount of [20, 3, 18]) {
@@ -341,7 +341,7 @@ describe("what the controller commits", () => {
       assert.equal([...replicas.all()].length, 200);
     }));
 
-  test("closing waits for the log that is being made, and begins no other", async () => {
+  test("close() waits for the log creations in progress and starts no others", async () => {
     await inRig(async ({ sim, publisher, create }) => {
       const logCount = (): number =>
         sim.disk.list("/data").filter(({ name }) => name.startsWith("orders-")).length;

@@ -1,6 +1,6 @@
 /**
- * Applies the controller's commits to this broker, in two loops, so that an election does not wait
- * for the creation or deletion of other logs.
+ * Applies committed metadata to this broker. It uses two loops, so that a leader election does not
+ * wait for the creation or deletion of other logs.
  *
  *   commit -> metadata loop: configurations, leaders and followers -> image, listeners
  *                  |                              ^
@@ -10,7 +10,7 @@
  * Invariants:
  *   only the metadata loop changes replicas, so each partition sees its changes in order
  *   one LogChanges is in progress at a time, and the next one collects all later commits
- *   a replicated log is in the checkpoint before it takes a record
+ *   a replicated log is in the checkpoint before it accepts a record
  */
 import { Fifo, isDiskError, type Clock, type Logger } from "@naru/runtime";
 import {
@@ -45,19 +45,19 @@ export interface PublisherOptions {
   readonly logs: Logs;
   readonly configs: ClusterConfigs;
   readonly acksAllFlush: AcksAllFlush;
-  /** Copies the partitions that other brokers lead. */
+  /** Replicates the partitions that other brokers lead. */
   readonly fetchers: Pick<ReplicaFetchers, "follow" | "release" | "resize">;
-  /** A follower that is not in sync has fetched from this broker. */
+  /** Called when a follower outside the ISR has fetched from this broker. */
   readonly onCaughtUp: (partition: Partition) => void;
   readonly logger: Logger;
   readonly topicMetrics?: TopicMetrics | undefined;
-  /** A log could not be created. */
+  /** Called for a replica whose log could not be created. */
   onUnwritable(replica: ReplicaId, reason: string): void;
   /** Called when a commit cannot be applied. The broker must then stop. */
   onFailure(error: unknown): void;
 }
 
-/** Keeps the logs, replicas and configurations of this broker in line with the metadata. */
+/** Keeps this broker's logs, replicas and configurations consistent with the metadata. */
 export class MetadataPublisher {
   readonly #options: PublisherOptions;
   readonly #tasks = new Fifo<() => Promise<void>>();
@@ -117,8 +117,8 @@ export class MetadataPublisher {
   }
 
   /**
-   * Ends all waiting, and resolves when no log is being opened or deleted. The next start applies
-   * the remaining commits.
+   * Releases all waiters, and resolves when no log is being opened or deleted. The next startup
+   * applies the remaining commits.
    */
   async close(): Promise<void> {
     this.#stop();
@@ -306,7 +306,7 @@ export class MetadataPublisher {
     const replica = replicas.byId(topic.id, partition);
     if (replica === undefined || this.#isClosed) return;
     if (after.leaderEpoch > replica.leaderEpoch) {
-      // What is being copied belongs to the epoch before.
+      // Stop the in-flight fetch, which belongs to the previous leader epoch.
       await fetchers.release(replica);
       if (after.leader !== NO_LEADER) await this.#rebuildIfRequested(change, replica);
     }
@@ -314,7 +314,7 @@ export class MetadataPublisher {
     if (replica.isFollower) fetchers.follow(replica);
   }
 
-  /** A replica that the partition relies on is never emptied. */
+  /** Empties a log that is marked for a rebuild, unless the replica is in the ISR or the ELR. */
   async #rebuildIfRequested(change: PartitionDelta, { log }: Partition): Promise<void> {
     const { logs, nodeId } = this.#options;
     const { isr, elr } = change.after;
@@ -351,7 +351,7 @@ export class MetadataPublisher {
     return partition;
   }
 
-  /** A topic's own change reaches its logs; a broker's may reach all of them. */
+  /** Applies config changes to the affected logs. A broker config change can affect all of them. */
   #applyConfigs(delta: MetadataDelta): void {
     const { configs, replicas } = this.#options;
     const touched = configs.topicsTouchedBy(delta.configs);

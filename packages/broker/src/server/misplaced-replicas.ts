@@ -3,7 +3,9 @@ import type { MetadataImage } from "../metadata/metadata-image.ts";
 import { lostReplicas } from "../metadata/partition-image.ts";
 import { assignedReplicas, type AssignedReplica } from "./find-damage.ts";
 
-/** Returns a broker's replicas that the metadata has in a directory of an earlier registration. */
+/**
+ * Returns a broker's replicas that are still assigned to a directory of an earlier registration.
+ */
 export function misplacedReplicas(
   { topics, brokers }: MetadataImage,
   brokerId: number,

@@ -6,14 +6,14 @@ import { networkLimitsOf } from "./network-settings.ts";
 const limitsWith = (key: string, value: string): ReturnType<typeof networkLimitsOf> =>
   networkLimitsOf(parseBrokerConfig([{ key, value, source: "test" }]).config);
 
-test("request memory of 0 or less is no limit", () => {
+test("queued.max.request.bytes of 0 or less means no limit", () => {
   const key = "queued.max.request.bytes";
   assert.equal(limitsWith(key, "200000000").requestBytesInFlightMax, 200_000_000);
   assert.equal(limitsWith(key, "0").requestBytesInFlightMax, -1);
   assert.equal(limitsWith(key, "-1").requestBytesInFlightMax, -1);
 });
 
-test("limits of single addresses are read from their list", () => {
+test("max.connections.per.ip.overrides is parsed into per-address limits", () => {
   const limits = limitsWith("max.connections.per.ip.overrides", "127.0.0.1:3, ::1:4");
   assert.deepEqual(
     [...limits.connectionsPerHostOverrides],

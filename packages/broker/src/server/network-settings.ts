@@ -7,7 +7,7 @@ import type { ListenerAddress } from "../network/socket-server.ts";
 
 type ListeningNode = Pick<ParsedBrokerConfig, "listeners" | "layers">;
 
-/** What clients may take of the broker, by its configuration. */
+/** Derives the network limits from the broker configuration. */
 export function networkLimitsOf(config: BrokerConfig, node?: ListeningNode): NetworkLimits {
   return {
     ...defaultNetworkLimits,
@@ -20,12 +20,12 @@ export function networkLimitsOf(config: BrokerConfig, node?: ListeningNode): Net
       parseConnectionOverrides(config.maxConnectionsPerIpOverrides) ?? new Map(),
     idleMaxMs: config.connectionsMaxIdleMs,
     frameTimeoutMs: config.naruFrameTimeoutMs,
-    // 0 is no limit, too, as in Kafka.
+    // As in Kafka, 0 also means no limit.
     requestBytesInFlightMax: config.queuedMaxRequestBytes > 0 ? config.queuedMaxRequestBytes : -1,
   };
 }
 
-/** Java, and so Kafka, takes 0.0.0.0 for all addresses, those of IPv6 included. */
+/** Converts an endpoint to a bind address. As in Java, 0.0.0.0 includes all IPv6 addresses. */
 export function listenerAddressOf({ listenerName, host, port }: Endpoint): ListenerAddress {
   return { name: listenerName, host: host === "0.0.0.0" ? "" : host, port };
 }

@@ -13,7 +13,7 @@ const fileNames = {
   cleanedOffset: "cleaner-offset-checkpoint",
 } as const;
 
-/** An empty file that exists while a full disk keeps entries of deleted logs in the checkpoints. */
+/** Marks that the checkpoints still list deleted logs, because a full disk prevented a rewrite. */
 const STALE_MARKER = "naru-stale-checkpoints";
 
 /** The pause between paced writes: 5 s for 10,000 logs, and none for a few. */
@@ -37,26 +37,26 @@ export interface OffsetCheckpointsOptions {
   readonly path: string;
   /** The open logs by `<topic>-<partition>`. */
   readonly logs: ReadonlyMap<string, CheckpointedLog>;
-  /** Whether a checkpointed high watermark may cover only synced records. */
+  /** Whether the checkpointed high watermark is capped at the synced end offset. */
   readonly countsSynced: boolean;
 }
 
 /**
- * The offset checkpoints of a data directory. The next start takes them as proof of what the logs
- * had, so an entry is lowered or removed before its log is shortened or deleted.
+ * The offset checkpoints of a data directory. The next startup uses them to detect data loss, so an
+ * entry must be lowered or removed before its log is truncated or deleted.
  *
  * The entries have no topic ID. No log may be created while the files list a deleted one.
  */
 export class OffsetCheckpoints {
-  /** Whether the recovery points could be read at the start. They list the logs that must exist. */
+  /** Whether the recovery point checkpoint, which lists the expected logs, was readable. */
   readonly listsLogs: boolean;
   readonly #options: OffsetCheckpointsOptions;
   readonly #offsets = new Map<Checkpoint, Map<string, PartitionOffset>>();
   /** The durable content of the files that this process has written. */
   readonly #written = new Map<Checkpoint, ReadonlyMap<string, PartitionOffset>>();
-  /** Upper limits for the logs that are being shortened. */
+  /** Upper bounds on the entries of logs that are being truncated. */
   readonly #ceilings = new Map<string, number>();
-  /** Writes that have not started yet, which further callers share. */
+  /** Writes that have not started yet. Later callers share them. */
   readonly #queued = new Map<Checkpoint, Promise<void>>();
   #pause: { readonly timer: Timer; isWriteDue: boolean } | undefined;
   #hasStaleEntries: boolean;
@@ -76,7 +76,7 @@ export class OffsetCheckpoints {
     return this.#offsets.get(checkpoint)!.get(name)?.offset;
   }
 
-  /** Writes one checkpoint after the other, and skips those that have not changed. */
+  /** Writes the checkpoints sequentially, skipping those that have not changed. */
   async write(which: readonly Checkpoint[] = checkpoints): Promise<void> {
     for (const checkpoint of which) {
       const writing =
@@ -90,7 +90,7 @@ export class OffsetCheckpoints {
     }
   }
 
-  /** Like `write`, but a full disk leaves the files to the next periodic write. */
+  /** Like `write`, but ignores a full disk. The next periodic write retries. */
   async writeIfSpace(which?: readonly Checkpoint[]): Promise<void> {
     await unlessDiskFull(() => this.write(which));
   }
@@ -129,7 +129,7 @@ export class OffsetCheckpoints {
     this.#pause?.timer.cancel();
   }
 
-  /** Removes the entries of logs that are not open. A full disk leaves that to `removeStale`. */
+  /** Removes the entries of closed logs. On a full disk, `removeStale` completes this later. */
   forget(isGone: (name: string) => boolean): Promise<void> {
     const { disk, path } = this.#options;
     return this.#inOrder(async () => {
@@ -157,7 +157,7 @@ export class OffsetCheckpoints {
     });
   }
 
-  /** Resolves when the writes that were requested so far have ended. */
+  /** Resolves when all writes requested so far have finished. */
   settled(): Promise<void> {
     return this.#writing;
   }
@@ -175,7 +175,7 @@ export class OffsetCheckpoints {
     await this.writeIfSpace(["recoveryPoint"]);
   }
 
-  /** Lowers a log's entries to `offset`, and keeps them there while `work` shortens the log. */
+  /** Lowers a log's entries to `offset`, and caps them there while `work` truncates the log. */
   async shorten(name: string, offset: number, work: () => Promise<void>): Promise<void> {
     this.#ceilings.set(name, offset);
     try {
@@ -189,7 +189,7 @@ export class OffsetCheckpoints {
 
   #inOrder(work: () => Promise<void>): Promise<void> {
     const writing = this.#writing.then(work);
-    // The next write waits for the end of this one, and does not need its error.
+    // The next write waits for this one, whether it succeeds or fails.
     this.#writing = writing.catch(() => {});
     return writing;
   }
@@ -230,7 +230,7 @@ export class OffsetCheckpoints {
         offsets.set(name, { topic, partition, offset });
     }
     const path = this.#pathOf(checkpoint);
-    // Like Kafka, there is no file of cleaned offsets until a log was cleaned.
+    // As in Kafka, the cleaner checkpoint is not created until a log has been compacted.
     if (checkpoint === "cleanedOffset" && offsets.size === 0 && disk.stat(path) === undefined)
       return;
     if (isSame(offsets, this.#written.get(checkpoint))) return;

@@ -25,17 +25,17 @@ import { ControllerMetrics } from "../metrics/controller-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
 import { checkClusterId } from "./check-cluster-id.ts";
 
-/** A data folder that this process holds, and the way from it to the cluster's metadata. */
+/** An open data directory, and the node's channel to the controller. */
 export interface OpenedData {
   readonly folder: DataFolder;
   readonly controller: ControllerChannel;
   readonly kraftVersion: () => number;
   readonly uncleanElections: UncleanElections;
-  /** Where other brokers reach the controller in this process, if they can. */
+  /** The address of the embedded controller, if it has a listener. */
   readonly controllerEndpoint?: VoterEndpoint | undefined;
-  /** Waits for requests to the controller that are under way. */
+  /** Closes gracefully, waiting for in-flight controller requests. */
   close(): Promise<void>;
-  /** After a failure: closes at once. */
+  /** Closes immediately, after a failure. */
   abandon(): Promise<void>;
 }
 
@@ -48,14 +48,14 @@ interface OpenDataOptions {
   onFailure(error: unknown): void;
 }
 
-/** The data folder, without a slash at its end. */
+/** Returns the path of the data directory, without a trailing slash. */
 export function dataPathOf({ logDirs }: BrokerConfig): string {
   return logDirs[0]!.replace(/(?<=.)\/+$/, "");
 }
 
 /**
- * Locks the folder, formats a new one, replays its metadata log, starts the controller as its
- * leader, and opens the controller's listener if there is one.
+ * Locks the data directory, formats it if it is new, replays the metadata log, and starts the
+ * embedded controller and its listener, if it has one.
  */
 export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   const { runtime, logger } = options;

@@ -10,17 +10,17 @@ import { SharedConnection } from "./shared-connection.ts";
 
 export interface OtherBrokersOptions {
   readonly runtime: Runtime;
-  /** TLS and login of the next connection. */
+  /** Returns the TLS and SASL settings for a new connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly nodeId: number;
-  /** The end of the client id. Default: "coordinators". */
+  /** Suffix of the client id. Default: "coordinators". */
   readonly purpose?: string;
-  /** Where another broker is reached by brokers; throws when there is no such address. */
+  /** Returns a broker's inter-broker address. Throws if it has none. */
   readonly addressOf: (nodeId: number) => BrokerAddress;
   readonly timeoutMs: () => number;
 }
 
-/** What this broker asks other brokers for its coordinators: one connection to each. */
+/** Sends the coordinators' requests to other brokers, over one connection per broker. */
 export class OtherBrokers {
   readonly #options: OtherBrokersOptions;
   readonly #connections = new Map<number, SharedConnection>();
@@ -43,7 +43,7 @@ export class OtherBrokers {
     return connection.request(call, draft);
   }
 
-  /** Fails what waits for a broker that was fenced, so that it goes to the new leaders at once. */
+  /** Closes the connection to a fenced broker, so that its requests fail and can be rerouted. */
   forget(nodeId: number): void {
     this.#connections.get(nodeId)?.close();
     this.#connections.delete(nodeId);

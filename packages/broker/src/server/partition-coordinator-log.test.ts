@@ -13,10 +13,11 @@ function listener(more: Partial<LoadListener>): LoadListener {
   return { batches: () => {}, end: () => {}, failed: () => {}, ...more };
 }
 
-// 1. a coordinator appends, and its partition is led elsewhere before the sync: who waits is told
-// 2. the partition is led here again, and the new shard reads the record
-// 3. it answers from it, and has nothing of its own to wait for
-// 4. the power goes
+// Guards against this sequence:
+// 1. A coordinator appends a record, and loses leadership before the sync.
+// 2. It regains leadership, and the new shard loads the unsynced record.
+// 3. The shard responds based on that record, with no write of its own to wait for.
+// 4. The power fails, and the record is lost.
 test("a load syncs the records that it has read", async () => {
   const rig = await PartitionRig.open();
   rig.send(batch({ records: 1 }), 0);
@@ -29,11 +30,11 @@ test("a load syncs the records that it has read", async () => {
   assert.equal(syncedAtEnd, 1);
 });
 
-// The shard is unloaded only when all of a change of the metadata is applied. Until then it would
-// answer from records that the new leader never got: a partition would count as part of a
-// transaction, and its records would be committed with the producer's next one.
+// A shard is unloaded only after the whole metadata change is applied. Until then it could respond
+// based on records that the new leader never received. A partition would then count as part of a
+// transaction, and its records would be committed with the producer's next transaction.
 for (const moment of ["before", "during"]) {
-  test(`a load does not end when another broker takes the lead ${moment} it`, async () => {
+  test(`a load does not complete if leadership moves ${moment} it`, async () => {
     const rig = await PartitionRig.open();
     const both = { replicas: [1, 2], isr: [1, 2] };
     rig.partition.become(image({ ...both, partitionEpoch: 1 }), 1);
@@ -70,7 +71,7 @@ test("a batch is never larger than a segment", async () => {
   assert.equal(logOf(rig).batchBytesMax, 2_000);
 });
 
-test("a load whose remaining records are pruned fails instead of ending with partial state", async () => {
+test("a load fails instead of completing with partial state if its remaining records are deleted", async () => {
   const rig = await PartitionRig.open();
   const { partition, clock } = rig;
   for (let count = 0; count < 3; count += 1) rig.send(batch({ records: 1 }));
@@ -85,7 +86,7 @@ test("a load whose remaining records are pruned fails instead of ending with par
   assert.deepEqual(outcomes, ["Error: records were deleted during the load."]);
 });
 
-test("a load starts at the log start offset that it finds after its sync", async () => {
+test("a load reads the log start offset after its sync", async () => {
   const rig = await PartitionRig.open();
   rig.send(batch({ records: 1 }));
   await rig.syncs();

@@ -9,23 +9,25 @@ import type { AppendClaim } from "../log/log.ts";
 import type { AppendRequest } from "../partition/append-request.ts";
 import type { Partition } from "../partition/partition.ts";
 
-/** How long a load may hold up the event loop at a time. */
+/** Maximum time for which a load blocks the event loop before yielding. */
 const LOAD_SLICE_MS = 5;
 const ACKS_ALL = -1;
-/** An idle follower fetches every 500 ms, and one that is silent for 30 s is out of sync. */
+/**
+ * Polling for `confirmLeader`. An idle follower fetches every 500 ms, and leaves the ISR at 30 s.
+ */
 const CONFIRM_STEP_MS = 50;
 const CONFIRM_MS_MAX = 30_000;
 
 const ownRecords = { origin: "coordinator" } as const;
 
 export interface CoordinatorLogSettings {
-  /** How much of a partition is read at a time while its shard loads. */
+  /** Maximum bytes per read while a shard is loading. */
   readonly loadBytes: () => number;
   /** `offsets.commit.timeout.ms`, for groups. */
   readonly commitTimeoutMs?: () => number;
 }
 
-/** A partition of a coordinator's topic, as its shard needs it. */
+/** Implements a coordinator shard's log on top of a partition of its internal topic. */
 export class PartitionCoordinatorLog implements CoordinatorLog {
   readonly #partition: Partition;
   readonly #clock: Clock;
@@ -56,8 +58,8 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
   load(listener: LoadListener): () => void {
     const { logStartOffset, logEndOffset } = this.#partition.log;
     let isEnded = false;
-    // The partition learns of a new leader some time before its shard is unloaded. A load must not
-    // end meanwhile: it may have read records that the new leader lacks.
+    // The partition sees a leader change before its shard is unloaded. A load must not complete in
+    // that window, because it may have read records that the new leader lacks.
     const wanted = (): boolean => !isEnded && this.#isElected;
     if (logStartOffset >= logEndOffset) {
       if (wanted()) listener.end();
@@ -66,7 +68,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
         .then(() => {
           if (wanted()) listener.end();
         })
-        // Also an error of the callback at the end, which nobody else would get.
+        // Also catches errors thrown by `listener.end`, which would otherwise be unhandled.
         .catch((error: unknown) => {
           if (wanted()) listener.failed(error);
         });
@@ -78,7 +80,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
 
   writeError(write: TransactionalWrite): ErrorName {
     const partition = this.#partition;
-    // Both are as if they had been refused on append, but that nothing must be loaded again.
+    // An append would fail with the same errors, but would also force the shard to reload.
     if (!partition.isLeader) return "NOT_COORDINATOR";
     const { transactions } = partition.log;
     return write.kind === "marker"
@@ -116,8 +118,8 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
   async #read(endOffset: number, listener: LoadListener, wanted: () => boolean): Promise<void> {
     const clock = this.#clock;
     const { log } = this.#partition;
-    // Appends of an earlier load of this shard may not be synced yet. They count only once they are
-    // durable.
+    // A previous instance of this shard may have left unsynced appends. Make them durable before
+    // loading them.
     if (log.syncedEndOffset < endOffset) await log.sync();
     let offset = log.logStartOffset;
     let sliceMs = clock.monotonicMs();
@@ -147,12 +149,12 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       if (offset < log.logStartOffset) throw new Error("records were deleted during the load.");
       if (offset === before) break;
     }
-    // What was read counts once every replica in sync has it: it may still be taken back.
+    // Wait until the loaded records are committed, because they could still be truncated.
     await this.#partition.highWatermarkAt(endOffset);
   }
 }
 
-/** The options of the append, beside its bytes. */
+/** Returns the append options for a transactional write. */
 function claimOf(write: TransactionalWrite): AppendClaim & { readonly origin: "coordinator" } {
   return write.kind === "marker"
     ? { ...ownRecords, transactionVersion: write.marker.transactionVersion }

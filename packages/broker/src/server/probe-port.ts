@@ -1,11 +1,11 @@
 import type { BrokerAddress } from "@naru/connection";
 import { isErrorNamed, type Network, type NetworkError } from "@naru/runtime";
 
-/** How long a port has to refuse or to take a connection. */
+/** Connection timeout of a probe. */
 const PROBE_MS = 1_000;
 
 /**
- * Connects and hangs up. A refusal comes from a machine that is there and on which nobody listens.
+ * Connects and immediately disconnects. "refused" means that the host is up but the port is closed.
  */
 export async function probePort(
   network: Network,

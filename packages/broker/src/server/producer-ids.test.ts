@@ -7,7 +7,7 @@ import { ProducerIds } from "./producer-ids.ts";
 
 const BLOCK = 10;
 
-/** A controller that gives blocks of ten ids, when it is let. */
+/** A controller stub that allocates blocks of ten ids, and can delay its responses. */
 class Blocks {
   asked: { brokerId: number; brokerEpoch: number }[] = [];
   error: ErrorName = "NONE";
@@ -51,14 +51,14 @@ async function take(ids: ProducerIds, count: number): Promise<(number | ErrorNam
 }
 
 describe("producer ids", () => {
-  test("come one after the other from the broker's block", async () => {
+  test("are assigned sequentially from the broker's block", async () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
     assert.deepEqual(await take(ids, 3), [1_000, 1_001, 1_002]);
     assert.deepEqual(blocks.asked, [{ brokerId: 1, brokerEpoch: 7 }]);
   });
 
-  test("the next block is asked for before the present one is used up", async () => {
+  test("the next block is prefetched before the current one is exhausted", async () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
     await take(ids, 8);
@@ -75,7 +75,7 @@ describe("producer ids", () => {
     assert.equal(blocks.asked.length, 3);
   });
 
-  test("many who wait for one block each get an id of their own", async () => {
+  test("concurrent callers that wait for a block get distinct ids", async () => {
     const blocks = new Blocks();
     blocks.isHeld = true;
     const ids = idsOf(blocks);
@@ -102,7 +102,7 @@ describe("producer ids", () => {
     assert.equal(await ids.next(), 1_010);
   });
 
-  test("a block that could not be fetched ahead is asked for again", async () => {
+  test("a failed prefetch is retried", async () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
     await take(ids, 8);

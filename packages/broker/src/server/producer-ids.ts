@@ -2,7 +2,7 @@ import { errorByCode, type ErrorName } from "@naru/protocol";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 
-/** Ask for the next block when this share of the present one is used up; Kafka's constant. */
+/** Fraction of a block after which the next one is prefetched. Kafka uses the same value. */
 const PREFETCH_AT = 0.9;
 
 interface Block {
@@ -11,15 +11,15 @@ interface Block {
 }
 
 /**
- * Hands out producer ids from the blocks of 1000 that the controller gives this broker. Ids of a
- * block that was not used up before a restart are never given again.
+ * Assigns producer ids from blocks of 1,000 that the controller allocates to this broker. Ids that
+ * are left in a block at a restart are never used.
  */
 export class ProducerIds {
   readonly #controller: Pick<ControllerChannel, "request">;
   readonly #identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
   #block: Block = { first: 0, length: 0 };
   #used = 0;
-  /** The block after the present one: on its way, or there. */
+  /** The request for the next block, pending or completed. */
   #next: Promise<ErrorName | undefined> | undefined;
   #ready: Block | undefined;
 
@@ -40,7 +40,7 @@ export class ProducerIds {
     }
   }
 
-  /** The next id, without waiting; undefined when the broker has none. */
+  /** Returns the next id without waiting, or undefined if none is available. */
   take(): number | undefined {
     if (this.#used >= this.#block.length && !this.#takeOver()) return undefined;
     const producerId = this.#block.first + this.#used;
@@ -49,7 +49,7 @@ export class ProducerIds {
     return producerId;
   }
 
-  /** Resolves when `take` has an id, or the controller gives none. */
+  /** Resolves when `take` can return an id, or when the allocation has failed. */
   async atHand(): Promise<void> {
     if (this.#used >= this.#block.length) await this.#request();
   }
@@ -85,7 +85,7 @@ export class ProducerIds {
         return { first: response.producerIdStart, length: response.producerIdLen };
       }
     } catch {
-      // Said below.
+      // Falls through to the error below.
     }
     // Any failure to get a block is a retriable error for the client, as in Kafka.
     return "COORDINATOR_LOAD_IN_PROGRESS";

@@ -5,8 +5,8 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 const creations: ReadonlySet<string> = new Set(["CreateTopics", "CreatePartitions"]);
 
 /**
- * The controller for forwarded requests. The response waits until this broker has applied the
- * change. A creation also waits for its logs, so that a client can produce at once.
+ * Wraps the controller channel for forwarded requests, so that a response waits until this broker
+ * has applied the change. A creation also waits for its logs, so a client can produce immediately.
  */
 export function publishedController(
   controller: ControllerChannel,

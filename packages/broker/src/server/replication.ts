@@ -15,13 +15,13 @@ import { ThrottledFetches } from "../replication/throttled-fetches.ts";
 
 export interface ReplicationOptions {
   readonly runtime: Runtime;
-  /** TLS and login of the next connection. */
+  /** Returns the TLS and SASL settings for a new connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
   readonly followerThrottle: ReplicationThrottle;
   readonly controller: Pick<ControllerChannel, "request">;
   readonly replicas: Replicas;
-  /** The listener by which brokers reach each other. */
+  /** The name of the inter-broker listener. */
   readonly listenerName: string;
   readonly identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
   readonly image: () => MetadataImage;
@@ -33,7 +33,7 @@ export interface ReplicationOptions {
   >;
 }
 
-/** What keeps replicas equal: this broker's followers, and its word on who follows it. */
+/** The replication components: replica fetchers, ISR changes and inter-broker connections. */
 export interface Replication {
   readonly fetchers: ReplicaFetchers;
   readonly isrChanges: IsrChanges;
@@ -95,7 +95,7 @@ function addressOf(
   );
 }
 
-/** Ends what runs between brokers. */
+/** Stops replication and closes the inter-broker connections. */
 export async function closeReplication({
   fetchers,
   isrChanges,
@@ -110,7 +110,7 @@ export async function closeReplication({
   await fetchers.close();
 }
 
-/** Nothing waits for a broker that was fenced. */
+/** Applies broker changes: closes the connections to fenced brokers, and rechecks all ISRs. */
 export function followBrokers(
   { isrChanges, others, deadLetterLeaders }: Replication,
   { brokers, image }: MetadataDelta,

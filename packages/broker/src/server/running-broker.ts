@@ -21,7 +21,7 @@ import {
 import type { ClusterConfigs } from "./cluster-configs.ts";
 import type { MetricsEndpoint } from "./metrics-endpoint.ts";
 
-/** The time that requests under way have at a stop. */
+/** Time allowed for in-flight requests to complete during shutdown. */
 const CLOSE_GRACE_MS = 1_000;
 
 export interface BrokerParts {
@@ -48,8 +48,8 @@ export interface BrokerParts {
 }
 
 /**
- * A serving broker, with its two ends: a clean stop, and an immediate one after a failure of its
- * disk.
+ * A running broker. It stops either with a clean shutdown, or immediately after a fatal error such
+ * as a disk failure.
  */
 export class RunningBroker implements Broker {
   readonly closed: Promise<void>;
@@ -64,7 +64,7 @@ export class RunningBroker implements Broker {
     const { promise, ...settle } = deferred<void>();
     this.closed = promise;
     this.#settle = settle;
-    // Without this, a program that ignores `stopped` would end with an unhandled rejection.
+    // Prevents an unhandled rejection in a program that ignores `closed`.
     this.closed.catch(() => {});
   }
 
@@ -122,11 +122,11 @@ export class RunningBroker implements Broker {
   }
 
   /**
-   * Stops without marking the folder as clean: the last writes may be lost, so the next start
-   * verifies the logs.
+   * Stops the broker without the clean shutdown marker. The last writes may be lost, so the next
+   * startup recovers the logs.
    */
   fail(error: unknown): void {
-    // Failures after the folder was released no longer concern this broker.
+    // Failures after the data directory is released no longer concern this broker.
     if (this.#failure !== undefined || this.#isOver) return;
     this.#failure = { error };
     const { logger, lifecycle } = this.#parts;
@@ -138,7 +138,7 @@ export class RunningBroker implements Broker {
             "start the broker again: it copies missing logs from the other replicas, if there are any."
           : "Acknowledged records are kept, and the next start verifies the last writes."),
     );
-    // A clean stop that is under way no longer waits for its controlled shutdown.
+    // This also ends the controlled shutdown, if a clean shutdown is in progress.
     lifecycle.stop();
     this.#closing ??= this.#abandon();
     void this.#rejectOnceClosed(error);
@@ -148,7 +148,7 @@ export class RunningBroker implements Broker {
     try {
       await this.#closing;
     } catch {
-      // The caller of `close` gets this error. `stopped` has the first one.
+      // The caller of `close` receives this error. `closed` rejects with the original one.
     }
     this.#settle.reject(error);
   }
@@ -166,25 +166,23 @@ export class RunningBroker implements Broker {
     this.#settle.resolve();
   }
 
-  /**
-   * The order is Kafka's: leave the cluster, stop serving, close the logs, say that it was clean.
-   */
+  /** Follows Kafka's order: controlled shutdown, stop serving, close logs, write the marker. */
   async #closeCleanly(): Promise<void> {
     const { lifecycle, server, coordinators, housekeeping } = this.#parts;
     const { publisher, replicas, replication, logs, data, metricsEndpoint } = this.#parts;
     metricsEndpoint?.metrics.enter("in controlled shutdown");
     await lifecycle.controlledShutdown();
     metricsEndpoint?.metrics.enter("shutting down");
-    // After the controlled shutdown waiting fetches are answered, and appends once they are synced.
+    // Applying the new leaders completes the waiting fetches, and the appends once they are synced.
     await publisher.whenPublished(data.controller.image.offset);
-    // Answers members that wait for a rebalance, and ends the timers of groups.
+    // Responds to members that are waiting for a rebalance, and cancels the group timers.
     closeCoordinators(coordinators);
     await server.close(CLOSE_GRACE_MS);
     lifecycle.stop();
     await housekeeping.stop();
     await publisher.close();
     await closeReplication(replication);
-    // Reads for clients that are gone end first. They would take a closed log for a failed disk.
+    // Cancel the remaining reads first, or they would mistake a closed log for a disk failure.
     replicas.retireAll();
     this.#throwIfFailed();
     await logs.close({ clean: true });
@@ -200,7 +198,7 @@ export class RunningBroker implements Broker {
     this.#parts.metricsEndpoint?.metrics.enter("shutting down");
     lifecycle.stop();
     void housekeeping.stop();
-    // Connections end first, so that no client gets a response that may be wrong.
+    // Close the connections first, so that no client gets a response that may be wrong.
     const closed = server.close(0);
     closeCoordinators(coordinators);
     await closed;
@@ -232,7 +230,7 @@ interface Settle {
   reject(this: void, error: unknown): void;
 }
 
-/** A listener on all addresses is reached by `localhost`. */
+/** Returns a host to connect to: `localhost` for a wildcard, and IPv6 in brackets. */
 function reachable(host: string): string {
   if (["", "::"].includes(host)) return "localhost";
   return host.includes(":") ? `[${host}]` : host;

@@ -11,7 +11,7 @@ export class SharedConnection {
     this.#connect = connect;
   }
 
-  /** Callers that come during an attempt share its outcome. */
+  /** Returns the open connection. Concurrent callers share one connection attempt. */
   async get(): Promise<BrokerConnection> {
     this.#stop.signal.throwIfAborted();
     if (this.#connection?.isOpen === true) return this.#connection;
@@ -26,7 +26,7 @@ export class SharedConnection {
     if (this.#connection?.isIdle === true) this.#connection.close();
   }
 
-  /** Fails the requests that are under way, and all later ones. */
+  /** Fails the in-flight requests and all later ones. */
   close(): void {
     this.#stop.abort();
     this.#connection?.close();

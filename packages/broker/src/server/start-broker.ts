@@ -1,6 +1,6 @@
 import { randomUuid } from "@naru/protocol";
 import { DiskError, isDiskError, silentLogger, type Runtime } from "@naru/runtime";
-// Loaded with this module, not at the first start: by then a test may have faked the timers.
+// Imported statically, because a test may have faked the timers by the time a broker starts.
 import { completeRuntime, nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { FetchSessionCache } from "../apis/fetch-session-cache.ts";
 import { RootLogger } from "../apis/root-logger.ts";
@@ -116,8 +116,8 @@ function withFullDiskAdvice(cause: unknown, path: string): unknown {
 }
 
 /**
- * Defaults for tests, which the user's own keys override: a group does not wait for more members,
- * and a fake clock may be years ahead of the broker's.
+ * Test-friendly defaults for memory mode, which the user's config overrides. Groups rebalance
+ * without delay, and timestamps from a fake clock may be years ahead of the broker's.
  */
 const memoryConfigs = {
   "log.message.timestamp.after.max.ms": "9223372036854775807",
@@ -154,7 +154,7 @@ function describeStart({
     : `${starting}. Loading the logs in ${path} after a clean shutdown.`;
 }
 
-/** The steps of a start. It keeps what was opened, so that a failed start can close it again. */
+/** Runs the startup steps, and tracks what they open so that a failed startup can close it. */
 class BrokerStart {
   readonly #runtime: Runtime;
   readonly #logger: RootLogger;
@@ -164,11 +164,11 @@ class BrokerStart {
   readonly #testHooks: TestHooks | undefined;
   readonly #controllerLauncher: ControllerLauncher | undefined;
   readonly #undo: (() => void | Promise<void>)[] = [];
-  /** Ends the waits of a start that has failed. */
+  /** Callbacks that cancel pending waits when the startup fails. */
   readonly #stopWaiting: (() => void)[] = [];
   #running: RunningBroker | undefined;
   #failure: unknown;
-  /** Known once the broker is registered. */
+  /** The broker epoch is -1 until the broker is registered. */
   #identity: () => { readonly brokerId: number; readonly brokerEpoch: number };
 
   constructor(options: {
@@ -238,7 +238,7 @@ class BrokerStart {
     await this.#serveLogs(data, state);
     await Promise.all([
       lifecycle.unfence().then(() => lifecycle.untilListed()),
-      // So that new producers can write while the controller is away.
+      // Prefetch producer ids, so that new producers can start during a controller outage.
       hasRemoteController(configs.broker) ? producerIds.atHand() : undefined,
       createFirstUsers({ runtime, controller, config: configs.broker }, how.users),
     ]);
@@ -268,7 +268,7 @@ class BrokerStart {
     this.#running = new RunningBroker(parts);
     if (this.#metrics !== undefined) measureBroker(this.#metrics, parts);
     const count = [...replicas.all()].length;
-    // Scripts wait for Apache Kafka's words "Kafka Server started".
+    // Scripts wait for Apache Kafka's log message "Kafka Server started".
     logger.info(
       `Kafka Server started: broker ${nodeId} is accepting requests and hosts ${count} replica(s).`,
     );
@@ -295,7 +295,7 @@ class BrokerStart {
     return state;
   }
 
-  /** With its controller in this process, or in another. */
+  /** Opens the data directory, with an embedded, combined or remote controller. */
   async #openData(): Promise<OpenedData> {
     const { config } = this.#settings;
     const isRemote = hasRemoteController(config);
@@ -344,7 +344,7 @@ class BrokerStart {
       last,
       configOf,
     });
-    // A single node without ELR saves the syncs: its controller does not ask how it has stopped.
+    // A single node without ELR skips the file, as its controller ignores how the broker stopped.
     const isInCluster = hasRemoteController(config) || brokers.size > 1 || elrEnabled(features);
     const own = { incarnationId, isSynced: config.naruAcksAllFlush === "disk" };
     if (isInCluster && !last.isUnknown) await writeIncarnation(disk, folder, own, last);
@@ -366,14 +366,15 @@ class BrokerStart {
   }
 
   /**
-   * Comes after the registration. Before it the metadata may name this broker as a leader, and it
-   * would append in the epoch of its earlier life, at offsets that its followers have already.
+   * Starts serving the logs. Must run after the registration. Before it, the metadata may still
+   * name this broker as a leader, and it would append in its previous leader epoch, at offsets that
+   * its followers already have.
    */
   async #serveLogs(
     { controller, folder }: OpenedData,
     { logs, publisher, configs }: LocalState,
   ): Promise<void> {
-    // The commits that arrive while the directory is tidied wait for it.
+    // Buffer the commits that arrive while the data directory is being cleaned up.
     const waiting: MetadataDelta[] = [];
     let take = (delta: MetadataDelta): void => void waiting.push(delta);
     this.#undo.push(controller.subscribe((delta) => take(delta)));

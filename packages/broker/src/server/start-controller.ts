@@ -50,7 +50,7 @@ export async function startController(asked: ControllerOptions): Promise<Control
   for (const note of own.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
   const stopped = deferred<void>();
-  // A failure during the start is thrown by the start.
+  // A failure during startup is thrown by `startController` instead.
   stopped.promise.catch(() => {});
   const endpoint = await openMetricsEndpoint(runtime, logger, own);
   const { metrics, url: metricsUrl } = endpoint ?? {};

@@ -26,7 +26,7 @@ export interface TestHooks {
 export interface BrokerControls {
   /** Rebalances a classic group that this broker coordinates. */
   rebalance(groupId: string): Promise<void>;
-  /** Returns the start offset of a share partition that is loaded. The stored one lags behind. */
+  /** Returns the in-memory start offset of a loaded share partition. The stored one lags behind. */
   shareStartOffset(groupId: string, of: { topic: string; partition: number }): number | undefined;
 }
 

@@ -2,7 +2,7 @@ import type { Clock } from "@naru/runtime";
 import { ReplicationThrottle } from "../partition/replication-throttle.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
 
-/** The throttle of what a broker sends as a leader, or fetches as a follower. */
+/** Creates the replication throttle for the leader side or the follower side. */
 export function throttleOf(
   side: "leader" | "follower",
   { clock, configs }: { readonly clock: Clock; readonly configs: ClusterConfigs },

@@ -24,8 +24,7 @@ export interface TransactionLeadershipOptions {
 }
 
 /**
- * The transaction coordinator of a broker, with a shard for each partition of its topic that the
- * broker leads.
+ * Creates the transaction coordinator, with one shard per state partition that the broker leads.
  */
 export function transactionCoordinatorOf(
   options: TransactionLeadershipOptions,

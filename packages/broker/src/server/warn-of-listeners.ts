@@ -2,7 +2,7 @@ import type { Logger } from "@naru/runtime";
 import type { BrokerImage } from "../metadata/brokers-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 
-/** Warns when a broker begins to serve with listeners that do not fit those of another broker. */
+/** Warns when a broker is unfenced with listeners that conflict with those of another broker. */
 export function warnOfListeners({ brokers, previous, image }: MetadataDelta, logger: Logger): void {
   for (const id of brokers) {
     const broker = image.brokers.get(id);

@@ -9,14 +9,14 @@ import { TRANSACTION_TOPIC } from "../metadata/internal-topics.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
 
-// Brokers ask each other from version 4 on (KIP-890).
+// Inter-broker requests require version 4 or later (KIP-890).
 const addPartitionsCall = apiCall(
   { ...apis.AddPartitionsToTxn, minVersion: 4 },
   encodeAddPartitionsToTxnRequest,
   decodeAddPartitionsToTxnResponse,
 );
 
-/** Asks the broker that coordinates a transaction to add partitions to it, or to verify them. */
+/** Sends AddPartitionsToTxn to a remote transaction coordinator, to add or verify partitions. */
 export async function askCoordinator(
   { others, image }: { readonly others: OtherBrokers; readonly image: MetadataImage },
   coordinatorPartition: number,

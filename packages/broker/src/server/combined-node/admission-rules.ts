@@ -9,7 +9,9 @@
 import { ZERO_UUID } from "@naru/protocol";
 import type { LedQuorum } from "../remote-controller/find-quorum.ts";
 
-/** A running voter fetches every 500 ms. */
+/**
+ * A voter counts as stopped after this long without a fetch. A running one fetches every 500 ms.
+ */
 const SILENT_MS_MAX = 5_000;
 
 export type AdmissionStep =
@@ -59,7 +61,7 @@ export function admissionStep(own: Candidate, quorum: Quorum): AdmissionStep {
   return { action: "remove", directoryId: voter.replicaDirectoryId };
 }
 
-/** The leader reports its own clock as its last fetch. */
+/** Returns the voters that fetched recently. The leader's own fetch time serves as the clock. */
 function runningVoters({ leaderId, voters }: Quorum): number[] {
   const nowMs = Math.max(...voters.map(({ lastFetchTimestamp }) => lastFetchTimestamp));
   return voters

@@ -44,7 +44,8 @@ async function add(
   own: ControllerIdentity,
   leader: FoundLeader,
 ): Promise<void> {
-  // This precedes the second voter, so that a crash cannot leave a grown cluster without it.
+  // Done before adding the second voter, so that a crash cannot leave a larger cluster
+  // unconfigured.
   if (leader.voters.length === 1) await configureReplication(context);
   await addVoter(context, own);
 }

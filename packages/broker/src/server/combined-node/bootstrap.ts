@@ -49,7 +49,7 @@ export async function bootstrap(
   }
 }
 
-/** Makes one attempt to find the leader of Apache Kafka's controllers. Returns why it failed. */
+/** Makes one attempt to find the leader of an Apache Kafka quorum. Returns a string on failure. */
 export async function findLeader({ controllers }: NodeContext): Promise<FoundLeader | string> {
   try {
     const leader = await findQuorum(controllers);

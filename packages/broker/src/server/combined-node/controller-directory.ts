@@ -50,7 +50,7 @@ export function readDirectoryState(context: NodeContext): DirectoryState {
   return { meta, isEmpty: meta === undefined || !hasRun, hasBrokerData };
 }
 
-/** Throws if the controller's log is gone. The controller would vote as if it still had the log. */
+/** Throws if the controller's log is missing, because it would still vote as if it had the log. */
 export function checkMetadataLog(disk: Disk, path: string): void {
   if (hasRecords(disk, `${path}/${METADATA_FOLDER}`)) return;
   throw new DataFolderError(

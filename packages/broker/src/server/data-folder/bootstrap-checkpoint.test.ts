@@ -21,7 +21,7 @@ function level(name: string, featureLevel: number): MetadataRecordDraft {
   return draftRecord("FeatureLevelRecord", 0, { name, featureLevel });
 }
 
-test("the records of the formatting are read back, also those of features that Naru does not serve", () => {
+test("bootstrap records are read back, including features that Naru does not implement", () => {
   const records = written([level(METADATA_VERSION, 30), level("share.version", 1)]);
   assert.deepEqual(
     records.map(({ record }) => ("featureLevel" in record ? record.featureLevel : undefined)),
@@ -29,7 +29,7 @@ test("the records of the formatting are read back, also those of features that N
   );
 });
 
-test("without the file a new cluster begins at the levels that every Kafka 4 opens", () => {
+test("without the file, a new cluster starts at feature levels that every Kafka 4 release supports", () => {
   const { disk } = simulatedRuntime({ seed: 2 });
   disk.makeFolder("/data");
   const records = [...readBootstrapRecords(disk, "/data")];
@@ -43,7 +43,7 @@ test("without the file a new cluster begins at the levels that every Kafka 4 ope
   );
 });
 
-test("a level beyond ours is refused before it reaches the log", () => {
+test("an unsupported metadata.version is rejected before it reaches the log", () => {
   assert.throws(() => written([level(METADATA_VERSION, 34)]), {
     code: "TOO_NEW",
     message: /bootstrap\.checkpoint: found metadata\.version 34, but Naru supports .* 25 to 33/,

@@ -11,13 +11,13 @@ import { DataFolderError } from "./data-folder-error.ts";
 import { BOOTSTRAP_CHECKPOINT, bootstrapRecords } from "./format-folder.ts";
 import { METADATA_FOLDER } from "./partition-folders.ts";
 
-/** A handful of records, even with SCRAM users. */
+/** A generous limit. The file holds only a few records, even with SCRAM users. */
 const BOOTSTRAP_BYTES_MAX = 16_777_216;
 
 /**
- * Reads the records that the formatting wrote for the first leader. They are used only while the
- * log has no metadata.version. Kafka 4.4 writes them to the snapshot at offset 0 (KIP-1170), and
- * earlier versions to `bootstrap.checkpoint`. Both may be missing, as in Kafka.
+ * Reads the bootstrap records that formatting stored for the first leader. They apply only while
+ * the log has no metadata.version. Kafka 4.4 writes them to the snapshot at offset 0 (KIP-1170),
+ * and earlier versions to `bootstrap.checkpoint`. As in Kafka, defaults apply if both are missing.
  */
 export function readBootstrapRecords(disk: Disk, path: string): readonly MetadataRecordDraft[] {
   const origin = `${METADATA_FOLDER}/${snapshotName({ endOffset: 0, epoch: 0 })}`;
@@ -39,7 +39,7 @@ function recordsIn(disk: Disk, file: string): readonly MetadataRecordDraft[] {
   return records;
 }
 
-/** Refuses records that Naru could not read again from the metadata log. */
+/** Decodes a record, and rejects it if Naru could not replay it from the metadata log. */
 function decode(value: Uint8Array, file: string): MetadataRecord {
   let record: MetadataRecord;
   try {

@@ -57,6 +57,6 @@ export async function recordSettings(
     if (text === new TextDecoder().decode(readIfThere(disk, file, FILE_BYTES_MAX))) return;
     if (await folder.writeWhenRoom(CONTROLLER_SETTINGS, text)) return;
   }
-  // Unknown settings cause a warning, but outdated ones would be trusted.
+  // Delete the file, because missing settings cause a warning but stale ones would be trusted.
   if (disk.stat(file) !== undefined) await disk.unlink(file);
 }

@@ -27,8 +27,8 @@ function read(runtime: Runtime, path: string): string {
   return Buffer.from(runtime.disk.readWhole(path, 10_000)).toString();
 }
 
-suite("a new folder", () => {
-  test("is formatted as Kafka's own tool does it, with meta.properties last", async () => {
+suite("a new data directory", () => {
+  test("is formatted with the same files as kafka-storage writes", async () => {
     const sim = simulatedRuntime({ seed: 1 });
     const folder = await sim.run(open(sim));
     assert.equal(folder.isNew, true);
@@ -39,12 +39,12 @@ suite("a new folder", () => {
     );
     const files = sim.disk.list(METADATA).map((entry) => entry.name);
     assert.deepEqual(files, ["00000000000000000000-0000000000.checkpoint", "partition.metadata"]);
-    // The size of what Kafka 4.3.1 writes for one voter with the same listener.
+    // The size of the snapshot that Kafka 4.3.1 writes for one voter with the same listener.
     const [checkpoint] = sim.disk.list(METADATA);
     assert.equal(checkpoint?.bytes, 241);
   });
 
-  test("that was left half-formatted is formatted again", async () => {
+  test("is formatted again if formatting was interrupted", async () => {
     const sim = simulatedRuntime({ seed: 2 });
     write(sim, `${PATH}/bootstrap.checkpoint`, "half");
     write(sim, `${METADATA}/00000000000000000000-0000000000.checkpoint.tmp`, "half");
@@ -56,7 +56,7 @@ suite("a new folder", () => {
     );
   });
 
-  test("may hold plain files, and folders of the system", async () => {
+  test("may contain unrelated files and system directories", async () => {
     const sim = simulatedRuntime({ seed: 3 });
     write(sim, `${PATH}/.gitkeep`, "");
     write(sim, `${PATH}/.snapshot/hourly/data`, "the file server's");
@@ -67,7 +67,7 @@ suite("a new folder", () => {
   });
 
   for (const found of ["src", "orders-0", "replication-offset-checkpoint", ".Trash-0"]) {
-    test(`is not made of a folder that holds something else: ${found}`, async () => {
+    test(`is not formatted if it contains ${found}`, async () => {
       const sim = simulatedRuntime({ seed: 3 });
       const isFile = found.endsWith("checkpoint");
       write(sim, isFile ? `${PATH}/${found}` : `${PATH}/${found}/partition.metadata`, "data");
@@ -82,21 +82,21 @@ suite("a new folder", () => {
   }
 
   for (const nested of [`${PATH}/data`, `${PATH}/kafka/data`]) {
-    test(`is not made of a Bitnami volume, and the error names ${nested}`, async () => {
+    test(`is not formatted if it is a Bitnami volume, and the error names ${nested}`, async () => {
       const sim = simulatedRuntime({ seed: 3 });
       write(sim, `${nested}/meta.properties`, "version=1");
       await assert.rejects(sim.run(open(sim)), new RegExp(`${nested} is a data dir.*log.dirs`));
     });
   }
 
-  test("is not made of a metadata log without meta.properties", async () => {
+  test("is not formatted if it has a metadata log but no meta.properties", async () => {
     const sim = simulatedRuntime({ seed: 4 });
     write(sim, `${METADATA}/00000000000000000000.log`, "topics");
     await assert.rejects(sim.run(open(sim)), { code: "NOT_A_DATA_FOLDER" });
   });
 });
 
-suite("a folder that is there", () => {
+suite("an existing data directory", () => {
   const properties = (lines: string): string => `#Sun Nov 22\nnode.id=1\nversion=1\n${lines}`;
 
   test("opens with Kafka's properties in any order", async () => {
@@ -112,7 +112,7 @@ suite("a folder that is there", () => {
     assert.equal(folder.isNew, false);
   });
 
-  test("of another node or another cluster is refused, and the lock given back", async () => {
+  test("is rejected for another node or cluster id, and can be locked only once", async () => {
     const sim = simulatedRuntime({ seed: 6 });
     write(sim, `${PATH}/meta.properties`, properties("cluster.id=ours\n"));
     await assert.rejects(sim.run(open(sim, { nodeId: 7 })), {
@@ -129,7 +129,7 @@ suite("a folder that is there", () => {
     (await sim.run(open(sim))).release();
   });
 
-  test("without directory.id is given one that stays", async () => {
+  test("without a directory.id is assigned a permanent one", async () => {
     const sim = simulatedRuntime({ seed: 7 });
     write(sim, `${PATH}/meta.properties`, properties("cluster.id=ours\n"));
     const first = await sim.run(open(sim));
@@ -154,14 +154,14 @@ suite("a folder that is there", () => {
     ["version=1\ncluster.id=c\nnode.id=one\n", /found node\.id=one, expected a number/],
     ["version=1\ncluster.id=c\nnode.id=1\ndirectory.id=x\n", /found directory\.id=x/],
   ] as const) {
-    test(`whose meta.properties cannot be is refused: ${finding.source}`, async () => {
+    test(`with an invalid meta.properties is rejected: ${finding.source}`, async () => {
       const sim = simulatedRuntime({ seed: 8 });
       write(sim, `${PATH}/meta.properties`, lines);
       await assert.rejects(sim.run(open(sim)), { code: "DAMAGED", message: finding });
     });
   }
 
-  test("says whether the last stop was clean, once", async () => {
+  test("reports a clean shutdown only to the next startup", async () => {
     const sim = simulatedRuntime({ seed: 9 });
     const first = await sim.run(open(sim));
     assert.equal(first.cleanShutdown, undefined);
@@ -176,8 +176,8 @@ suite("a folder that is there", () => {
   });
 });
 
-suite("the folders inside", () => {
-  test("are logs and Kafka's leftovers, each with the topic it says it is of", async () => {
+suite("subdirectories", () => {
+  test("are listed as logs or as deleted, stray or future replicas, with their topic ids", async () => {
     const sim = simulatedRuntime({ seed: 10 });
     const hex = "0123456789abcdef0123456789abcdef";
     const folder = await sim.run(open(sim));
@@ -199,7 +199,7 @@ suite("the folders inside", () => {
     assert.match(folder.strayPath(found[0]!), /^\/data\/kafka\/a-b-10\.[0-9a-f]{32}-stray$/);
   });
 
-  test("that are no partitions stop the start, as they stop Kafka's", async () => {
+  test("that are not partitions fail the startup, as in Kafka", async () => {
     const sim = simulatedRuntime({ seed: 11 });
     const folder = await sim.run(open(sim));
     sim.disk.makeFolder(`${PATH}/backup`);

@@ -28,20 +28,22 @@ import { snapshotName } from "../metadata-log/snapshot-file.ts";
 export interface DataFolderOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  /** Absolute, without a slash at its end. */
+  /** Absolute path without a trailing slash. */
   readonly path: string;
-  /** Expected in the folder, or given to a new one. */
+  /** Must match an existing directory, and is written to a new one. */
   readonly nodeId: number;
-  /** Expected in the folder when given; a new one gets it, or a random one. */
+  /** If set, must match an existing directory, and is written to a new one. */
   readonly clusterId?: string;
   /** Replaces the random ID of a new directory. An existing directory is not checked against it. */
   readonly newClusterId?: string | null;
-  /** Of a new folder. Kafka's stock settings when left out; null: its controllers are elsewhere. */
+  /**
+   * The voter endpoint for a new directory, or null with remote controllers. Defaults to Kafka's.
+   */
   readonly voterEndpoint?: VoterEndpoint | null | undefined;
-  /** Of a cluster that begins in a new folder. */
+  /** The initial feature levels of a new cluster. */
   readonly features?: NewFolder["features"];
   /**
-   * Runs before anything is written, and refuses the folder by rejecting. A new one has no `meta`.
+   * Runs before any write, and may throw to reject the directory. `meta` is undefined if it is new.
    */
   readonly approve?: (meta: MetaProperties | undefined) => void | Promise<void>;
   readonly held?: HeldFolder | undefined;
@@ -54,10 +56,10 @@ export interface HeldFolder {
   readonly isNew: boolean;
 }
 
-/** A found log with the topic it says it belongs to. */
+/** A partition directory found on disk, with the topic id stored in it. */
 export interface FoundPartition extends PartitionFolder {
   readonly path: string;
-  /** undefined when its partition.metadata is missing or cannot be read. */
+  /** Undefined if partition.metadata is missing or unreadable. */
   readonly topicId: string | undefined;
 }
 
@@ -65,22 +67,24 @@ const LOCK = ".lock";
 const PROBE = "naru-probe.tmp";
 /** About the largest batch that a topic accepts by default. */
 const PROBE_BYTES = 1_048_576;
-/** meta.properties and its like: a few short lines. */
+/** Size limit for small marker files, which hold a few short lines. */
 const SMALL_FILE_BYTES_MAX = 65_536;
 
-/** A Kafka data folder that this process holds: locked, formatted, and known to be ours. */
+/**
+ * A Kafka data directory that is formatted, belongs to this node, and is locked by this process.
+ */
 export class DataFolder {
   readonly #runtime: Runtime;
   readonly #lock: DiskLock;
-  /** The texts of files for which the disk was full, by name. */
+  /** Contents of the files whose write was postponed by a full disk, by file name. */
   readonly #postponed = new Map<string, string>();
   readonly path: string;
   readonly clusterId: string;
   readonly nodeId: number;
   readonly directoryId: string;
-  /** Whether this call formatted it. */
+  /** Whether the directory was formatted during this startup. */
   readonly isNew: boolean;
-  /** What the last stop left; undefined when it was not clean. */
+  /** The previous shutdown's marker, or undefined if that shutdown was unclean. */
   readonly cleanShutdown: CleanShutdown | undefined;
 
   private constructor(
@@ -103,8 +107,8 @@ export class DataFolder {
   }
 
   /**
-   * Locks the folder, formats it when it is new, and takes away the mark of a clean stop: from here
-   * on the folder counts as in use until `markClean`.
+   * Locks the directory, formats it if it is new, and removes the clean shutdown marker. From then
+   * until `markClean`, any exit counts as unclean.
    */
   static async open(options: DataFolderOptions): Promise<DataFolder> {
     const { disk } = options.runtime;
@@ -128,7 +132,9 @@ export class DataFolder {
     }
   }
 
-  /** The partitions' folders, leftovers among them; throws on a folder that is none. */
+  /**
+   * Lists the partition directories, including deleted and stray ones. Throws on other directories.
+   */
   partitions(): FoundPartition[] {
     const { disk } = this.#runtime;
     return partitionFoldersIn(disk, this.path).map((folder) => {
@@ -137,15 +143,17 @@ export class DataFolder {
     });
   }
 
-  /** The name under which Kafka sets a log aside that the metadata does not know. */
+  /** Returns the `-stray` path to which Kafka renames a log that is not in the metadata. */
   strayPath(partition: FoundPartition): string {
     const id = Buffer.from(this.#runtime.random.bytes(new Uint8Array(16))).toString("hex");
     const suffix = `-${partition.partition}.${id}-stray`;
-    // 255: what file systems allow a name to have.
+    // File systems limit a name to 255 characters.
     return `${this.path}/${partition.topic.slice(0, 255 - suffix.length)}${suffix}`;
   }
 
-  /** Replaces a small file. On a full disk it returns false, and leaves it to `writePostponed`. */
+  /**
+   * Replaces a small file. If the disk is full, returns false and queues it for `writePostponed`.
+   */
   async writeWhenRoom(name: string, text: string): Promise<boolean> {
     try {
       await replaceFile(this.#runtime.disk, `${this.path}/${name}`, Buffer.from(text));
@@ -181,16 +189,13 @@ export class DataFolder {
     for (const [name, text] of this.#postponed) await this.writeWhenRoom(name, text);
   }
 
-  /**
-   * Marks the stop as clean. Call it when every log is synced and closed, and nothing is written
-   * any more.
-   */
+  /** Writes the clean shutdown marker. Call it last, after every log is synced and closed. */
   async markClean(state: CleanShutdown): Promise<void> {
     const text = formatCleanShutdown(state);
     await replaceFile(this.#runtime.disk, `${this.path}/${CLEAN_SHUTDOWN}`, Buffer.from(text));
   }
 
-  /** Releases the lock, so that another process can use the folder. */
+  /** Releases the lock, so that another process can use the directory. */
   release(): void {
     this.#lock.release();
   }
@@ -206,8 +211,8 @@ export async function lockFolder(disk: Disk, path: string): Promise<DiskLock> {
 }
 
 /**
- * The properties of a formatted folder; undefined for a new one, or one whose formatting was not
- * complete.
+ * Reads and validates meta.properties. Returns undefined if the directory is new or only partly
+ * formatted.
  */
 export function readMeta(options: DataFolderOptions): MetaProperties | undefined {
   const { runtime, path, nodeId, clusterId } = options;
@@ -236,8 +241,8 @@ export function readMeta(options: DataFolderOptions): MetaProperties | undefined
 }
 
 /**
- * A folder of another program, or one that has data and no meta.properties, must not be formatted.
- * Other plain files do no harm; Kafka ignores them, too.
+ * Prevents formatting a directory that belongs to another program, or that has Kafka data but no
+ * meta.properties. As in Kafka, unrelated plain files are ignored.
  */
 function checkNothingElse({ runtime, path }: DataFolderOptions): void {
   const { disk } = runtime;
@@ -275,7 +280,7 @@ function checkNothingElse({ runtime, path }: DataFolderOptions): void {
   );
 }
 
-/** Bitnami's image keeps its logs in `data` of a volume at /bitnami/kafka, or below /bitnami. */
+/** Finds the data directory in a Bitnami volume: `data` or `kafka/data`, depending on the mount. */
 function nestedDataDirectory(disk: Disk, path: string): string | undefined {
   const hasEntry = (parent: string, name: string): boolean =>
     disk.list(parent).some((entry) => entry.name === name && entry.kind !== "file");
@@ -295,7 +300,7 @@ async function format(options: DataFolderOptions): Promise<MetaProperties> {
   return meta;
 }
 
-/** Folders of Kafka before 3.7 have none; Kafka gives them one at the first start, and so do we. */
+/** Assigns a directory id if there is none (before Kafka 3.7), as Kafka does at startup. */
 async function withDirectoryId(
   { runtime, path }: DataFolderOptions,
   meta: MetaProperties,
@@ -314,8 +319,7 @@ async function takeCleanShutdown(options: DataFolderOptions): Promise<CleanShutd
   if (disk.stat(path) === undefined) return undefined;
   const text = new TextDecoder().decode(disk.readWhole(path, SMALL_FILE_BYTES_MAX));
   await disk.unlink(path);
-  // The removal is synced before anything is written, so that a later crash does not look like a
-  // clean stop.
+  // Sync the removal before any other write, so that a crash cannot pass for a clean shutdown.
   await disk.syncFolder(options.path);
   return parseCleanShutdown(text);
 }

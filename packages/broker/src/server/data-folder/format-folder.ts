@@ -16,28 +16,27 @@ import { METADATA_FOLDER } from "./partition-folders.ts";
 
 export const BOOTSTRAP_CHECKPOINT = "bootstrap.checkpoint";
 
-/** The identity of a new data folder. */
+/** The settings for formatting a new data directory. */
 export interface NewFolder {
   readonly path: string;
   readonly clusterId: string;
   readonly nodeId: number;
   readonly directoryId: string;
   /**
-   * How Kafka's own settings call and reach the controller: listener name, host and port. null for
-   * a broker whose controllers are elsewhere.
+   * The controller's listener name, host and port, or null for a broker with remote controllers.
    */
   readonly voterEndpoint: VoterEndpoint | null;
-  /** The first voters of a quorum, in place of `voterEndpoint`. */
+  /** The initial voters of the quorum. Overrides `voterEndpoint`. */
   readonly voters?: readonly Voter[];
-  /** Of the cluster that begins here. Default: `featuresOfNewFolders`. */
+  /** The initial feature levels of the cluster. Default: `featuresOfNewFolders`. */
   readonly features?: readonly FeatureLevel[] | undefined;
-  /** The first metadata records, in place of those of `features`. */
+  /** The bootstrap records. Overrides `features`. */
   readonly records?: readonly MetadataRecordDraft[];
-  /** Its first users. With this list a folder without a voter gets the first records, too. */
+  /** The initial SCRAM users. If set, bootstrap records are written even without a voter. */
   readonly users?: readonly ScramUpsertion[];
 }
 
-/** A controller as its quorum knows it (KIP-853). */
+/** A voter of the metadata quorum (KIP-853). */
 export interface Voter {
   readonly voterId: number;
   readonly voterDirectoryId: string;
@@ -50,14 +49,16 @@ export interface VoterEndpoint {
   readonly port: number;
 }
 
-/** As in Kafka's stock server.properties, so that they start Kafka on the folder as they are. */
+/**
+ * Matches Kafka's default server.properties, so that Kafka can open the directory with that file.
+ */
 export const stockVoterEndpoint: VoterEndpoint = {
   name: "CONTROLLER",
   host: "localhost",
   port: 9093,
 };
 
-/** The first records of a new cluster, which `bootstrap.checkpoint` holds for its first leader. */
+/** Returns the feature level records that `bootstrap.checkpoint` holds for a new cluster. */
 export function bootstrapRecords(features = featuresOfNewFolders): MetadataRecordDraft[] {
   return features.map(({ name, level }) =>
     draftRecord("FeatureLevelRecord", 0, { name, featureLevel: level }),
@@ -65,8 +66,8 @@ export function bootstrapRecords(features = featuresOfNewFolders): MetadataRecor
 }
 
 /**
- * Makes a folder a Kafka data folder, as `kafka-storage format --standalone` does. meta.properties
- * comes last: a folder without it is formatted again from the start, so a crash leaves no half.
+ * Formats a data directory, like `kafka-storage format --standalone`. meta.properties is written
+ * last, so after a crash the next startup formats the directory again from scratch.
  */
 export async function formatFolder(runtime: Runtime, folder: NewFolder): Promise<void> {
   const { disk } = runtime;
@@ -99,7 +100,7 @@ function writeSnapshot(disk: Disk, file: string, draft: SnapshotDraft): Promise<
   return replaceFile(disk, file, Buffer.concat([...encodeSnapshot(draft)]));
 }
 
-/** The metadata log of a cluster that begins with these voters. */
+/** Creates the metadata log of a new cluster with the given initial voters. */
 async function formatMetadata(
   runtime: Runtime,
   path: string,

@@ -1,7 +1,7 @@
 /**
- * `naru-controllers`: the voters of the quorum that this broker follows, one `host:port` a line.
- * The next start asks them, too, when the configured ones are gone. The file also marks the folder
- * as that of a broker, which must never begin a cluster. Apache Kafka ignores it.
+ * `naru-controllers` lists the voters of this broker's quorum, one `host:port` per line. The next
+ * startup falls back to them if the configured controllers are gone. The file also marks the
+ * directory as a broker's, which must never bootstrap a cluster. Apache Kafka ignores it.
  */
 import { isDiskError, TextDecoder, type Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
@@ -27,12 +27,13 @@ export async function writeKnownControllers(
   try {
     await replaceFile(disk, `${path}/${KNOWN_CONTROLLERS}`, Buffer.from(`${servers.join("\n")}\n`));
   } catch (error) {
-    // A broker serves on a full disk. Its next start then has the configured controllers.
+    // The broker must keep running on a full disk. The next startup uses the configured
+    // controllers.
     if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
   }
 }
 
-/** Refuses to be the controller of a formatted folder whose cluster's metadata is elsewhere. */
+/** Throws if the directory's metadata belongs to other controllers, so it cannot run standalone. */
 export function checkOwnsMetadata(
   disk: Disk,
   path: string,
@@ -40,7 +41,7 @@ export function checkOwnsMetadata(
 ): void {
   const known = readKnownControllers(disk, path).join();
   const has = (name: string): boolean => disk.stat(`${path}/${name}`) !== undefined;
-  // kafka-storage.sh leaves the metadata log of static voters to their first start.
+  // With static voters, kafka-storage.sh creates no metadata log. The first startup does.
   const isUnused = (): boolean =>
     has(BOOTSTRAP_CHECKPOINT) && partitionFoldersIn(disk, path).length === 0;
   if (known === "" && (has(METADATA_FOLDER) || isUnused())) return;

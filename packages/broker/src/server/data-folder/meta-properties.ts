@@ -4,21 +4,22 @@ import { DataFolderError } from "./data-folder-error.ts";
 import { METADATA_FOLDER } from "./partition-folders.ts";
 
 /**
- * `meta.properties`: whose folder this is. Java properties, in any order:
+ * `meta.properties` identifies the owner of a data directory. It holds Java properties, in any
+ * order:
  *
  *   version=1
  *   cluster.id=<22 characters>    the cluster, the same on every node
  *   node.id=<number>              the node
- *   directory.id=<22 characters>  this folder; the metadata quorum knows its voter by it
+ *   directory.id=<22 characters>  this directory; identifies the voter in the metadata quorum
  *
  * A broker that was migrated from ZooKeeper keeps `version=0`, with `broker.id` for `node.id`.
  *
- * Its presence is what makes a folder formatted: it is written last.
+ * The file is written last, so its presence means that the directory is fully formatted.
  */
 export interface MetaProperties {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** undefined in folders of Kafka before 3.7. */
+  /** Undefined in directories formatted before Kafka 3.7. */
   readonly directoryId: string | undefined;
 }
 
@@ -76,7 +77,9 @@ function identityIn(
   return { clusterId, nodeId: Number(nodeId), directoryId };
 }
 
-/** The lines that Kafka writes here need of Java's rules: comments, `=` or `:`, and backslashes. */
+/**
+ * Parses the subset of Java properties that Kafka writes here: comments, `=` or `:`, and escapes.
+ */
 function parseProperties(text: string): Map<string, string> {
   const properties = new Map<string, string>();
   for (const line of text.split(/\r\n|\n|\r/)) {

@@ -4,16 +4,16 @@ import type { TopicsImage } from "../../metadata/topics-image.ts";
 import { DataFolderError } from "./data-folder-error.ts";
 
 /**
- * What the folders inside a data folder are, by their names:
+ * A subdirectory of the data directory, classified by its name:
  *
  *   <topic>-<partition>                           a log
- *   <topic>-<partition>.<32 hex digits>-delete    being deleted: gone from the metadata
- *   <topic>-<partition>.<32 hex digits>-stray     set aside at a start: not in the metadata
+ *   <topic>-<partition>.<32 hex digits>-delete    removed from the metadata, and being deleted
+ *   <topic>-<partition>.<32 hex digits>-stray     not in the metadata at startup, and renamed
  *   <topic>-<partition>.<32 hex digits>-future    a copy that Kafka was moving between directories
- *   remote-log-index-cache                        Kafka's, of tiered storage
+ *   remote-log-index-cache                        used by Kafka's tiered storage
  *
- * Any other folder stops Kafka's start, and so it stops ours, except for folders of the operating
- * system, which a user often cannot remove. Plain files are ignored.
+ * As in Kafka, any other subdirectory fails the startup. Operating system directories are exempt,
+ * because users often cannot remove them. Plain files are ignored.
  */
 export interface PartitionFolder {
   readonly name: string;
@@ -23,12 +23,12 @@ export interface PartitionFolder {
 }
 
 export const METADATA_FOLDER = "__cluster_metadata-0";
-/** The broker's copy on a combined node. Kafka ignores every partition of this topic name. */
+/** The broker's metadata copy on a combined node. Kafka ignores all partitions of this topic. */
 export const METADATA_COPY_FOLDER = "__cluster_metadata-1";
 
 const notPartitions = new Set([METADATA_FOLDER, METADATA_COPY_FOLDER, "remote-log-index-cache"]);
 
-/** Folders that file systems and desktops make at the top of a volume. */
+/** Directories that file systems and desktop environments create at the root of a volume. */
 const systemFolders = new Set([
   "lost+found",
   // Network file systems that keep snapshots.
@@ -42,15 +42,15 @@ const systemFolders = new Set([
   "System Volume Information",
 ]);
 
-/** Whether a folder in a data folder is the system's, and nothing to do with Kafka. */
+/** Returns whether a subdirectory belongs to the operating system instead of Kafka. */
 export function isSystemFolder(disk: Disk, path: string): boolean {
   const name = path.slice(path.lastIndexOf("/") + 1);
   if (systemFolders.has(name)) return true;
-  // A Linux desktop's bin for one user has the name of a partition of the topic `.Trash`.
+  // A Linux per-user trash directory is named like a partition of the topic `.Trash`.
   return /^\.Trash-\d+$/.test(name) && disk.stat(`${path}/partition.metadata`) === undefined;
 }
 
-/** undefined when no partition's folder has such a name. */
+/** Parses the name of a partition directory. Returns undefined for any other name. */
 export function parsePartitionFolder(name: string): PartitionFolder | undefined {
   const match = /^(.+)-(\d{1,10})(?:\.[0-9a-f]{32}-(delete|stray|future))?$/.exec(name);
   if (match === null) return undefined;
@@ -63,7 +63,7 @@ export function parsePartitionFolder(name: string): PartitionFolder | undefined 
   };
 }
 
-/** The partitions' folders in a data folder; throws on a folder that is none. */
+/** Lists the partition directories in a data directory. Throws on an unrecognized subdirectory. */
 export function partitionFoldersIn(disk: Disk, path: string): PartitionFolder[] {
   const folders: PartitionFolder[] = [];
   for (const { name, kind } of disk.list(path)) {
@@ -85,7 +85,7 @@ export function partitionFoldersIn(disk: Disk, path: string): PartitionFolder[] 
 /** Large enough for any partition.metadata: two short lines. */
 const PARTITION_METADATA_BYTES_MAX = 1024;
 
-/** The topic id in a partition's `partition.metadata`; undefined when there is none to be read. */
+/** Returns the topic id in `partition.metadata`, or undefined if it is missing or invalid. */
 export function topicIdOf(disk: Disk, folder: string): string | undefined {
   const path = `${folder}/partition.metadata`;
   if (disk.stat(path) === undefined) return undefined;
@@ -95,8 +95,8 @@ export function topicIdOf(disk: Disk, folder: string): string | undefined {
 }
 
 /**
- * Why a log in the folder does not belong to this broker any more; undefined when it does. Like
- * Kafka, such a folder is renamed to `-stray` and kept, in case the metadata is wrong.
+ * Returns why a log no longer belongs to this broker, or undefined if it does. As in Kafka, a stray
+ * directory is renamed to `-stray` instead of deleted, in case the metadata is wrong.
  */
 export function strayReason(
   folder: PartitionFolder & { readonly topicId: string | undefined },

@@ -14,7 +14,7 @@ export interface TopicSize {
   readonly bytes: number;
 }
 
-/** The oldest segments of one log. */
+/** A planned deletion of the oldest segments of one log. */
 export interface Deletion {
   /** `<topic>-<partition>` */
   readonly name: string;
@@ -70,7 +70,7 @@ export class StoppedLogs {
     return all.toSorted((a, b) => b.bytes - a.bytes);
   }
 
-  /** Selects the oldest segments of a topic, until they have `bytesMin` or none is left. */
+  /** Selects the oldest segments of a topic, until they total `bytesMin` or none is left. */
   async plan(topic: string, bytesMin: number): Promise<Deletion[]> {
     await this.#checkDeletable(topic);
     const logs = this.#logs()

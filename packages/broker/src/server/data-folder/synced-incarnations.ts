@@ -1,20 +1,20 @@
 /**
- * `naru-synced-incarnations`: the incarnation ids of the last broker processes that used this data
- * directory, one a line.
+ * `naru-synced-incarnations` lists the incarnation ids of the last broker processes that used this
+ * data directory, one per line.
  *
- *   <incarnation id> journal       it counted only synced records (`naru.acks.all.flush=disk`)
- *   <incarnation id> page-cache    it did not
+ *   <incarnation id> journal       acknowledged only synced records (`naru.acks.all.flush=disk`)
+ *   <incarnation id> page-cache    also acknowledged unsynced records
  *
- * A version of Naru without a journal writes the bare id for the first kind, and recognizes only
- * that. It cannot replay the journal, and so it registers as unclean after one of these lines.
+ * A Naru version without a journal writes the bare id for the first kind, and recognizes only that
+ * form. It cannot replay the journal, so it registers as unclean after either of these lines.
  *
- * A process of the first kind lacks nothing below the high watermark, however it ended. So unless a
- * log is damaged, the next one names its broker epoch as after a clean stop, and stays eligible to
- * lead (KIP-966). The file has ids and not epochs so that it can be written before the
- * registration: no crash falls between the two.
+ * A process of the first kind loses nothing below the high watermark, even in a crash. Unless a log
+ * is damaged, its successor therefore reports the previous broker epoch, as after a clean shutdown,
+ * and remains an eligible leader (KIP-966). The file stores ids instead of epochs so that it can be
+ * written before the registration, which leaves no crash window between the two.
  *
- * When the last registered process is not in the file, the directory is an older copy. A copy that
- * was made while that same process ran is not noticed.
+ * If the last registered process is not in the file, the directory is an outdated copy. A copy made
+ * while that same process was running is not detected.
  *
  * Apache Kafka ignores the file.
  */
@@ -27,16 +27,16 @@ const FILE_BYTES_MAX = 4_096;
 const SYNCED = " journal";
 const UNSYNCED = " page-cache";
 
-/** What a data directory knows about the process that last registered as its broker. */
+/** What the data directory records about the last process that registered as its broker. */
 export interface LastIncarnation {
-  /** It stopped cleanly, or had synced all that it acknowledged. */
+  /** The process shut down cleanly, or synced every record that it acknowledged. */
   readonly isSynced: boolean;
-  /** It did not use this directory, or used a later state of it. */
+  /** The process used another directory, or a newer state of this one. */
   readonly isUnknown: boolean;
   readonly registered: Pick<BrokerImage, "epoch" | "incarnationId"> | undefined;
 }
 
-/** `registered` is this broker's last registration in the metadata. */
+/** Looks up `registered`, this broker's last registration in the metadata, in the file. */
 export function readLastIncarnation(
   disk: Disk,
   folder: Pick<DataFolder, "path" | "cleanShutdown">,
@@ -53,7 +53,9 @@ export function readLastIncarnation(
   return { isSynced, isUnknown: !isSynced && isOlder, registered };
 }
 
-/** Notes a new process in the file. The last one stays, in case the new one never registers. */
+/**
+ * Records a new process in the file. Keeps the previous one, in case the new one never registers.
+ */
 export async function writeIncarnation(
   disk: Disk,
   folder: Pick<DataFolder, "path" | "writeWhenRoom">,
@@ -65,8 +67,8 @@ export async function writeIncarnation(
     ({ incarnationId, isSynced }) => incarnationId + (isSynced ? SYNCED : UNSYNCED),
   );
   if (await folder.writeWhenRoom(SYNCED_INCARNATIONS, `${lines.join("\n")}\n`)) return;
-  // A broker starts on a full disk, too. Until there is space, a kill counts as unclean, and the
-  // outdated file must not make the directory look like an older copy.
+  // The broker must start even on a full disk. Remove the outdated file, so that the directory is
+  // not mistaken for an old copy. Until there is space, a crash counts as unclean.
   const path = `${folder.path}/${SYNCED_INCARNATIONS}`;
   if (disk.stat(path) === undefined) return;
   await disk.unlink(path);

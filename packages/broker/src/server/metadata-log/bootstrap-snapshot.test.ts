@@ -42,7 +42,7 @@ test("the first leader appends the bootstrap records, which brokers read from th
   });
 });
 
-test("a log that an earlier release started without them still gets them from the snapshot", async () => {
+test("a log that an older release started without bootstrap records reads them from the snapshot", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   await runtime.run(async () => {
     await format(runtime);

@@ -1,7 +1,6 @@
 /**
- * The control records of the metadata log. Their bodies name a version in a field of their own, and
- * are always written and read in schema version 0: a LeaderChangeMessage of version 1 stops Kafka's
- * start.
+ * Codecs for the control records of the metadata log. Each body carries its own version field, and
+ * is always written and read as version 0. Kafka fails to start on a version 1 LeaderChangeMessage.
  */
 import { Reader, Writer } from "@naru/protocol";
 import type { ControlRecord, ControlRecordType } from "@naru/protocol";
@@ -15,7 +14,7 @@ import { encodeSnapshotHeaderRecord } from "@naru/protocol/messages/snapshot-hea
 import { decodeVotersRecord, encodeVotersRecord } from "@naru/protocol/messages/voters-record";
 import type { VotersRecord, VotersRecordDraft } from "@naru/protocol/messages/voters-record";
 
-/** The first record of every epoch: its leader, which elected itself. */
+/** Creates the first record of an epoch, for a leader that is the only voter. */
 export function leaderChange(leaderId: number): ControlRecord {
   const voters = [{ voterId: leaderId }];
   return control("LEADER_CHANGE", (writer) => {
@@ -35,7 +34,9 @@ export function snapshotFooter(): ControlRecord {
   });
 }
 
-/** The format of the quorum: 1 keeps the voters in the log (KIP-853), 0 in each node's settings. */
+/**
+ * Creates a kraft.version record. Level 1 stores the voters in the log (KIP-853), 0 in the config.
+ */
 export function kraftVersion(level: number): ControlRecord {
   return control("KRAFT_VERSION", (writer) => {
     encodeKRaftVersionRecord(writer, { version: 0, kRaftVersion: level }, 0);

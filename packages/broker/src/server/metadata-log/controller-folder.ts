@@ -1,4 +1,4 @@
-/** What `naru quorum start` does to the folder of a controller that is not running. */
+/** Offline operations on a stopped controller's directory, used by `naru quorum start`. */
 import { silentLogger, type Runtime } from "@naru/runtime";
 import type { ControllerSettings } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
@@ -18,13 +18,13 @@ import { newSegment } from "./metadata-segments.ts";
 import { QUORUM_STATE } from "./quorum-state.ts";
 import { readStoredMetadata } from "./stored-metadata.ts";
 
-/** The `meta.properties` of a folder; undefined when it is not formatted. */
+/** Reads `meta.properties`. Returns undefined if the directory is not formatted. */
 export function readIdentity({ disk }: Runtime, path: string): MetaProperties | undefined {
   if (disk.stat(`${path}/${META_PROPERTIES}`) === undefined) return undefined;
   return readMetaProperties(disk, path);
 }
 
-/** Formats a folder for a controller that fetches its metadata, or has a copy of it already. */
+/** Formats a directory for a controller that will fetch its metadata, or already has a copy. */
 export async function writeIdentity(
   { disk }: Runtime,
   path: string,
@@ -39,8 +39,8 @@ export async function writeIdentity(
 }
 
 /**
- * The nodes that the metadata in a folder names; no voters with kraft.version 0. A torn end of the
- * log is cut off.
+ * Returns the voters and broker ids in a directory's metadata. There are no voters with
+ * kraft.version 0. Truncates a torn write at the end of the log.
  */
 export async function readNodes(
   { disk }: Runtime,
@@ -71,9 +71,9 @@ export function readControllerSettings(
 }
 
 /**
- * Appends to a log with one voter what Kafka's leader would: the successor joins, then the old
- * voter leaves. Two steps, because Kafka refuses sets of voters whose majorities do not overlap.
- * A static voter's log is upgraded to kraft.version 1 first.
+ * Replaces the only voter by appending the records that Kafka's leader would: the successor joins,
+ * then the old voter leaves. It takes two steps because Kafka rejects voter sets whose majorities
+ * do not overlap. A static voter's log is upgraded to kraft.version 1 first.
  */
 export async function handOverQuorum(
   { disk, clock }: Runtime,
@@ -100,7 +100,7 @@ export async function handOverQuorum(
     return encodeControlBatch(records, place);
   });
   await replaceFile(disk, newSegment(folder, end.offset).path, Buffer.concat(batches));
-  // The state names the old voter as the leader.
+  // The quorum state still names the old voter as the leader.
   const state = `${folder}/${QUORUM_STATE}`;
   if (disk.stat(state) !== undefined) await disk.unlink(state);
 }

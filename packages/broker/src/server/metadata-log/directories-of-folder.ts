@@ -5,8 +5,8 @@ import { DataFolderError } from "../data-folder/data-folder-error.ts";
 const noDirectories: readonly string[] = Object.values(directoryIds);
 
 /**
- * Refuses a folder that was one of several `log.dirs`: the partitions in the others would never
- * have a leader.
+ * Throws if the directory was one of several `log.dirs`, because the partitions in the other
+ * directories would never get a leader.
  */
 export function checkOnlyDirectory(
   image: MetadataImage,

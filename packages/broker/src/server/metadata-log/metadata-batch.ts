@@ -1,10 +1,10 @@
 /**
- * Record batches as `__cluster_metadata-0` and its snapshots hold them: ordinary batches (version
- * 2) under stricter rules, which Kafka's reader enforces and so do we.
+ * The record batches of `__cluster_metadata-0` and its snapshots. They are ordinary version 2
+ * batches with stricter rules, which both Kafka and Naru enforce when reading:
  *
  *   - not compressed, no producer id, at most 8 MiB
  *   - record i has offset baseOffset + i, timestamp delta 0 and no headers
- *   - a data record has no key; its value is a metadata record behind its frame
+ *   - a data record has no key; its value is a framed metadata record
  *   - a control record has the key `int16 0 | int16 type`, and a message body as its value
  *   - the partition leader epoch is the controller's epoch
  */
@@ -27,7 +27,7 @@ export interface BatchPlace {
   readonly timestampMs: number;
 }
 
-/** A batch that was read; the values are views of its bytes. */
+/** A decoded batch. Its values are views into the source bytes. */
 export interface MetadataBatch {
   readonly baseOffset: number;
   readonly nextOffset: number;
@@ -35,13 +35,13 @@ export interface MetadataBatch {
   readonly timestampMs: number;
   readonly bytes: number;
   /**
-   * In step with `values`; one that Kafka 4.3 does not have is undefined. None for data records.
+   * Parallel to `values`, with undefined for types unknown to Kafka 4.3. Absent in data batches.
    */
   readonly controlTypes: readonly (ControlRecordType | undefined)[] | undefined;
   readonly values: readonly Uint8Array[];
 }
 
-/** A batch of framed metadata records. */
+/** Encodes a batch of framed metadata records. */
 export function encodeMetadataBatch(values: readonly Uint8Array[], place: BatchPlace): Uint8Array {
   const { baseOffset, epoch, timestampMs } = place;
   const builder = new RecordBatchBuilder(1_024).begin({ baseOffset, partitionLeaderEpoch: epoch });
@@ -56,7 +56,10 @@ export function encodeControlBatch(
   return buildControlBatch(records, timestampMs, { baseOffset, partitionLeaderEpoch: epoch });
 }
 
-/** The batch at `position`, wholly checked, or what is there instead: "end" when it is nothing. */
+/**
+ * Reads and validates the batch at `position`. Returns a description of the problem if it is
+ * invalid, or "end" at the end of the bytes.
+ */
 export function readMetadataBatch(bytes: Uint8Array, position: number): MetadataBatch | string {
   if (position === bytes.length) return "end";
   const frame = batchFrameAt(bytes, position);

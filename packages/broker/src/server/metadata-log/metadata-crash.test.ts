@@ -15,7 +15,7 @@ import { defaultMetadataLogConfig } from "./metadata-snapshots.ts";
 const PATH = "/data";
 const OUTCOMES_PER_CRASH = 3;
 
-/** The requests that were answered before the crash, whose effects must be there after it. */
+/** The effects that were acknowledged before the crash, and must survive it. */
 interface Promised {
   clusterId?: string;
   brokerEpoch?: number;
@@ -40,7 +40,7 @@ async function start(runtime: Runtime): Promise<Started> {
   const logger = silentLogger;
   const folder = await DataFolder.open({ runtime, logger, path: PATH, nodeId: 1 });
   const { directoryId, clusterId } = folder;
-  // A snapshot whenever it is asked for, and no old one kept.
+  // Make every snapshot due, and retain no old ones.
   const config = {
     ...defaultMetadataLogConfig,
     maxRecordBytesBetweenSnapshots: 1,
@@ -115,13 +115,13 @@ async function create(
   promised.partitions.set(name, 2);
 }
 
-/** One life of a node: new folder, some topics, a snapshot, more topics, a clean stop. */
+/** Runs a node's whole lifecycle: format, topic changes, snapshots and a clean shutdown. */
 async function life(runtime: Runtime, promised: Promised): Promise<void> {
   const started = await start(runtime);
   const { controller, log, folder } = started;
   const brokerEpoch = await serve(started, promised);
   await create(controller, "first", promised);
-  // Two at once go into one batch.
+  // Concurrent requests are written in one batch.
   await Promise.all([
     create(controller, "second", promised),
     create(controller, "third", promised),
@@ -160,19 +160,19 @@ async function life(runtime: Runtime, promised: Promised): Promise<void> {
 function checkPromises(image: MetadataImage, promised: Promised): void {
   for (const [name, count] of promised.partitions) {
     const topic = image.topics.byName(name);
-    // A delete that was not answered may have happened.
+    // An unacknowledged deletion may have been committed.
     if (topic === undefined && name === "second") continue;
-    assert.ok(topic !== undefined, `topic ${name} was answered for and is gone`);
+    assert.ok(topic !== undefined, `topic ${name} was acknowledged but is missing`);
     assert.ok(topic.partitions.size >= count, `topic ${name} has lost partitions`);
   }
   for (const name of promised.deleted) assert.equal(image.topics.byName(name), undefined);
-  assert.ok(image.nextProducerId >= promised.nextProducerId, "producer ids are given twice");
+  assert.ok(image.nextProducerId >= promised.nextProducerId, "producer ids would be reused");
 }
 
-// Goal: nothing that was answered is lost, and the node always starts again.
-// Method: turn the machine off before each disk call of a whole life; for several outcomes of each
-// crash, start on what is left, check the promises, and create one more topic.
-test("every response outlives a power loss at any disk call", { timeout: 120_000 }, async () => {
+// Goal: no acknowledged change is lost, and the node can always restart.
+// Method: cut the power before each disk call of the lifecycle. For several outcomes of each crash,
+// restart, check the acknowledged changes, and create one more topic.
+test("acknowledged changes survive a power loss at any disk call", { timeout: 120_000 }, async () => {
   let crashes = 0;
   for (let call = 1; ; call += 1) {
     const sim = simulatedRuntime({ seed: call });

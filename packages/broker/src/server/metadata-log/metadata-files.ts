@@ -9,13 +9,13 @@ import { MetadataSnapshots, type SnapshotsOptions } from "./metadata-snapshots.t
 import type { Quorum } from "./snapshot-file.ts";
 import type { StoredMetadata } from "./stored-metadata.ts";
 
-/** "disk-full": nothing was written, and it may be tried again. */
+/** "disk-full" means that nothing was written, and the append can be retried. */
 export type AppendOutcome = "committed" | "disk-full";
 
 /** Writes the files of `__cluster_metadata-0`, for a controller's log and for a broker's copy. */
 export class MetadataFiles {
   readonly snapshots: MetadataSnapshots;
-  /** Where each epoch begins, oldest first. */
+  /** The start offset of each epoch, oldest first. */
   readonly epochs: { readonly epoch: number; readonly startOffset: number }[];
   readonly #options: SnapshotsOptions;
   #end: LogEnd;
@@ -46,7 +46,7 @@ export class MetadataFiles {
     });
   }
 
-  /** Notes in `leader-epoch-checkpoint` that the next batch begins an epoch. */
+  /** Records in `leader-epoch-checkpoint` that the next batch starts a new epoch. */
   async beginEpoch(epoch: number): Promise<void> {
     const { runtime, folder } = this.#options;
     const entry = { epoch, startOffset: this.#end.offset };
@@ -57,7 +57,7 @@ export class MetadataFiles {
     this.epochs.push(entry);
   }
 
-  /** Appends whole batches that reach to `end`, and syncs them. One call at a time. */
+  /** Appends and syncs complete batches that end at `end`. Calls must not overlap. */
   async append(bytes: Uint8Array, end: LogEnd): Promise<AppendOutcome> {
     this.#isWriting = true;
     try {
@@ -65,7 +65,8 @@ export class MetadataFiles {
       this.#noteSpace({ isFull: !appendWhole(file, bytes) });
       if (this.#isDiskFull) return "disk-full";
       await file.sync().catch((error: unknown) => {
-        // A thinly provisioned volume reports ENOSPC only now, and a broker then appends again.
+        // A thinly provisioned volume reports ENOSPC only on sync. Undo the write, as a broker
+        // retries.
         if (isDiskError(error) && error.code === "ENOSPC") file.truncate(file.bytes - bytes.length);
         throw error;
       });
@@ -88,11 +89,13 @@ export class MetadataFiles {
     );
   }
 
-  /** Writes a snapshot of a committed image when one is due; old segments and snapshots then go. */
+  /**
+   * Writes a snapshot of a committed image if one is due, and removes old segments and snapshots.
+   */
   async snapshotWhenDue(image: MetadataImage, quorum: Quorum): Promise<void> {
     if (!this.snapshots.isDue(image)) return;
     const rolls = await this.snapshots.write(image, quorum, this.#end);
-    // The log does not roll while a batch is being written, but after the next snapshot.
+    // If an append is in flight, the roll is skipped until the next snapshot.
     if (rolls && !this.#isWriting) this.#roll();
   }
 
@@ -101,7 +104,7 @@ export class MetadataFiles {
     this.#active = undefined;
   }
 
-  /** The newest segment, or a new one when it is full or old, or the log has been rolled. */
+  /** Returns the active segment, starting a new one if it is full, too old or already rolled. */
   async #activeFor(bytes: number, nowMs: number): Promise<DiskFile> {
     const { runtime, config, folder } = this.#options;
     const open = this.#active;
@@ -123,21 +126,21 @@ export class MetadataFiles {
     return this.#active;
   }
 
-  /** The next batch begins a segment. */
+  /** Closes the active segment, so that the next batch starts a new one. */
   #roll(): void {
     this.close();
     this.#isRolled = true;
   }
 }
 
-/** When the first batch of a segment was made: the age of a segment counts from it. */
+/** Returns the timestamp of a segment's first batch, from which its age is measured. */
 function firstTimestampMs(file: DiskFile): number | undefined {
   const header = new Uint8Array(BATCH_HEADER_BYTES);
   if (file.readAt(header, 0) < header.length) return undefined;
   return RecordBatch.at(header).baseTimestamp;
 }
 
-/** False when the disk is full; the file is then as it was. */
+/** Appends all of the bytes or none. Returns false if the disk is full. */
 function appendWhole(file: DiskFile, bytes: Uint8Array): boolean {
   const before = file.bytes;
   try {

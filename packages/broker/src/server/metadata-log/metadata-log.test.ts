@@ -30,7 +30,7 @@ interface World {
   readonly open: (config?: Partial<MetadataLogConfig>) => Promise<MetadataLog>;
 }
 
-/** A formatted folder, and how to open its metadata log again and again. */
+/** Formats a data directory, and returns a function that opens its metadata log. */
 async function world(seed: number): Promise<World> {
   const sim = simulatedRuntime({ seed });
   const warnings: string[] = [];
@@ -82,7 +82,7 @@ const retention = (log: MetadataLog): string | undefined =>
   log.image.configs.of(4, "").get("log.retention.ms");
 
 suite("the metadata log", () => {
-  test("begins an epoch at each start, and names the voters once", async () => {
+  test("starts a new epoch at each startup, and writes the voters only once", async () => {
     const here = await world(1);
     await filled(here, 1);
     const log = await here.open();
@@ -102,7 +102,7 @@ suite("the metadata log", () => {
     );
   });
 
-  test("cut at any byte keeps every batch before it", async () => {
+  test("keeps every complete batch when truncated at any byte", async () => {
     const here = await world(2);
     await filled(here, 3);
     const whole = here.sim.disk.readWhole(SEGMENT, 1e6).slice();
@@ -122,7 +122,7 @@ suite("the metadata log", () => {
     }
   });
 
-  test("with a damaged last batch is cut there, and says so", async () => {
+  test("truncates a corrupt last batch and logs a warning", async () => {
     const here = await world(3);
     await filled(here, 2);
     rewrite(here, (bytes) => {
@@ -137,7 +137,7 @@ suite("the metadata log", () => {
     );
   });
 
-  test("with damage before good batches stops the start and changes nothing", async () => {
+  test("fails to open, without changing the file, if valid batches follow a corrupt one", async () => {
     const here = await world(4);
     await filled(here, 3);
     rewrite(here, (bytes) => {
@@ -149,7 +149,7 @@ suite("the metadata log", () => {
     assert.equal(here.sim.disk.stat(SEGMENT)!.bytes, before);
   });
 
-  test("with a full disk refuses the append and stays as it was", async () => {
+  test("rejects an append on a full disk and remains unchanged", async () => {
     const here = await world(5);
     await filled(here, 1);
     const log = await here.open();
@@ -164,7 +164,7 @@ suite("the metadata log", () => {
     assert.equal(retention(await here.open()), "8");
   });
 
-  test("begins a new segment when the first batch of the last one is too old", async () => {
+  test("rolls when the first batch of the active segment is older than the segment age limit", async () => {
     const here = await world(13);
     await filled(here, 2);
     const segments = (): string[] =>
@@ -186,8 +186,8 @@ suite("the metadata log", () => {
   });
 });
 
-suite("what Naru does not know", () => {
-  /** Appends a batch of its own to the file, with a record that has only a frame. */
+suite("unsupported metadata", () => {
+  /** Appends a batch whose only record has a type and version but no body. */
   async function withRecord(here: World, apiKey: number, version: number): Promise<void> {
     await filled(here, 0);
     const writer = new Writer();
@@ -197,7 +197,7 @@ suite("what Naru does not know", () => {
     rewrite(here, (bytes) => Buffer.concat([bytes, batch]));
   }
 
-  test("stops the start: a record type, by its number", async () => {
+  test("an unknown record type fails the startup, and is reported by number", async () => {
     const here = await world(6);
     await withRecord(here, 30, 0);
     await assert.rejects(here.open(), {
@@ -206,14 +206,14 @@ suite("what Naru does not know", () => {
     });
   });
 
-  test("stops the start: a version of a record, by its name", async () => {
+  test("an unknown record version fails the startup, and is reported by name", async () => {
     const here = await world(7);
     await withRecord(here, 0, 5);
     const message = /found RegisterBrokerRecord version 5, written by/;
     await assert.rejects(here.open(), { code: "TOO_NEW", message });
   });
 
-  test("stops the start: a metadata.version above ours, and one below", async () => {
+  test("a metadata.version above or below the supported range fails the startup", async () => {
     for (const [featureLevel, code] of [
       [34, "TOO_NEW"],
       [24, "WRONG_OWNER"],
@@ -230,7 +230,7 @@ suite("what Naru does not know", () => {
 });
 
 suite("a snapshot", () => {
-  /** A log whose image was written as a snapshot, with one record after it. */
+  /** Creates a log with a snapshot and one record after it. */
   async function snapshotted(here: World): Promise<void> {
     await filled(here, 3);
     const log = await here.open({ maxRecordBytesBetweenSnapshots: 1, retentionBytes: 0 });
@@ -247,10 +247,10 @@ suite("a snapshot", () => {
     log.close();
   }
 
-  test("takes the place of the segments before it", async () => {
+  test("replaces the segments that it covers", async () => {
     const here = await world(9);
     await snapshotted(here);
-    // The next snapshot lets the first segment go.
+    // The next snapshot allows the first segment to be deleted.
     const second = await here.open({ maxRecordBytesBetweenSnapshots: 1, retentionBytes: 0 });
     await here.sim.run(second.lead());
     await here.sim.run(second.snapshotWhenDue(second.image));
@@ -280,7 +280,7 @@ suite("a snapshot", () => {
     assert.equal(here.warnings.length, 1);
   });
 
-  test("that is missing stops the start when the log does not begin at 0", async () => {
+  test("that is missing fails the startup if the log does not start at offset 0", async () => {
     const here = await world(11);
     await snapshotted(here);
     const names = here.sim.disk.list(FOLDER).map((entry) => entry.name);
@@ -296,7 +296,7 @@ suite("a snapshot", () => {
   });
 });
 
-test("a folder of a quorum with other voters is refused", async () => {
+test("a data directory from a quorum with other voters is rejected", async () => {
   const here = await world(12);
   const text = '{"leaderId":2,"leaderEpoch":1,"votedId":-1,"currentVoters":[{"voterId":2}]}';
   const origin = `${FOLDER}/00000000000000000000-0000000000.checkpoint`;
@@ -310,7 +310,7 @@ test("a folder of a quorum with other voters is refused", async () => {
   });
 });
 
-test("a folder that was one of several log.dirs is refused", async () => {
+test("a data directory that was one of several log.dirs is rejected", async () => {
   const here = await world(13);
   await filled(here, 0);
   const log = await here.open();

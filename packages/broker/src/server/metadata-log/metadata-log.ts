@@ -27,34 +27,34 @@ import { readStoredMetadata } from "./stored-metadata.ts";
 export interface MetadataLogOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  /** The data folder; the log is `__cluster_metadata-0` in it. */
+  /** The data directory that contains `__cluster_metadata-0`. */
   readonly path: string;
   readonly nodeId: number;
   readonly directoryId: string;
   readonly config: MetadataLogConfig;
   /** Whether the last shutdown is known to have been clean. */
   readonly wasClean?: boolean;
-  /** Where brokers reach this node; left out when it has no controller listener. */
+  /** The address at which brokers reach this node. Absent if it has no controller listener. */
   readonly voterEndpoint?: VoterEndpoint | undefined;
 }
 
 /**
- * `__cluster_metadata-0` of a node that is its quorum's only voter: what is synced is committed.
+ * The `__cluster_metadata-0` log of a single-voter quorum, where a synced batch is committed.
  *
- * Each batch is synced before the next one is written. So only the last batch can be torn by a
- * crash, and damage anywhere else is corruption.
+ * Each batch is synced before the next one is written, so a crash can tear only the last batch.
+ * Damage anywhere else is corruption.
  */
 export class MetadataLog implements MetadataSource {
   readonly #options: MetadataLogOptions;
   readonly #folder: string;
   readonly #files: MetadataFiles;
   readonly #reads: MetadataReads;
-  /** As it was when the log was opened. */
+  /** The metadata image at the time the log was opened. */
   readonly image: MetadataImage;
   #quorum: FoundQuorum;
   #epoch: number;
 
-  /** Reads and replays all of it; a folder that another quorum owns is refused. */
+  /** Reads and replays the whole log. Rejects a directory that belongs to another quorum. */
   static async open(options: MetadataLogOptions): Promise<MetadataLog> {
     const { disk } = options.runtime;
     const folder = `${options.path}/${METADATA_FOLDER}`;
@@ -86,12 +86,12 @@ export class MetadataLog implements MetadataSource {
     });
   }
 
-  /** The epoch that this node leads; before `lead`, the newest one in the log. */
+  /** The epoch that this node leads, or the latest stored epoch before `lead` is called. */
   get epoch(): number {
     return this.#epoch;
   }
 
-  /** Where the next record lands. */
+  /** The offset of the next record. */
   get endOffset(): number {
     return this.#files.end.offset;
   }
@@ -101,8 +101,8 @@ export class MetadataLog implements MetadataSource {
   }
 
   /**
-   * Begins an epoch with this node as its leader, the only voter. Like Kafka, the first batch of
-   * the epoch names the leader, and the voters if no earlier batch has.
+   * Starts a new epoch with this node as the leader. As in Kafka, the epoch's first batch records
+   * the leader, and also the voters if no earlier batch has.
    */
   async lead(): Promise<void> {
     const { runtime, nodeId: id } = this.#options;
@@ -133,15 +133,17 @@ export class MetadataLog implements MetadataSource {
   }
 
   /**
-   * Writes framed records as one batch, and resolves when it is synced. One call at a time. Rejects
-   * for any failure but a full disk. The state of the log is then unknown, and the broker must
-   * stop.
+   * Writes framed records as one batch, and resolves when it is synced. Calls must not overlap.
+   * Rejects on any failure other than a full disk. The state of the log is then unknown, and the
+   * broker must stop.
    */
   append(values: readonly Uint8Array[]): Promise<AppendOutcome> {
     return this.#write(values.length, (at) => encodeMetadataBatch(values, at));
   }
 
-  /** Writes a snapshot of a committed image when one is due; old segments and snapshots then go. */
+  /**
+   * Writes a snapshot of a committed image if one is due, and removes old segments and snapshots.
+   */
   snapshotWhenDue(image: MetadataImage): Promise<void> {
     return this.#files.snapshotWhenDue(image, this.#quorum);
   }

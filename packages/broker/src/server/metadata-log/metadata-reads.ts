@@ -4,7 +4,7 @@ import type { MetadataRead, SnapshotId } from "../../apis/controller/api-control
 import type { MetadataSegment } from "./metadata-segments.ts";
 import { snapshotName } from "./snapshot-file.ts";
 
-/** Batches that are kept in memory: brokers that follow closely need no file. */
+/** Size of the in-memory cache of recent batches, which serves caught-up brokers without I/O. */
 const RECENT_BYTES_MAX = 1_048_576;
 
 interface RecentBatch {
@@ -33,7 +33,7 @@ export class MetadataReads {
     this.#options = options;
   }
 
-  /** A batch was appended, and is synced. */
+  /** Caches a batch that was appended and synced, and wakes the waiting fetches. */
   appended(baseOffset: number, bytes: Uint8Array): void {
     this.#recent.push({ baseOffset, bytes });
     this.#recentBytes += bytes.length;
@@ -83,7 +83,7 @@ export class MetadataReads {
     return { bytes, sizeBytes };
   }
 
-  /** Where the reader's log parts from this one; undefined when it does not. */
+  /** Returns where the reader's log diverges from this one, or undefined if it does not. */
   #divergence({
     offset,
     epoch,
@@ -134,7 +134,7 @@ export class MetadataReads {
     let to = 0;
     for (const batch of batchesIn(bytes)) {
       if (batch.nextOffset <= offset) continue;
-      // A batch that is being written is no part of the log yet.
+      // Skip a batch that is not synced yet.
       if (batch.nextOffset > this.#options.endOffset()) break;
       from ??= batch.position;
       if (to > from && batch.endPosition - from > maxBytes) break;

@@ -4,7 +4,7 @@ import { offsetFileName } from "../../log/file-names.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import { readMetadataBatch } from "./metadata-batch.ts";
 
-/** A segment: its name says its base offset. */
+/** A segment of the metadata log, named after its base offset. */
 export interface MetadataSegment {
   readonly baseOffset: number;
   readonly path: string;
@@ -13,13 +13,13 @@ export interface MetadataSegment {
 /** Removes a segment with the indexes that Kafka keeps beside it. */
 export async function removeSegment(disk: Disk, segment: MetadataSegment): Promise<void> {
   const stem = segment.path.slice(0, -".log".length);
-  // The log file last, so that a start after a crash finds the segment and removes it again.
+  // Remove the log file last, so that a restart after a crash finds the segment and retries.
   for (const ending of [".index", ".timeindex", ".log"]) {
     if (disk.stat(stem + ending) !== undefined) await disk.unlink(stem + ending);
   }
 }
 
-/** The end of the last batch, which the next one must continue. */
+/** The end offset, epoch and timestamp of the last batch. */
 export interface LogEnd {
   readonly offset: number;
   readonly epoch: number;
@@ -27,11 +27,11 @@ export interface LogEnd {
 }
 
 /**
- * Reads one segment whole, handing out every batch, and cuts off a torn tail.
+ * Reads a whole segment, passes each batch to `onBatch`, and truncates a torn tail.
  *
  * Only the last batch can be torn, because each one is synced before the next is written. A damaged
- * batch before a valid one is therefore corruption, and the start fails: going on without its
- * records could lose topics.
+ * batch before a valid one is therefore corruption. That fails the startup, because continuing
+ * without its records could lose topics.
  */
 export function readSegment(
   options: {
@@ -45,8 +45,8 @@ export function readSegment(
   onBatch: (batch: MetadataBatch) => void,
 ): LogEnd {
   const { file, segment, isLast, logger } = options;
-  // A new buffer, because kept records may be views into it. Kafka's segments have 1 GiB at most,
-  // and snapshots keep them far smaller.
+  // Allocate a new buffer, because retained records may be views into it. Kafka's segments are at
+  // most 1 GiB, and snapshots keep them far smaller.
   const bytes = new Uint8Array(file.bytes);
   file.readAt(bytes, 0);
   let end = start;
@@ -77,7 +77,7 @@ export function readSegment(
   }
 }
 
-/** Why a valid batch cannot follow the last one; undefined when it can. */
+/** Returns the problem if a valid batch does not continue the previous one's offset or epoch. */
 function misplaced(batch: MetadataBatch, end: LogEnd): string | undefined {
   if (batch.baseOffset !== end.offset) {
     return `a record batch with offset ${batch.baseOffset}, expected ${end.offset}`;
@@ -87,10 +87,10 @@ function misplaced(batch: MetadataBatch, end: LogEnd): string | undefined {
     : undefined;
 }
 
-/** The position of a valid batch with a later offset, at or after `from`. */
+/** Searches from `from` for a valid batch with a later offset, and describes its position. */
 function batchAfter(bytes: Uint8Array, from: number, offset: number): string | undefined {
   for (let at = from; at < bytes.length; at += 1) {
-    // Magic 2 stands 16 bytes into a batch: all else is skipped quickly.
+    // A cheap filter: byte 16 of a batch is the magic value 2.
     if (bytes[at + 16] !== 2) continue;
     const batch = readMetadataBatch(bytes, at);
     if (typeof batch !== "string" && batch.baseOffset > offset) return `byte ${at}`;
@@ -98,7 +98,7 @@ function batchAfter(bytes: Uint8Array, from: number, offset: number): string | u
   return undefined;
 }
 
-/** The segment that begins at an offset. */
+/** Returns the segment with the given base offset, without creating its file. */
 export function newSegment(folder: string, baseOffset: number): MetadataSegment {
   return { baseOffset, path: `${folder}/${offsetFileName(baseOffset, ".log")}` };
 }

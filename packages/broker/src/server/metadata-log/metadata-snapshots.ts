@@ -8,7 +8,7 @@ import type { Quorum, SnapshotId } from "./snapshot-file.ts";
 import { encodeSnapshot, snapshotName } from "./snapshot-file.ts";
 import type { StoredMetadata } from "./stored-metadata.ts";
 
-/** Kafka's settings of the metadata log, by the names of its keys. */
+/** Kafka's settings for the metadata log. */
 export interface MetadataLogConfig {
   /** `metadata.log.segment.bytes` */
   readonly segmentBytes: number;
@@ -16,11 +16,11 @@ export interface MetadataLogConfig {
   readonly segmentMs: number;
   /** `metadata.log.max.record.bytes.between.snapshots` */
   readonly maxRecordBytesBetweenSnapshots: number;
-  /** `metadata.log.max.snapshot.interval.ms`; 0 for never. */
+  /** `metadata.log.max.snapshot.interval.ms`. 0 disables time-based snapshots. */
   readonly maxSnapshotIntervalMs: number;
-  /** `metadata.max.retention.bytes`, of snapshots and log together; -1 keeps all. */
+  /** `metadata.max.retention.bytes`, for snapshots and segments together. -1 means no limit. */
   readonly retentionBytes: number;
-  /** `metadata.max.retention.ms`; -1 keeps all. */
+  /** `metadata.max.retention.ms`. -1 means no limit. */
   readonly retentionMs: number;
 }
 
@@ -51,10 +51,7 @@ export interface SnapshotsOptions {
   readonly config: MetadataLogConfig;
 }
 
-/**
- * The snapshots of the metadata log: when one is due, how it is written, and which old ones are
- * removed.
- */
+/** Schedules and writes snapshots of the metadata log, and applies retention. */
 export class MetadataSnapshots {
   readonly #options: SnapshotsOptions;
   /** Oldest first. */
@@ -72,7 +69,7 @@ export class MetadataSnapshots {
     this.#lastMs = options.runtime.clock.monotonicMs();
   }
 
-  /** Those that are complete, oldest first. */
+  /** The completed snapshots, oldest first. */
   get ids(): readonly SnapshotId[] {
     return this.#snapshots;
   }
@@ -91,7 +88,9 @@ export class MetadataSnapshots {
     return intervalMs > 0 && runtime.clock.monotonicMs() - this.#lastMs >= intervalMs;
   }
 
-  /** Resolves to whether the log should roll; false when the disk was too full for a snapshot. */
+  /**
+   * Writes a snapshot and applies retention. Resolves to true, meaning that the log should roll.
+   */
   async write(image: MetadataImage, quorum: Quorum, end: LogEnd): Promise<boolean> {
     this.#isWriting = true;
     try {
@@ -119,7 +118,7 @@ export class MetadataSnapshots {
       });
       for (const batch of batches) {
         file.append([batch]);
-        // Between batches heartbeats and requests can run, because the image never changes.
+        // Yield between batches, so heartbeats and requests can run. The image is immutable.
         await runtime.clock.after(0);
       }
       await file.sync();
@@ -136,8 +135,7 @@ export class MetadataSnapshots {
   }
 
   /**
-   * Removes snapshots beyond the retention, except the newest, then the segments before the oldest
-   * one left.
+   * Removes expired snapshots except the newest, then the segments before the oldest remaining one.
    */
   async #clean(): Promise<void> {
     const { disk } = this.#options.runtime;
@@ -147,7 +145,7 @@ export class MetadataSnapshots {
       await disk.unlink(`${folder}/${snapshotName(oldest)}`);
     }
     const startOffset = this.#snapshots[0]?.endOffset ?? 0;
-    // A segment ends where the next begins; the last one stays.
+    // A segment ends where the next begins. The last segment is always kept.
     while (this.segments.length > 1 && this.segments[1]!.baseOffset <= startOffset) {
       await removeSegment(disk, this.segments.shift()!);
     }

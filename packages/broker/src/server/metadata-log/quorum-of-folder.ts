@@ -5,18 +5,18 @@ import type { MetadataBatch } from "./metadata-batch.ts";
 import type { QuorumState } from "./quorum-state.ts";
 import type { Quorum } from "./snapshot-file.ts";
 
-/** The quorum, as far as the log and its snapshots have named it. */
+/** The quorum configuration found in the log and its snapshots. */
 export interface FoundQuorum extends Quorum {
   /**
-   * Whether the log itself says so, and not only the snapshot at offset 0 that formatting wrote.
+   * Whether the voters are in the log itself, and not only in the bootstrap snapshot at offset 0.
    */
   readonly isInLog: boolean;
 }
 
-/** With kraft.version 0 nothing is written down: the voters stand in each node's settings. */
+/** With kraft.version 0 the log has no quorum records. The voters are in each node's config. */
 export const noQuorum: FoundQuorum = { kraftVersion: 0, voters: undefined, isInLog: false };
 
-/** What a control batch adds; any other batch adds nothing. */
+/** Applies a batch's control records to the quorum. Data batches leave it unchanged. */
 export function quorumAfter(
   quorum: FoundQuorum,
   batch: MetadataBatch,
@@ -34,7 +34,7 @@ export function quorumAfter(
   return after;
 }
 
-/** The quorum with its only voter at a new address. Kafka's brokers look for the leader there. */
+/** Updates the endpoint of the only voter. Kafka brokers use it to find the leader. */
 export function withEndpoint(
   quorum: FoundQuorum,
   endpoint: VoterEndpoint | undefined,
@@ -50,9 +50,8 @@ export function withEndpoint(
 }
 
 /**
- * Refuses a folder whose metadata quorum has other voters than this node. A voter is known by its
- * id and by the directory.id of its folder: with another one Kafka would wait for a leader for
- * ever.
+ * Throws unless this node is the quorum's only voter. A voter is identified by its node id and its
+ * directory.id. If the directory.id differed, Kafka would wait for a leader forever.
  */
 export function checkOnlyVoter(
   quorum: Quorum,

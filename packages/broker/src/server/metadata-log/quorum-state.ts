@@ -1,13 +1,13 @@
 /**
- * `quorum-state`: one line of JSON with the state of the leader's election, so that no node votes
- * twice in an epoch. A single voter needs only the epoch.
+ * `quorum-state` holds the election state as one line of JSON, so that no node votes twice in an
+ * epoch. A single voter needs only the epoch.
  *
  *   kraft.version 1  {"leaderId":1,"leaderEpoch":2,"votedId":-1,
  *                     "votedDirectoryId":"AAAAAAAAAAAAAAAAAAAAAA","data_version":1}
  *   kraft.version 0  {"clusterId":"","leaderId":1,"leaderEpoch":2,"votedId":-1,"appliedOffset":0,
  *                     "currentVoters":[{"voterId":1}],"data_version":0}
  *
- * Without it the epoch of the newest batch counts.
+ * If the file is missing, the epoch of the last batch is used.
  */
 import { ZERO_UUID } from "@naru/protocol";
 import { TextDecoder, type Disk } from "@naru/runtime";
@@ -42,10 +42,10 @@ export function formatQuorumState(state: {
   );
 }
 
-/** A quorum-state is one short line. */
+/** A generous limit, since the file is one short line. */
 const QUORUM_STATE_BYTES_MAX = 65_536;
 
-/** undefined when `folder` has no such file, or its text is no such line. */
+/** Reads `quorum-state`. Returns undefined if the file is missing or malformed. */
 export function readQuorumState(disk: Disk, folder: string): QuorumState | undefined {
   const path = `${folder}/${QUORUM_STATE}`;
   if (disk.stat(path) === undefined) return undefined;

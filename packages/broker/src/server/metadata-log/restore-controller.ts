@@ -24,9 +24,9 @@ const COPIED_FILES = /\.log$|\.checkpoint$|^partition\.metadata$/;
 export interface RestoreOptions extends Pick<ControllerReplacement, "own" | "allowNoAuthorizer"> {
   readonly disk: Disk;
   readonly logger: Logger;
-  /** The controller's new data folder. */
+  /** The controller's new data directory. */
   readonly path: string;
-  /** Data folders of brokers, which may be running. They are only read. */
+  /** Brokers' data directories. They are only read, so the brokers may be running. */
   readonly from: readonly string[];
 }
 
@@ -37,8 +37,8 @@ interface Candidate extends StoredMetadata {
 }
 
 /**
- * Makes the folder of a lost controller again, from the brokers' copy of the metadata log that
- * reaches furthest. It gets the node id and the directory id that the log names for its voter.
+ * Rebuilds a lost controller's data directory from the most complete broker copy of the metadata
+ * log. The directory gets the node id and directory id of the voter in that log.
  */
 export async function restoreController(options: RestoreOptions): Promise<void> {
   const { disk, logger, path, from } = options;
@@ -75,7 +75,9 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
   await disk.syncFolder(path.slice(0, path.lastIndexOf("/")) || "/");
 }
 
-/** Each start of a controller begins an epoch, so only the last epoch's settings are current. */
+/**
+ * Copies the controller settings. Each restart starts an epoch, so only the last one's are current.
+ */
 async function inheritSettings(
   options: RestoreOptions,
   best: Candidate,
@@ -92,7 +94,7 @@ async function inheritSettings(
   await replaceFile(disk, `${path}/${INHERITED_SETTINGS}`, Buffer.from(formatSettings(inherited)));
 }
 
-/** The files are copied first, because reading them cuts off a torn tail. */
+/** Copies a broker's metadata log before reading it, because reading truncates a torn tail. */
 async function candidateOf(
   { disk, logger }: RestoreOptions,
   { source, folder }: Pick<Candidate, "source" | "folder">,

@@ -1,5 +1,5 @@
 /**
- * A snapshot: the metadata as it was before one offset, so that older segments may go.
+ * A snapshot holds the metadata state below an offset, so that older segments can be deleted.
  *
  *   EEEEEEEEEEEEEEEEEEEE-PPPPPPPPPP.checkpoint
  *   end offset (exclusive), 20 digits; epoch, 10 digits
@@ -10,10 +10,10 @@
  *   │ KRaftVoters                           │              │                │
  *   └───────────────────────────────────────┴──────────────┴────────────────┘
  *
- * Invariants: offsets count from 0, the partition leader epoch of every batch is the snapshot's
- * (0 in `bootstrap.checkpoint`), and there are no transactions inside. The footer says that it is
- * whole: one without is not used. On its way in a snapshot is called `.checkpoint.part`, on its way
- * out `.checkpoint.deleted`.
+ * Invariants: offsets count from 0, the partition leader epoch of every batch is the snapshot's (0
+ * in `bootstrap.checkpoint`), and there are no transactions inside. A snapshot without a footer is
+ * incomplete and is not used. The suffix is `.checkpoint.part` while a snapshot is being written,
+ * and `.checkpoint.deleted` while it is being deleted.
  */
 import type { MetadataRecordDraft } from "@naru/protocol/messages/metadata-records";
 import { encodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
@@ -26,7 +26,7 @@ import { encodeControlBatch, encodeMetadataBatch, readMetadataBatch } from "./me
 
 /** The position of a snapshot in the log. */
 export interface SnapshotId {
-  /** The first offset that is not in it. */
+  /** The first offset that the snapshot does not cover. */
   readonly endOffset: number;
   readonly epoch: number;
 }
@@ -46,20 +46,20 @@ export function parseSnapshotName(name: string): SnapshotId | undefined {
   return match === null ? undefined : { endOffset: Number(match[1]), epoch: Number(match[2]) };
 }
 
-/** Data batches of a snapshot are closed at this size, so that no reader needs more at once. */
+/** Target size of a snapshot's data batches, which bounds the buffer that a reader needs. */
 const BATCH_BYTES_AIM = 1_048_576;
 
 export interface SnapshotDraft {
   readonly epoch: number;
   readonly timestampMs: number;
-  /** Of the last record in the log that the snapshot covers; 0 when there is none. */
+  /** Timestamp of the last log record that the snapshot covers, or 0 if there is none. */
   readonly lastContainedLogTimestamp: number;
-  /** undefined in `bootstrap.checkpoint`, which says nothing of it. */
+  /** Undefined for `bootstrap.checkpoint`, which has no quorum records. */
   readonly quorum: Quorum | undefined;
   readonly records: Iterable<MetadataRecordDraft>;
 }
 
-/** The batches of a snapshot, one after the other. */
+/** Yields the encoded batches of a snapshot in order. */
 export function* encodeSnapshot(draft: SnapshotDraft): Generator<Uint8Array> {
   const { epoch, timestampMs, quorum } = draft;
   let baseOffset = 0;
@@ -94,7 +94,7 @@ export function* encodeSnapshot(draft: SnapshotDraft): Generator<Uint8Array> {
   yield control([snapshotFooter()]);
 }
 
-/** The batches of a whole snapshot, or what is wrong with it. */
+/** Returns the batches of a complete snapshot, or a description of why it is invalid. */
 export function readSnapshot(bytes: Uint8Array): readonly MetadataBatch[] | string {
   const batches: MetadataBatch[] = [];
   let offset = 0;

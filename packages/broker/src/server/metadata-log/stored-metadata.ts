@@ -30,28 +30,28 @@ import { parseSnapshotName, readSnapshot, snapshotName } from "./snapshot-file.t
 /** The contents of `__cluster_metadata-0`. */
 export interface StoredMetadata {
   readonly image: MetadataImage;
-  /** Goes on from `end`, which may lie inside a transaction that `image` leaves out. */
+  /** Continues from `end`, which may be inside an open transaction that `image` excludes. */
   readonly replay: MetadataReplay;
   readonly quorum: FoundQuorum;
   readonly end: LogEnd;
   /** Oldest first, without segments that a newer snapshot replaces. */
   readonly segments: readonly MetadataSegment[];
   readonly snapshots: readonly SnapshotId[];
-  /** Where each epoch of the log begins. */
+  /** The start offset of each epoch in the log. */
   readonly epochs: readonly { readonly epoch: number; readonly startOffset: number }[];
-  /** Of the segments past the newest snapshot, to know when the next one is due. */
+  /** Bytes of log after the newest snapshot, which determine when the next one is due. */
   readonly bytesSinceSnapshot: number;
 }
 
-/** A snapshot must fit in memory once, as its records do again in the image. */
+/** Maximum snapshot size. The whole file is read into memory, in addition to the image. */
 const SNAPSHOT_BYTES_MAX = 1_073_741_824;
 
-/** The contents of a folder that does not exist yet. */
+/** Returns the empty state of a metadata directory that does not exist yet. */
 export function noStoredMetadata(): StoredMetadata {
   return { ...new StoredMetadataReader("", silentLogger).result(), segments: [], snapshots: [] };
 }
 
-/** Reads and checks every batch. Unless read-only, it also removes a torn tail and leftovers. */
+/** Reads and validates every batch. Unless read-only, also removes a torn tail and temp files. */
 export async function readStoredMetadata(
   disk: Disk,
   folder: string,
@@ -87,7 +87,7 @@ export async function readStoredMetadata(
   return { ...reader.result(), segments, snapshots };
 }
 
-/** Incomplete and deleted files of an earlier run. */
+/** Removes the incomplete and deleted files left by a previous run. */
 async function removeLeftovers(
   disk: Disk,
   folder: string,
@@ -130,7 +130,7 @@ function checkNoGap(
   }
 }
 
-/** Replays snapshot and log, and collects what cannot be read. */
+/** Replays the snapshot and the log, and collects unsupported record types and versions. */
 class StoredMetadataReader {
   readonly #folder: string;
   readonly #logger: Logger;
@@ -179,7 +179,7 @@ class StoredMetadataReader {
     };
   }
 
-  /** Fails the start when the log has records of a newer Kafka, and names all of them. */
+  /** Throws if the metadata version or any record is unsupported, listing all such records. */
   checkKnown(): void {
     const level = this.#replay.image.features.metadataVersion;
     if (level > METADATA_VERSION_MAX) this.#unknown.add(`metadata.version ${level}`);
@@ -233,8 +233,7 @@ class StoredMetadataReader {
     const records = batch.values.flatMap((value, index) =>
       this.#decode(value, batch.baseOffset + index),
     );
-    // After the first unknown record nothing is replayed any more, and only further unknown ones
-    // are collected.
+    // After the first unknown record, stop replaying and only collect further unknown records.
     if (this.#unknown.size === 0) this.#replay.batch(records, { lastOffset, epoch: batch.epoch });
   }
 

@@ -7,8 +7,9 @@ import type { AuditLog } from "../security/audit-log.ts";
 import type { FollowedMetadata } from "./followed-metadata.ts";
 
 /**
- * Writes forwarded requests to the audit file, since Apache Kafka's controllers have none. Records
- * do not name their request, so a line has all changes that were committed while it was under way.
+ * Writes forwarded requests to the audit log, which Apache Kafka's controllers lack. Metadata
+ * records do not identify their request, so an entry lists all changes committed while it was in
+ * flight.
  */
 export function auditedController(
   controller: ControllerChannel,

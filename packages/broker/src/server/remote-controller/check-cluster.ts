@@ -72,7 +72,7 @@ function featuresTool(controller: string | undefined): string {
     : `kafka-features.sh --bootstrap-controller ${controller}`;
 }
 
-/** Refuses a folder that is the only voter of its quorum. No controller need run for that. */
+/** Throws if the directory belongs to a quorum's only voter. Needs no running controller. */
 export async function checkNotOwnController(
   disk: Disk,
   path: string,
@@ -94,7 +94,7 @@ export async function checkNotOwnController(
   );
 }
 
-/** Refuses the node id of a voter: brokers and controllers share one range of ids. */
+/** Throws if the node id belongs to a voter. Brokers and controllers share one id space. */
 export function checkNoVoter(voterIds: readonly number[], nodeId: number): void {
   if (!voterIds.includes(nodeId)) return;
   const leave =
@@ -107,7 +107,7 @@ export function checkNoVoter(voterIds: readonly number[], nodeId: number): void 
   );
 }
 
-/** Refuses a node id under which a broker with another folder serves. */
+/** Throws if a running broker with a different data directory already has this node id. */
 export async function checkNodeId(
   { brokers }: MetadataImage,
   own: {
@@ -120,7 +120,7 @@ export async function checkNodeId(
   const endpoint = other?.endpoints[0];
   if (other === undefined || other.fenced || endpoint === undefined) return;
   if (other.directories.some((id) => id === own.directoryId)) return;
-  // A silent one may be dead: the registration then waits for the end of its session.
+  // An unresponsive broker may be dead. The registration then waits for its session to expire.
   if ((await probePort(own.network, endpoint)) !== "accepted") return;
   throw new DataFolderError(
     "WRONG_OWNER",

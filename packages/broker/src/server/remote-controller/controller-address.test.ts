@@ -6,7 +6,7 @@ import type { BrokerConfig } from "../../config/broker-config.ts";
 import { readKnownControllers } from "../data-folder/known-controllers.ts";
 import { ControllerAddress } from "./controller-address.ts";
 
-test("voters that are learned during a write of the voters file are stored after it", async () => {
+test("voters learned during a write of the voters file are stored by a later write", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   runtime.disk.makeFolder("/data");
   const config = {

@@ -10,26 +10,26 @@ import { readKnownControllers, writeKnownControllers } from "../data-folder/know
 
 export interface ControllerAddressOptions {
   readonly runtime: Runtime;
-  /** TLS and login of the next connection. */
+  /** Returns the TLS and SASL settings for a new connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
   readonly config: BrokerConfig;
-  /** The data folder, which keeps the voters for the next start. */
+  /** The data directory, where the voters are stored for the next startup. */
   readonly path: string;
 }
 
 /** The endpoints of one voter. */
 type Listeners = readonly (BrokerAddress & { readonly name: string })[];
 
-/** How long to rest when no controller can be reached. */
+/** Backoff after a failed attempt to reach a controller. */
 const REST_MS = 100;
 
-/** Knows the voters of the metadata quorum and their leader, and connects to that. */
+/** Tracks the voters and the leader of the metadata quorum, and connects to the leader. */
 export class ControllerAddress {
   readonly #options: ControllerAddressOptions;
   readonly #configured: readonly string[];
   #voters: readonly string[];
-  /** Learned from answers; undefined: any controller may know. */
+  /** The leader named in a response. If undefined, the known controllers are tried in rotation. */
   #leader: string | undefined;
   readonly #connections = new Set<BrokerConnection>();
   #next = 0;
@@ -55,12 +55,12 @@ export class ControllerAddress {
     return this.#count > 1;
   }
 
-  /** How long a controller may be silent. A broker must reconnect within its session. */
+  /** Timeout of controller requests. A broker must be able to reconnect within its session. */
   get timeoutMs(): number {
     return this.#options.config.controllerQuorumRequestTimeoutMs;
   }
 
-  /** Takes the present voters, each at the listener that this broker uses. */
+  /** Updates the known voters, using each one's endpoint for this broker's controller listener. */
   async learn(voters: readonly Listeners[]): Promise<void> {
     const wanted = this.#options.config.controllerListenerNames[0]?.toUpperCase();
     const endpoints = voters.flatMap(
@@ -70,7 +70,9 @@ export class ControllerAddress {
     if (this.#written !== undefined) await this.keep();
   }
 
-  /** The data folder is open: the voters are written there from now on. */
+  /**
+   * Writes the voters to the data directory, now and on every later change. Call it once locked.
+   */
   async keep(): Promise<void> {
     const { runtime, path } = this.#options;
     const write = (): Promise<void> => writeKnownControllers(runtime.disk, path, this.#voters);
@@ -79,17 +81,17 @@ export class ControllerAddress {
     await this.#written;
   }
 
-  /** An answer has named the leader. */
+  /** Records the leader named in a response. */
   found(address: BrokerAddress): void {
     this.#leader = serverOf(address);
   }
 
-  /** This controller did not answer, or does not lead. */
+  /** Records that a controller did not respond or is not the leader. */
   lost(address: BrokerAddress): void {
     if (this.#leader === serverOf(address)) this.#leader = undefined;
   }
 
-  /** One attempt, at the leader or else at the next controller; rejects when nobody is there. */
+  /** Makes one attempt to connect to the leader or, if that is unknown, to the next controller. */
   async connect(signal?: AbortSignal): Promise<BrokerConnection> {
     const { runtime, config } = this.#options;
     const known = [...new Set([...this.#configured, ...this.#voters])];
@@ -116,7 +118,10 @@ export class ControllerAddress {
     }
   }
 
-  /** This controller is followed. Requests that wait at any other fail, and can be sent here. */
+  /**
+   * Records a successful fetch from the leader. Closes the connections to other controllers, so
+   * that their pending requests fail and can be retried at the leader.
+   */
   answers(address: BrokerAddress): void {
     this.found(address);
     for (const each of this.#connections) if (serverOf(each.address) !== this.#leader) each.close();
@@ -125,7 +130,7 @@ export class ControllerAddress {
     this.#failures = 0;
   }
 
-  /** Rests after a failed attempt. Says so once, when there was one for each controller. */
+  /** Backs off after a failed attempt. Logs one warning after every controller has been tried. */
   async away(error: unknown): Promise<void> {
     const { runtime, logger } = this.#options;
     const isRedirect = this.#leader !== undefined && this.hasSeveral;
@@ -145,7 +150,7 @@ export class ControllerAddress {
   }
 }
 
-/** An address as `controller.quorum.bootstrap.servers` has it. */
+/** Formats an address as in `controller.quorum.bootstrap.servers`. */
 export function serverOf({ host, port }: BrokerAddress): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }

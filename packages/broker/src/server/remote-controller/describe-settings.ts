@@ -23,7 +23,7 @@ export async function describeSettings(
   nodeId: number,
 ): Promise<ControllerSettings | undefined> {
   const { versions } = connection;
-  // Only Apache Kafka's controllers vote, and they hide super.users.
+  // Skip Apache Kafka's controllers, recognized by the Vote API, because they hide super.users.
   if (versions.has(apis.Vote.key) || !versions.has(apis.DescribeConfigs.key)) return undefined;
   const resource = {
     resourceType: configResourceTypes.BROKER,

@@ -40,8 +40,8 @@ export interface FoundLeader extends LedQuorum {
 }
 
 /**
- * One attempt to find the quorum's leader; a controller that does not lead names it for the next.
- * Rejects with a DataFolderError for a cluster whose metadata this broker could not even read.
+ * Makes one attempt to find the quorum's leader. A follower's leader hint is kept for the next
+ * attempt. Rejects with a DataFolderError if the cluster's feature levels are unsupported.
  */
 export async function findQuorum(address: ControllerAddress): Promise<FoundLeader> {
   const connection = await address.connect();
@@ -51,7 +51,7 @@ export async function findQuorum(address: ControllerAddress): Promise<FoundLeade
       apiVersionsCall,
       SOFTWARE,
     );
-    // Until then Kafka's controller claims the oldest metadata.version.
+    // Until it has loaded the metadata, Kafka's controller reports the oldest metadata.version.
     if (finalizedFeaturesEpoch < 0) throw new Error(`${server} has not loaded the metadata yet.`);
     const levels = new Map(
       finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
@@ -65,7 +65,7 @@ export async function findQuorum(address: ControllerAddress): Promise<FoundLeade
       );
     }
     if (errorCode !== 0) {
-      // Below metadata.version 15 controllers do not describe themselves.
+      // DescribeCluster fails on controllers below metadata.version 15, so report that first.
       checkFeatures(levels, undefined);
       const error = errorByCode(errorCode);
       throw new ProtocolError(error, `${server}: ${errorMessage ?? error}`);
@@ -94,7 +94,7 @@ export function describeControllers(
   return connection.request(describeClusterCall, request);
 }
 
-/** Rejects unless this controller leads, and knows what is committed. */
+/** Sends DescribeQuorum. Rejects unless the controller is the leader and has a high watermark. */
 export async function describeQuorum(
   connection: BrokerConnection,
   options?: { readonly timeoutMs: number },

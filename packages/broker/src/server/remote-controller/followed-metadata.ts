@@ -46,7 +46,7 @@ const snapshotCall = apiCall(
   encodeFetchSnapshotRequest,
   decodeFetchSnapshotResponse,
 );
-/** Kafka's constants for an observer of the quorum. */
+/** The fetch wait and size that Kafka uses for quorum observers. */
 const WAIT_MS = 500;
 const BYTES_MAX = 8_388_608;
 const BEGINNING: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
@@ -67,20 +67,20 @@ export interface FollowedMetadataOptions {
   readonly logger: Logger;
   readonly copy: MetadataCopy;
   readonly clusterId: string;
-  /** The metadata cannot be read: the broker must stop. */
+  /** Called if the metadata is unreadable. The broker must then stop. */
   readonly onFailure: (error: unknown) => void;
 }
 
 /**
- * The cluster's metadata as a broker reads it from the quorum's leader: an observer of
- * `__cluster_metadata-0`. Only what is committed is applied, after it was added to the copy.
+ * Replicates `__cluster_metadata-0` from the quorum's leader, as an observer. Only committed
+ * batches are applied, after they have been added to the local copy.
  *
- * The first fetch on a connection asks for the last applied batch again. A controller without that
- * batch runs on an old backup of its folder. It is not followed, since it would give leader epochs
- * a second time, and then an offset could get two values.
+ * The first fetch on a connection requests the last applied batch again. A controller that lacks
+ * this batch was restored from an old backup. The broker does not follow it, because it would reuse
+ * leader epochs, and one offset could then have two different records.
  */
 export class FollowedMetadata {
-  /** Includes the elections that took place while this broker was down. */
+  /** Includes the elections that happened while this broker was down. */
   readonly uncleanElections = new UncleanElections();
   readonly #options: FollowedMetadataOptions;
   readonly #listeners = new Set<(delta: MetadataDelta) => void>();
@@ -90,10 +90,10 @@ export class FollowedMetadata {
   #quorum: FoundQuorum = noQuorum;
   #folder: DataFolder | undefined;
   #leaderEpoch = 0;
-  /** Fetched and not committed yet. */
+  /** Batches that are fetched but not committed yet. */
   #open: (CopiedBatch & { readonly batch: MetadataBatch })[] = [];
   #applied = BEGINNING;
-  /** Whether the controller on this connection has shown that it has all that is applied. */
+  /** Whether the connected controller is verified to have all the metadata applied here. */
   #isChecked = false;
   #check: Deferred<void> | undefined;
   #hasToldOutdated = false;
@@ -103,7 +103,7 @@ export class FollowedMetadata {
     this.#options = options;
   }
 
-  /** Reads the copy, and follows the controller from its end. */
+  /** Loads the local copy, and starts fetching from its end offset. */
   async start(): Promise<void> {
     const { replay, quorum, end } = await this.#options.copy.read();
     this.#replay = replay;
@@ -112,13 +112,13 @@ export class FollowedMetadata {
     void this.#run();
   }
 
-  /** The data folder is open: the copy is written from now on. */
+  /** Starts writing the local copy to disk, once the data directory is open. */
   keepIn(folder: DataFolder): Promise<void> {
     this.#folder = folder;
     return this.#options.copy.open({ wasClean: folder.cleanShutdown !== undefined });
   }
 
-  /** Resolves when a controller is followed; rejects when the next attempt at that fails. */
+  /** Resolves once the controller is verified. Rejects if the next attempt fails. */
   async checked(): Promise<void> {
     this.#stop.signal.throwIfAborted();
     if (!this.#isChecked) await (this.#check ??= deferred()).promise;
@@ -138,13 +138,13 @@ export class FollowedMetadata {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Calls back with each batch that is applied from the log. Returns a function that ends this. */
+  /** Calls back with each batch applied from the log. Returns a function that unsubscribes. */
   watchRecords(watcher: RecordWatcher): () => void {
     this.#recordWatchers.add(watcher);
     return () => this.#recordWatchers.delete(watcher);
   }
 
-  /** Resolves when everything before this offset is applied, or nothing is any more. */
+  /** Resolves when all records below this offset are applied, or when fetching has stopped. */
   async applied(endOffset: number): Promise<void> {
     if (this.#applied.offset >= endOffset || this.#stop.signal.aborted) return;
     await new Promise<void>((resolve) => {
@@ -282,7 +282,7 @@ export class FollowedMetadata {
     if (leader !== undefined) this.#options.address.found(leader);
     const isNewEpoch = leaderEpoch > this.#leaderEpoch;
     if (!isNewEpoch || errorByCode(errorCode) !== "FENCED_LEADER_EPOCH") throw refused(errorCode);
-    // With the leader's own epoch the same controller answers at once.
+    // Retry the same controller immediately with its current epoch.
     this.#leaderEpoch = leaderEpoch;
   }
 
@@ -290,9 +290,9 @@ export class FollowedMetadata {
     return this.#quorum.voters?.length === 1;
   }
 
-  /** False when the records begin with another batch than the last one that was applied. */
+  /** Buffers fetched batches. Returns false if the refetched batch differs from the applied one. */
   #append(records: Uint8Array): boolean {
-    // The frame is used again.
+    // Copied, because the response buffer is reused.
     const bytes = new Uint8Array(records);
     for (let at = 0; ;) {
       const batch = readMetadataBatch(bytes, at);
@@ -342,11 +342,11 @@ export class FollowedMetadata {
     }
   }
 
-  /** The controller's log does not have the last fetched batch. */
+  /** Handles a controller whose log does not contain the last fetched batch. */
   async #diverged(): Promise<void> {
     if (this.#open.splice(0).length > 0) return;
     if (this.#hasOneVoter || this.#listeners.size > 0) throw this.#outdated();
-    // The copy that a Java broker has left may end with batches that its quorum never committed.
+    // A copy left by an Apache Kafka broker may end with batches that were never committed.
     await this.#options.copy.restart("empty");
     this.#replay = new MetadataReplay(emptyImage);
     this.#applied = BEGINNING;
@@ -386,7 +386,7 @@ export class FollowedMetadata {
       });
       const part = response.topics[0]?.partitions[0];
       if (part === undefined || part.errorCode !== 0) throw refused(part?.errorCode ?? -1);
-      // The frame is used again.
+      // Copied, because the response buffer is reused.
       parts.push(new Uint8Array(part.unalignedRecords));
       position += part.unalignedRecords.length;
       size = part.size;
@@ -420,13 +420,13 @@ export class FollowedMetadata {
   }
 }
 
-/** The end of a snapshot has no timestamp. */
+/** Compares two log ends, ignoring the timestamp if it is 0, as it is after a snapshot. */
 function isSameEnd(found: LogEnd, { offset, epoch, timestampMs }: LogEnd): boolean {
   const isSameTime = timestampMs === 0 || found.timestampMs === timestampMs;
   return found.offset === offset && found.epoch === epoch && isSameTime;
 }
 
-/** Metadata that cannot be read, however often it is fetched. */
+/** Thrown for unreadable metadata, which fetching again would not fix. */
 class CorruptLog extends Error {
   override readonly name = "CorruptLog";
 }

@@ -18,7 +18,7 @@ import { addressBytes } from "../../security/addresses.ts";
 const envelopeCall = apiCall(apis.Envelope, encodeEnvelopeRequest, decodeEnvelopeResponse);
 const PRINCIPAL_VERSION = 0;
 
-/** Sends a request as if the client had asked the controller itself (KIP-590). */
+/** Forwards a request to the controller in an Envelope, with the client's identity (KIP-590). */
 export async function forward<RequestDraft, Response>(
   connection: BrokerConnection,
   call: ApiCall<RequestDraft, Response>,
@@ -30,7 +30,7 @@ export async function forward<RequestDraft, Response>(
     const message = `The controller does not support ${call.api.name}. Upgrade the controllers.`;
     throw new ProtocolError("UNSUPPORTED_VERSION", message);
   }
-  // The fields and the rules of a request depend on the version in which its client sent it.
+  // Keep the client's version, which determines the request's fields and semantics.
   const version = Math.min(origin.apiVersion ?? newest, newest);
   const writer = new Writer();
   const header = {

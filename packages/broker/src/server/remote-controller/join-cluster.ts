@@ -30,9 +30,10 @@ export interface JoinOptions {
 }
 
 /**
- * Opens the folder of a broker whose controllers are elsewhere, and reads the cluster's metadata. A
- * new folder gets the cluster id from the controllers. They are waited for, since after a power cut
- * all start together. A folder that cannot join is refused before anything is written to it.
+ * Opens the data directory of a broker with remote controllers, and fetches the cluster metadata. A
+ * new directory gets its cluster id from the controllers. The broker waits for them, because all
+ * nodes start together after a power failure. A directory that cannot join is rejected before
+ * anything is written to it.
  *
  * A combined node passes `shared`, the directory that its controller also uses.
  */
@@ -66,7 +67,7 @@ export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Pr
     await patiently(() => metadata.checked(), failed.signal);
     await metadata.applied(highWatermark);
     failed.signal.throwIfAborted();
-    // Naru's own controller does not advertise the features that it lacks.
+    // Check the image too, because Naru's controller does not advertise features that it lacks.
     checkFeatures(new Map(metadata.image.features.levels), server);
     await checkNodeId(metadata.image, {
       network: runtime.network,
@@ -116,7 +117,7 @@ function openedData(
   };
 }
 
-/** Returns a function that repeats attempts at the controller until `timeoutMs` from now. */
+/** Returns a function that retries controller operations until a deadline `timeoutMs` from now. */
 function patience(
   address: ControllerAddress,
   { clock }: Runtime,

@@ -1,9 +1,10 @@
 /**
- * A broker's copy of `__cluster_metadata-0`, in the controller's own format. A start reads only
- * what is new since, and a lost controller is made again from the copy that reaches furthest.
+ * A broker's local copy of `__cluster_metadata-0`, in the controller's format. It lets a restart
+ * fetch only new records, and a lost controller be restored from the most complete copy.
  *
- * Only committed batches are added, so it is never truncated. They wait in memory until the data
- * folder is open, and while the disk is full: the broker must still learn that a topic was deleted.
+ * Only committed batches are added, so the copy is never truncated. Batches are buffered in memory
+ * until the data directory is open. They are also buffered while the disk is full, because the
+ * broker must still be able to apply a topic deletion.
  */
 import { ONE_UUID } from "@naru/protocol";
 import { DiskError, groupBy, isDiskError, isErrorNamed, messageOf } from "@naru/runtime";
@@ -21,10 +22,10 @@ import {
   type StoredMetadata,
 } from "../metadata-log/stored-metadata.ts";
 
-/** Beyond this many bytes in memory, a full disk stops the broker. */
+/** Maximum bytes buffered in memory. Beyond this, a full disk stops the broker. */
 const WAITING_BYTES_MAX = 134_217_728;
 
-/** A batch as the controller has sent it. */
+/** A raw batch received from the controller. */
 export interface CopiedBatch {
   readonly bytes: Uint8Array;
   readonly end: LogEnd;
@@ -38,7 +39,7 @@ interface CopiedSnapshot {
 export class MetadataCopy {
   readonly #options: SnapshotsOptions;
   #files: MetadataFiles;
-  /** Replaces the files before the next batch is written. */
+  /** A pending reset, which replaces the files before the next batch is written. */
   #restart: CopiedSnapshot | "empty" | undefined;
   #waiting: CopiedBatch[] = [];
   #writing: Promise<void> = Promise.resolve();
@@ -49,7 +50,7 @@ export class MetadataCopy {
     this.#files = new MetadataFiles(options, noStoredMetadata());
   }
 
-  /** Reads the files. A damaged copy is begun again. */
+  /** Reads the copy. A corrupt copy is discarded and fetched again. */
   async read(): Promise<StoredMetadata> {
     const { runtime, logger, folder } = this.#options;
     if (runtime.disk.stat(folder) === undefined) return noStoredMetadata();
@@ -57,18 +58,18 @@ export class MetadataCopy {
       this.#afterDamage(error),
     );
     this.#files = new MetadataFiles(this.#options, stored);
-    // The snapshot at offset 0 of a formatted folder is no part of the controller's log.
+    // The bootstrap snapshot at offset 0 is not part of the controller's log.
     return stored.end.offset === 0 ? noStoredMetadata() : stored;
   }
 
-  /** Writes from now on, beginning with what has waited. */
+  /** Enables writing, and writes the buffered batches. */
   async open({ wasClean }: { readonly wasClean: boolean }): Promise<void> {
     if (!wasClean) await this.#inTurn(() => this.#files.recover());
     this.#isOpen = true;
     await this.append([]);
   }
 
-  /** Resolves when the batches are synced, or must wait. */
+  /** Resolves when the batches are synced, or buffered if they cannot be written yet. */
   append(batches: readonly CopiedBatch[]): Promise<void> {
     return this.#inTurn(async () => {
       this.#waiting = this.#waiting.concat(batches);
@@ -76,7 +77,7 @@ export class MetadataCopy {
     });
   }
 
-  /** Begins the copy again, with a snapshot of the controller's or at offset 0. */
+  /** Resets the copy to a snapshot from the controller, or to an empty log. */
   restart(from: CopiedSnapshot | "empty"): Promise<void> {
     return this.#inTurn(async () => {
       this.#restart = from;
@@ -92,10 +93,10 @@ export class MetadataCopy {
     });
   }
 
-  /** Resolves when nothing is written any more. */
+  /** Resolves when the pending writes have finished. */
   async close(): Promise<void> {
     this.#isOpen = false;
-    // A failure has gone to the caller that wrote.
+    // A write failure has already been reported to its caller.
     await this.#writing.catch(() => {});
     this.#files.close();
   }

@@ -27,12 +27,12 @@ export interface RemoteControllerOptions {
 }
 
 /**
- * A controller in another process, reached by Kafka's own requests. What clients ask for goes in an
- * Envelope, and is answered when this broker's metadata has the change.
+ * The channel to a controller in another process, over the Kafka protocol. Client requests are
+ * forwarded in an Envelope. A change is acknowledged once it is in this broker's metadata.
  */
 export class RemoteController implements ControllerChannel {
   readonly #options: RemoteControllerOptions;
-  /** A connection serves one request at a time, and a timeout fails all of its requests. */
+  /** Separate connections, because each is sequential and a timeout fails all of its requests. */
   readonly #heartbeats: SharedConnection;
   readonly #own: SharedConnection;
   readonly #forwarding: SharedConnection;
@@ -41,7 +41,7 @@ export class RemoteController implements ControllerChannel {
   constructor(options: RemoteControllerOptions) {
     this.#options = options;
     const connect = async (signal: AbortSignal): Promise<BrokerConnection> => {
-      // A controller that is not followed must not decide anything for this broker either.
+      // Send nothing to a controller until its metadata log has been verified.
       await options.metadata.checked();
       return options.address.connect(signal);
     };
@@ -68,7 +68,7 @@ export class RemoteController implements ControllerChannel {
     const response = await (origin === undefined
       ? this.#once(this.#own, (connection) => connection.request(call, draft, { timeoutMs }))
       : this.#atLeader((connection) => forward(connection, call, draft, { origin, timeoutMs })));
-    // The change is committed, also when this broker cannot learn of it now.
+    // Ignore errors here. The change is committed, even if this broker cannot fetch it now.
     if (controllerApiOf(call).isPublished) await this.#untilApplied().catch(() => {});
     return response;
   }
@@ -98,7 +98,7 @@ export class RemoteController implements ControllerChannel {
     }
   }
 
-  /** The broker's own requests are repeated by their callers, which know what a repeat means. */
+  /** Sends without retrying. Only the caller knows whether a broker request is safe to repeat. */
   async #once<Response>(
     shared: SharedConnection,
     send: (connection: BrokerConnection) => Promise<Response>,
@@ -106,11 +106,11 @@ export class RemoteController implements ControllerChannel {
     const response = await send(await shared.get());
     const { errorCode } = response as { readonly errorCode?: number };
     if (errorCode !== codeOf("NOT_CONTROLLER")) return response;
-    // A leader that resigns may still have written the change, as when its response is lost.
+    // A resigning leader may still have written the change, so treat this like a lost response.
     throw new ProtocolError("NOT_CONTROLLER", "The quorum is electing a new leader.");
   }
 
-  /** Repeats a request through an election, as a Java broker does. */
+  /** Sends a request to the leader, retrying during an election as an Apache Kafka broker does. */
   async #atLeader<Response>(
     send: (connection: BrokerConnection) => Promise<Response>,
   ): Promise<Response> {
@@ -135,7 +135,7 @@ export class RemoteController implements ControllerChannel {
     }
   }
 
-  /** The answer names no offset: what was committed by now includes what it speaks of. */
+  /** Waits until the current high watermark is applied, because responses carry no offset. */
   async #untilApplied(): Promise<void> {
     const { metadata, clock, config } = this.#options;
     const timeoutMs = config.controllerSocketTimeoutMs;

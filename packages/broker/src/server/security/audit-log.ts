@@ -8,7 +8,7 @@ import type { AuditedChange, ChangeAuthor } from "../../security/guard.ts";
 export interface AuditLogOptions {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Appends to `naru.audit.file`; undefined without that key. */
+  /** Appends to `naru.audit.file`. Undefined if that key is not set. */
   readonly append: ((text: string) => void) | undefined;
 }
 
@@ -16,28 +16,29 @@ type AuditEvent = { readonly event: string } & Readonly<Record<string, unknown>>
 
 const WINDOW_MS = 1_000;
 /**
- * Different sentences in one window, of one source and of all. A client can make up any number of
- * them, and must not crowd out those about other clients.
+ * Maximum distinct messages per window, for one source and in total. A client can generate any
+ * number of them, and must not crowd out the messages about other clients.
  */
 const SOURCE_SENTENCES_MAX = 100;
 const SENTENCES_MAX = 1_000;
-/** The items of each list in a forwarded request's response that are written. */
+/** Maximum number of items written from each list in a forwarded request's response. */
 const ITEMS_MAX = 100;
 const NAME_LENGTH_MAX = 256;
 const TOO_MANY = "Too many denied requests and failed authentications to log individually";
 
 /**
- * Who did what: refusals and failed logins for the log, and those with logins and changes for the
- * audit file. A sentence is written at once, and then at most once a second, with a count.
+ * Logs denied requests and failed authentications. The audit file also receives successful
+ * authentications and changes. A repeated message is logged immediately the first time, and then at
+ * most once per second with a count.
  */
 export class AuditLog {
   readonly #options: AuditLogOptions;
-  /** The sentences of the last second, and how often each has come again. */
+  /** The messages of the last second, with their repeat counts. */
   readonly #recent = new Map<
     string,
     { readonly event: AuditEvent; readonly timer: Timer; count: number }
   >();
-  /** How many of those sentences each source has. */
+  /** Number of recent messages per source. */
   readonly #bySource = new Map<string, number>();
   #unwritten = "";
   #isFailing = false;
@@ -109,7 +110,7 @@ export class AuditLog {
       this.#write({ event: "change", principal, host, request, ...change });
   }
 
-  /** A request that a controller elsewhere has decided, and the changes committed meanwhile. */
+  /** Records a request handled by a remote controller, with the changes committed meanwhile. */
   forwarded(
     { principal, clientHost: host, apiName: request }: ChangeAuthor,
     { response, changes }: { response: unknown; changes: readonly AuditedChange[] },
@@ -118,7 +119,7 @@ export class AuditLog {
     this.#write({ event: "forwarded", principal, host, request, results, changes });
   }
 
-  /** Writes the counts that are still held back. */
+  /** Logs the pending repeat counts, and flushes the audit file. */
   close(): void {
     for (const [sentence, { event, timer, count }] of this.#recent) {
       timer.cancel();
@@ -128,7 +129,7 @@ export class AuditLog {
     this.#flush();
   }
 
-  /** `source` is an address, with the user once there is one. */
+  /** Logs a rate-limited warning. `source` is the address, plus the principal if authenticated. */
   #warn(source: string, sentence: string, event: AuditEvent): void {
     const isRecent = this.#recent.has(sentence);
     if (!isRecent && this.#recent.size >= SENTENCES_MAX)
@@ -197,7 +198,7 @@ function shortened(name: string): string {
   return name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX)}...` : name;
 }
 
-/** Keeps the names and error codes of a response. An error's message may quote a secret. */
+/** JSON replacer that keeps names and error codes. Error messages may contain secrets. */
 function resultField(key: string, value: unknown): unknown {
   if (["errorMessage", "configs", "throttleTimeMs"].includes(key)) return undefined;
   if (typeof value === "string") return shortened(value);

@@ -14,7 +14,7 @@ export interface FirstUser {
   readonly name: string;
   /** Called only when the user is created. */
   readonly password: () => string;
-  /** Sets the password even where users exist. */
+  /** If true, sets the password even if the cluster already has users. */
   readonly resets?: boolean;
 }
 
@@ -26,10 +26,12 @@ interface Start {
 
 const SHA_512 = 2;
 const ITERATIONS = 4_096;
-/** As long as those of Naru's client, so that the first user does not stand out. */
+/**
+ * The same salt length as Naru's client uses, so that the first user cannot be identified by it.
+ */
 const SALT_BYTES = 24;
 
-/** Creates the users and ACLs that the options of a start ask for. */
+/** Creates the initial users and ACLs from the startup options. */
 export async function createFirstUsers(
   start: Start,
   {
@@ -46,7 +48,7 @@ export async function createFirstUsers(
     // A request may change only one credential of each user.
     for (const mechanism of scramDigests.keys()) await setPasswords(start, mechanism, initialUsers);
   }
-  // A broker that comes back to its cluster does not bring back what a test has deleted.
+  // A broker that rejoins its cluster must not recreate users or ACLs that a test has deleted.
   if (
     security === undefined ||
     (hasRemoteController(start.config) && scramCredentials.size + acls.size > 0)

@@ -6,7 +6,7 @@ import { KeySet } from "./key-set.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** A key set whose keys are the number of the request that fetched them. */
+/** Creates a key set whose "keys" are the sequence number of the request that fetched them. */
 function issuerIn({ clock }: SimulatedRuntime): { isAway: boolean; keySet: KeySet<number> } {
   let requestCount = 0;
   const load = async (): Promise<number> => {
@@ -25,7 +25,7 @@ function issuerIn({ clock }: SimulatedRuntime): { isAway: boolean; keySet: KeySe
   return issuer;
 }
 
-test("unknown key ids lead to one request in 30 s", async () => {
+test("unknown key ids trigger at most one refresh every 30 s", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const { keySet } = issuerIn(sim);
   assert.deepEqual(await Promise.all([keySet.current(), keySet.current()]), [1, 1]);
@@ -36,7 +36,7 @@ test("unknown key ids lead to one request in 30 s", async () => {
   assert.equal(await keySet.afterUnknownKey(), 3);
 });
 
-test("the last good keys serve for a day while the issuer is away", async () => {
+test("cached keys stay valid for a day while the issuer is unreachable", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const issuer = issuerIn(sim);
   await issuer.keySet.current();

@@ -3,19 +3,19 @@ import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/
 export interface KeySetOptions<Keys> {
   readonly clock: Clock;
   readonly logger: Logger;
-  /** Fetches and reads the issuer's keys, in bounded time. */
+  /** Fetches and parses the issuer's keys. Must have a timeout. */
   readonly load: () => Promise<Keys>;
-  /** `sasl.oauthbearer.jwks.endpoint.refresh.ms`, and the back-off of its two neighbours. */
+  /** `sasl.oauthbearer.jwks.endpoint.refresh.ms`, followed by the retry backoff settings. */
   readonly refreshMs: number;
   readonly backoffMs: number;
   readonly backoffMaxMs: number;
 }
 
 const UNKNOWN_KEY_INTERVAL_MS = 30_000;
-/** How long the last good keys serve while the issuer is away. */
+/** How long cached keys stay valid while the issuer is unreachable. */
 const AGE_MS_MAX = 86_400_000;
 
-/** The keys of a token issuer. Logins fetch them when they are due, one request at a time. */
+/** Caches an issuer's JWKS. Authentications refresh it on demand, one request at a time. */
 export class KeySet<Keys> {
   readonly #options: KeySetOptions<Keys>;
   #keys: Keys | undefined;
@@ -29,17 +29,17 @@ export class KeySet<Keys> {
     this.#options = options;
   }
 
-  /** undefined when there are none that may still be used. */
+  /** Returns the keys, refreshing them if due. Returns undefined if none are still valid. */
   async current(): Promise<Keys | undefined> {
     if (this.#options.clock.monotonicMs() >= this.#dueMs) {
       const loading = this.#refresh();
-      // Logins do not wait again for an issuer that is known to be away.
+      // After a failed refresh, use the cached keys instead of waiting for the issuer again.
       if (this.#failureCount === 0 || this.#usable() === undefined) await loading;
     }
     return this.#usable();
   }
 
-  /** The keys for a token with an unknown key id. Anybody can send one, so this seldom fetches. */
+  /** Refreshes the keys after an unknown key id. Rate-limited, since any client can send one. */
   async afterUnknownKey(): Promise<Keys | undefined> {
     const nowMs = this.#options.clock.monotonicMs();
     if (nowMs - this.#unknownKeyMs >= UNKNOWN_KEY_INTERVAL_MS) {

@@ -17,9 +17,11 @@ export interface ListenerCertificatesOptions {
   readonly logger: Logger;
   readonly listenerName: string;
   readonly clientAuth: TlsServerOptions["clientAuth"];
-  /** Whether brokers or controllers reach each other here, with these same stores. */
+  /**
+   * Whether this is an inter-broker or controller listener, whose stores nodes also connect with.
+   */
   readonly isBetweenNodes: boolean;
-  /** Servers by their settings, shared by a node's listeners, which often have the same ones. */
+  /** TLS servers by settings. Shared by a node's listeners, whose settings are often identical. */
   readonly servers: Map<string, TlsServer>;
 }
 
@@ -28,14 +30,14 @@ interface Loaded {
   readonly server: TlsServer;
 }
 
-/** The certificate and the trust of one listener. They can be replaced while it listens. */
+/** The key store and trust store of one listener, which can be reloaded at runtime. */
 export class ListenerCertificates implements ListenerTls {
   readonly #options: ListenerCertificatesOptions;
   readonly #mapping: PrincipalMapping;
   #loaded: Loaded;
   #lastFault: string | undefined;
 
-  /** Throws when the listener's configuration cannot serve. */
+  /** Throws if the listener's TLS configuration is invalid. */
   constructor(options: ListenerCertificatesOptions, config: BrokerConfig) {
     this.#options = options;
     try {
@@ -53,7 +55,7 @@ export class ListenerCertificates implements ListenerTls {
     return this.#loaded.server;
   }
 
-  /** The stores that were last taken, for connections to other nodes. */
+  /** The current TLS settings, used for connections to other nodes. */
   get settings(): TlsSettings {
     return this.#loaded.settings;
   }
@@ -66,7 +68,7 @@ export class ListenerCertificates implements ListenerTls {
     return user;
   }
 
-  /** Reads the stores again, and takes them if they are good. Open connections go on. */
+  /** Reloads the stores, and applies them if they are valid. Open connections are unaffected. */
   reload(config: BrokerConfig): void {
     const { logger, listenerName } = this.#options;
     try {
@@ -83,7 +85,7 @@ export class ListenerCertificates implements ListenerTls {
     }
   }
 
-  /** Reads the stores of a configuration; throws when they may not replace the present ones. */
+  /** Loads the stores of a configuration. Throws if they may not replace the current ones. */
   successor(config: BrokerConfig): Loaded {
     const next = this.#load(config);
     const [before, after] = [this.server, next.server];

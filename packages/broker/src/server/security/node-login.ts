@@ -5,8 +5,8 @@ import { jaasOptions } from "./sasl-mechanisms.ts";
 import { issuerAddress, issuerLimits, jsonOf } from "./token-verifier.ts";
 
 /**
- * How this node logs in to others by a mechanism; undefined when the configuration has no
- * credentials for it.
+ * Returns the SASL options with which this node authenticates to other nodes, or undefined if no
+ * credentials are configured for the mechanism.
  */
 export function nodeLogin(mechanism: string, config: BrokerConfig): SaslOptions | undefined {
   const options = jaasOptions(config);
@@ -19,7 +19,9 @@ export function nodeLogin(mechanism: string, config: BrokerConfig): SaslOptions 
   return { mechanism: known, username, password };
 }
 
-/** A token from a file, or by OAuth's client credentials (KIP-768); a new one for each login. */
+/**
+ * Gets a fresh token per authentication, from a file or with OAuth client credentials (KIP-768).
+ */
 function tokenLogin(
   config: BrokerConfig,
   options: ReadonlyMap<string, string>,

@@ -25,23 +25,24 @@ import { SecuredListeners } from "./secured-listeners.ts";
 import type { NodeMetrics } from "../../metrics/node-metrics.ts";
 
 export interface NodeSecurityOptions {
-  /** Its disk is the one with the stores, also where the data is in memory. */
+  /** Its disk must hold the key and trust stores, even if the data is kept in memory. */
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly settings: ParsedBrokerConfig;
   readonly metrics?: NodeMetrics | undefined;
 }
 
-/** The only value of `authorizer.class.name` that is served. */
+/** The only supported value of `authorizer.class.name`. */
 export const STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
-/** A file in the data folder, which Apache Kafka passes over. */
+/** Holds the key for the fake SCRAM salts of unknown users. Apache Kafka ignores the file. */
 const DECOY_KEY_FILE = "naru-scram.key";
 const DECOY_KEY_BYTES = 32;
 const STORE_CHECK_MS = 10_000;
 
 /**
- * All that protects one node, put together from its configuration and kept up with the metadata.
+ * A node's authentication, authorization, quotas and audit log. They are built from its
+ * configuration and updated from the metadata.
  */
 export class NodeSecurity implements ServerSecurity {
   readonly quotas: ClientQuotas;
@@ -54,7 +55,7 @@ export class NodeSecurity implements ServerSecurity {
   #decoyKey: Uint8Array = new Uint8Array(DECOY_KEY_BYTES);
   #storeCheck: Timer | undefined;
 
-  /** Throws a ConfigError for settings that cannot be served: nothing falls back to less. */
+  /** Throws a ConfigError for unsupported settings, instead of falling back to weaker security. */
   constructor(options: NodeSecurityOptions) {
     this.#options = options;
     const { runtime, logger, settings } = options;
@@ -98,13 +99,13 @@ export class NodeSecurity implements ServerSecurity {
     return this.#authorizer !== undefined;
   }
 
-  /** Whether the cluster has users or ACLs, and this node looks at neither. */
+  /** Whether the cluster has users or ACLs, but this node enforces neither. */
   get isUnguarded(): boolean {
     const { scramCredentials, acls } = this.#image;
     return scramCredentials.size + acls.size > 0 && !this.hasAuthorizer && !this.listeners.hasScram;
   }
 
-  /** Follows the cluster's users, ACLs and quotas. Call it before a listener serves. */
+  /** Subscribes to the cluster's users, ACLs and quotas. Call it before a listener opens. */
   async start(
     controller: Pick<ControllerChannel, "subscribe">,
     folder: { readonly disk: Disk; readonly path: string },
@@ -143,8 +144,8 @@ export class NodeSecurity implements ServerSecurity {
   }
 
   /**
-   * Checks the stores that a request sets. The present ones are read again, too: setting a key to
-   * the value that it has is Kafka's way to say that its file has changed.
+   * Validates the stores that a request sets. Also reloads the current stores, because in Kafka
+   * setting a key to its existing value signals that the file has changed.
    */
   checkStores(layers: BrokerConfigLayers, listenerName: string): string | undefined {
     const problem = this.listeners.storeProblem(layers, listenerName);
@@ -176,7 +177,9 @@ export class NodeSecurity implements ServerSecurity {
       this.listeners.reload(this.layers);
   }
 
-  /** Contents are compared, not times: a mounted secret changes by a link that is swapped. */
+  /**
+   * Polls the stores' contents, not their mtimes, as a mounted secret changes by a symlink swap.
+   */
   #watchStores(): void {
     this.#storeCheck = this.#options.runtime.clock.schedule(STORE_CHECK_MS, () => {
       this.listeners.reload(this.layers);
@@ -184,7 +187,7 @@ export class NodeSecurity implements ServerSecurity {
     });
   }
 
-  /** Kept, because a salt that changes with each start would give an unknown user away. */
+  /** The key is persisted, because a salt that changed on restart would reveal an unknown user. */
   async #readDecoyKey(disk: Disk, path: string): Promise<Uint8Array> {
     if (disk.stat(path)?.bytes === DECOY_KEY_BYTES) return disk.readWhole(path, DECOY_KEY_BYTES);
     const key = this.#options.runtime.random.fork("decoy").bytes(new Uint8Array(DECOY_KEY_BYTES));

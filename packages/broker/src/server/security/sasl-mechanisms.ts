@@ -8,7 +8,7 @@ import type { SaslExchange } from "../../security/sasl/sasl-exchange.ts";
 import { scramExchange, type ScramServer } from "../../security/sasl/scram-exchange.ts";
 import { tokenVerifier } from "./token-verifier.ts";
 
-/** What the mechanisms of a node need besides their configuration. */
+/** The dependencies of the SASL mechanisms, other than their configuration. */
 export interface MechanismParts extends Omit<ScramServer, "mechanism"> {
   readonly clock: Clock;
   readonly logger: Logger;
@@ -16,14 +16,14 @@ export interface MechanismParts extends Omit<ScramServer, "mechanism"> {
 
 const PACKAGE = "org.apache.kafka.common.security";
 
-/** Kafka's own login modules. They are never loaded: only their options are read. */
+/** Kafka's built-in JAAS login modules. Naru reads only their options, and loads no class. */
 export const loginModules = {
   plain: `${PACKAGE}.plain.PlainLoginModule`,
   scram: `${PACKAGE}.scram.ScramLoginModule`,
   oauth: `${PACKAGE}.oauthbearer.OAuthBearerLoginModule`,
 } as const;
 
-/** Kafka's own handlers and validators, which do what Naru does anyway. */
+/** Kafka's built-in handlers and validators, whose behaviour Naru implements natively. */
 const ownHandlers = [
   "oauthbearer.OAuthBearerValidatorCallbackHandler",
   "oauthbearer.OAuthBearerLoginCallbackHandler",
@@ -32,9 +32,7 @@ const ownHandlers = [
   "plain.internals.PlainServerCallbackHandler",
 ].map((name) => `${PACKAGE}.${name}`);
 
-/**
- * The server's side of a mechanism. Throws when it is not served, or its configuration is wrong.
- */
+/** Creates the server side of a SASL mechanism. Throws if it is unsupported or misconfigured. */
 export function saslMechanism(
   name: string,
   config: BrokerConfig,
@@ -47,7 +45,7 @@ export function saslMechanism(
   };
 }
 
-/** The options of `sasl.jaas.config`. Throws for Java classes other than Kafka's own. */
+/** Returns the options of `sasl.jaas.config`. Throws for Java classes not built into Kafka. */
 export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
   const {
     saslJaasConfig: text,

@@ -18,16 +18,16 @@ import { saslMechanism, type MechanismParts } from "./sasl-mechanisms.ts";
 import { readTlsSettings, type TlsSettings } from "./tls-settings.ts";
 
 export interface SecuredListenersOptions {
-  /** Its disk is the one with the stores, also where the data is in memory. */
+  /** Its disk must hold the key and trust stores, even if the data is kept in memory. */
   readonly runtime: Runtime;
   readonly settings: ParsedBrokerConfig;
   readonly parts: MechanismParts;
   readonly report: (login: LoginReport) => void;
 }
 
-/** TLS and SASL on all listeners of a node, and on its own connections to other nodes. */
+/** The TLS and SASL settings of a node's listeners, and of its connections to other nodes. */
 export class SecuredListeners {
-  /** The options of a connection to another broker, with the certificates of the moment. */
+  /** Returns the options for a connection to another broker, with the current certificates. */
   readonly toBrokers: () => SecurityOptions;
   readonly toControllers: () => SecurityOptions;
   readonly #options: SecuredListenersOptions;
@@ -35,7 +35,7 @@ export class SecuredListeners {
   readonly #certificates = new Map<string, ListenerCertificates>();
   readonly #servers = new Map<string, TlsServer>();
 
-  /** Throws a ConfigError that names each listener which cannot be served as configured. */
+  /** Throws a ConfigError that lists every misconfigured listener. */
   constructor(options: SecuredListenersOptions) {
     this.#options = options;
     const { config, listeners } = options.settings;
@@ -80,7 +80,7 @@ export class SecuredListeners {
     return this.#listeners.get(name);
   }
 
-  /** Reads all stores again, and takes those that have changed and are good. */
+  /** Reloads all stores, and applies those that have changed and are valid. */
   reload(layers: BrokerConfigLayers): void {
     for (const [name, certificates] of this.#certificates)
       certificates.reload(this.#configOf(layers, name));
@@ -88,7 +88,7 @@ export class SecuredListeners {
     for (const [id, server] of this.#servers) if (!used.has(server)) this.#servers.delete(id);
   }
 
-  /** Why a listener could not take the stores of this configuration; undefined when it could. */
+  /** Returns why a listener would reject the stores of this configuration, if it would. */
   storeProblem(layers: BrokerConfigLayers, name: string): string | undefined {
     const certificates = this.#certificates.get(name);
     if (certificates === undefined) return `This broker has no listener ${name} with TLS.`;
@@ -160,7 +160,7 @@ export class SecuredListeners {
     const checksServerName = config.sslEndpointIdentificationAlgorithm !== "";
     const stores = (): TlsSettings =>
       this.#certificates.get(name)?.settings ?? readTlsSettings(config, runtime.disk);
-    // Read now, too, so that a wrong path ends the start.
+    // Read the stores now, so that a wrong path fails the startup.
     stores();
     return () => ({ tls: { ...stores(), checksServerName }, sasl });
   }

@@ -3,16 +3,16 @@ import { StoreReader } from "@naru/connection";
 import type { Disk, TlsServerOptions } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 
-/** Key stores and trust stores are a few kilobytes; all well-known authorities are 200 KB. */
+/** Stores are usually a few kilobytes. A bundle of all public CAs is about 200 KB. */
 const STORE_BYTES_MAX = 4 * 1_048_576;
 const TLS_13_SUITE = /^TLS_(AES|CHACHA20)_\w+$/;
 const TLS_12_SUITE =
   /^TLS_(?:(\w+_\w+)|RSA)_WITH_(?:AES_(128|256)_(?:(GCM)|CBC)_(SHA\d*)|CHACHA20_POLY1305_SHA256)$/;
 
-/** The stores, versions and ciphers of a listener, for both of its ends. */
+/** The stores, protocol versions and ciphers of a listener, for both server and client side. */
 export type TlsSettings = Omit<TlsServerOptions, "clientAuth">;
 
-/** Reads a listener's `ssl.*` keys and their files. Throws an error that says what is wrong. */
+/** Reads a listener's `ssl.*` settings and their files. Throws if they are invalid. */
 export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
   checkOneSource(config);
   const problems: ConfigProblem[] = [];
@@ -36,7 +36,9 @@ export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
   return { ...stores, ...protocolOf(config) };
 }
 
-/** As in Kafka. A general value would else win over the stricter file of one listener. */
+/**
+ * Rejects two sources for a store, as Kafka does. A global value could override a listener's file.
+ */
 function checkOneSource(config: BrokerConfig): void {
   if (config.sslTruststoreCertificates !== null && config.sslTruststoreLocation !== null)
     throw new Error("found ssl.truststore.location and ssl.truststore.certificates, expected one.");
@@ -48,7 +50,7 @@ function checkOneSource(config: BrokerConfig): void {
     );
 }
 
-/** A request can name the path, and a pipe or a device there would stop the event loop. */
+/** Rejects empty files, because a request could name a pipe or device and block the event loop. */
 function readStore(disk: Disk, path: string): Uint8Array {
   const entry = disk.stat(path);
   if (entry === undefined || entry.bytes === 0)
@@ -77,7 +79,7 @@ function protocolOf(
   return { minVersion: versions[0], maxVersion: versions.at(-1), ciphers };
 }
 
-/** `TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384` of Java is `ECDHE-RSA-AES256-GCM-SHA384`. */
+/** Converts Java's `TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384` to `ECDHE-RSA-AES256-GCM-SHA384`. */
 function openSslName(suite: string): string {
   if (TLS_13_SUITE.test(suite)) return suite;
   const [whole, exchange, bits, mode, digest] = TLS_12_SUITE.exec(suite) ?? [];

@@ -6,7 +6,7 @@ import { isLoopbackHost } from "../../config/listeners.ts";
 import type { VerifyToken } from "../../security/sasl/oauth-bearer-exchange.ts";
 import { KeySet } from "./key-set.ts";
 
-/** Asymmetric ones only: with HS256 the public key would do as the secret. */
+/** Asymmetric algorithms only. With HS256, an attacker could use the public key as the secret. */
 const algorithms = [
   "RS256",
   "RS384",
@@ -23,11 +23,11 @@ const algorithms = [
 /** Tokens with hundreds of groups are about 16 KB. */
 const TOKEN_LENGTH_MAX = 65_536;
 
-/** The bounds on what is fetched from an issuer. */
+/** Size and time limits for requests to a token issuer. */
 export const issuerLimits = { maxBytes: 1_048_576, timeoutMs: 5_000 } as const;
 
 /**
- * Verifies the tokens of OAUTHBEARER. Throws unless key set, issuer and audience are configured.
+ * Creates the OAUTHBEARER token verifier. Throws unless the JWKS URL, issuer and audience are set.
  */
 export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger): VerifyToken {
   const url = issuerAddress(
@@ -54,7 +54,7 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
     backoffMs: config.saslOauthbearerJwksEndpointRetryBackoffMs,
     backoffMaxMs: config.saslOauthbearerJwksEndpointRetryBackoffMaxMs,
   });
-  // A wrong address is reported now, and not at the first login.
+  // Fetch now, so that a wrong URL is reported at startup instead of at the first authentication.
   void keySet.current();
   const clockTolerance = config.saslOauthbearerClockSkewSeconds;
   const expected = { algorithms, issuer, audience, clockTolerance, requiredClaims: ["exp", "iat"] };
@@ -79,7 +79,7 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
   };
 }
 
-/** Checks an address at an issuer: nobody on the way may be able to change what it sends. */
+/** Validates an issuer URL. It must use a scheme that prevents tampering in transit. */
 export function issuerAddress(key: string, text: string | null): string {
   const url = URL.parse(text ?? "");
   const isLocal =
@@ -92,7 +92,7 @@ export function issuerAddress(key: string, text: string | null): string {
   );
 }
 
-/** The error of JSON.parse would quote the text, which may be a secret. */
+/** Parses JSON. Hides the error of JSON.parse, which quotes text that may be secret. */
 export function jsonOf(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -22,12 +22,12 @@ const TIMEOUT_MS = 15_000;
 const TOPIC_KEY = "errors.deadletterqueue.group.enable";
 const produceCall = apiCall(apis.Produce, encodeProduceRequest, decodeProduceResponse);
 
-/** The errors whose kind differs from the protocol's classification. */
+/** Overrides for errors that the protocol's retriable flag would misclassify. */
 const failureKinds: Partial<Record<ErrorName, DeadLetterFailure["kind"]>> = {
   INVALID_RECORD: "records",
   MESSAGE_TOO_LARGE: "records",
   RECORD_LIST_TOO_LARGE: "records",
-  // A broker is restarting.
+  // Occurs while a broker is restarting.
   INVALID_REPLICATION_FACTOR: "retriable",
   TOPIC_ALREADY_EXISTS: "retriable",
 };

@@ -64,7 +64,7 @@ export interface ClusterShareStateOptions {
 
 /**
  * Routes each operation to the share coordinator of its key, in process or on another broker, and
- * retries while that coordinator moves. Kafka's DefaultStatePersister.
+ * retries while that coordinator moves. Corresponds to Kafka's DefaultStatePersister.
  */
 export class ClusterShareState implements ShareStatePersister {
   readonly #options: ClusterShareStateOptions;
