@@ -71,7 +71,7 @@ function isUnwritable({ resultsByPartition }: TopicResult): boolean {
   return resultsByPartition.some((each) => each.partitionErrorCode === UNSUPPORTED_VERSION);
 }
 
-interface Asked extends Omit<AddPartitions, "partitions"> {
+interface AddPartitionsCall extends Omit<AddPartitions, "partitions"> {
   readonly topics: readonly Topic[];
   readonly verifyOnly: boolean;
   /** Undefined for inter-broker requests, whose sender has already authorized the client. */
@@ -92,7 +92,7 @@ async function handleBrokers(
       client: undefined,
       clientTransactionVersion: VERSION_OF_BROKERS,
     };
-    const topicResults = await ask(broker, asked);
+    const topicResults = await addOrVerify(broker, asked);
     return { transactionalId: transaction.transactionalId, topicResults };
   });
   const resultsByTransaction = await Promise.all(results);
@@ -118,14 +118,14 @@ async function handleClient(
     clientTransactionVersion: 0,
   };
   const hasFenced = context.apiVersion >= PRODUCER_FENCED_SINCE_VERSION;
-  const results = await ask(broker, asked, (error) => fencedInVersion(error, hasFenced));
+  const results = await addOrVerify(broker, asked, (error) => fencedInVersion(error, hasFenced));
   return { throttleTimeMs: 0, resultsByTopicV3AndBelow: results };
 }
 
-async function ask(
+async function addOrVerify(
   broker: Broker,
-  asked: Asked,
-  told: (error: ErrorName) => ErrorName = (error) => error,
+  asked: AddPartitionsCall,
+  mapError: (error: ErrorName) => ErrorName = (error) => error,
 ): Promise<TopicResult[]> {
   const { transactionalId, verifyOnly, client } = asked;
   if (client !== undefined && !may(client, "WRITE", "TRANSACTIONAL_ID", transactionalId)) {
@@ -139,7 +139,7 @@ async function ask(
   }
   if (transactionalId === "") return resultsOf(topics, () => "INVALID_REQUEST");
   const call = { ...asked, partitions };
-  const all = (error: ErrorName): readonly ErrorName[] => partitions.map(() => told(error));
+  const all = (error: ErrorName): readonly ErrorName[] => partitions.map(() => mapError(error));
   const errors = await sendTransactionRequest<readonly ErrorName[]>(broker, transactionalId, {
     run: (context, to) => {
       const found = verifyOnly
@@ -170,7 +170,7 @@ function partitionsIn(topics: readonly Topic[]): TopicPartition[] {
 
 function refusalOf(
   broker: Broker,
-  { client }: Pick<Asked, "client">,
+  { client }: Pick<AddPartitionsCall, "client">,
   { topic, partition }: TopicPartition,
 ): ErrorName | undefined {
   // Only coordinators write to internal topics. Clients add group offsets with AddOffsetsToTxn.

@@ -66,7 +66,7 @@ export interface ApiBroker {
   /** Returns the next producer id from the block that the controller allocated to this broker. */
   nextProducerId(): Promise<number | ErrorName>;
   /** Resolves when a producer id is available, or when allocating a block has failed. */
-  producerIdAtHand(): Promise<void>;
+  untilProducerIdAvailable(): Promise<void>;
 }
 
 /** Settings for verifying that a partition is part of a transaction. */

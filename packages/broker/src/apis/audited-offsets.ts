@@ -9,7 +9,7 @@ type Topics<Partition> = readonly {
 /** Tracks the offset changes of a request for the audit log, keyed by `topic-partition`. */
 export class AuditedOffsets {
   readonly #groupId: string;
-  readonly #asked = new Map<string, { before: number | null; after: number | null }>();
+  readonly #requested = new Map<string, { before: number | null; after: number | null }>();
 
   /** Must run before the coordinator applies the request. A missing offset means a deletion. */
   constructor(
@@ -20,7 +20,7 @@ export class AuditedOffsets {
     for (const { name = "", partitions } of topics) {
       for (const { partitionIndex, committedOffset: after = null } of partitions) {
         const before = offsets.find(groupId, name, partitionIndex)?.offset ?? null;
-        if (before !== after) this.#asked.set(`${name}-${partitionIndex}`, { before, after });
+        if (before !== after) this.#requested.set(`${name}-${partitionIndex}`, { before, after });
       }
     }
   }
@@ -33,9 +33,11 @@ export class AuditedOffsets {
           .filter(({ errorCode }) => errorCode === 0)
           .map(({ partitionIndex }) => `${name}-${partitionIndex}`),
       )
-      .filter((partition) => this.#asked.has(partition));
+      .filter((partition) => this.#requested.has(partition));
     const [before, after] = (["before", "after"] as const).map((when) =>
-      Object.fromEntries(moved.map((partition) => [partition, this.#asked.get(partition)![when]])),
+      Object.fromEntries(
+        moved.map((partition) => [partition, this.#requested.get(partition)![when]]),
+      ),
     );
     return moved.length === 0 ? [] : [{ what: "offsets", name: this.#groupId, before, after }];
   }

@@ -30,7 +30,7 @@ const onGroups: readonly AclOperation[] = [
 ];
 
 /** The field's value when the client did not request authorized operations. */
-export const OPERATIONS_NOT_ASKED = -2_147_483_648;
+export const OPERATIONS_OMITTED = -2_147_483_648;
 
 const supported = { TOPIC: onTopics, GROUP: onGroups, CLUSTER: onCluster } as const;
 

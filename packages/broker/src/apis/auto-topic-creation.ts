@@ -12,7 +12,7 @@ import type { ApiBroker } from "./api-broker.ts";
 type Broker = Pick<ApiBroker, "logger" | "controller" | "config" | "configLayers">;
 
 /** Maximum number of topic creations in flight. Further topics wait for the client's retry. */
-const UNDER_WAY_MAX = 1_000;
+const IN_FLIGHT_MAX = 1_000;
 const TIMEOUT_MS = 30_000;
 
 /** Internal topics, which are created with their own settings. */
@@ -29,7 +29,7 @@ const coordinatorTopics: ReadonlyMap<string, CoordinatorTopic> = new Map(
 export class AutoTopicCreation {
   readonly #broker: Broker;
   readonly #warned = new Map<string, string>();
-  readonly #underWay = new Set<string>();
+  readonly #inFlight = new Set<string>();
 
   constructor(broker: Broker) {
     this.#broker = broker;
@@ -39,18 +39,21 @@ export class AutoTopicCreation {
   begin(name: string, context: RequestContext): void {
     // Only share groups create `__share_group_state`, because it marks the feature as in use.
     if (isInternalTopic(name) && !coordinatorTopics.has(name)) return;
-    if (this.#underWay.has(name) || this.#underWay.size >= UNDER_WAY_MAX) return;
-    this.#underWay.add(name);
-    this.#ask(name, context).then(
-      () => this.#underWay.delete(name),
+    if (this.#inFlight.has(name) || this.#inFlight.size >= IN_FLIGHT_MAX) return;
+    this.#inFlight.add(name);
+    this.#requestCreation(name, context).then(
+      () => this.#inFlight.delete(name),
       (error: unknown) => {
-        this.#underWay.delete(name);
+        this.#inFlight.delete(name);
         this.#warn(name, String(error));
       },
     );
   }
 
-  async #ask(name: string, { principal, clientHost, clientId }: RequestContext): Promise<void> {
+  async #requestCreation(
+    name: string,
+    { principal, clientHost, clientId }: RequestContext,
+  ): Promise<void> {
     const request = {
       topics: [this.#topic(name)],
       timeoutMs: TIMEOUT_MS,
@@ -70,7 +73,7 @@ export class AutoTopicCreation {
   /** Logs a failure once per topic and reason, because clients retry several times a second. */
   #warn(name: string, reason: string): void {
     if (this.#warned.get(name) === reason) return;
-    if (this.#warned.size >= UNDER_WAY_MAX) this.#warned.clear();
+    if (this.#warned.size >= IN_FLIGHT_MAX) this.#warned.clear();
     this.#warned.set(name, reason);
     this.#broker.logger.warn(`Topic ${name} could not be created automatically: ${reason}`);
   }

@@ -15,7 +15,7 @@ import {
 import { may, type Caller } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
+import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -48,7 +48,7 @@ export function consumerGroupDescribeApi(
           authorizedOperations:
             includeAuthorizedOperations && group.errorCode === 0
               ? authorizedOperations(context.access, "GROUP", group.groupId)
-              : OPERATIONS_NOT_ASKED,
+              : OPERATIONS_OMITTED,
         })),
       };
     },

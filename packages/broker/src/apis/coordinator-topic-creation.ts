@@ -39,8 +39,8 @@ export function creatableTopic(
 export class CoordinatorTopicCreation {
   readonly #broker: Broker;
   readonly #topic: CoordinatorTopic;
-  #underWay: Promise<void> | undefined;
-  #lastRefusal = "";
+  #inFlight: Promise<void> | undefined;
+  #lastFailure = "";
 
   constructor(broker: Broker, topic: CoordinatorTopic) {
     this.#broker = broker;
@@ -49,15 +49,15 @@ export class CoordinatorTopicCreation {
 
   /** Resolves when the topic has been created or the creation has failed. Failures are logged. */
   create(): Promise<void> {
-    this.#underWay ??= this.#ask()
-      .catch((error: unknown) => this.#refused(String(error)))
+    this.#inFlight ??= this.#requestCreation()
+      .catch((error: unknown) => this.#logFailure(String(error)))
       .finally(() => {
-        this.#underWay = undefined;
+        this.#inFlight = undefined;
       });
-    return this.#underWay;
+    return this.#inFlight;
   }
 
-  async #ask(): Promise<void> {
+  async #requestCreation(): Promise<void> {
     const topic = creatableTopic(this.#topic, this.#broker.config());
     const request = { topics: [topic], timeoutMs: TIMEOUT_MS, validateOnly: false };
     // Sent as the broker's principal, so the client needs no ACL to create topics.
@@ -66,16 +66,16 @@ export class CoordinatorTopicCreation {
     const error = errorByCode(errorCode);
     if (error !== "NONE" && error !== "TOPIC_ALREADY_EXISTS") {
       const advice = ` Start more brokers, or lower ${this.#topic.replicasKey}.`;
-      this.#refused(
+      this.#logFailure(
         `${error}: ${errorMessage ?? ""}${error === "INVALID_REPLICATION_FACTOR" ? advice : ""}`,
       );
     }
   }
 
-  #refused(why: string): void {
+  #logFailure(why: string): void {
     // Log each reason once, because clients retry ten times a second.
-    if (why === this.#lastRefusal) return;
-    this.#lastRefusal = why;
+    if (why === this.#lastFailure) return;
+    this.#lastFailure = why;
     const { name, uses } = this.#topic;
     this.#broker.logger.error(
       `${name} could not be created: ${why} Until the topic exists, clients cannot use ` +

@@ -20,7 +20,7 @@ type Broker = Pick<ApiBroker, "clock" | "replicas" | "image">;
 
 const UP_TO_HIGH_WATERMARK = -1;
 /** Interval at which a request checks whether the followers have also deleted the records. */
-const LOOK_AGAIN_MS = 20;
+const POLL_INTERVAL_MS = 20;
 
 /**
  * Advances the log start offset of partitions. The response waits until the new offset is durable
@@ -91,7 +91,7 @@ async function awaitFollowers(
     if (broker.clock.monotonicMs() >= deadlineMs) {
       return { ...failed(asked, "REQUEST_TIMED_OUT"), lowWatermark };
     }
-    await broker.clock.after(LOOK_AGAIN_MS);
+    await broker.clock.after(POLL_INTERVAL_MS);
   }
   return failed(asked, "NOT_LEADER_OR_FOLLOWER");
 }

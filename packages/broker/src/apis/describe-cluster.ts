@@ -11,7 +11,7 @@ import {
 
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { clusterOperations, OPERATIONS_NOT_ASKED } from "./authorized-operations.ts";
+import { clusterOperations, OPERATIONS_OMITTED } from "./authorized-operations.ts";
 import { ClusterView } from "./cluster-view.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -70,7 +70,7 @@ function handleDescribeCluster(
     })),
     clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
       ? clusterOperations(context)
-      : OPERATIONS_NOT_ASKED,
+      : OPERATIONS_OMITTED,
   };
 }
 

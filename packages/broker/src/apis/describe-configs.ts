@@ -41,7 +41,7 @@ export function describeConfigsApi(
   broker: Broker,
 ): Api<DescribeConfigsRequest, DescribeConfigsResponseDraft> {
   return {
-    ...describingWith(
+    ...describeConfigsUsing(
       (resource, caller) =>
         configRefusal(caller, "DESCRIBE_CONFIGS", resource) ?? listedConfigs(broker, resource),
     ),
@@ -55,7 +55,7 @@ export function describeConfigsApi(
 }
 
 /** Returns the part of the API that brokers and controllers share. */
-export function describingWith(
+export function describeConfigsUsing(
   find: (resource: Resource, caller: Caller) => DescribedConfig[] | ApiError,
 ): Omit<Api<DescribeConfigsRequest, DescribeConfigsResponseDraft>, "needs"> {
   return {
@@ -89,7 +89,7 @@ function describeResource(
     errorMessage: "",
     resourceType: resource.resourceType,
     resourceName: resource.resourceName,
-    configs: askedConfigs(found, resource.configurationKeys).map((config) => ({
+    configs: requestedConfigs(found, resource.configurationKeys).map((config) => ({
       ...config,
       synonyms: request.includeSynonyms ? config.synonyms : [],
       // Loggers have no documentation. Kafka returns "" for them, even if it was not requested.
@@ -103,7 +103,7 @@ function describeResource(
  * Returns the requested configs in request order, without duplicates or unknown keys. Returns all
  * configs if no key is given.
  */
-function askedConfigs(
+function requestedConfigs(
   configs: readonly DescribedConfig[],
   keys: readonly string[] | null,
 ): readonly DescribedConfig[] {

@@ -15,7 +15,7 @@ import { describeGroup, undescribed } from "../coordinator/group/requests/descri
 import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
+import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
 import { sendGroupRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -40,7 +40,7 @@ export function describeGroupsApi(
           authorizedOperations:
             includeAuthorizedOperations && group.errorCode === 0
               ? authorizedOperations(context.access, "GROUP", group.groupId)
-              : OPERATIONS_NOT_ASKED,
+              : OPERATIONS_OMITTED,
         })),
       };
     },

@@ -29,11 +29,11 @@ export function describeLogDirsApi(
     needs: [onCluster("DESCRIBE")],
     decode: decodeDescribeLogDirsRequest,
     handle: (request) => {
-      const isAsked = askedFor(request);
+      const isRequested = filterOf(request);
       return {
         throttleTimeMs: 0,
         errorCode: 0,
-        results: [...broker.logDirs()].map((dir) => describeDir(dir, isAsked)),
+        results: [...broker.logDirs()].map((dir) => describeDir(dir, isRequested)),
       };
     },
     encode: encodeDescribeLogDirsResponse,
@@ -41,10 +41,10 @@ export function describeLogDirsApi(
   };
 }
 
-type IsAsked = (topic: string, partition: number) => boolean;
+type PartitionFilter = (topic: string, partition: number) => boolean;
 
 /** Returns a filter for the requested partitions. A null topic list matches all partitions. */
-function askedFor({ topics }: DescribeLogDirsRequest): IsAsked {
+function filterOf({ topics }: DescribeLogDirsRequest): PartitionFilter {
   if (topics === null) return () => true;
   const asked = new Map<string, Set<number>>();
   for (const { topic, partitions } of topics) {
@@ -53,10 +53,10 @@ function askedFor({ topics }: DescribeLogDirsRequest): IsAsked {
   return (topic, partition) => asked.get(topic)?.has(partition) ?? false;
 }
 
-function describeDir(dir: LogDirView, isAsked: IsAsked): DirResponse {
+function describeDir(dir: LogDirView, isRequested: PartitionFilter): DirResponse {
   const byTopic = new Map<string, PartitionResponse[]>();
   for (const replica of dir.replicas) {
-    if (!isAsked(replica.topic, replica.partition)) continue;
+    if (!isRequested(replica.topic, replica.partition)) continue;
     const partitions = byTopic.get(replica.topic) ?? [];
     byTopic.set(replica.topic, partitions);
     partitions.push({

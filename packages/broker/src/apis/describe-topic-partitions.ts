@@ -13,7 +13,7 @@ import type { PartitionImage } from "../metadata/partition-image.ts";
 import { may } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { OPERATIONS_NOT_ASKED, authorizedOperations } from "./authorized-operations.ts";
+import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { isInternalTopic } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
@@ -161,6 +161,6 @@ function emptyTopic(name: string): TopicResponse {
     topicId: ZERO_UUID,
     isInternal: isInternalTopic(name),
     partitions: [],
-    topicAuthorizedOperations: OPERATIONS_NOT_ASKED,
+    topicAuthorizedOperations: OPERATIONS_OMITTED,
   };
 }

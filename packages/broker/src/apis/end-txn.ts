@@ -22,7 +22,7 @@ import type { Api, RequestContext } from "./api.ts";
 import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "transactions" | "producerIdAtHand">;
+type Broker = Pick<ApiBroker, "transactions" | "untilProducerIdAvailable">;
 
 const PRODUCER_FENCED_SINCE_VERSION = 2;
 const EPOCH_BUMP_SINCE_VERSION = 5;
@@ -53,7 +53,7 @@ async function end(
   if (transactionalId === "") return noIdentity("INVALID_REQUEST");
   const bumpsEpoch = apiVersion >= EPOCH_BUMP_SINCE_VERSION;
   // If the epoch is exhausted, the bump needs a new producer id.
-  if (bumpsEpoch) await broker.producerIdAtHand();
+  if (bumpsEpoch) await broker.untilProducerIdAvailable();
   const outcome = committed ? "COMMIT" : "ABORT";
   const sender = { transactionalId, producerId, producerEpoch };
   // An abort with an epoch bump is written even if no transaction is open. That write fails on a
@@ -74,6 +74,6 @@ function response(
   { error, producerId, producerEpoch }: ProducerIdentity,
   { apiVersion }: RequestContext,
 ): EndTxnResponseDraft {
-  const told = fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
-  return { throttleTimeMs: 0, errorCode: codeOf(told), producerId, producerEpoch };
+  const reported = fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
+  return { throttleTimeMs: 0, errorCode: codeOf(reported), producerId, producerEpoch };
 }

@@ -185,6 +185,6 @@ function inVersion(
   }
   const { nodeId, host, port, errorCode, errorMessage } = find(only);
   // As in Kafka, these versions return the message "NONE" on success.
-  const told = errorCode === 0 ? "NONE" : errorMessage;
-  return { nodeId, host, port, errorCode, errorMessage: told };
+  const message = errorCode === 0 ? "NONE" : errorMessage;
+  return { nodeId, host, port, errorCode, errorMessage: message };
 }

@@ -29,7 +29,8 @@ export function findReadable(broker: Broker, topic: AskedTopic, index: number): 
   const { replicas } = broker;
   const partition =
     "name" in topic ? replicas.byName(topic.name, index) : replicas.byId(topic.topicId, index);
-  if (partition === undefined) return { partition, error: notHere(broker, topic, index) };
+  if (partition === undefined)
+    return { partition, error: missingReplicaError(broker, topic, index) };
   return partition.isLeader || partition.isFollowerInSync ? { partition } : notLeader;
 }
 
@@ -61,7 +62,7 @@ function nameOfId(broker: Broker, topicId: string): string | undefined {
   return broker.replicas.topicNameOf(topicId) ?? broker.image().topics.byId(topicId)?.name;
 }
 
-function notHere(broker: Broker, topic: AskedTopic, index: number): ErrorName {
+function missingReplicaError(broker: Broker, topic: AskedTopic, index: number): ErrorName {
   const known = topicImageOf(broker, topic);
   if (known === undefined)
     return "name" in topic ? "UNKNOWN_TOPIC_OR_PARTITION" : "UNKNOWN_TOPIC_ID";

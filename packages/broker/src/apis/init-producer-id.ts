@@ -24,7 +24,10 @@ import type { Api, RequestContext } from "./api.ts";
 import { sendTransactionRequest, fencedInVersion } from "./transaction-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "transactions" | "config" | "nextProducerId" | "producerIdAtHand">;
+type Broker = Pick<
+  ApiBroker,
+  "transactions" | "config" | "nextProducerId" | "untilProducerIdAvailable"
+>;
 
 const PRODUCER_FENCED_SINCE_VERSION = 4;
 
@@ -95,7 +98,7 @@ async function identifyTransactional(
   if (timeoutMs <= 0 || timeoutMs > transactionMaxTimeoutMs) {
     return noIdentity("INVALID_TRANSACTION_TIMEOUT");
   }
-  await broker.producerIdAtHand();
+  await broker.untilProducerIdAvailable();
   const expected = producerId === NONE ? undefined : { producerId, producerEpoch };
   const identity = await sendTransactionRequest<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => initProducerId(context, { transactionalId, timeoutMs, expected, to }),
@@ -109,8 +112,8 @@ function response(
   { error, producerId, producerEpoch }: ProducerIdentity,
   { apiVersion }: RequestContext,
 ): InitProducerIdResponseDraft {
-  const told = fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
-  return { throttleTimeMs: 0, errorCode: codeOf(told), producerId, producerEpoch };
+  const reported = fencedInVersion(error, apiVersion >= PRODUCER_FENCED_SINCE_VERSION);
+  return { throttleTimeMs: 0, errorCode: codeOf(reported), producerId, producerEpoch };
 }
 
 function failed(error: ErrorName): InitProducerIdResponseDraft {

@@ -41,7 +41,7 @@ export function listGroupsApi(
       broker.groups.shards.runOnAll<ListedGroup[] | ErrorName>({
         run: ({ state }) => listGroups(state, filter).filter(isSeen),
         failed: (error) => error,
-        done: (shards) => response.resolve(together(shards)),
+        done: (shards) => response.resolve(mergeShards(shards)),
       });
       return response;
     },
@@ -50,7 +50,7 @@ export function listGroupsApi(
   };
 }
 
-function together(shards: readonly (ListedGroup[] | ErrorName)[]): ListGroupsResponseDraft {
+function mergeShards(shards: readonly (ListedGroup[] | ErrorName)[]): ListGroupsResponseDraft {
   const groups = listedByAll(shards);
   return typeof groups === "string" ? failed(groups) : { errorCode: 0, groups };
 }

@@ -94,20 +94,20 @@ async function respondToAll(
   return { throttleTimeMs: 0, topics };
 }
 
-interface Question {
+interface OffsetQuery {
   readonly request: ListOffsetsRequest;
   readonly name: string;
   readonly asked: AskedPartition;
   readonly version: number;
 }
 
-async function respondToOne(broker: Broker, question: Question): Promise<PartitionResponse> {
-  const { request, name, asked, version } = question;
+async function respondToOne(broker: Broker, query: OffsetQuery): Promise<PartitionResponse> {
+  const { request, name, asked, version } = query;
   const isKnown = asked.timestamp >= EARLIEST_PENDING_UPLOAD;
   if (!isKnown || version < (SINCE.get(asked.timestamp) ?? 0)) {
     return failed(asked, "UNSUPPORTED_VERSION");
   }
-  const found = findReplica(broker, question);
+  const found = findReplica(broker, query);
   if (found.partition === undefined) return failed(asked, found.error);
   const { partition } = found;
   const epochError = checkLeaderEpoch(partition, asked.currentLeaderEpoch);
@@ -118,7 +118,7 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
     request.replicaId === CONSUMER_REPLICA_ID
       ? partition.endFor(request.isolationLevel === 1 ? "read_committed" : "read_uncommitted")
       : partition.log.logEndOffset;
-  const endError = endErrorOf(partition, question);
+  const endError = endErrorOf(partition, query);
   try {
     const { timestamp, offset, leaderEpoch } = await findOffset(partition, asked.timestamp, end);
     if (endError !== "NONE" && dependsOnEnd(asked, offset)) return failed(asked, endError);
@@ -132,7 +132,7 @@ async function respondToOne(broker: Broker, question: Question): Promise<Partiti
 }
 
 /** As in Kafka, the debugging replica id may query any replica. Brokers use it to compare logs. */
-function findReplica(broker: Broker, { request, name, asked }: Question): Found {
+function findReplica(broker: Broker, { request, name, asked }: OffsetQuery): Found {
   const partition = broker.replicas.byName(name, asked.partitionIndex);
   if (partition !== undefined && request.replicaId === DEBUGGING_REPLICA_ID) return { partition };
   return findLeader(broker, { name }, asked.partitionIndex);
@@ -144,7 +144,7 @@ function findReplica(broker: Broker, { request, name, asked }: Question): Found 
  */
 function endErrorOf(
   { highWatermark, inSync }: Partition,
-  { request, version }: Question,
+  { request, version }: OffsetQuery,
 ): ErrorName {
   if (request.replicaId !== CONSUMER_REPLICA_ID || highWatermark >= inSync.epochStartOffset)
     return "NONE";

@@ -61,12 +61,12 @@ function handleListTransactions(
         access.allows("DESCRIBE", "TRANSACTIONAL_ID", transactionalId),
       ),
     failed: (error) => error,
-    done: (shards) => response.resolve({ ...together(shards), unknownStateFilters }),
+    done: (shards) => response.resolve({ ...mergeShards(shards), unknownStateFilters }),
   });
   return response;
 }
 
-function together(
+function mergeShards(
   shards: readonly (ListedTransaction[] | ErrorName)[],
 ): ListTransactionsResponseDraft {
   const listed = listedByAll(shards);

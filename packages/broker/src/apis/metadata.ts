@@ -27,7 +27,7 @@ import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import {
   clusterOperations,
-  OPERATIONS_NOT_ASKED,
+  OPERATIONS_OMITTED,
   authorizedOperations,
 } from "./authorized-operations.ts";
 import { AutoTopicCreation } from "./auto-topic-creation.ts";
@@ -100,7 +100,7 @@ function handleMetadata(
     clusterAuthorizedOperations:
       withOperations && request.includeClusterAuthorizedOperations
         ? clusterOperations(context)
-        : OPERATIONS_NOT_ASKED,
+        : OPERATIONS_OMITTED,
   };
 }
 

@@ -69,11 +69,11 @@ function responseOf(
   response: OffsetDeleteResponseDraft,
   error: ErrorName,
 ): TopicResponse {
-  const told = response.topics.find((topic) => topic.name === name)?.partitions ?? [];
-  const isTold = new Set(told.map(({ partitionIndex }) => partitionIndex));
+  const results = response.topics.find((topic) => topic.name === name)?.partitions ?? [];
+  const hasResult = new Set(results.map(({ partitionIndex }) => partitionIndex));
   const errorCode = codeOf(error);
   const unknown = partitions
-    .filter(({ partitionIndex }) => !isTold.has(partitionIndex))
+    .filter(({ partitionIndex }) => !hasResult.has(partitionIndex))
     .map(({ partitionIndex }) => ({ partitionIndex, errorCode }));
-  return { name, partitions: [...unknown, ...told] };
+  return { name, partitions: [...unknown, ...results] };
 }

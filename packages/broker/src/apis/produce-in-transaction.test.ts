@@ -40,7 +40,7 @@ async function errorOf(rig: RecordRig, asked?: Asked): Promise<string> {
 }
 
 /** Returns the error that the producer receives when the coordinator returns `error`. */
-async function told(
+async function producerErrorFor(
   version: number,
   error: ErrorName,
 ): Promise<{ error: string; message: string | null }> {
@@ -171,7 +171,10 @@ describe("When the coordinator rejects a partition, the producer receives", () =
         const message =
           "Unable to verify the partition has been added to the transaction. " +
           `Underlying error: ${error}`;
-        assert.deepEqual(await told(version, error), { error: "NOT_ENOUGH_REPLICAS", message });
+        assert.deepEqual(await producerErrorFor(version, error), {
+          error: "NOT_ENOUGH_REPLICAS",
+          message,
+        });
       }
     }
   });
@@ -179,21 +182,21 @@ describe("When the coordinator rejects a partition, the producer receives", () =
   test("INVALID_TXN_STATE or TRANSACTION_ABORTABLE if the partition is not in the transaction", async () => {
     const message = "Partition was not added to the transaction";
     const expected = { error: "INVALID_TXN_STATE", message };
-    assert.deepEqual(await told(ADDING, "INVALID_TXN_STATE"), expected);
-    assert.deepEqual(await told(OLD, "TRANSACTION_ABORTABLE"), expected);
+    assert.deepEqual(await producerErrorFor(ADDING, "INVALID_TXN_STATE"), expected);
+    assert.deepEqual(await producerErrorFor(OLD, "TRANSACTION_ABORTABLE"), expected);
     const abortable = { error: "TRANSACTION_ABORTABLE", message: null };
-    assert.deepEqual(await told(NOT_ADDING, "TRANSACTION_ABORTABLE"), abortable);
-    assert.deepEqual(await told(ADDING, "TRANSACTION_ABORTABLE"), abortable);
+    assert.deepEqual(await producerErrorFor(NOT_ADDING, "TRANSACTION_ABORTABLE"), abortable);
+    assert.deepEqual(await producerErrorFor(ADDING, "TRANSACTION_ABORTABLE"), abortable);
   });
 
   test("INVALID_PRODUCER_EPOCH when it is fenced", async () => {
     const expected = { error: "INVALID_PRODUCER_EPOCH", message: null };
-    assert.deepEqual(await told(ADDING, "PRODUCER_FENCED"), expected);
+    assert.deepEqual(await producerErrorFor(ADDING, "PRODUCER_FENCED"), expected);
   });
 
   test("INVALID_PRODUCER_ID_MAPPING unchanged", async () => {
     const expected = { error: "INVALID_PRODUCER_ID_MAPPING", message: null };
-    assert.deepEqual(await told(OLD, "INVALID_PRODUCER_ID_MAPPING"), expected);
+    assert.deepEqual(await producerErrorFor(OLD, "INVALID_PRODUCER_ID_MAPPING"), expected);
   });
 });
 

@@ -93,13 +93,13 @@ class ProduceCall {
   readonly #context: RequestContext;
   /** Created at their final size, because V8 reserves 17 slots on the first push. */
   readonly #responses: TopicResponse[];
-  #open = 1;
+  #pendingCount = 1;
   /** Responses of the partitions that are waiting for replication, bounded by `timeoutMs`. */
   #waiting: Set<PartitionResponse> | undefined;
   #timer: Timer | undefined;
   #hasError = false;
   #hasMoved = false;
-  #later: DeferredResponse<ProduceResponseDraft> | undefined;
+  #deferred: DeferredResponse<ProduceResponseDraft> | undefined;
 
   constructor(broker: Broker, request: ProduceRequest, context: RequestContext) {
     this.#broker = broker;
@@ -118,18 +118,18 @@ class ProduceCall {
     const transaction = transactionOf(this.#request, context);
     if (transaction !== undefined) this.#startInTransaction(transaction);
     else this.#appendAll();
-    this.#open -= 1;
-    if (this.#open === 0) return this.#response();
-    this.#later = new DeferredResponse();
+    this.#pendingCount -= 1;
+    if (this.#pendingCount === 0) return this.#response();
+    this.#deferred = new DeferredResponse();
     if (this.#waiting !== undefined && this.#waiting.size > 0) {
       const { timeoutMs } = this.#request;
-      this.#timer = this.#broker.clock.schedule(timeoutMs, () => this.#timeIsOver());
+      this.#timer = this.#broker.clock.schedule(timeoutMs, () => this.#onTimeout());
     }
-    return this.#later;
+    return this.#deferred;
   }
 
   #isRefused(topic: TopicData): boolean {
-    return isTopicRefused(this.#broker, this.#context, "WRITE", this.#asked(topic));
+    return isTopicRefused(this.#broker, this.#context, "WRITE", this.#topicOf(topic));
   }
 
   #appendAll(): void {
@@ -168,7 +168,7 @@ class ProduceCall {
     const { topic, data } = write;
     const bytes = data.records;
     if (bytes === null || !isInTransaction(bytes)) return false;
-    const { partition } = findLeader(this.#broker, this.#asked(topic), data.index);
+    const { partition } = findLeader(this.#broker, this.#topicOf(topic), data.index);
     if (partition === undefined || this.#refusal(partition) !== undefined) return false;
     writes.push({ ...write, partition, bytes });
     return true;
@@ -182,7 +182,7 @@ class ProduceCall {
       return { partition, baseSequence };
     });
     let isWaiting = true;
-    this.#open += 1;
+    this.#pendingCount += 1;
     const producer = { transactionalId, ...transaction, operation, retries: true };
     addWrittenPartitions(this.#broker, producer, written, (verifications) => {
       isWaiting = false;
@@ -191,7 +191,7 @@ class ProduceCall {
         if (error === "NONE") this.#append(topic, data, response, { bytes, guard });
         else this.#fail(response, verificationError(error, operation));
       }
-      this.#closeOne();
+      this.#completeOne();
     });
     if (!isWaiting) return;
     // Copy the batches, because the frame buffer is reused after this returns. Hold later requests
@@ -206,9 +206,10 @@ class ProduceCall {
     response: PartitionResponse,
     verified?: Verified,
   ): void {
-    const found = findLeader(this.#broker, this.#asked(topic), data.index);
+    const found = findLeader(this.#broker, this.#topicOf(topic), data.index);
     if (found.partition === undefined) {
-      if (found.error === "NOT_LEADER_OR_FOLLOWER") this.#noteMove(response, { topic, data });
+      if (found.error === "NOT_LEADER_OR_FOLLOWER")
+        this.#addCurrentLeader(response, { topic, data });
       return this.#fail(response, { error: found.error, message: null });
     }
     const { partition } = found;
@@ -217,10 +218,10 @@ class ProduceCall {
     const refusal = this.#refusal(partition);
     if (refusal !== undefined) {
       this.#fail(response, refusal);
-      this.#tellLogStart(response, refusal.error, partition.log.logStartOffset);
+      this.#addLogStartOffset(response, refusal.error, partition.log.logStartOffset);
       return;
     }
-    this.#open += 1;
+    this.#pendingCount += 1;
     // Checked now, because the frame buffer is reused before the append completes.
     const isOne = isOneBatch(bytes);
     if (this.#request.acks === ACKS_ALL && !partition.inSync.isAlone)
@@ -237,10 +238,10 @@ class ProduceCall {
         // Unless there is exactly one batch, Kafka rejects the data before it reaches the log, and
         // so returns no log start offset.
         if (error !== "NONE" && isOne) {
-          this.#tellLogStart(response, error, result.logStartOffset);
+          this.#addLogStartOffset(response, error, result.logStartOffset);
         }
-        if (error === "NOT_LEADER_OR_FOLLOWER") this.#noteMove(response, { topic, data });
-        this.#closeOne();
+        if (error === "NOT_LEADER_OR_FOLLOWER") this.#addCurrentLeader(response, { topic, data });
+        this.#completeOne();
       },
     });
   }
@@ -258,22 +259,22 @@ class ProduceCall {
   }
 
   /** Identifies the topic by name or by id. The version decides, because a name may be empty. */
-  #asked({ name, topicId }: TopicData): AskedTopic {
+  #topicOf({ name, topicId }: TopicData): AskedTopic {
     return this.#context.apiVersion < IDS_SINCE_VERSION ? { name } : { topicId };
   }
 
   /** Adds the log start offset, as Kafka does with most errors. */
-  #tellLogStart(response: PartitionResponse, error: ErrorName, logStartOffset: number): void {
+  #addLogStartOffset(response: PartitionResponse, error: ErrorName, logStartOffset: number): void {
     if (!withoutLogStart.has(error)) response.logStartOffset = logStartOffset;
   }
 
   /** Adds the new leader, if it is known, which saves the client a Metadata request. */
-  #noteMove(
+  #addCurrentLeader(
     response: PartitionResponse,
     { topic, data }: { topic: TopicData; data: PartitionData },
   ): void {
     if (this.#context.apiVersion < LEADER_SINCE_VERSION) return;
-    const image = topicImageOf(this.#broker, this.#asked(topic));
+    const image = topicImageOf(this.#broker, this.#topicOf(topic));
     const partition = image?.partitions.get(data.index);
     if (partition === undefined) return;
     response.currentLeader = { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch };
@@ -300,19 +301,19 @@ class ProduceCall {
     response.errorMessage = message;
   }
 
-  #closeOne(): void {
-    this.#open -= 1;
-    if (this.#open > 0) return;
+  #completeOne(): void {
+    this.#pendingCount -= 1;
+    if (this.#pendingCount > 0) return;
     this.#timer?.cancel();
-    this.#later?.resolve(this.#response());
+    this.#deferred?.resolve(this.#response());
   }
 
   /** Fails the waiting partitions. Their records stay in the log and may still be replicated. */
-  #timeIsOver(): void {
+  #onTimeout(): void {
     for (const response of this.#waiting ?? []) {
       this.#fail(response, { error: "REQUEST_TIMED_OUT", message: null });
     }
-    this.#later?.resolve(this.#response());
+    this.#deferred?.resolve(this.#response());
   }
 
   #response(): ProduceResponseDraft | undefined {

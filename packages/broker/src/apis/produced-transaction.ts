@@ -75,19 +75,19 @@ export function verificationError(
     case "INVALID_TXN_STATE":
       return { error, message: "Partition was not added to the transaction" };
     case "CONCURRENT_TRANSACTIONS":
-      return operation === "add" ? { error, message: null } : sendAgain(error);
+      return operation === "add" ? { error, message: null } : asRetriable(error);
     case "NETWORK_EXCEPTION":
     case "COORDINATOR_LOAD_IN_PROGRESS":
     case "COORDINATOR_NOT_AVAILABLE":
     case "NOT_COORDINATOR":
-      return sendAgain(error);
+      return asRetriable(error);
     default:
       return { error, message: null };
   }
 }
 
 /** Maps errors that old producers do not expect from Produce to one that all producers retry. */
-function sendAgain(underlying: ErrorName): ApiError {
+function asRetriable(underlying: ErrorName): ApiError {
   const message =
     "Unable to verify the partition has been added to the transaction. " +
     `Underlying error: ${underlying}`;

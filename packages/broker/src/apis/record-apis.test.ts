@@ -158,7 +158,7 @@ describe("InitProducerId", () => {
     const broker = {
       transactions,
       nextProducerId: () => rig.nextProducerId(),
-      producerIdAtHand: () => Promise.resolve(),
+      untilProducerIdAvailable: () => Promise.resolve(),
       config: () => resolveBrokerConfig(emptyLayers),
     };
     const response = await rig.call(initProducerIdApi(broker), codec, { version, request });

@@ -75,7 +75,7 @@ function handleTxnOffsetCommit(
   );
   const later = new DeferredResponse<TxnOffsetCommitResponseDraft>();
   const done = (response: TxnOffsetCommitResponseDraft): void =>
-    later.resolve(forAll(request, [...response.topics, ...refused.topics], apiVersion));
+    later.resolve(responseOf(request, [...response.topics, ...refused.topics], apiVersion));
   const failed = (error: ErrorName): void => done(failedTxnOffsetCommit(known, error));
   if (known.topics.length === 0) done({ throttleTimeMs: 0, topics: [] });
   else if (request.groupId === "") failed("INVALID_GROUP_ID");
@@ -163,7 +163,7 @@ function knownTopics(broker: Broker, asked: readonly TopicToCommit[]): TopicToCo
  * Builds the response in request order, adding errors for the unknown topics and partitions that
  * were not passed to the coordinator.
  */
-function forAll(
+function responseOf(
   { topics }: TxnOffsetCommitRequest,
   results: TxnOffsetCommitResponseDraft["topics"],
   apiVersion: number,
@@ -175,7 +175,7 @@ function forAll(
     ]),
   );
   const loading = codeOf("COORDINATOR_LOAD_IN_PROGRESS");
-  const told = (errorCode: number): number =>
+  const codeInVersion = (errorCode: number): number =>
     apiVersion < KNOWS_LOADING_SINCE_VERSION && errorCode === loading
       ? codeOf("COORDINATOR_NOT_AVAILABLE")
       : errorCode;
@@ -189,7 +189,7 @@ function forAll(
       topicId,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        errorCode: told(codes.get(name)?.get(partitionIndex) ?? unknown(name)),
+        errorCode: codeInVersion(codes.get(name)?.get(partitionIndex) ?? unknown(name)),
       })),
     })),
   };

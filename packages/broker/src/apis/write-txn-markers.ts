@@ -38,8 +38,10 @@ export function writeTxnMarkersApi(
         context.access.allows("ALTER", "CLUSTER", CLUSTER_NAME) ||
         may(context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
       if (!isAllowed) return failedMarkers(request, "CLUSTER_AUTHORIZATION_FAILED");
-      const isNobodys = request.markers.some((one) => one.producerId < 0 || one.producerEpoch < 0);
-      return isNobodys
+      const hasInvalidProducer = request.markers.some(
+        (one) => one.producerId < 0 || one.producerEpoch < 0,
+      );
+      return hasInvalidProducer
         ? failedMarkers(request, "UNKNOWN_SERVER_ERROR")
         : new MarkersCall(request).start(broker.markers, context);
     },
@@ -54,7 +56,7 @@ function failedMarkers(
 ): WriteTxnMarkersResponseDraft {
   const call = new MarkersCall(request);
   for (const { marker, partitions } of call.asked) {
-    for (const partition of partitions) call.answered(marker.producerId, partition, error);
+    for (const partition of partitions) call.setResult(marker.producerId, partition, error);
   }
   return call.response();
 }
@@ -87,13 +89,13 @@ class MarkersCall {
     };
     // Insert placeholders first, so that the response keeps the order of the request.
     for (const { marker, partitions } of this.asked) {
-      for (const each of partitions) this.answered(marker.producerId, each, "NONE");
+      for (const each of partitions) this.setResult(marker.producerId, each, "NONE");
     }
     for (const { marker, partitions } of this.asked) {
       for (const partition of partitions) {
         this.#open += 1;
         writer.write(marker, partition, (error) => {
-          this.answered(marker.producerId, partition, error);
+          this.setResult(marker.producerId, partition, error);
           if (error === "NONE") auditAbort(caller, marker, partition);
           close();
         });
@@ -103,7 +105,7 @@ class MarkersCall {
     return later;
   }
 
-  answered(producerId: number, { topic, partition }: TopicPartition, error: ErrorName): void {
+  setResult(producerId: number, { topic, partition }: TopicPartition, error: ErrorName): void {
     const topics: ErrorCodes = this.#codes.get(producerId) ?? new Map();
     this.#codes.set(producerId, topics);
     const partitions = topics.get(topic) ?? new Map<number, number>();

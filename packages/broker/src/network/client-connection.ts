@@ -24,7 +24,7 @@ import { REQUEST_BYTES, type EventLoopBudget, type BudgetWaiter } from "./event-
 /** Deferred frames must be copied. Above this many buffered bytes, frames are not deferred. */
 const WAITING_BYTES_MAX = 8_388_608;
 
-const bareMessageHead: RequestHead = {
+const rawTokenHead: RequestHead = {
   apiName: "SaslAuthenticate",
   apiVersion: 0,
   correlationId: 0,
@@ -54,7 +54,7 @@ export interface SharedByConnections {
   /** Logs a warning, such as why a connection was closed. */
   warn(message: string): void;
   /** Schedules a timeout check no later than this monotonic time. */
-  lookAgainAt(atMs: number): void;
+  scheduleTimeoutCheck(atMs: number): void;
   ended(connection: ClientConnection): void;
 }
 
@@ -87,16 +87,16 @@ export class ClientConnection
   readonly #frames: FrameAssembler;
   readonly #responses = new ResponseQueue();
   readonly #outbox: Outbox;
-  readonly #time: ReadTimeouts;
+  readonly #timeouts: ReadTimeouts;
   readonly #anonymousAccess: Access;
   /** Set while the connection is muted by the connection rate limit or by a quota. */
-  #rest: { readonly timer: Timer; readonly untilMs: number } | undefined;
+  #mute: { readonly timer: Timer; readonly untilMs: number } | undefined;
   /** Size of the last frame, which the authenticator retains while verifying it. */
   #frameBytes = 0;
   /** Set once a read has filled the default buffer. Later reads use the large buffer. */
-  #sendsMuch = false;
-  /** Set while the connection is yielding to the event loop, until `turnCame` is called. */
-  #hasGivenWay = false;
+  #usesLargeBuffer = false;
+  /** Set while the connection is yielding to the event loop, until `budgetRenewed` is called. */
+  #isYielding = false;
   #state: "open" | "ending" | "over" = "open";
   #onDisconnected: (() => void)[] | undefined;
   #isPaused = false;
@@ -112,7 +112,7 @@ export class ClientConnection
     this.connectionId = name.connectionId;
     this.#frames = new FrameAssembler(shared.memory, this);
     this.#outbox = new Outbox(connection, shared.writer);
-    this.#time = new ReadTimeouts(shared.clock.monotonicMs());
+    this.#timeouts = new ReadTimeouts(shared.clock.monotonicMs());
     this.guard = shared.guard;
     this.login = name.security && new SaslAuthenticator(this, name.security, shared.clock);
     this.#anonymousAccess =
@@ -131,12 +131,12 @@ export class ClientConnection
 
   receiveInto(): Uint8Array | undefined {
     const rest = this.#frames.receiveInto();
-    return rest === undefined && this.#sendsMuch ? this.#shared.memory.largeReadBuffer : rest;
+    return rest === undefined && this.#usesLargeBuffer ? this.#shared.memory.largeReadBuffer : rest;
   }
 
   received(bytes: Uint8Array): void {
     if (this.#state !== "open") return;
-    this.#sendsMuch ||= bytes.length >= READ_BYTES && this.access !== noAccess;
+    this.#usesLargeBuffer ||= bytes.length >= READ_BYTES && this.access !== noAccess;
     this.#frames.received(bytes);
     this.#shared.budget.spend(bytes.length);
     this.#afterFrames();
@@ -145,8 +145,8 @@ export class ClientConnection
   drained(): void {
     if (this.#state === "over") return;
     this.#outbox.drained();
-    this.#time.active(this.#shared.clock.monotonicMs());
-    this.#takeWaiting();
+    this.#timeouts.active(this.#shared.clock.monotonicMs());
+    this.#processWaitingFrames();
   }
 
   closed(_error: NetworkError | undefined): void {
@@ -157,9 +157,9 @@ export class ClientConnection
     this.#afterFrames();
   }
 
-  turnCame(): void {
-    this.#hasGivenWay = false;
-    this.#takeWaiting();
+  budgetRenewed(): void {
+    this.#isYielding = false;
+    this.#processWaitingFrames();
   }
 
   // FrameSink implementation.
@@ -174,7 +174,7 @@ export class ClientConnection
   }
 
   mayBegin(apiKey: number): boolean {
-    if (this.#isBacklogged() || this.#rest !== undefined) return false;
+    if (this.#isBacklogged() || this.#mute !== undefined) return false;
     const { budget, memory } = this.#shared;
     if (budget.isSpent && memory.heldBytes < WAITING_BYTES_MAX) return false;
     if (this.#responses.count === 0) return true;
@@ -185,10 +185,10 @@ export class ClientConnection
     this.#frameBytes = bytes.length;
     this.#shared.budget.spend(REQUEST_BYTES + bytes.length);
     try {
-      if (this.login?.expectsBareMessage === true) this.#takeBareMessage(this.login, bytes);
+      if (this.login?.expectsRawToken === true) this.#handleRawToken(this.login, bytes);
       else this.#shared.dispatch.serve(bytes, this);
     } catch (error) {
-      this.#broken(error);
+      this.#onInternalError(error);
     }
   }
 
@@ -215,11 +215,11 @@ export class ClientConnection
       this.begin(request);
     }
     const wasWritten = this.#responses.ready(request, () => this.#write(request, write));
-    if (wasWritten) this.#takeWaiting();
+    if (wasWritten) this.#processWaitingFrames();
   }
 
   throttle(delayMs: number): void {
-    if (delayMs > 0) this.#restFor(delayMs, () => this.#takeWaiting());
+    if (delayMs > 0) this.#muteFor(delayMs, () => this.#processWaitingFrames());
   }
 
   closeConnection(reason: string): void {
@@ -253,7 +253,7 @@ export class ClientConnection
       if (this.#state === "open") this.#connection.resume();
     };
     if (delayMs === 0) void begin();
-    else this.#restFor(delayMs, () => void begin());
+    else this.#muteFor(delayMs, () => void begin());
   }
 
   /** Stops accepting requests, and closes the connection once those in flight have completed. */
@@ -278,21 +278,21 @@ export class ClientConnection
       this.#state === "open" &&
       this.#responses.count === 0 &&
       this.#outbox.unsentBytes === 0 &&
-      this.#frames.leftOverBytes === 0;
-    return isIdle ? this.#time.activeMs : Number.POSITIVE_INFINITY;
+      this.#frames.bufferedBytes === 0;
+    return isIdle ? this.#timeouts.activeMs : Number.POSITIVE_INFINITY;
   }
 
   /** Closes the connection if a timeout has expired. Returns the time of the next check. */
-  checkTime(nowMs: number): number {
+  checkTimeouts(nowMs: number): number {
     const { limits } = this.#shared;
     if (this.#state === "ending") {
       // Stop waiting for the peer to read its responses and close its side.
       if (nowMs >= this.#endingUntilMs && !this.#isGraceful) this.destroy();
       return this.#endingUntilMs > nowMs ? this.#endingUntilMs : Number.POSITIVE_INFINITY;
     }
-    const finding = this.#time.check(nowMs, limits);
+    const finding = this.#timeouts.check(nowMs, limits);
     if (finding === "frame") {
-      const received = this.#frames.leftOverBytes;
+      const received = this.#frames.bufferedBytes;
       this.refused(
         `sent ${received} bytes of a frame, then less than 64 KiB within ` +
           `${limits.frameTimeoutMs} ms (naru.frame.timeout.ms)`,
@@ -301,9 +301,9 @@ export class ClientConnection
       // As in Kafka, closing an idle connection is not logged.
       this.destroy();
     } else if (finding === "idle") {
-      this.#time.active(nowMs);
+      this.#timeouts.active(nowMs);
     }
-    return this.#time.nextMs(limits);
+    return this.#timeouts.nextMs(limits);
   }
 
   /**
@@ -314,9 +314,9 @@ export class ClientConnection
     if (this.#state !== "open") return;
     const nowMs = this.#shared.clock.monotonicMs();
     const isReading = this.#updateReading();
-    this.#time.frameHas(isReading ? this.#frames.leftOverBytes : 0, nowMs);
-    if (this.#frames.leftOverBytes === 0) this.#shared.memory.released(this);
-    else this.#shared.lookAgainAt(this.#time.nextMs(this.#shared.limits));
+    this.#timeouts.recordFrameProgress(isReading ? this.#frames.bufferedBytes : 0, nowMs);
+    if (this.#frames.bufferedBytes === 0) this.#shared.memory.released(this);
+    else this.#shared.scheduleTimeoutCheck(this.#timeouts.nextMs(this.#shared.limits));
     if (this.access === noAccess) this.#countLoginMemory();
   }
 
@@ -330,21 +330,21 @@ export class ClientConnection
     this.#shared.loginMemory.release(this);
   }
 
-  #restFor(delayMs: number, then: () => void): void {
+  #muteFor(delayMs: number, then: () => void): void {
     const { clock } = this.#shared;
     const untilMs = clock.monotonicMs() + delayMs;
-    if (this.#state !== "open" || untilMs <= (this.#rest?.untilMs ?? 0)) return;
-    this.#rest?.timer.cancel();
+    if (this.#state !== "open" || untilMs <= (this.#mute?.untilMs ?? 0)) return;
+    this.#mute?.timer.cancel();
     const timer = clock.schedule(delayMs, () => {
-      this.#rest = undefined;
+      this.#mute = undefined;
       then();
     });
-    this.#rest = { timer, untilMs };
+    this.#mute = { timer, untilMs };
   }
 
   /** Handles a raw SASL token (SaslHandshake v0). On failure, closes without a response. */
-  #takeBareMessage(login: SaslAuthenticator, message: Uint8Array): void {
-    const request = new InFlightRequest(this, bareMessageHead);
+  #handleRawToken(login: SaslAuthenticator, message: Uint8Array): void {
+    const request = new InFlightRequest(this, rawTokenHead);
     this.begin(request);
     login.authenticate(message).then(
       (reply) =>
@@ -352,29 +352,29 @@ export class ClientConnection
           request,
           reply?.error === "NONE" ? (writer) => writer.raw(reply.bytes) : undefined,
         ),
-      (error: unknown) => this.#broken(error),
+      (error: unknown) => this.#onInternalError(error),
     );
   }
 
   /** Processes waiting frames after a response was sent or another limit was lifted. */
-  #takeWaiting(): void {
+  #processWaitingFrames(): void {
     if (this.#state === "ending") this.#endWhenAnswered();
     if (this.#state !== "open" || !this.#isPaused) return;
-    this.#frames.takeLeftOver();
+    this.#frames.deliverBuffered();
     this.#afterFrames();
   }
 
   #updateReading(): boolean {
     const { budget } = this.#shared;
-    if (budget.isSpent && this.#frames.leftOverBytes > 0 && !this.#hasGivenWay) {
-      this.#hasGivenWay = true;
+    if (budget.isSpent && this.#frames.bufferedBytes > 0 && !this.#isYielding) {
+      this.#isYielding = true;
       budget.wait(this);
     }
     const mayRead =
-      !this.#hasGivenWay &&
+      !this.#isYielding &&
       !this.#frames.hasWaitingFrame &&
       !this.#isBacklogged() &&
-      (this.#frames.leftOverBytes === 0 || this.#shared.memory.mayReceive(this));
+      (this.#frames.bufferedBytes === 0 || this.#shared.memory.mayReceive(this));
     if (mayRead === this.#isPaused) {
       this.#isPaused = !mayRead;
       if (mayRead) this.#connection.resume();
@@ -398,13 +398,13 @@ export class ClientConnection
     this.#isPaused = false;
     const { clock, limits } = this.#shared;
     this.#endingUntilMs = clock.monotonicMs() + limits.frameTimeoutMs;
-    this.#shared.lookAgainAt(this.#endingUntilMs);
+    this.#shared.scheduleTimeoutCheck(this.#endingUntilMs);
   }
 
   #end(): void {
     if (this.#state === "over") return;
     this.#state = "over";
-    this.#rest?.timer.cancel();
+    this.#mute?.timer.cancel();
     this.login?.close();
     this.#shared.loginMemory.release(this);
     this.#frames.release();
@@ -431,14 +431,14 @@ export class ClientConnection
     try {
       this.#shared.budget.spend(this.#outbox.add(request, write));
     } catch (error) {
-      this.#broken(error);
+      this.#onInternalError(error);
       // The request is no longer in the queue, so its callbacks are called here.
       request.abandon();
     }
   }
 
   /** Handles an unexpected exception by closing only this connection. */
-  #broken(error: unknown): void {
+  #onInternalError(error: unknown): void {
     const stack = isError(error) ? error.stack : String(error);
     this.#shared.warn(`${this.connectionId}: a request failed inside the broker: ${stack}`);
     this.destroy();

@@ -2,7 +2,7 @@ import type { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 
 /** The client address and listener of a connection. */
-export interface ConnectionPlace {
+export interface ConnectionSource {
   readonly clientHost: string;
   readonly listenerName: string;
 }
@@ -24,7 +24,7 @@ export class ConnectionCounts {
 
   /** Counts a new connection, or returns a message that names the limit it would exceed. */
   admit(
-    { clientHost: host, listenerName }: ConnectionPlace,
+    { clientHost: host, listenerName }: ConnectionSource,
     limits: NetworkLimits,
   ): string | undefined {
     const { connectionsMax = Number.POSITIVE_INFINITY, isProtected } =
@@ -51,7 +51,7 @@ export class ConnectionCounts {
   }
 
   /** Removes a closed connection from the counts. */
-  release({ clientHost: host, listenerName }: ConnectionPlace): void {
+  release({ clientHost: host, listenerName }: ConnectionSource): void {
     this.total -= 1;
     this.#perListener.set(listenerName, (this.#perListener.get(listenerName) ?? 1) - 1);
     const ofHost = (this.#perHost.get(host) ?? 1) - 1;

@@ -1,6 +1,6 @@
 import type { ClientQuotas } from "../security/client-quotas.ts";
 import { SampledRate } from "../security/rates.ts";
-import type { ConnectionPlace } from "./connection-counts.ts";
+import type { ConnectionSource } from "./connection-counts.ts";
 import type { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 
@@ -33,7 +33,7 @@ export class ConnectionRates {
 
   /** Records a new connection, and decides whether to delay or reject it. */
   admit(
-    { clientHost, listenerName }: ConnectionPlace,
+    { clientHost, listenerName }: ConnectionSource,
     limits: NetworkLimits,
     nowMs: number,
   ): Admission {

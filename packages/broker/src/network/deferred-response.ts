@@ -28,7 +28,7 @@ export class DeferredResponse<Response> implements PromiseLike<Response | undefi
   ): void {
     this.#onResponse = onResponse;
     this.#onFailure = onFailure;
-    if (this.#outcome !== undefined) this.#tell(this.#outcome);
+    if (this.#outcome !== undefined) this.#notify(this.#outcome);
   }
 
   // oxlint-disable-next-line unicorn/no-thenable -- It replaces a promise, so it is awaitable.
@@ -45,10 +45,10 @@ export class DeferredResponse<Response> implements PromiseLike<Response | undefi
   #settle(outcome: Outcome<Response>): void {
     if (this.#outcome !== undefined) return;
     this.#outcome = outcome;
-    this.#tell(outcome);
+    this.#notify(outcome);
   }
 
-  #tell(outcome: Outcome<Response>): void {
+  #notify(outcome: Outcome<Response>): void {
     if (outcome.isFailure) this.#onFailure?.(outcome.error);
     else this.#onResponse?.(outcome.response);
   }

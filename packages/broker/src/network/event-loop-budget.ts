@@ -7,7 +7,7 @@ export const REQUEST_BYTES = 3_072;
 
 /** A connection that has yielded to the event loop. */
 export interface BudgetWaiter {
-  turnCame(): void;
+  budgetRenewed(): void;
 }
 
 /**
@@ -56,7 +56,7 @@ export class EventLoopBudget {
     this.#renew();
     // Serve only half a budget, so that fewer requests are live during a garbage collection.
     this.#spentBytes = TURN_BYTES / 2;
-    while (!this.isSpent && this.#waiting.size > 0) this.#waiting.shift()!.turnCame();
+    while (!this.isSpent && this.#waiting.size > 0) this.#waiting.shift()!.budgetRenewed();
   };
 
   #renew(): void {

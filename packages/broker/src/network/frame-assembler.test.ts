@@ -112,17 +112,17 @@ test("any splitting and pausing of the stream yields the same frames in the same
       for (let step = 0; rest.length > 0; step += 1) {
         const [length, mayTake] = cuts[step % cuts.length]!;
         sink.mayTake = mayTake;
-        assembler.takeLeftOver();
+        assembler.deliverBuffered();
         // As on a real connection, nothing is read while a frame is waiting.
         if (assembler.hasWaitingFrame) {
           sink.mayTake = true;
-          assembler.takeLeftOver();
+          assembler.deliverBuffered();
         }
         deliver(assembler, rest.subarray(0, length));
         rest = rest.subarray(length);
       }
       sink.mayTake = true;
-      assembler.takeLeftOver();
+      assembler.deliverBuffered();
       assert.deepEqual(sink.frames, numbered);
       assert.equal(memory.heldBytes, 0);
     }),

@@ -7,7 +7,7 @@ const SMALLEST_BYTES = 1_024;
 export interface FrameSink {
   /** Returns the reason to reject a frame of this size, or undefined to accept it. */
   frameRefusal(size: number): string | undefined;
-  /** Returns whether a request for this API may start. If not, it waits for `takeLeftOver`. */
+  /** Returns whether a request for this API may start. If not, it waits for `deliverBuffered`. */
   mayBegin(apiKey: number): boolean;
   /** Returns whether the connection is closing, in which case remaining bytes are discarded. */
   isOver(): boolean;
@@ -42,7 +42,7 @@ export class FrameAssembler {
   #own: Uint8Array = NOTHING;
   #start = 0;
   #end = 0;
-  #isTaking = false;
+  #isDelivering = false;
   #hasWaitingFrame = false;
 
   constructor(memory: RequestMemory, sink: FrameSink) {
@@ -51,7 +51,7 @@ export class FrameAssembler {
   }
 
   /** Bytes received but not yet delivered to the sink. */
-  get leftOverBytes(): number {
+  get bufferedBytes(): number {
     return this.#end - this.#start;
   }
 
@@ -82,7 +82,7 @@ export class FrameAssembler {
   received(bytes: Uint8Array): void {
     const own = this.#own;
     if (own === NOTHING) {
-      const taken = this.#takeFrames(bytes, 0, bytes.length);
+      const taken = this.#deliverFrames(bytes, 0, bytes.length);
       if (taken < bytes.length) this.#keep(bytes.subarray(taken));
       return;
     }
@@ -90,21 +90,21 @@ export class FrameAssembler {
       bytes.buffer === own.buffer && bytes.byteOffset === own.byteOffset + this.#end;
     if (!isInPlace) this.#append(bytes);
     else this.#end += bytes.length;
-    this.takeLeftOver();
+    this.deliverBuffered();
   }
 
   /** Delivers the buffered frames that are complete, for as long as the sink accepts them. */
-  takeLeftOver(): void {
-    if (this.#own === NOTHING || this.#isTaking) return;
-    this.#start = this.#takeFrames(this.#own, this.#start, this.#end);
+  deliverBuffered(): void {
+    if (this.#own === NOTHING || this.#isDelivering) return;
+    this.#start = this.#deliverFrames(this.#own, this.#start, this.#end);
     if (this.#start === this.#end) this.release();
-    else this.#makeRoom();
+    else this.#grow();
   }
 
   /** Returns the buffer to the pool, discarding any leftover bytes. */
   release(): void {
-    // A frame in the buffer may still be in use. `takeLeftOver` then releases it afterwards.
-    if (this.#own === NOTHING || this.#isTaking) return;
+    // A frame in the buffer may still be in use. `deliverBuffered` then releases it afterwards.
+    if (this.#own === NOTHING || this.#isDelivering) return;
     this.#memory.giveBack(this.#own);
     this.#own = NOTHING;
     this.#start = 0;
@@ -113,8 +113,8 @@ export class FrameAssembler {
   }
 
   /** Delivers complete frames, and returns the position of the first unconsumed byte. */
-  #takeFrames(bytes: Uint8Array, from: number, to: number): number {
-    this.#isTaking = true;
+  #deliverFrames(bytes: Uint8Array, from: number, to: number): number {
+    this.#isDelivering = true;
     this.#hasWaitingFrame = false;
     let at = from;
     while (to - at >= 4 && !this.#sink.isOver()) {
@@ -132,7 +132,7 @@ export class FrameAssembler {
       this.#sink.frame(bytes.subarray(at + 4, at + 4 + size));
       at += 4 + size;
     }
-    this.#isTaking = false;
+    this.#isDelivering = false;
     return this.#sink.isOver() ? to : at;
   }
 
@@ -147,7 +147,7 @@ export class FrameAssembler {
 
   /** Copies bytes that were received into another buffer. */
   #append(bytes: Uint8Array): void {
-    const needed = this.leftOverBytes + bytes.length;
+    const needed = this.bufferedBytes + bytes.length;
     if (needed > this.#own.length) this.#moveTo(this.#memory.take(needed));
     else if (this.#end + bytes.length > this.#own.length) this.#shiftToFront();
     this.#own.set(bytes, this.#end);
@@ -155,12 +155,12 @@ export class FrameAssembler {
   }
 
   /** Grows the buffer of a partial frame in proportion to the bytes received. */
-  #makeRoom(): void {
+  #grow(): void {
     if (this.#end < this.#own.length) return;
     // No need to grow while reading is paused for a waiting frame or by the memory limit.
     if (this.#hasWaitingFrame || !this.#memory.hasRoom) return;
     const announced = announcedBytes(this.#own, this.#start, this.#end);
-    const capacity = capacityFor(this.leftOverBytes, announced);
+    const capacity = capacityFor(this.bufferedBytes, announced);
     if (capacity <= this.#own.length && this.#start > 0) this.#shiftToFront();
     else this.#moveTo(this.#memory.take(capacity));
   }

@@ -26,7 +26,7 @@ export class ReadTimeouts {
   }
 
   /** Records the received bytes of an incomplete frame. 0 means no frame, or reading is paused. */
-  frameHas(bytes: number, nowMs: number): void {
+  recordFrameProgress(bytes: number, nowMs: number): void {
     this.#activeMs = nowMs;
     if (bytes === 0) {
       this.#progressMs = undefined;

@@ -169,7 +169,7 @@ export class RequestDispatch {
       api.needs.some(({ operation }) => operation === "CLUSTER_ACTION") &&
       api.isFromNode?.(body) !== false &&
       access.allows("CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
-    if (isOfNode || login?.isIn === false) return 0;
+    if (isOfNode || login?.isAuthenticated === false) return 0;
     const nowMs = this.#options.clock.monotonicMs();
     return guard.quotas.worked(request, nowMs - sinceMs, nowMs);
   }

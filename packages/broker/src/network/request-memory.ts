@@ -26,7 +26,7 @@ export class RequestMemory {
   limitBytes: number;
   readonly #pool = new BufferPool(RETAIN_BYTES_MAX);
   readonly #waiting = new Set<MemoryOwner>();
-  #favoured: MemoryOwner | undefined;
+  #exemptOwner: MemoryOwner | undefined;
   #largeReadBuffer: Uint8Array | undefined;
 
   constructor(limitBytes: number) {
@@ -61,8 +61,8 @@ export class RequestMemory {
    */
   mayReceive(owner: MemoryOwner): boolean {
     if (this.hasRoom) return true;
-    this.#favoured ??= owner;
-    if (this.#favoured === owner) return true;
+    this.#exemptOwner ??= owner;
+    if (this.#exemptOwner === owner) return true;
     this.#waiting.add(owner);
     return false;
   }
@@ -70,16 +70,16 @@ export class RequestMemory {
   /** Records that a connection no longer holds memory, and wakes the waiting connections. */
   released(owner: MemoryOwner): void {
     this.#waiting.delete(owner);
-    if (this.#favoured === owner) this.#favoured = undefined;
+    if (this.#exemptOwner === owner) this.#exemptOwner = undefined;
     this.wakeWaiting();
   }
 
   wakeWaiting(): void {
     if (this.#waiting.size === 0) return;
     for (const owner of this.#waiting) {
-      if (!this.hasRoom && this.#favoured !== undefined) return;
+      if (!this.hasRoom && this.#exemptOwner !== undefined) return;
       this.#waiting.delete(owner);
-      if (!this.hasRoom) this.#favoured = owner;
+      if (!this.hasRoom) this.#exemptOwner = owner;
       owner.memoryFreed();
     }
   }

@@ -36,7 +36,7 @@ export class ResponseWriter {
   frame(sink: ResponseSink, write: (writer: Writer) => void): number {
     const writer = this.#writer;
     if (this.#owner !== sink) {
-      this.#handOver();
+      this.#flushToOwner();
       this.#claim(sink);
     }
     const before = writer.size;
@@ -66,13 +66,13 @@ export class ResponseWriter {
     this.#turn.push(sink);
   }
 
-  #handOver(): void {
+  #flushToOwner(): void {
     this.#owner?.keep(this.#writer.finish());
     this.#owner = undefined;
   }
 
   readonly #sendAll = (): void => {
-    this.#handOver();
+    this.#flushToOwner();
     const turn = this.#turn;
     this.#turn = [];
     for (const sink of turn) sink.send();

@@ -45,13 +45,13 @@ export interface SaslReply extends ApiError {
 const HANDSHAKE = apis.SaslHandshake.key;
 const AUTHENTICATE = apis.SaslAuthenticate.key;
 /** Kafka's minimum interval between two re-authentications. */
-const RENEWAL_INTERVAL_MS = 1_000;
+const REAUTHENTICATION_INTERVAL_MS = 1_000;
 
 export class SaslAuthenticator {
   principal = ANONYMOUS;
   access = noAccess;
   /** After SaslHandshake v0, SASL messages arrive as frames without a request header. */
-  expectsBareMessage = false;
+  expectsRawToken = false;
   readonly #owner: AuthenticatorOwner;
   readonly #security: ListenerSecurity;
   readonly #clock: Clock;
@@ -61,7 +61,7 @@ export class SaslAuthenticator {
   #identity: Identity | undefined;
   #deadline: Timer | undefined;
   #sessionEndsMs = Number.POSITIVE_INFINITY;
-  #renewedMs = Number.NEGATIVE_INFINITY;
+  #reauthenticatedMs = Number.NEGATIVE_INFINITY;
   #hasReportedFailure = false;
 
   constructor(owner: AuthenticatorOwner, security: ListenerSecurity, clock: Clock) {
@@ -70,7 +70,7 @@ export class SaslAuthenticator {
     this.#clock = clock;
   }
 
-  get isIn(): boolean {
+  get isAuthenticated(): boolean {
     return this.#state === "in";
   }
 
@@ -89,7 +89,9 @@ export class SaslAuthenticator {
       const certificate = await connection.acceptTls(tls.server);
       if (mechanisms !== undefined) return;
       this.#mechanism = "SSL";
-      this.#letIn({ user: certificate === undefined ? "ANONYMOUS" : tls.userOf(certificate) });
+      this.#completeAuthentication({
+        user: certificate === undefined ? "ANONYMOUS" : tls.userOf(certificate),
+      });
     } catch (error) {
       // A health check that connects and disconnects is not an authentication failure.
       const isGone = (error as { code?: unknown }).code === "ECONNRESET";
@@ -106,7 +108,7 @@ export class SaslAuthenticator {
 
   /** Returns the reason to reject a frame of this size before authentication, if there is one. */
   frameRefusal(size: number): string | undefined {
-    if (this.expectsBareMessage && size >= 0 && size < SHORTEST_FRAME_BYTES) return undefined;
+    if (this.expectsRawToken && size >= 0 && size < SHORTEST_FRAME_BYTES) return undefined;
     return frameSizeError(size, this.#security.loginFrameMaxBytes, "sasl.server.max.receive.size");
   }
 
@@ -120,7 +122,7 @@ export class SaslAuthenticator {
       if (isGreeting) this.#state = "greeted";
       return true;
     }
-    this.#report(this.isIn ? sessionExpired : unexpectedRequest(apiKey));
+    this.#report(this.isAuthenticated ? sessionExpired : unexpectedRequest(apiKey));
     this.#owner.destroy();
     return false;
   }
@@ -128,7 +130,7 @@ export class SaslAuthenticator {
   /** Handles SaslHandshake: selects the mechanism, or begins a re-authentication. */
   handshake(name: string, apiVersion: number): { error: ErrorName; mechanisms: string[] } {
     const offered = this.#security.mechanisms;
-    if (offered === undefined || (this.isIn && !this.#beginsRenewal())) {
+    if (offered === undefined || (this.isAuthenticated && !this.#beginReauthentication())) {
       return { error: "ILLEGAL_SASL_STATE", mechanisms: [] };
     }
     const mechanisms = [...offered.keys()];
@@ -142,7 +144,7 @@ export class SaslAuthenticator {
     }
     this.#state = "exchanging";
     this.#mechanism = name;
-    this.expectsBareMessage = apiVersion === 0;
+    this.expectsRawToken = apiVersion === 0;
     return { error: "NONE", mechanisms };
   }
 
@@ -166,7 +168,7 @@ export class SaslAuthenticator {
     const { sessionMaxMs } = this.#security.mechanisms!.get(this.#mechanism!)!;
     const sessionMs = Math.max(1, Math.min(sessionMaxMs, expiresAtMs - this.#clock.nowMs()));
     this.#sessionEndsMs = this.#clock.monotonicMs() + sessionMs;
-    this.#letIn(step.identity);
+    this.#completeAuthentication(step.identity);
     return { ...replyOf(step.reply), sessionMs: Number.isSafeInteger(sessionMs) ? sessionMs : 0 };
   }
 
@@ -176,22 +178,22 @@ export class SaslAuthenticator {
     return this.#state === "new" && (apiKey === HANDSHAKE || apiKey === apis.ApiVersions.key);
   }
 
-  #beginsRenewal(): boolean {
+  #beginReauthentication(): boolean {
     const nowMs = this.#clock.monotonicMs();
-    const isTooSoon = nowMs - this.#renewedMs < RENEWAL_INTERVAL_MS;
+    const isTooSoon = nowMs - this.#reauthenticatedMs < REAUTHENTICATION_INTERVAL_MS;
     if (isTooSoon || this.#sessionEndsMs === Number.POSITIVE_INFINITY) return false;
-    this.#renewedMs = nowMs;
+    this.#reauthenticatedMs = nowMs;
     this.#armDeadline();
     return true;
   }
 
-  #letIn(identity: Identity): void {
+  #completeAuthentication(identity: Identity): void {
     if (this.#state === "over") return;
     const { guard, clientHost, listenerName } = this.#owner;
     this.#state = "in";
     this.#deadline?.cancel();
     this.#identity = identity;
-    this.expectsBareMessage = false;
+    this.expectsRawToken = false;
     this.principal = `User:${identity.user}`;
     this.access = guard.accessOf(this.principal, clientHost);
     this.#owner.loggedIn();

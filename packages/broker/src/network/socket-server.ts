@@ -25,7 +25,7 @@ import { RequestMemory } from "./request-memory.ts";
 import { EventLoopBudget } from "./event-loop-budget.ts";
 
 /** Minimum idle time before a connection can be evicted. Longer than a gap between requests. */
-const IDLE_BEFORE_GIVING_WAY_MS = 5_000;
+const EVICTION_IDLE_MS_MIN = 5_000;
 
 export interface ListenerAddress {
   readonly name: string;
@@ -91,7 +91,7 @@ export class SocketServer {
   /** Binds all listeners. If one fails, closes the others and rejects. */
   static async listen(options: SocketServerOptions): Promise<SocketServer> {
     const server = new SocketServer(options);
-    await server.#followHosts();
+    await server.#resolveHosts();
     try {
       for (const address of options.listeners) await server.#listen(address, options.backlog);
     } catch (error) {
@@ -112,7 +112,7 @@ export class SocketServer {
     this.#security = options.security;
     this.#security?.onChanged(() => {
       this.#closeRevoked();
-      void this.#followHosts();
+      void this.#resolveHosts();
     });
     const guard = options.security ?? openGuard;
     this.#hosts = new HostNames(runtime.network, logger);
@@ -134,7 +134,7 @@ export class SocketServer {
       budget: new EventLoopBudget(runtime.clock),
       limits,
       warn: (message) => this.#refusals.warn(message),
-      lookAgainAt: (atMs) => this.#lookAt(atMs),
+      scheduleTimeoutCheck: (atMs) => this.#scheduleTimeoutCheck(atMs),
       ended: (connection) => this.#ended(connection),
     };
   }
@@ -167,12 +167,12 @@ export class SocketServer {
   updateLimits(limits: NetworkLimits): void {
     const before = this.#shared.limits;
     this.#shared.limits = limits;
-    void this.#followHosts();
+    void this.#resolveHosts();
     this.#shared.memory.limitBytes = limits.requestBytesInFlightMax;
     this.#shared.memory.wakeWaiting();
     const { idleMaxMs, frameTimeoutMs } = before;
     if (limits.idleMaxMs === idleMaxMs && limits.frameTimeoutMs === frameTimeoutMs) return;
-    this.#lookAt(this.#runtime.clock.monotonicMs());
+    this.#scheduleTimeoutCheck(this.#runtime.clock.monotonicMs());
   }
 
   /**
@@ -189,7 +189,7 @@ export class SocketServer {
     this.#timer = undefined;
   }
 
-  #followHosts(): Promise<void> {
+  #resolveHosts(): Promise<void> {
     const { guard, limits } = this.#shared;
     return this.#hosts.follow(
       new Set([
@@ -229,7 +229,7 @@ export class SocketServer {
       if (this.#held === undefined) client.start(admission);
       else this.#held.push(() => client.start(admission));
     }
-    this.#lookAt(client.checkTime(nowMs));
+    this.#scheduleTimeoutCheck(client.checkTimeouts(nowMs));
     return client;
   }
 
@@ -262,7 +262,7 @@ export class SocketServer {
    */
   #closeIdlest(): void {
     let idlest: ClientConnection | undefined;
-    let sinceMs = this.#runtime.clock.monotonicMs() - IDLE_BEFORE_GIVING_WAY_MS;
+    let sinceMs = this.#runtime.clock.monotonicMs() - EVICTION_IDLE_MS_MIN;
     for (const connection of this.#connections) {
       if (connection.idleSinceMs > sinceMs) continue;
       idlest = connection;
@@ -279,23 +279,23 @@ export class SocketServer {
   }
 
   /** Schedules the timer shared by all connection timeouts, unless it already fires earlier. */
-  #lookAt(atMs: number): void {
+  #scheduleTimeoutCheck(atMs: number): void {
     if (atMs === Number.POSITIVE_INFINITY) return;
     if (this.#timer !== undefined && this.#timer.atMs <= atMs) return;
     this.#timer?.timer.cancel();
     const delayMs = Math.max(0, atMs - this.#runtime.clock.monotonicMs());
-    const timer = this.#runtime.clock.schedule(delayMs, () => this.#lookAtAll());
+    const timer = this.#runtime.clock.schedule(delayMs, () => this.#checkTimeouts());
     this.#timer = { timer, atMs };
   }
 
-  #lookAtAll(): void {
+  #checkTimeouts(): void {
     this.#timer = undefined;
     const nowMs = this.#runtime.clock.monotonicMs();
     let nextMs = Number.POSITIVE_INFINITY;
     for (const connection of this.#connections) {
-      nextMs = Math.min(nextMs, connection.checkTime(nowMs));
+      nextMs = Math.min(nextMs, connection.checkTimeouts(nowMs));
     }
-    if (this.#connections.size > 0) this.#lookAt(nextMs);
+    if (this.#connections.size > 0) this.#scheduleTimeoutCheck(nextMs);
   }
 
   #emptyWithin(graceMs: number): Promise<void> {

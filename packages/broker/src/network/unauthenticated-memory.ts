@@ -19,9 +19,9 @@ export class UnauthenticatedMemory {
   #totalBytes = 0;
 
   /** Records how many bytes a connection currently holds. */
-  holds(stranger: UnauthenticatedConnection, bytes: number): void {
-    this.#totalBytes += bytes - (this.#held.get(stranger) ?? 0);
-    this.#held.set(stranger, bytes);
+  holds(connection: UnauthenticatedConnection, bytes: number): void {
+    this.#totalBytes += bytes - (this.#held.get(connection) ?? 0);
+    this.#held.set(connection, bytes);
     if (this.#held.size > CONNECTIONS_MAX) {
       const oldest = this.#held.keys().next().value!;
       this.release(oldest);
@@ -38,8 +38,8 @@ export class UnauthenticatedMemory {
   }
 
   /** Called when a connection has authenticated or closed. */
-  release(stranger: UnauthenticatedConnection): void {
-    this.#totalBytes -= this.#held.get(stranger) ?? 0;
-    this.#held.delete(stranger);
+  release(connection: UnauthenticatedConnection): void {
+    this.#totalBytes -= this.#held.get(connection) ?? 0;
+    this.#held.delete(connection);
   }
 }

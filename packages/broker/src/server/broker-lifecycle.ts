@@ -13,7 +13,7 @@ import { assignDirectory, type ReplicaId } from "../replication/assign-directory
 import { METADATA_VERSION_CORDONS } from "../metadata/feature-levels.ts";
 
 /** Heartbeat interval while waiting for a state change. Kafka uses the same value. */
-const IMPATIENT_MS = 10;
+const FAST_HEARTBEAT_MS = 10;
 /** Maximum time to wait for a controlled shutdown. The broker then stops regardless. */
 const CONTROLLED_SHUTDOWN_MAX_MS = 10_000;
 
@@ -88,8 +88,8 @@ export class BrokerLifecycle {
   ): Promise<void> {
     this.#listeners = listeners;
     this.#previousBrokerEpoch = previousBrokerEpoch;
-    await this.#takePlace();
-    this.#beatLater();
+    await this.#sendRegistration();
+    this.#scheduleHeartbeat();
   }
 
   /** Resolves when the metadata includes this registration, and thus no stale leaderships. */
@@ -131,7 +131,7 @@ export class BrokerLifecycle {
    */
   published({ brokers, image }: Pick<MetadataDelta, "brokers" | "image">): void {
     const { logger, identity } = this.#options;
-    if (this.#isCordoned !== this.#options.isCordoned()) void this.#beat();
+    if (this.#isCordoned !== this.#options.isCordoned()) void this.#sendHeartbeat();
     if (!brokers.includes(identity.brokerId) || this.#wantsFence || this.#isStopped) return;
     const registered = image.brokers.get(identity.brokerId);
     if (registered?.incarnationId === identity.incarnationId) return;
@@ -140,7 +140,7 @@ export class BrokerLifecycle {
       return this.#options.onReplaced(new ProtocolError("STALE_BROKER_EPOCH", message));
     }
     logger.warn("This broker was unregistered while running. Registering again.");
-    this.#takePlace()
+    this.#sendRegistration()
       .then(() => this.unfence())
       .catch((error: unknown) => logger.error(String(error)));
   }
@@ -149,7 +149,7 @@ export class BrokerLifecycle {
    * Sends the registration. Retries on transient errors, such as an unexpired session of the same
    * broker id.
    */
-  async #takePlace(): Promise<void> {
+  async #sendRegistration(): Promise<void> {
     const { clock, controller, identity, registrationTimeoutMs, heartbeatIntervalMs } =
       this.#options;
     const deadlineMs = clock.monotonicMs() + registrationTimeoutMs;
@@ -184,7 +184,7 @@ export class BrokerLifecycle {
   /** Resolves when the controller has unfenced this broker. */
   async unfence(): Promise<void> {
     this.#wantsFence = false;
-    await this.#beatUntil((response) => !response.isFenced);
+    await this.#heartbeatUntil((response) => !response.isFenced);
   }
 
   /**
@@ -195,7 +195,7 @@ export class BrokerLifecycle {
     if (!hasControlledShutdown) return;
     this.#wantsShutDown = true;
     const timer = clock.schedule(CONTROLLED_SHUTDOWN_MAX_MS, () => this.stop());
-    const leaving = this.#beatUntil((response) => response.shouldShutDown);
+    const leaving = this.#heartbeatUntil((response) => response.shouldShutDown);
     // Race against the timeout, because a heartbeat to an unresponsive controller can outlast it.
     const left = await Promise.race([leaving, this.#stopped.promise]);
     timer.cancel();
@@ -211,30 +211,32 @@ export class BrokerLifecycle {
   }
 
   /** Sends heartbeats until `isDone` accepts a response. Returns undefined if the broker stops. */
-  async #beatUntil(
+  async #heartbeatUntil(
     isDone: (response: BrokerHeartbeatResponse) => boolean,
   ): Promise<BrokerHeartbeatResponse | undefined> {
     const { clock } = this.#options;
     for (let beats = 1; !this.#isStopped; beats += 1) {
-      const response = await this.#beat();
+      const response = await this.#sendHeartbeat();
       if (response !== undefined && isDone(response)) return response;
       // The first heartbeat changes the state and the second reports it, so skip the first delay.
-      if (beats > 1 || response === undefined) await clock.after(IMPATIENT_MS);
+      if (beats > 1 || response === undefined) await clock.after(FAST_HEARTBEAT_MS);
     }
     return undefined;
   }
 
   /** The interval counts from a heartbeat's start, so one that times out is retried at once. */
-  #beatLater(elapsedMs = 0): void {
+  #scheduleHeartbeat(elapsedMs = 0): void {
     if (this.#isStopped) return;
     const { clock, heartbeatIntervalMs } = this.#options;
     this.#timer = clock.schedule(Math.max(0, heartbeatIntervalMs - elapsedMs), () => {
       const startedMs = clock.monotonicMs();
-      void this.#beat().then(() => this.#beatLater(clock.monotonicMs() - startedMs));
+      void this.#sendHeartbeat().then(() =>
+        this.#scheduleHeartbeat(clock.monotonicMs() - startedMs),
+      );
     });
   }
 
-  async #beat(): Promise<BrokerHeartbeatResponse | undefined> {
+  async #sendHeartbeat(): Promise<BrokerHeartbeatResponse | undefined> {
     const { controller, identity } = this.#options;
     this.#isCordoned = this.#options.isCordoned();
     const cordoned = this.#isCordoned ? identity.logDirs : [];

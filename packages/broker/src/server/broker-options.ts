@@ -84,11 +84,11 @@ export function readControllerOptions(options: BrokerOptions): ParsedBrokerConfi
 
 /** Returns whether the node keeps its data in memory. */
 export function usesMemory(options: BrokerOptions): boolean {
-  return options.memory ?? (options.dataDir === undefined && !namesFolder(options));
+  return options.memory ?? (options.dataDir === undefined && !setsLogDir(options));
 }
 
 /** Whether the configuration keys in the options set a data directory. */
-function namesFolder({ config = {}, configEntries = [] }: BrokerOptions): boolean {
+function setsLogDir({ config = {}, configEntries = [] }: BrokerOptions): boolean {
   const isFolder = (key: string): boolean => key === "log.dirs" || key === "log.dir";
   return Object.keys(config).some(isFolder) || configEntries.some(({ key }) => isFolder(key));
 }
@@ -140,8 +140,8 @@ function entriesOf(options: BrokerOptions, listener: DefaultListener): ConfigEnt
     entries.push({ key, value: String(value), source: "config" });
   }
   if (dataDir !== undefined) entries.push({ key: "log.dirs", value: dataDir, source: "dataDir" });
-  const saysWhere = port !== undefined || host !== undefined;
-  if (saysWhere || !entries.some(({ key }) => key === "listeners")) {
+  const hasAddress = port !== undefined || host !== undefined;
+  if (hasAddress || !entries.some(({ key }) => key === "listeners")) {
     const source = port === undefined ? "host" : "port";
     const value = `${listener.name}://${addressOf(host ?? "127.0.0.1", port ?? listener.port)}`;
     entries.push({ key: "listeners", value, source });

@@ -142,8 +142,8 @@ export class BrokerServices implements ApiBroker {
     return this.#options.producerIds.next();
   }
 
-  producerIdAtHand(): Promise<void> {
-    return this.#options.producerIds.atHand();
+  untilProducerIdAvailable(): Promise<void> {
+    return this.#options.producerIds.untilAvailable();
   }
 
   logDirs(): Iterable<LogDirView> {

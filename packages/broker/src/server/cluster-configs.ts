@@ -57,7 +57,7 @@ export class ClusterConfigs {
   }
 
   /** Returns a warning if the cluster-wide min.insync.replicas overrides the static setting. */
-  describeOverruled(): string | undefined {
+  describeOverriddenMinIsr(): string | undefined {
     const key = "min.insync.replicas";
     const [own, cluster] = [this.#fixed.get(key), this.#layers.clusterDefault.get(key)];
     if (own === undefined || cluster === undefined || own === cluster) return undefined;
@@ -111,11 +111,11 @@ export class ClusterConfigs {
    * which are the topic defaults.
    */
   topicsTouchedBy(changed: readonly ConfigResource[]): readonly string[] | "all" {
-    if (changed.some((resource) => this.#isOurs(resource))) return "all";
+    if (changed.some((resource) => this.#appliesToThisBroker(resource))) return "all";
     return changed.filter(({ type }) => type === configResourceTypes.TOPIC).map(({ name }) => name);
   }
 
-  #isOurs({ type, name }: ConfigResource): boolean {
+  #appliesToThisBroker({ type, name }: ConfigResource): boolean {
     return type === configResourceTypes.BROKER && (name === "" || name === this.#brokerName);
   }
 

@@ -42,7 +42,7 @@ export async function openControllerListener(
   const ends = config.naruFenceOnLostConnection ? new CrashedBrokerDetector(options) : undefined;
   ends?.begin();
   const table = controllerTable({
-    heardOf: (brokerId, connectionId) => ends?.heardOf(brokerId, connectionId),
+    recordHeartbeat: (brokerId, connectionId) => ends?.recordHeartbeat(brokerId, connectionId),
     nodeId: config.nodeId,
     clusterId,
     clock: runtime.clock,

@@ -9,7 +9,7 @@ export interface CrashedBrokerDetectorOptions {
 }
 
 /** Delays between probes, needed because the OS closes a killed process's sockets one by one. */
-const PROBE_AGAIN_MS = [10, 100, 1_000];
+const PROBE_BACKOFFS_MS = [10, 100, 1_000];
 
 /**
  * Detects that a broker's process has exited before its session expires: its heartbeat connection
@@ -37,7 +37,7 @@ export class CrashedBrokerDetector {
     for (const brokerId of controller.image.brokers.keys()) controller.lostConnection(brokerId);
   }
 
-  heardOf(brokerId: number, connectionId: string): void {
+  recordHeartbeat(brokerId: number, connectionId: string): void {
     this.#connections.set(brokerId, connectionId);
   }
 
@@ -47,7 +47,7 @@ export class CrashedBrokerDetector {
     this.#connections.delete(brokerId);
     this.#options.controller.lostConnection(brokerId);
     // Rejects only after `close`, or after a metadata log failure that is already reported.
-    this.#look(brokerId).catch(() => {});
+    this.#probeAndFence(brokerId).catch(() => {});
   }
 
   close(): void {
@@ -55,15 +55,15 @@ export class CrashedBrokerDetector {
     this.#connections.clear();
   }
 
-  async #look(brokerId: number): Promise<void> {
+  async #probeAndFence(brokerId: number): Promise<void> {
     const { controller, logger, runtime } = this.#options;
     const broker = controller.image.brokers.get(brokerId);
     const endpoint = broker?.endpoints[0];
     if (broker === undefined || broker.fenced || endpoint === undefined) return;
-    const rests = [...PROBE_AGAIN_MS];
+    const backoffsMs = [...PROBE_BACKOFFS_MS];
     while ((await probePort(runtime.network, endpoint)) !== "refused") {
-      if (rests.length === 0) return;
-      await runtime.clock.after(rests.shift()!, this.#stop.signal);
+      if (backoffsMs.length === 0) return;
+      await runtime.clock.after(backoffsMs.shift()!, this.#stop.signal);
     }
     if (!(await controller.fenceEnded({ brokerId, brokerEpoch: broker.epoch }))) return;
     logger.warn(

@@ -7,7 +7,7 @@ import type { TopicImage } from "../metadata/topics-image.ts";
 export class GroupTopics {
   #newestTopicVersion = 0;
   /** Returns the same object for an unchanged topic, so that its hash is not recomputed. */
-  #shown = new WeakMap<TopicImage, SubscribedTopic>();
+  #cache = new WeakMap<TopicImage, SubscribedTopic>();
   /** Invalidates the cache, because broker racks are part of a topic's hash. */
   #brokers: MetadataImage["brokers"] | undefined;
 
@@ -19,7 +19,7 @@ export class GroupTopics {
     const { topics, offset, brokers } = image;
     if (brokers !== this.#brokers) {
       this.#brokers = brokers;
-      this.#shown = new WeakMap();
+      this.#cache = new WeakMap();
     }
     const shown = (topic: TopicImage | undefined): SubscribedTopic | undefined =>
       topic === undefined ? undefined : this.#subscribedTopic(image, topic);
@@ -33,10 +33,10 @@ export class GroupTopics {
   }
 
   #subscribedTopic(image: MetadataImage, topic: TopicImage): SubscribedTopic {
-    let shown = this.#shown.get(topic);
+    let shown = this.#cache.get(topic);
     if (shown === undefined) {
       shown = subscribedTopic(image, topic);
-      this.#shown.set(topic, shown);
+      this.#cache.set(topic, shown);
     }
     return shown;
   }

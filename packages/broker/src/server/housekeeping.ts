@@ -59,7 +59,7 @@ export class Housekeeping {
       () => Math.min(config().logFlushSchedulerIntervalMs, MAINTAIN_MS_MAX),
       () => {
         logs.maintain();
-        publisher.makeMissingLogs();
+        publisher.createPostponedLogs();
         return options.folder.writePostponed();
       },
     );

@@ -19,7 +19,7 @@ import type { NodeSecurity } from "./security/node-security.ts";
 import { throttleOf } from "./throttles.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
-import { warnOfListeners } from "./warn-of-listeners.ts";
+import { warnOnListenerConflicts } from "./listener-conflicts.ts";
 
 export interface LocalStateOptions {
   readonly runtime: Runtime;
@@ -96,7 +96,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     // An embedded controller logs these changes itself.
     if (!hasRemoteController(settings.config)) return;
     logClusterChanges(delta, metadataLogger);
-    warnOfListeners(delta, metadataLogger);
+    warnOnListenerConflicts(delta, metadataLogger);
     logPartitionChanges(delta, metadataLogger, nodeId);
   });
   return { configs, logs, replicas, publisher, replication };

@@ -161,7 +161,7 @@ describe("MetadataPublisher", () => {
         }
       });
       makeRoom();
-      publisher.makeMissingLogs();
+      publisher.createPostponedLogs();
       await sim.clock.after(1_000);
       assert.deepEqual(told, ["orders-0 true"]);
     });

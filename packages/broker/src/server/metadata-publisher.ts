@@ -103,7 +103,7 @@ export class MetadataPublisher {
   }
 
   /** Retries the creation of the logs for which the disk was full. */
-  makeMissingLogs(): void {
+  createPostponedLogs(): void {
     if (this.#postponed.size === 0 || this.#inProgress !== undefined) return;
     this.#enqueue(async () => {
       const delta = this.#deltaOf(this.#postponed.values());
@@ -186,10 +186,10 @@ export class MetadataPublisher {
       else this.#create(change);
     }
     await logs.list(replicatedIds(existing));
-    await this.#forEachPartition(existing, (change) => this.#takePartition(change));
+    await this.#forEachPartition(existing, (change) => this.#applyPartition(change));
     await fetchers.resize();
     this.#applyConfigs(delta);
-    this.#show(delta);
+    this.#publish(delta);
   }
 
   #nextChanges(): LogChanges {
@@ -268,13 +268,13 @@ export class MetadataPublisher {
     await this.#options.logs.list(replicatedIds(changes));
     await this.#forEachPartition(changes, async (change) => {
       const replica = this.#addReplica(change, opened.get(nameOf(idOf(change)))!);
-      await this.#takePartition(change);
+      await this.#applyPartition(change);
       // This also restores the high watermark of a last ISR member that waits for its election.
       this.#configure(replica);
     });
     overdueTimer?.cancel();
     this.#inProgress = undefined;
-    this.#show(delta);
+    this.#publish(delta);
   }
 
   async #forEachPartition(
@@ -300,7 +300,7 @@ export class MetadataPublisher {
     this.#postponed.set(name, idOf(change));
   }
 
-  async #takePartition(change: PartitionDelta): Promise<void> {
+  async #applyPartition(change: PartitionDelta): Promise<void> {
     const { topic, partition, after } = change;
     const { replicas, configs, fetchers } = this.#options;
     const replica = replicas.byId(topic.id, partition);
@@ -366,7 +366,7 @@ export class MetadataPublisher {
     partition.setMinInsyncReplicas(topic.minInsyncReplicas);
   }
 
-  #show(delta: MetadataDelta): void {
+  #publish(delta: MetadataDelta): void {
     this.image = delta.image;
     this.#advertised = undefined;
     for (const id of this.#postponed.values()) this.#options.onUnwritable(id, "the disk is full");

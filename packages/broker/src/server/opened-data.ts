@@ -18,7 +18,7 @@ import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
 import { logUnsupportedMetadata } from "./log-unsupported-metadata.ts";
 import { listenerAddressOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
-import { warnOfListeners } from "./warn-of-listeners.ts";
+import { warnOnListenerConflicts } from "./listener-conflicts.ts";
 import { checkOwnsMetadata } from "./data-folder/known-controllers.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ControllerMetrics } from "../metrics/controller-metrics.ts";
@@ -177,7 +177,7 @@ async function startEmbedded(
   controller.subscribe((delta) => logUnsupportedMetadata(delta, logger));
   controller.subscribe((delta) => logClusterChanges(delta, logger));
   controller.subscribe((delta) => logPartitionChanges(delta, logger));
-  controller.subscribe((delta) => warnOfListeners(delta, logger));
+  controller.subscribe((delta) => warnOnListenerConflicts(delta, logger));
   options.metrics?.sources.push(new ControllerMetrics({ nodeId: config.nodeId, controller, log }));
   return controller;
 }

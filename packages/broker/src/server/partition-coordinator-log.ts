@@ -102,13 +102,13 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
   }
 
   confirmLeader(done: (isLeader: boolean) => void): void {
-    const askedMs = this.#clock.monotonicMs();
-    const look = (): void => {
-      if (!this.#isElected || this.#clock.monotonicMs() > askedMs + CONFIRM_MS_MAX) done(false);
-      else if (this.#partition.inSync.allFollowAfter(askedMs)) done(true);
-      else this.#clock.schedule(CONFIRM_STEP_MS, look);
+    const startMs = this.#clock.monotonicMs();
+    const check = (): void => {
+      if (!this.#isElected || this.#clock.monotonicMs() > startMs + CONFIRM_MS_MAX) done(false);
+      else if (this.#partition.inSync.allFollowAfter(startMs)) done(true);
+      else this.#clock.schedule(CONFIRM_STEP_MS, check);
     };
-    look();
+    check();
   }
 
   get #isElected(): boolean {

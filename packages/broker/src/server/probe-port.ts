@@ -11,9 +11,9 @@ export async function probePort(
   network: Network,
   { host, port }: BrokerAddress,
 ): Promise<"accepted" | "refused" | "silent"> {
-  const nobody = { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
+  const receiver = { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
   try {
-    const connection = await network.connect({ host, port, timeoutMs: PROBE_MS }, nobody);
+    const connection = await network.connect({ host, port, timeoutMs: PROBE_MS }, receiver);
     connection.destroy();
     return "accepted";
   } catch (error) {

@@ -116,14 +116,14 @@ describe("producer ids", () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
     assert.equal(ids.take(), undefined);
-    await ids.atHand();
+    await ids.untilAvailable();
     assert.equal(ids.take(), 1_000);
     await take(ids, 9);
-    await ids.atHand();
+    await ids.untilAvailable();
     assert.deepEqual([ids.take(), await ids.next()], [1_010, 1_011]);
     blocks.isGone = true;
     await take(ids, 8);
-    await ids.atHand();
+    await ids.untilAvailable();
     assert.equal(ids.take(), undefined);
   });
 });

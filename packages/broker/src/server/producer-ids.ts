@@ -42,7 +42,7 @@ export class ProducerIds {
 
   /** Returns the next id without waiting, or undefined if none is available. */
   take(): number | undefined {
-    if (this.#used >= this.#block.length && !this.#takeOver()) return undefined;
+    if (this.#used >= this.#block.length && !this.#switchToNextBlock()) return undefined;
     const producerId = this.#block.first + this.#used;
     this.#used += 1;
     if (this.#used >= this.#block.length * PREFETCH_AT) void this.#request();
@@ -50,11 +50,11 @@ export class ProducerIds {
   }
 
   /** Resolves when `take` can return an id, or when the allocation has failed. */
-  async atHand(): Promise<void> {
+  async untilAvailable(): Promise<void> {
     if (this.#used >= this.#block.length) await this.#request();
   }
 
-  #takeOver(): boolean {
+  #switchToNextBlock(): boolean {
     if (this.#ready === undefined) return false;
     this.#block = this.#ready;
     this.#used = 0;

@@ -234,12 +234,12 @@ class BrokerStart {
     publisher.onPublished(() => server.updateLimits(this.#limits(services)));
     const { listeners } = this.#settings;
     const advertised = await advertisedListeners(listeners, server.endpoints, runtime.network);
-    await this.#takePlace(data, state, { lifecycle, advertised, incarnationId });
+    await this.#recoverAndRegister(data, state, { lifecycle, advertised, incarnationId });
     await this.#serveLogs(data, state);
     await Promise.all([
       lifecycle.unfence().then(() => lifecycle.untilListed()),
       // Prefetch producer ids, so that new producers can start during a controller outage.
-      hasRemoteController(configs.broker) ? producerIds.atHand() : undefined,
+      hasRemoteController(configs.broker) ? producerIds.untilAvailable() : undefined,
       createFirstUsers({ runtime, controller, config: configs.broker }, how.users),
     ]);
     await publisher.whenPublished(data.controller.image.offset);
@@ -320,7 +320,7 @@ class BrokerStart {
    * Checks the logs, registers the broker, and takes its damaged replicas offline. The evidence of
    * damage stays on disk until the controller has committed that.
    */
-  async #takePlace(
+  async #recoverAndRegister(
     { folder, controller }: OpenedData,
     { logs, configs }: LocalState,
     next: { lifecycle: BrokerLifecycle; advertised: AdvertisedListeners; incarnationId: string },
@@ -390,7 +390,7 @@ class BrokerStart {
     await publisher.whenPublished(controller.image.offset);
     await logs.endRecovery();
     this.#throwIfFailed();
-    for (const line of [logs.describeRecovery(), configs.describeOverruled()]) {
+    for (const line of [logs.describeRecovery(), configs.describeOverriddenMinIsr()]) {
       if (line !== undefined) this.#logger.warn(line);
     }
   }

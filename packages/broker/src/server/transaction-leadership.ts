@@ -10,7 +10,7 @@ import type { Replicas } from "../partition/replicas.ts";
 import { followLeadership } from "./shard-leadership.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
-import { askCoordinator } from "./written-partitions.ts";
+import { addPartitionsRemotely } from "./add-partitions-remotely.ts";
 
 export interface TransactionLeadershipOptions {
   readonly clock: Clock;
@@ -39,7 +39,7 @@ export function transactionCoordinatorOf(
     exists: ({ topic, partition }) =>
       publisher.image.topics.byName(topic)?.partitions.has(partition) === true,
     askElsewhere: (partition, written) =>
-      askCoordinator({ others, image: publisher.image }, partition, written),
+      addPartitionsRemotely({ others, image: publisher.image }, partition, written),
     config: () => {
       const now = config();
       return {

@@ -26,7 +26,7 @@ export interface MetadataSource {
     maxBytes: number,
   ): { readonly bytes: Uint8Array; readonly sizeBytes: number } | undefined;
   /** Calls back once when the log grows past `offset`. Returns a function that cancels the wait. */
-  onLonger(offset: number, callback: () => void): () => void;
+  onAppendPast(offset: number, callback: () => void): () => void;
 }
 
 /** The controller's interface for the API handlers of the controller listener. */
@@ -38,7 +38,7 @@ export interface ApiController extends Pick<
   readonly logger: Logger;
   readonly metadataLog: MetadataSource;
   /** Records that a broker sent a heartbeat on this connection. */
-  heardOf(brokerId: number, connectionId: string): void;
+  recordHeartbeat(brokerId: number, connectionId: string): void;
   /** The advertised address of this controller. */
   readonly endpoint: { readonly host: string; readonly port: number };
 }

@@ -40,8 +40,8 @@ interface ServedCodecs<Request, Response> {
 type Controller = Pick<ApiController, "controller">;
 
 /** Returns the APIs that brokers call on their own behalf. */
-export function brokersOwnApis(
-  controller: Pick<ApiController, "controller" | "heardOf">,
+export function brokerLifecycleApis(
+  controller: Pick<ApiController, "controller" | "recordHeartbeat">,
 ): readonly AnyApi[] {
   const heartbeats = serve(controller, calls.heartbeat, {
     decode: heartbeat.decodeBrokerHeartbeatRequest,
@@ -51,7 +51,7 @@ export function brokersOwnApis(
     {
       ...heartbeats,
       handle: (request: heartbeat.BrokerHeartbeatRequest, context) => {
-        controller.heardOf(request.brokerId, context.connectionId);
+        controller.recordHeartbeat(request.brokerId, context.connectionId);
         return heartbeats.handle(request, context);
       },
     },

@@ -10,14 +10,14 @@ import { describeControllersApi } from "./describe-controllers.ts";
 import { envelopeApi } from "./envelope.ts";
 import { fetchMetadataApi } from "./fetch-metadata.ts";
 import { fetchSnapshotApi } from "./fetch-snapshot.ts";
-import { brokersOwnApis, forwardedApis } from "./controller-handlers.ts";
+import { brokerLifecycleApis, forwardedApis } from "./controller-handlers.ts";
 
 /** Returns all APIs of the controller listener, used by brokers and by `--bootstrap-controller`. */
 export function controllerTable(controller: ApiController): readonly AnyApi[] {
   const forwarded = forwardedApis(controller);
   const apis: readonly AnyApi[] = [
     ...forwarded,
-    ...brokersOwnApis(controller),
+    ...brokerLifecycleApis(controller),
     fetchMetadataApi(controller),
     fetchSnapshotApi(controller),
     envelopeApi(controller, requestTable(forwarded)),

@@ -3,7 +3,7 @@ import { describeControllerSettings } from "../../config/describe-configs.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
 import { onCluster } from "../../security/needs.ts";
 import type { AnyApi } from "../api.ts";
-import { describingWith } from "../describe-configs.ts";
+import { describeConfigsUsing } from "../describe-configs.ts";
 import type { ApiController } from "./api-controller.ts";
 
 /** Describes the settings that brokers store for a restore. They include `super.users`. */
@@ -11,7 +11,7 @@ export function describeControllerSettingsApi(
   controller: Pick<ApiController, "nodeId" | "configLayers">,
 ): AnyApi {
   return {
-    ...describingWith(({ resourceType, resourceName }) =>
+    ...describeConfigsUsing(({ resourceType, resourceName }) =>
       resourceType === configResourceTypes.BROKER && resourceName === String(controller.nodeId)
         ? describeControllerSettings(controller.configLayers())
         : {

@@ -26,7 +26,12 @@ const cases: [string, Replica[], Replica[], RegExp][] = [
   ["an observer that lags is not added", [leader], [{ ...own, logEndOffset: 49 }], /not caught up/],
   ["an observer that has caught up is added", [leader, follower], [own], /add/],
   ["the voter of a lost disk is removed first", [lost, leader, follower], [own], /remove.*old/],
-  ["a lost voter is kept until its replacement fetches", [lost, leader, follower], [], /not caught up/],
+  [
+    "a lost voter is kept until its replacement fetches",
+    [lost, leader, follower],
+    [],
+    /not caught up/,
+  ],
   [
     "a lost voter that the leader has never seen is removed",
     [{ ...lost, lastFetchTimestamp: -1 }, leader, follower],

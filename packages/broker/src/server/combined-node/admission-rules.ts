@@ -7,7 +7,7 @@
  * has committed these changes.
  */
 import { ZERO_UUID } from "@naru/protocol";
-import type { LedQuorum } from "../remote-controller/find-quorum.ts";
+import type { QuorumDescription } from "../remote-controller/find-quorum.ts";
 
 /**
  * A voter counts as stopped after this long without a fetch. A running one fetches every 500 ms.
@@ -20,7 +20,7 @@ export type AdmissionStep =
   | { readonly action: "add" }
   | { readonly action: "wait"; readonly reason: string };
 
-type Quorum = Pick<LedQuorum, "leaderId" | "voters" | "observers">;
+type Quorum = Pick<QuorumDescription, "leaderId" | "voters" | "observers">;
 
 export interface Candidate {
   readonly nodeId: number;

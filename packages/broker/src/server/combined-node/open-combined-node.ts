@@ -54,7 +54,7 @@ export async function openCombinedNode(
   const failed = new AbortController();
   const context = await contextOf(options, AbortSignal.any([launcher.signal, failed.signal]));
   const { runtime, logger, settings, path } = context;
-  const lock = await lockPatiently(runtime, path);
+  const lock = await lockWithRetries(runtime, path);
   let supervisor: ControllerSupervisor | undefined;
   try {
     const state = readDirectoryState(context);
@@ -124,7 +124,7 @@ async function endpointOf({ runtime, settings }: JoinOptions): Promise<VoterEndp
   return { name, host: host === "" ? await runtime.network.canonicalHostName() : host, port };
 }
 
-async function lockPatiently({ disk, clock }: Runtime, path: string): Promise<DiskLock> {
+async function lockWithRetries({ disk, clock }: Runtime, path: string): Promise<DiskLock> {
   for (let attempt = 1; ; attempt += 1) {
     try {
       return await lockFolder(disk, path);

@@ -48,14 +48,14 @@ export function readSettings(disk: Disk, file: string): ControllerSettings | und
 /** Records the settings of the current controller, or that they are unknown. */
 export async function recordSettings(
   disk: Disk,
-  folder: Pick<DataFolder, "path" | "writeWhenRoom">,
+  folder: Pick<DataFolder, "path" | "writeOrPostpone">,
   settings: ControllerSettings | undefined,
 ): Promise<void> {
   const file = `${folder.path}/${CONTROLLER_SETTINGS}`;
   if (settings !== undefined) {
     const text = formatSettings(settings);
     if (text === new TextDecoder().decode(readIfThere(disk, file, FILE_BYTES_MAX))) return;
-    if (await folder.writeWhenRoom(CONTROLLER_SETTINGS, text)) return;
+    if (await folder.writeOrPostpone(CONTROLLER_SETTINGS, text)) return;
   }
   // Delete the file, because missing settings cause a warning but stale ones would be trusted.
   if (disk.stat(file) !== undefined) await disk.unlink(file);

@@ -154,7 +154,7 @@ export class DataFolder {
   /**
    * Replaces a small file. If the disk is full, returns false and queues it for `writePostponed`.
    */
-  async writeWhenRoom(name: string, text: string): Promise<boolean> {
+  async writeOrPostpone(name: string, text: string): Promise<boolean> {
     try {
       await replaceFile(this.#runtime.disk, `${this.path}/${name}`, Buffer.from(text));
       this.#postponed.delete(name);
@@ -186,7 +186,7 @@ export class DataFolder {
   }
 
   async writePostponed(): Promise<void> {
-    for (const [name, text] of this.#postponed) await this.writeWhenRoom(name, text);
+    for (const [name, text] of this.#postponed) await this.writeOrPostpone(name, text);
   }
 
   /** Writes the clean shutdown marker. Call it last, after every log is synced and closed. */
@@ -218,7 +218,7 @@ export function readMeta(options: DataFolderOptions): MetaProperties | undefined
   const { runtime, path, nodeId, clusterId } = options;
   const metaPath = `${path}/${META_PROPERTIES}`;
   if (runtime.disk.stat(metaPath) === undefined) {
-    checkNothingElse(options);
+    checkSafeToFormat(options);
     return undefined;
   }
   const meta = readMetaProperties(runtime.disk, path);
@@ -244,10 +244,10 @@ export function readMeta(options: DataFolderOptions): MetaProperties | undefined
  * Prevents formatting a directory that belongs to another program, or that has Kafka data but no
  * meta.properties. As in Kafka, unrelated plain files are ignored.
  */
-function checkNothingElse({ runtime, path }: DataFolderOptions): void {
+function checkSafeToFormat({ runtime, path }: DataFolderOptions): void {
   const { disk } = runtime;
   const metadata = `${path}/${METADATA_FOLDER}`;
-  const strange = disk
+  const unexpected = disk
     .list(path)
     .filter(({ name, kind }) =>
       kind === "file"
@@ -257,22 +257,22 @@ function checkNothingElse({ runtime, path }: DataFolderOptions): void {
     .map(({ name }) => name);
   const origin = snapshotName({ endOffset: 0, epoch: 0 });
   const known = new Set([origin, `${origin}.tmp`, "partition.metadata", "partition.metadata.tmp"]);
-  if (strange.length === 0 && disk.stat(metadata) !== undefined) {
+  if (unexpected.length === 0 && disk.stat(metadata) !== undefined) {
     const inside = disk.list(metadata).map((entry) => entry.name);
-    strange.push(
+    unexpected.push(
       ...inside.filter((name) => !known.has(name)).map((name) => `${METADATA_FOLDER}/${name}`),
     );
   }
-  if (strange.length === 0) return;
+  if (unexpected.length === 0) return;
   const nested = nestedDataDirectory(disk, path);
   const advice =
     nested === undefined
       ? "Choose another data directory."
       : `${nested} is a data directory. To use it, set log.dirs (KAFKA_LOG_DIRS in a container) or --data-dir to that path.`;
-  const some = strange.slice(0, 3).join(", ");
+  const some = unexpected.slice(0, 3).join(", ");
   throw new DataFolderError(
     "NOT_A_DATA_FOLDER",
-    `${path}: found ${some}${strange.length > 3 ? ", ..." : ""} and no ${META_PROPERTIES}, ` +
+    `${path}: found ${some}${unexpected.length > 3 ? ", ..." : ""} and no ${META_PROPERTIES}, ` +
       `expected a Kafka data directory or an empty directory. ${advice}` +
       (readKnownControllers(disk, path).length === 0
         ? ""

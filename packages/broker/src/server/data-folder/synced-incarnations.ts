@@ -58,7 +58,7 @@ export function readLastIncarnation(
  */
 export async function writeIncarnation(
   disk: Disk,
-  folder: Pick<DataFolder, "path" | "writeWhenRoom">,
+  folder: Pick<DataFolder, "path" | "writeOrPostpone">,
   next: { readonly incarnationId: string; readonly isSynced: boolean },
   last: LastIncarnation,
 ): Promise<void> {
@@ -66,7 +66,7 @@ export async function writeIncarnation(
   const lines = all.map(
     ({ incarnationId, isSynced }) => incarnationId + (isSynced ? SYNCED : UNSYNCED),
   );
-  if (await folder.writeWhenRoom(SYNCED_INCARNATIONS, `${lines.join("\n")}\n`)) return;
+  if (await folder.writeOrPostpone(SYNCED_INCARNATIONS, `${lines.join("\n")}\n`)) return;
   // The broker must start even on a full disk. Remove the outdated file, so that the directory is
   // not mistaken for an old copy. Until there is space, a crash counts as unclean.
   const path = `${folder.path}/${SYNCED_INCARNATIONS}`;

@@ -21,7 +21,7 @@ import type { ControlRecord, ControlRecordType } from "@naru/protocol";
 const CONTROL_KEY_BYTES = 4;
 
 /** The offset, epoch and time of a batch. */
-export interface BatchPlace {
+export interface BatchPosition {
   readonly baseOffset: number;
   readonly epoch: number;
   readonly timestampMs: number;
@@ -42,7 +42,10 @@ export interface MetadataBatch {
 }
 
 /** Encodes a batch of framed metadata records. */
-export function encodeMetadataBatch(values: readonly Uint8Array[], place: BatchPlace): Uint8Array {
+export function encodeMetadataBatch(
+  values: readonly Uint8Array[],
+  place: BatchPosition,
+): Uint8Array {
   const { baseOffset, epoch, timestampMs } = place;
   const builder = new RecordBatchBuilder(1_024).begin({ baseOffset, partitionLeaderEpoch: epoch });
   for (const value of values) builder.append({ timestamp: timestampMs, key: null, value });
@@ -51,7 +54,7 @@ export function encodeMetadataBatch(values: readonly Uint8Array[], place: BatchP
 
 export function encodeControlBatch(
   records: readonly ControlRecord[],
-  { baseOffset, epoch, timestampMs }: BatchPlace,
+  { baseOffset, epoch, timestampMs }: BatchPosition,
 ): Uint8Array {
   return buildControlBatch(records, timestampMs, { baseOffset, partitionLeaderEpoch: epoch });
 }

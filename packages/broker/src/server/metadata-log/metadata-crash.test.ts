@@ -172,35 +172,40 @@ function checkPromises(image: MetadataImage, promised: Promised): void {
 // Goal: no acknowledged change is lost, and the node can always restart.
 // Method: cut the power before each disk call of the lifecycle. For several outcomes of each crash,
 // restart, check the acknowledged changes, and create one more topic.
-test("acknowledged changes survive a power loss at any disk call", { timeout: 120_000 }, async () => {
-  let crashes = 0;
-  for (let call = 1; ; call += 1) {
-    const sim = simulatedRuntime({ seed: call });
-    const disk = new SimulatedDisk({ random: new SimulatedRandom(call) });
-    const promised = nothingPromised();
-    disk.crashAt(call);
-    const ended = await sim.run(
-      life({ ...sim, disk }, promised).then(
-        () => true,
-        () => false,
-      ),
-    );
-    for (let outcome = 0; outcome < OUTCOMES_PER_CRASH; outcome += 1) {
-      const after = disk.crash(new SimulatedRandom(`${call}/${outcome}`));
-      const again = simulatedRuntime({ seed: `${call}/${outcome}` });
-      const runtime = { ...again, disk: after };
-      const restarted = start(runtime).then(async (started) => {
-        const { folder, controller } = started;
-        if (promised.clusterId !== undefined) assert.equal(folder.clusterId, promised.clusterId);
-        if (promised.isClean) assert.equal(folder.cleanShutdown?.brokerEpoch, promised.brokerEpoch);
-        checkPromises(controller.image, promised);
-        await serve(started, nothingPromised());
-        await create(controller, "after", nothingPromised());
-      });
-      await again.run(restarted);
+test(
+  "acknowledged changes survive a power loss at any disk call",
+  { timeout: 120_000 },
+  async () => {
+    let crashes = 0;
+    for (let call = 1; ; call += 1) {
+      const sim = simulatedRuntime({ seed: call });
+      const disk = new SimulatedDisk({ random: new SimulatedRandom(call) });
+      const promised = nothingPromised();
+      disk.crashAt(call);
+      const ended = await sim.run(
+        life({ ...sim, disk }, promised).then(
+          () => true,
+          () => false,
+        ),
+      );
+      for (let outcome = 0; outcome < OUTCOMES_PER_CRASH; outcome += 1) {
+        const after = disk.crash(new SimulatedRandom(`${call}/${outcome}`));
+        const again = simulatedRuntime({ seed: `${call}/${outcome}` });
+        const runtime = { ...again, disk: after };
+        const restarted = start(runtime).then(async (started) => {
+          const { folder, controller } = started;
+          if (promised.clusterId !== undefined) assert.equal(folder.clusterId, promised.clusterId);
+          if (promised.isClean)
+            assert.equal(folder.cleanShutdown?.brokerEpoch, promised.brokerEpoch);
+          checkPromises(controller.image, promised);
+          await serve(started, nothingPromised());
+          await create(controller, "after", nothingPromised());
+        });
+        await again.run(restarted);
+      }
+      if (ended) break;
+      crashes += 1;
     }
-    if (ended) break;
-    crashes += 1;
-  }
-  assert.ok(crashes > 80, `${crashes} crashes`);
-});
+    assert.ok(crashes > 80, `${crashes} crashes`);
+  },
+);

@@ -62,7 +62,7 @@ export class MetadataFiles {
     this.#isWriting = true;
     try {
       const file = await this.#activeFor(bytes.length, end.timestampMs);
-      this.#noteSpace({ isFull: !appendWhole(file, bytes) });
+      this.#setDiskFull({ isFull: !appendWhole(file, bytes) });
       if (this.#isDiskFull) return "disk-full";
       await file.sync().catch((error: unknown) => {
         // A thinly provisioned volume reports ENOSPC only on sync. Undo the write, as a broker
@@ -78,7 +78,7 @@ export class MetadataFiles {
     }
   }
 
-  #noteSpace({ isFull }: { isFull: boolean }): void {
+  #setDiskFull({ isFull }: { isFull: boolean }): void {
     const { logger, folder } = this.#options;
     if (isFull === this.#isDiskFull) return;
     this.#isDiskFull = isFull;
@@ -115,8 +115,8 @@ export class MetadataFiles {
     }
     const { segments } = this.snapshots;
     let segment = segments.at(-1);
-    const goesOn = !this.#isRolled || segment?.baseOffset === this.#end.offset;
-    if (segment === undefined || !goesOn) {
+    const isReused = !this.#isRolled || segment?.baseOffset === this.#end.offset;
+    if (segment === undefined || !isReused) {
       segment = newSegment(folder, this.#end.offset);
       segments.push(segment);
     }

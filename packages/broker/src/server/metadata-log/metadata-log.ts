@@ -11,14 +11,14 @@ import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import type { VoterEndpoint } from "../data-folder/format-folder.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { kraftVersion, kraftVoters, leaderChange } from "./control-records.ts";
-import { checkOnlyDirectory } from "./directories-of-folder.ts";
-import type { BatchPlace } from "./metadata-batch.ts";
+import { checkOnlyDirectory } from "./check-only-directory.ts";
+import type { BatchPosition } from "./metadata-batch.ts";
 import { encodeControlBatch, encodeMetadataBatch } from "./metadata-batch.ts";
 import { MetadataFiles, type AppendOutcome } from "./metadata-files.ts";
 import { MetadataReads } from "./metadata-reads.ts";
 import type { MetadataLogConfig } from "./metadata-snapshots.ts";
-import type { FoundQuorum } from "./quorum-of-folder.ts";
-import { checkOnlyVoter, withEndpoint } from "./quorum-of-folder.ts";
+import type { FoundQuorum } from "./stored-quorum.ts";
+import { checkOnlyVoter, withEndpoint } from "./stored-quorum.ts";
 import { QUORUM_STATE, formatQuorumState, readQuorumState } from "./quorum-state.ts";
 import type { Quorum } from "./snapshot-file.ts";
 import type { StoredMetadata } from "./stored-metadata.ts";
@@ -160,15 +160,15 @@ export class MetadataLog implements MetadataSource {
     return this.#reads.readSnapshot(id, position, maxBytes);
   }
 
-  onLonger(offset: number, callback: () => void): () => void {
-    return this.#reads.onLonger(offset, callback);
+  onAppendPast(offset: number, callback: () => void): () => void {
+    return this.#reads.onAppendPast(offset, callback);
   }
 
   close(): void {
     this.#files.close();
   }
 
-  async #write(count: number, encode: (at: BatchPlace) => Uint8Array): Promise<AppendOutcome> {
+  async #write(count: number, encode: (at: BatchPosition) => Uint8Array): Promise<AppendOutcome> {
     const { epoch, endOffset: baseOffset } = this;
     const timestampMs = this.#options.runtime.clock.nowMs();
     const bytes = encode({ baseOffset, epoch, timestampMs });

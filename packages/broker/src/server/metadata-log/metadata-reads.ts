@@ -45,7 +45,7 @@ export class MetadataReads {
     for (const { callback } of due) callback();
   }
 
-  onLonger(offset: number, callback: () => void): () => void {
+  onAppendPast(offset: number, callback: () => void): () => void {
     const waiting = { offset, callback };
     this.#waiting.push(waiting);
     return () => {

@@ -21,7 +21,7 @@ import type { VotersRecordDraft } from "@naru/protocol/messages/voters-record";
 import type { ControlRecord } from "@naru/protocol";
 import { recordBytesAtMost } from "../../controller/controller-log.ts";
 import { kraftVersion, kraftVoters, snapshotFooter, snapshotHeader } from "./control-records.ts";
-import type { BatchPlace, MetadataBatch } from "./metadata-batch.ts";
+import type { BatchPosition, MetadataBatch } from "./metadata-batch.ts";
 import { encodeControlBatch, encodeMetadataBatch, readMetadataBatch } from "./metadata-batch.ts";
 
 /** The position of a snapshot in the log. */
@@ -47,7 +47,7 @@ export function parseSnapshotName(name: string): SnapshotId | undefined {
 }
 
 /** Target size of a snapshot's data batches, which bounds the buffer that a reader needs. */
-const BATCH_BYTES_AIM = 1_048_576;
+const BATCH_BYTES_TARGET = 1_048_576;
 
 export interface SnapshotDraft {
   readonly epoch: number;
@@ -63,7 +63,7 @@ export interface SnapshotDraft {
 export function* encodeSnapshot(draft: SnapshotDraft): Generator<Uint8Array> {
   const { epoch, timestampMs, quorum } = draft;
   let baseOffset = 0;
-  const placed = (count: number): BatchPlace => {
+  const placed = (count: number): BatchPosition => {
     const place = { baseOffset, epoch, timestampMs };
     baseOffset += count;
     return place;
@@ -82,7 +82,7 @@ export function* encodeSnapshot(draft: SnapshotDraft): Generator<Uint8Array> {
   let bytes = 0;
   for (const record of draft.records) {
     const value = encodeMetadataRecord(record);
-    if (values.length > 0 && bytes + recordBytesAtMost(value) > BATCH_BYTES_AIM) {
+    if (values.length > 0 && bytes + recordBytesAtMost(value) > BATCH_BYTES_TARGET) {
       yield batch(values);
       values = [];
       bytes = 0;

@@ -22,8 +22,8 @@ import {
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
 import { readSegment, removeSegment } from "./metadata-segments.ts";
-import type { FoundQuorum } from "./quorum-of-folder.ts";
-import { noQuorum, quorumAfter } from "./quorum-of-folder.ts";
+import type { FoundQuorum } from "./stored-quorum.ts";
+import { noQuorum, quorumAfter } from "./stored-quorum.ts";
 import type { SnapshotId } from "./snapshot-file.ts";
 import { parseSnapshotName, readSnapshot, snapshotName } from "./snapshot-file.ts";
 

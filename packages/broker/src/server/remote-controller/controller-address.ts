@@ -22,7 +22,7 @@ export interface ControllerAddressOptions {
 type Listeners = readonly (BrokerAddress & { readonly name: string })[];
 
 /** Backoff after a failed attempt to reach a controller. */
-const REST_MS = 100;
+const BACKOFF_MS = 100;
 
 /** Tracks the voters and the leader of the metadata quorum, and connects to the leader. */
 export class ControllerAddress {
@@ -142,7 +142,7 @@ export class ControllerAddress {
           messageOf(error),
       );
     }
-    await runtime.clock.after(REST_MS);
+    await runtime.clock.after(BACKOFF_MS);
   }
 
   get #count(): number {

@@ -22,7 +22,7 @@ const describeClusterCall = apiCall(
 const CONTROLLERS = 2;
 
 /** A quorum as its leader describes it. */
-export interface LedQuorum {
+export interface QuorumDescription {
   readonly highWatermark: number;
   readonly leaderId: number;
   readonly voterIds: readonly number[];
@@ -32,7 +32,7 @@ export interface LedQuorum {
 }
 
 /** A quorum's leader, and its description of the quorum. */
-export interface FoundLeader extends LedQuorum {
+export interface FoundLeader extends QuorumDescription {
   readonly clusterId: string;
   readonly server: string;
   /** False for Naru's single controller. */
@@ -98,7 +98,7 @@ export function describeControllers(
 export async function describeQuorum(
   connection: BrokerConnection,
   options?: { readonly timeoutMs: number },
-): Promise<LedQuorum> {
+): Promise<QuorumDescription> {
   const request = {
     topics: [{ topicName: CLUSTER_METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
   };

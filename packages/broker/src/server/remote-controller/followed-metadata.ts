@@ -4,7 +4,7 @@ import {
   decodeFetchResponse,
   encodeFetchRequest,
   type FetchResponse,
-  type FetchResponsePartitionData as PartitionAnswer,
+  type FetchResponsePartitionData as PartitionData,
 } from "@naru/protocol/messages/fetch";
 import {
   decodeFetchSnapshotResponse,
@@ -30,7 +30,7 @@ import type { DataFolder } from "../data-folder/data-folder.ts";
 import { RESTORE_CONTROLLER } from "../data-folder/data-folder-error.ts";
 import { readMetadataBatch, type MetadataBatch } from "../metadata-log/metadata-batch.ts";
 import type { LogEnd } from "../metadata-log/metadata-segments.ts";
-import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/quorum-of-folder.ts";
+import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/stored-quorum.ts";
 import { readSnapshot } from "../metadata-log/snapshot-file.ts";
 import type { ControllerAddress } from "./controller-address.ts";
 import { describeSettings } from "./describe-settings.ts";
@@ -91,12 +91,12 @@ export class FollowedMetadata {
   #folder: DataFolder | undefined;
   #leaderEpoch = 0;
   /** Batches that are fetched but not committed yet. */
-  #open: (CopiedBatch & { readonly batch: MetadataBatch })[] = [];
+  #uncommitted: (CopiedBatch & { readonly batch: MetadataBatch })[] = [];
   #applied = BEGINNING;
   /** Whether the connected controller is verified to have all the metadata applied here. */
   #isChecked = false;
   #check: Deferred<void> | undefined;
-  #hasToldOutdated = false;
+  #hasLoggedOutdated = false;
   #waiting: { readonly endOffset: number; readonly resolve: () => void }[] = [];
 
   constructor(options: FollowedMetadataOptions) {
@@ -113,7 +113,7 @@ export class FollowedMetadata {
   }
 
   /** Starts writing the local copy to disk, once the data directory is open. */
-  keepIn(folder: DataFolder): Promise<void> {
+  persistIn(folder: DataFolder): Promise<void> {
     this.#folder = folder;
     return this.#options.copy.open({ wasClean: folder.cleanShutdown !== undefined });
   }
@@ -182,7 +182,7 @@ export class FollowedMetadata {
     const { signal } = this.#stop;
     const end = (): void => connection.close();
     signal.addEventListener("abort", end, { once: true });
-    this.#open = [];
+    this.#uncommitted = [];
     this.#leaderEpoch = this.#applied.epoch;
     try {
       for (let hasSettings = false; !signal.aborted;) {
@@ -214,7 +214,7 @@ export class FollowedMetadata {
     const { replicaId, clusterId, address } = this.#options;
     // Without its directory id the leader would list this broker as a second observer.
     const directoryId = replicaId < 0 ? undefined : this.#folder?.directoryId;
-    const { offset, epoch } = this.#open.at(-1)?.end ?? this.#applied;
+    const { offset, epoch } = this.#uncommitted.at(-1)?.end ?? this.#applied;
     const request = {
       clusterId,
       replicaState: { replicaId: directoryId === undefined ? -1 : replicaId, replicaEpoch: -1 },
@@ -250,31 +250,31 @@ export class FollowedMetadata {
     }
     if (response.errorCode !== 0) throw refused(response.errorCode);
     const before = this.#quorum.voters;
-    await this.#take(response, connection);
+    await this.#handleResponse(response, connection);
     const { voters } = this.#quorum;
     if (voters !== undefined && voters !== before)
       await address.learn(voters.map(({ endpoints }) => endpoints));
   }
 
-  async #take(response: FetchResponse, connection: BrokerConnection): Promise<void> {
-    const answer = response.responses[0]?.partitions[0];
-    if (answer === undefined) throw refused(-1);
-    if (answer.errorCode !== 0) return this.#redirect(answer, response);
-    const { divergingEpoch, snapshotId, records } = answer;
+  async #handleResponse(response: FetchResponse, connection: BrokerConnection): Promise<void> {
+    const partitionData = response.responses[0]?.partitions[0];
+    if (partitionData === undefined) throw refused(-1);
+    if (partitionData.errorCode !== 0) return this.#redirect(partitionData, response);
+    const { divergingEpoch, snapshotId, records } = partitionData;
     if (divergingEpoch.epoch >= 0) return this.#diverged();
     if (snapshotId.endOffset > this.#applied.offset)
       await this.#loadSnapshot(snapshotId, connection);
     else if (records !== null && !this.#append(records)) return this.#diverged();
     this.#isChecked = true;
-    this.#hasToldOutdated = false;
+    this.#hasLoggedOutdated = false;
     this.#check?.resolve();
     this.#check = undefined;
     this.#options.address.answers(connection.address);
     // This comes last, because heartbeats wait for the check and must not wait for the disk.
-    await this.#commitTo(answer.highWatermark);
+    await this.#commitTo(partitionData.highWatermark);
   }
 
-  #redirect({ errorCode, currentLeader }: PartitionAnswer, { nodeEndpoints }: FetchResponse): void {
+  #redirect({ errorCode, currentLeader }: PartitionData, { nodeEndpoints }: FetchResponse): void {
     const { leaderId, leaderEpoch } = currentLeader;
     if (leaderEpoch >= 0 && leaderEpoch < this.#applied.epoch && this.#hasOneVoter)
       throw this.#outdated();
@@ -301,7 +301,7 @@ export class FollowedMetadata {
       if (typeof batch === "string") throw new CorruptLog(`the controller has sent ${batch}.`);
       const end = { offset: batch.nextOffset, epoch: batch.epoch, timestampMs: batch.timestampMs };
       if (batch.baseOffset >= this.#applied.offset) {
-        this.#open.push({ batch, end, bytes: bytes.subarray(at, at + batch.bytes) });
+        this.#uncommitted.push({ batch, end, bytes: bytes.subarray(at, at + batch.bytes) });
       } else if (!isSameEnd(end, this.#applied)) return false;
       at += batch.bytes;
     }
@@ -309,13 +309,13 @@ export class FollowedMetadata {
 
   async #commitTo(highWatermark: number): Promise<void> {
     const { copy } = this.#options;
-    const committed = this.#open.filter(({ end }) => end.offset <= highWatermark);
+    const committed = this.#uncommitted.filter(({ end }) => end.offset <= highWatermark);
     if (committed.length === 0) return;
-    this.#open = this.#open.slice(committed.length);
+    this.#uncommitted = this.#uncommitted.slice(committed.length);
     await copy.append(committed);
     for (const { batch, end } of committed) {
       const delta = this.#replayBatch(this.#replay, batch, end);
-      if (delta !== undefined) this.#tell(delta);
+      if (delta !== undefined) this.#notifyListeners(delta);
       this.#reached(end);
     }
     await copy.snapshotWhenDue(this.image, this.#quorum);
@@ -344,7 +344,7 @@ export class FollowedMetadata {
 
   /** Handles a controller whose log does not contain the last fetched batch. */
   async #diverged(): Promise<void> {
-    if (this.#open.splice(0).length > 0) return;
+    if (this.#uncommitted.splice(0).length > 0) return;
     if (this.#hasOneVoter || this.#listeners.size > 0) throw this.#outdated();
     // A copy left by an Apache Kafka broker may end with batches that were never committed.
     await this.#options.copy.restart("empty");
@@ -362,8 +362,8 @@ export class FollowedMetadata {
 
   #notFollowed(reason: string): Error {
     const message = `${reason} ${RESTORE_CONTROLLER}`;
-    if (!this.#hasToldOutdated) this.#options.logger.error(message);
-    this.#hasToldOutdated = true;
+    if (!this.#hasLoggedOutdated) this.#options.logger.error(message);
+    this.#hasLoggedOutdated = true;
     return new Error(message);
   }
 
@@ -401,12 +401,12 @@ export class FollowedMetadata {
     await this.#options.copy.restart({ id, bytes });
     const delta = deltaBetween(this.image, replay.image);
     this.#replay = replay;
-    this.#open = [];
-    this.#tell(delta);
+    this.#uncommitted = [];
+    this.#notifyListeners(delta);
     this.#reached(end);
   }
 
-  #tell(delta: MetadataDelta): void {
+  #notifyListeners(delta: MetadataDelta): void {
     this.uncleanElections.take(delta);
     for (const listener of this.#listeners) listener(delta);
   }

@@ -45,8 +45,14 @@ export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Pr
   if (shared === undefined) await checkNotOwnController(runtime.disk, path, nodeId);
   const { toControllers } = security.listeners;
   const address = new ControllerAddress({ runtime, logger, config, path, security: toControllers });
-  const patiently = patience(address, runtime, config.initialBrokerRegistrationTimeoutMs);
-  const { clusterId, highWatermark, voterIds, server } = await patiently(() => findQuorum(address));
+  const withRetries = retryingUntilDeadline(
+    address,
+    runtime,
+    config.initialBrokerRegistrationTimeoutMs,
+  );
+  const { clusterId, highWatermark, voterIds, server } = await withRetries(() =>
+    findQuorum(address),
+  );
   checkClusterId(config, { owner: "the controller", clusterId });
   const node = { runtime, logger, nodeId, clusterId };
   const copy = new MetadataCopy({
@@ -64,7 +70,7 @@ export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Pr
   const approve = async (meta: MetaProperties | undefined): Promise<void> => {
     if (shared === undefined) checkNoVoter(voterIds, nodeId);
     await metadata.start();
-    await patiently(() => metadata.checked(), failed.signal);
+    await withRetries(() => metadata.checked(), failed.signal);
     await metadata.applied(highWatermark);
     failed.signal.throwIfAborted();
     // Check the image too, because Naru's controller does not advertise features that it lacks.
@@ -79,7 +85,7 @@ export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Pr
   try {
     folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve, held: shared });
     await address.keep();
-    await metadata.keepIn(folder);
+    await metadata.persistIn(folder);
     await security.start(metadata, { disk: runtime.disk, path });
   } catch (error) {
     await metadata.close();
@@ -118,7 +124,7 @@ function openedData(
 }
 
 /** Returns a function that retries controller operations until a deadline `timeoutMs` from now. */
-function patience(
+function retryingUntilDeadline(
   address: ControllerAddress,
   { clock }: Runtime,
   timeoutMs: number,

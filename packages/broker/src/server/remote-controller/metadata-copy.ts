@@ -64,14 +64,14 @@ export class MetadataCopy {
 
   /** Enables writing, and writes the buffered batches. */
   async open({ wasClean }: { readonly wasClean: boolean }): Promise<void> {
-    if (!wasClean) await this.#inTurn(() => this.#files.recover());
+    if (!wasClean) await this.#enqueue(() => this.#files.recover());
     this.#isOpen = true;
     await this.append([]);
   }
 
   /** Resolves when the batches are synced, or buffered if they cannot be written yet. */
   append(batches: readonly CopiedBatch[]): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       this.#waiting = this.#waiting.concat(batches);
       if (this.#isOpen) await this.#write();
     });
@@ -79,7 +79,7 @@ export class MetadataCopy {
 
   /** Resets the copy to a snapshot from the controller, or to an empty log. */
   restart(from: CopiedSnapshot | "empty"): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       this.#restart = from;
       this.#waiting = [];
       if (this.#isOpen) await this.#write();
@@ -87,7 +87,7 @@ export class MetadataCopy {
   }
 
   snapshotWhenDue(image: MetadataImage, quorum: Quorum): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const isWritten = this.#restart === undefined && this.#waiting.length === 0;
       if (this.#isOpen && isWritten) await this.#files.snapshotWhenDue(image, quorum);
     });
@@ -112,7 +112,7 @@ export class MetadataCopy {
     return noStoredMetadata();
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
+  #enqueue(work: () => Promise<void>): Promise<void> {
     this.#writing = this.#writing.then(work).catch((error: unknown) => {
       const waitingBytes = this.#waiting.reduce((sum, { bytes }) => sum + bytes.length, 0);
       const isFull = isDiskError(error) && error.code === "ENOSPC";

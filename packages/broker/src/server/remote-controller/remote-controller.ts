@@ -66,8 +66,10 @@ export class RemoteController implements ControllerChannel {
     if (call.api.key === apis.BrokerHeartbeat.key) return this.#heartbeat(call, draft);
     const timeoutMs = this.#options.config.controllerSocketTimeoutMs;
     const response = await (origin === undefined
-      ? this.#once(this.#own, (connection) => connection.request(call, draft, { timeoutMs }))
-      : this.#atLeader((connection) => forward(connection, call, draft, { origin, timeoutMs })));
+      ? this.#sendOnce(this.#own, (connection) => connection.request(call, draft, { timeoutMs }))
+      : this.#sendToLeader((connection) =>
+          forward(connection, call, draft, { origin, timeoutMs }),
+        ));
     // Ignore errors here. The change is committed, even if this broker cannot fetch it now.
     if (controllerApiOf(call).isPublished) await this.#untilApplied().catch(() => {});
     return response;
@@ -89,7 +91,9 @@ export class RemoteController implements ControllerChannel {
     const intervalMs = Math.max(brokerHeartbeatIntervalMs, HEARTBEAT_TIMEOUT_MS_MIN);
     const timeoutMs = Math.min(intervalMs, controllerSocketTimeoutMs);
     try {
-      return await this.#once(this.#heartbeats, (each) => each.request(call, draft, { timeoutMs }));
+      return await this.#sendOnce(this.#heartbeats, (each) =>
+        each.request(call, draft, { timeoutMs }),
+      );
     } catch (error) {
       // The other connections may be dead too, and their next request would wait much longer.
       this.#own.disconnectIfIdle();
@@ -99,7 +103,7 @@ export class RemoteController implements ControllerChannel {
   }
 
   /** Sends without retrying. Only the caller knows whether a broker request is safe to repeat. */
-  async #once<Response>(
+  async #sendOnce<Response>(
     shared: SharedConnection,
     send: (connection: BrokerConnection) => Promise<Response>,
   ): Promise<Response> {
@@ -111,7 +115,7 @@ export class RemoteController implements ControllerChannel {
   }
 
   /** Sends a request to the leader, retrying during an election as an Apache Kafka broker does. */
-  async #atLeader<Response>(
+  async #sendToLeader<Response>(
     send: (connection: BrokerConnection) => Promise<Response>,
   ): Promise<Response> {
     const { address, clock, config } = this.#options;
@@ -139,7 +143,9 @@ export class RemoteController implements ControllerChannel {
   async #untilApplied(): Promise<void> {
     const { metadata, clock, config } = this.#options;
     const timeoutMs = config.controllerSocketTimeoutMs;
-    const { highWatermark } = await this.#atLeader((each) => describeQuorum(each, { timeoutMs }));
+    const { highWatermark } = await this.#sendToLeader((each) =>
+      describeQuorum(each, { timeoutMs }),
+    );
     const late = deferred<void>();
     const timer = clock.schedule(config.requestTimeoutMs, late.resolve);
     await Promise.race([metadata.applied(highWatermark), late.promise]);

@@ -19,8 +19,8 @@ const WINDOW_MS = 1_000;
  * Maximum distinct messages per window, for one source and in total. A client can generate any
  * number of them, and must not crowd out the messages about other clients.
  */
-const SOURCE_SENTENCES_MAX = 100;
-const SENTENCES_MAX = 1_000;
+const SOURCE_MESSAGES_MAX = 100;
+const MESSAGES_MAX = 1_000;
 /** Maximum number of items written from each list in a forwarded request's response. */
 const ITEMS_MAX = 100;
 const NAME_LENGTH_MAX = 256;
@@ -121,50 +121,50 @@ export class AuditLog {
 
   /** Logs the pending repeat counts, and flushes the audit file. */
   close(): void {
-    for (const [sentence, { event, timer, count }] of this.#recent) {
+    for (const [message, { event, timer, count }] of this.#recent) {
       timer.cancel();
-      if (count > 0) this.#tell(sentence, event, count);
+      if (count > 0) this.#log(message, event, count);
     }
     this.#recent.clear();
     this.#flush();
   }
 
   /** Logs a rate-limited warning. `source` is the address, plus the principal if authenticated. */
-  #warn(source: string, sentence: string, event: AuditEvent): void {
-    const isRecent = this.#recent.has(sentence);
-    if (!isRecent && this.#recent.size >= SENTENCES_MAX)
+  #warn(source: string, message: string, event: AuditEvent): void {
+    const isRecent = this.#recent.has(message);
+    if (!isRecent && this.#recent.size >= MESSAGES_MAX)
       this.#count("", TOO_MANY, { event: "left-out" });
-    else if (!isRecent && (this.#bySource.get(source) ?? 0) >= SOURCE_SENTENCES_MAX)
+    else if (!isRecent && (this.#bySource.get(source) ?? 0) >= SOURCE_MESSAGES_MAX)
       this.#count(source, `${TOO_MANY}, from ${source}`, { event: "left-out", source });
-    else this.#count(source, sentence, event);
+    else this.#count(source, message, event);
   }
 
-  #count(source: string, sentence: string, event: AuditEvent): void {
-    const recent = this.#recent.get(sentence);
+  #count(source: string, message: string, event: AuditEvent): void {
+    const recent = this.#recent.get(message);
     if (recent !== undefined) {
       recent.count += 1;
       return;
     }
     this.#bySource.set(source, (this.#bySource.get(source) ?? 0) + 1);
-    this.#openWindow(source, sentence, event, 1);
+    this.#openWindow(source, message, event, 1);
   }
 
-  #openWindow(source: string, sentence: string, event: AuditEvent, count: number): void {
-    this.#tell(sentence, event, count);
+  #openWindow(source: string, message: string, event: AuditEvent, count: number): void {
+    this.#log(message, event, count);
     const timer = this.#options.clock.schedule(WINDOW_MS, () => {
-      if (recent.count > 0) return this.#openWindow(source, sentence, event, recent.count);
-      this.#recent.delete(sentence);
+      if (recent.count > 0) return this.#openWindow(source, message, event, recent.count);
+      this.#recent.delete(message);
       const left = this.#bySource.get(source)! - 1;
       if (left === 0) this.#bySource.delete(source);
       else this.#bySource.set(source, left);
     });
     const recent = { event, timer, count: 0 };
-    this.#recent.set(sentence, recent);
+    this.#recent.set(message, recent);
   }
 
-  #tell(sentence: string, event: AuditEvent, count: number): void {
+  #log(message: string, event: AuditEvent, count: number): void {
     this.#options.logger.warn(
-      escapeControls(count === 1 ? sentence : `${sentence} (${count} times)`),
+      escapeControls(count === 1 ? message : `${message} (${count} times)`),
     );
     this.#write({ ...event, count });
   }

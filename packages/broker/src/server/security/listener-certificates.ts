@@ -35,7 +35,7 @@ export class ListenerCertificates implements ListenerTls {
   readonly #options: ListenerCertificatesOptions;
   readonly #mapping: PrincipalMapping;
   #loaded: Loaded;
-  #lastFault: string | undefined;
+  #lastError: string | undefined;
 
   /** Throws if the listener's TLS configuration is invalid. */
   constructor(options: ListenerCertificatesOptions, config: BrokerConfig) {
@@ -76,12 +76,12 @@ export class ListenerCertificates implements ListenerTls {
       if (next.server !== this.server)
         logger.info(`Listener ${listenerName} loaded new certificates.`);
       this.#loaded = next;
-      this.#lastFault = undefined;
+      this.#lastError = undefined;
     } catch (error) {
-      const fault = messageOf(error);
-      if (fault !== this.#lastFault)
-        logger.error(`Listener ${listenerName} is keeping its current certificates: ${fault}`);
-      this.#lastFault = fault;
+      const message = messageOf(error);
+      if (message !== this.#lastError)
+        logger.error(`Listener ${listenerName} is keeping its current certificates: ${message}`);
+      this.#lastError = message;
     }
   }
 

@@ -13,7 +13,7 @@ import type {
   SaslMechanism,
 } from "../../network/listener-security.ts";
 import { ListenerCertificates } from "./listener-certificates.ts";
-import { nodeLogin } from "./node-login.ts";
+import { nodeSaslOptions } from "./node-sasl-options.ts";
 import { saslMechanism, type MechanismParts } from "./sasl-mechanisms.ts";
 import { readTlsSettings, type TlsSettings } from "./tls-settings.ts";
 
@@ -52,16 +52,19 @@ export class SecuredListeners {
       if (endpoint.securityProtocol !== "PLAINTEXT")
         attempt(endpoint.listenerName, () => this.#add(endpoint));
     }
-    const towards = (name: string, mechanism: string): (() => SecurityOptions) =>
+    const clientSecurityFor = (name: string, mechanism: string): (() => SecurityOptions) =>
       (name === "" || problems.length > 0
         ? undefined
-        : attempt(name, () => this.#towards(name, mechanism))) ?? (() => unsecured);
+        : attempt(name, () => this.#clientSecurityFor(name, mechanism))) ?? (() => unsecured);
     const [controllers = ""] = hasRemoteController(config) ? config.controllerListenerNames : [];
-    this.toBrokers = towards(
+    this.toBrokers = clientSecurityFor(
       listeners.interBrokerListenerName,
       config.saslMechanismInterBrokerProtocol,
     );
-    this.toControllers = towards(controllers.toUpperCase(), config.saslMechanismControllerProtocol);
+    this.toControllers = clientSecurityFor(
+      controllers.toUpperCase(),
+      config.saslMechanismControllerProtocol,
+    );
     if (problems.length > 0) throw new ConfigError(problems);
   }
 
@@ -140,14 +143,14 @@ export class SecuredListeners {
     });
   }
 
-  #towards(name: string, mechanism: string): () => SecurityOptions {
+  #clientSecurityFor(name: string, mechanism: string): () => SecurityOptions {
     const { runtime, settings, parts } = this.#options;
     const protocol = settings.listeners.protocols.get(name);
     if (protocol === undefined)
       throw new Error("it is missing from listener.security.protocol.map.");
     if (protocol === "PLAINTEXT") return () => unsecured;
     const config = this.#configOf(settings.layers, name, mechanism);
-    const sasl = protocol === "SSL" ? undefined : nodeLogin(mechanism, config);
+    const sasl = protocol === "SSL" ? undefined : nodeSaslOptions(mechanism, config);
     if (protocol !== "SSL" && sasl === undefined) {
       const problem =
         `this node has no credentials to authenticate to other nodes with ${mechanism}. Check ` +

@@ -3,7 +3,10 @@ import type { BrokerImage } from "../metadata/brokers-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 
 /** Warns when a broker is unfenced with listeners that conflict with those of another broker. */
-export function warnOfListeners({ brokers, previous, image }: MetadataDelta, logger: Logger): void {
+export function warnOnListenerConflicts(
+  { brokers, previous, image }: MetadataDelta,
+  logger: Logger,
+): void {
   for (const id of brokers) {
     const broker = image.brokers.get(id);
     if (broker?.fenced !== false || previous.brokers.get(id)?.fenced !== true) continue;

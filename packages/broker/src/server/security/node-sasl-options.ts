@@ -8,7 +8,7 @@ import { issuerAddress, issuerLimits, jsonOf } from "./token-verifier.ts";
  * Returns the SASL options with which this node authenticates to other nodes, or undefined if no
  * credentials are configured for the mechanism.
  */
-export function nodeLogin(mechanism: string, config: BrokerConfig): SaslOptions | undefined {
+export function nodeSaslOptions(mechanism: string, config: BrokerConfig): SaslOptions | undefined {
   const options = jaasOptions(config);
   if (mechanism === "OAUTHBEARER") return tokenLogin(config, options);
   const known = (["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const).find(

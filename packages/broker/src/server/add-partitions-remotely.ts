@@ -17,7 +17,7 @@ const addPartitionsCall = apiCall(
 );
 
 /** Sends AddPartitionsToTxn to a remote transaction coordinator, to add or verify partitions. */
-export async function askCoordinator(
+export async function addPartitionsRemotely(
   { others, image }: { readonly others: OtherBrokers; readonly image: MetadataImage },
   coordinatorPartition: number,
   written: WrittenPartitions,
