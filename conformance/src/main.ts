@@ -19,7 +19,7 @@ import { runSuite, type Tally } from "./runner/runner.ts";
 import type { Suite } from "./runner/suite.ts";
 import { suites } from "./suites.ts";
 
-/** A job with its Java processes takes up to 3 GB. It waits for a third of its time. */
+/** A job and its Java processes use up to 3 GB of memory, and are idle a third of the time. */
 const JOB_COUNT_MAX = 4;
 
 const USAGE = `Usage: npm run conformance -- [options]
@@ -94,7 +94,9 @@ async function main(): Promise<number> {
   return 0;
 }
 
-/** Downloads and builds, before the time of a suite is measured. What is missing is no failure. */
+/**
+ * Downloads and builds prerequisites outside the suites' time limits. A missing one is only logged.
+ */
 async function prepare(chosen: readonly Suite[]): Promise<number> {
   const needs = [...chosen.flatMap((suite) => suite.needs), ...clients.map(({ need }) => need)];
   const missing = await Promise.all([...new Set(needs)].map((need) => need.missing()));
@@ -150,5 +152,5 @@ process.on("exit", cleanUp);
 for (const signal of ["SIGINT", "SIGTERM"] as const) {
   process.on(signal, () => process.exit(signal === "SIGINT" ? 130 : 143));
 }
-// Exits explicitly, because other people's clients may leave timers and sockets open.
+// Exit explicitly, because third-party clients may leave timers and sockets open.
 process.exit(await main());

@@ -116,7 +116,7 @@ import { shortTransactions } from "./transactions/short-transactions.suite.ts";
 import { transactionRecords } from "./transactions/transaction-records.suite.ts";
 import { transactionSwap } from "./transactions/transaction-swap.suite.ts";
 
-/** Every suite, in the order of their running. */
+/** Every suite, in execution order. */
 export const suites: readonly Suite[] = [
   client,
   clientOlderKafka,

@@ -1,4 +1,5 @@
-// `import` and `require` give the same code, and importing the client does not load the broker.
+// `import` and `require` return the same exports, and importing the client does not load the
+// broker.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { createRequire } from "node:module";

@@ -1,4 +1,5 @@
-// Goal: the installed client works on the Node that runs this, as a module and by `require`.
+// Verifies that the installed client works on the current Node version, with `import` and
+// `require`.
 //
 //   node client.mjs HOST:PORT
 import assert from "node:assert/strict";

@@ -1,4 +1,4 @@
-// Goal: a test in Jest, which loads CommonJS alone, can use the client.
+// Verifies that the client works in Jest, which loads only CommonJS.
 const { startBroker } = require("@naru/broker");
 const { Kafka } = require("@naru/client");
 

@@ -1,5 +1,6 @@
-// Goal: native codecs and the jobs of worker threads are found from the package's CommonJS form.
-// Method: batches for a compacted topic are opened to see their keys, a large one on a thread.
+// Verifies that the CommonJS build locates native codecs and worker thread scripts. The broker
+// decompresses batches for a compacted topic to validate their keys, and uses a worker thread for a
+// large batch.
 const { randomBytes } = require("node:crypto");
 const { startBroker } = require("naru/broker");
 const { CompressionCodecs, CompressionTypes, Kafka } = require("kafkajs");

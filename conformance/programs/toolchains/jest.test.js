@@ -5,7 +5,7 @@ const run = require("./service.cjs");
 // The schema registry needs globals that jsdom does not have.
 test("listeners process a record", () => run({ schemaRegistry: typeof window === "undefined" }));
 
-test("the drop-in produces with the test's time, and consumes", async () => {
+test("the KafkaJS drop-in timestamps records with the fake clock, and consumes them", async () => {
   jest.useFakeTimers({ now: Date.UTC(2021, 5, 1) });
   const broker = await startTestBroker({ topics: ["orders"], timeoutMs: 60_000 });
   const kafka = new Kafka(broker.clientSettings());

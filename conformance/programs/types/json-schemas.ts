@@ -1,4 +1,4 @@
-// `serdes.json` with each kind of schema. Compiled, not run.
+// Type tests for `serdes.json` with each schema library. This file is compiled, not run.
 import { type } from "arktype";
 import { Kafka, serdes, topic, type Serde } from "naru/client";
 import { KafkaTemplate } from "naru/listener";
@@ -61,7 +61,7 @@ stream.mapValues(() => ({ at: "2030-01-01T00:00:00Z" })).to(zod);
 // @ts-expect-error -- neither the input nor the output
 stream.mapValues(() => ({ at: 0 })).to(zod);
 
-// Programs that know only the output type.
+// Code that refers only to the schema's output type must compile too.
 type Order = z.output<typeof order>;
 declare function valueOf<T>(serde: Serde<T>): T;
 export const annotated: Serde<Order> = serdes.json(order);

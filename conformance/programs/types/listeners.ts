@@ -1,4 +1,4 @@
-// The types of handlers. Compiled, not run.
+// Type tests for listener handlers. This file is compiled, not run.
 import { serdes, topic } from "naru/client";
 import { readDeadLetter, type ListenerRecord } from "naru/listener";
 import { KafkaListener, TypedKafkaListener } from "naru/nestjs";

@@ -69,5 +69,5 @@ export const untyped = topic("untyped", { value: avro(registry, { schema }) });
 export const sendAnything = (producer: Producer): Promise<unknown> =>
   producer.send({ topic: untyped, value: 1 });
 
-// A schema that is not a literal has unknown values.
+// If the schema is not a literal, the value type is `unknown`.
 export const parsed: Serde<unknown> = typedAvro(registry, { schema: JSON.parse("{}") });

@@ -15,7 +15,7 @@ import { SkipError, type Suite } from "../runner/suite.ts";
 import { ShareQueue, shareQueueSettings } from "../storage/share-queue.ts";
 
 const OLDER_VERSIONS = ["4.0.2", "4.1.2", "4.2.1"];
-/** The second broker is only there to be refused. */
+/** The second broker is used only to test a rejected startup. */
 const TWO_BROKERS = { controllers: 1, brokers: 2 };
 
 export const anyQuorum: Suite = {
@@ -68,7 +68,7 @@ export const anyQuorum: Suite = {
   },
 };
 
-/** The start must be refused. The line of kafka-features.sh in its message is then run. */
+/** Asserts that the broker fails to start, then runs the kafka-features.sh command in its error. */
 async function followAdvice(nodes: MixedNodes, tools: KafkaTools, expected: RegExp): Promise<void> {
   const refused = nodes.launch(2, "naru");
   assert.equal((await refused.exited).code, 1);
@@ -140,7 +140,7 @@ async function snapshots(): Promise<void> {
       .readdirSync(`${nodes.dataDir(id)}/__cluster_metadata-0`)
       .filter((name) => name.endsWith(".log"))
       .map((name) => Number.parseInt(name));
-  // Kafka looks for old segments once a minute.
+  // Kafka checks for expired metadata segments once a minute.
   await eventually("a cut log", () =>
     assert.ok(Math.min(...offsetsOn(100)) > Math.max(...offsetsOn(1)) + 20),
   );
@@ -150,7 +150,10 @@ async function snapshots(): Promise<void> {
   assert.deepEqual(await valuesOf(nodes, "before"), ["before"]);
 }
 
-/** Method: a leader without voters appends a topic. The broker fetches it, and the leader dies. */
+/**
+ * Appends a topic on a quorum leader whose followers are dead. The broker fetches the uncommitted
+ * record, and then the leader is killed.
+ */
 async function truncatedMetadata(): Promise<void> {
   const settings = { "controller.quorum.fetch.timeout.ms": 6_000 };
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1, settings });
@@ -161,7 +164,7 @@ async function truncatedMetadata(): Promise<void> {
     segmentsOf(nodes, id, "__cluster_metadata-0").some((file) =>
       fs.readFileSync(file).includes("never-committed"),
     );
-  // Straight to the controller: a broker would forward the request again, to the next leader.
+  // Connect to the controller directly, because a broker would retry against the next leader.
   using direct = await WireConnection.open(nodes.place(leaderId));
   await Promise.all(others.map((id) => nodes.end(id, "SIGKILL")));
   const creating = assert.rejects(createTopic(direct, "never-committed"));
@@ -179,7 +182,7 @@ async function truncatedMetadata(): Promise<void> {
   assert.equal(hasTopic(1), false);
 }
 
-/** docs/operating/replace-brokers.md, "A node that is also a controller". */
+/** Follows "A node that is also a controller" in docs/operating/replace-brokers.md. */
 async function formerVoter(): Promise<void> {
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1 });
   const listeners = `PLAINTEXT://127.0.0.1:${await freePort()}`;

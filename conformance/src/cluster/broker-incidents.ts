@@ -14,7 +14,7 @@ export type IncidentContext = Readonly<Record<string, (nodes: MixedNodes) => Pro
 
 export const ORDERS = { topic: "orders", partition: 0 };
 
-/** They begin with the brokers 1, 2 and 3. In the end 3 is dead, and 4 runs at its address. */
+/** Ordered scenarios that start with brokers 1 to 3, and end with 3 dead and 4 at its address. */
 export const brokerIncidents: IncidentContext = {
   // confluentinc/librdkafka#1223
   "a record that is larger than a follower's fetch is copied": async (nodes) => {
@@ -88,7 +88,7 @@ export const brokerIncidents: IncidentContext = {
   },
 };
 
-/** Waits until partition 0 has these replicas; `isr` is sorted. */
+/** Waits until partition 0 has the expected replicas and ISR. `isr` must be sorted. */
 export function untilPlaced(
   { admin }: MixedNodes,
   topic: string,
@@ -100,7 +100,7 @@ export function untilPlaced(
   });
 }
 
-/** The group reads its next order, and commits it. */
+/** Consumes the group's next record, checks its value and commits it. */
 export async function readInGroup({ kafka }: MixedNodes, expected: string): Promise<void> {
   await using consumer = kafka.consumer({
     groupId: "billing",

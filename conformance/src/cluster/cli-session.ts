@@ -10,7 +10,7 @@ import { lastLines, output, run, RunningProcess, type RunOptions } from "@naru/h
 import { newFolder } from "@naru/harness/temp-directories";
 import { HopelessError, until } from "@naru/harness/waiting";
 
-/** Returns the variables with which `naru` finds Apache Kafka and starts it quickly. */
+/** Returns environment variables that point `naru` at Apache Kafka and speed up JVM startup. */
 export function kafkaHomeVariables(
   version?: string,
 ): Record<"KAFKA_HOME" | "KAFKA_JVM_PERFORMANCE_OPTS", string> {
@@ -21,7 +21,7 @@ export function kafkaHomeVariables(
   };
 }
 
-/** Lines of `naru` as a person types them, in one working folder, with KAFKA_HOME set. */
+/** Runs `naru` command lines in one working directory, with KAFKA_HOME set. */
 export class CliSession implements AsyncDisposable {
   readonly folder = newFolder("terminals");
   readonly #running: RunningProcess[] = [];
@@ -31,12 +31,12 @@ export class CliSession implements AsyncDisposable {
     this.#options = { cwd: this.folder, env: kafkaHomeVariables(kafkaVersion) };
   }
 
-  /** A line that must succeed; its standard output. */
+  /** Runs a command that must succeed, and returns its standard output. */
   run(line: string): Promise<string> {
     return output(naruCommand, line.split(" "), { ...this.#options, limitMs: PATIENCE_MS });
   }
 
-  /** A line that must fail; its standard error. */
+  /** Runs a command that must exit with code 1, and returns its standard error. */
   async refused(line: string, env = this.#options.env ?? {}): Promise<string> {
     const { code, stdout, stderr } = await run(naruCommand, line.split(" "), {
       ...this.#options,
@@ -53,7 +53,7 @@ export class CliSession implements AsyncDisposable {
     return child;
   }
 
-  /** A line that goes on running. Resolves when it has greeted. */
+  /** Starts a long-running command, and resolves when it has printed its startup message. */
   start(line: string, variables: Record<string, string> = {}): Promise<RunningProcess> {
     const child = this.launch(line, variables);
     return until(line, PATIENCE_MS, () => {
@@ -63,7 +63,7 @@ export class CliSession implements AsyncDisposable {
     });
   }
 
-  /** The node ids of a quorum's voters, by `quorum describe`, and that of their leader. */
+  /** Returns the node ids of the quorum's leader and voters, from `naru quorum describe`. */
   quorum(controllers: string): Promise<{ readonly leaderId: number; readonly voters: number[] }> {
     return until("a leader", PATIENCE_MS, async () => {
       const text = await this.run(`quorum describe --json --controllers ${controllers}`);
@@ -81,7 +81,7 @@ export class CliSession implements AsyncDisposable {
   }
 }
 
-/** Ctrl-C, which must end the command well. */
+/** Sends SIGINT and asserts that the command exits with code 0. */
 export async function interrupt(child: RunningProcess): Promise<void> {
   child.signal("SIGINT");
   assert.equal((await child.exited).code, 0, child.output);
@@ -92,14 +92,17 @@ export async function kill(child: RunningProcess): Promise<void> {
   await child.exited;
 }
 
-/** The process id that a command has printed for one of its nodes. */
+/** Returns the process id that a command printed for the named node. */
 export function pidOf({ stdout }: RunningProcess, name: string): number {
   const pid = new RegExp(`^${name} .* process (\\d+)`, "m").exec(stdout)?.[1];
   assert.ok(pid !== undefined, stdout);
   return Number(pid);
 }
 
-/** A port that stands for 9093: those that stand for 9092 to 9096, 9193 and 9293 are free, too. */
+/**
+ * Returns a free substitute for port 9093. The equivalents of 9092 to 9096, 9193 and 9293 are also
+ * free.
+ */
 export function quorumPort(): Promise<number> {
   return until("free ports", PATIENCE_MS, async () => {
     const port = randomInt(7_000, 8_500);

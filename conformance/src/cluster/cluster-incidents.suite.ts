@@ -13,7 +13,7 @@ const settings = {
   "broker.heartbeat.interval.ms": 200,
 };
 
-/** Each check repeats a public bug report. They share one cluster, and build on each other. */
+/** Reproduces public bug reports. The checks share one cluster and depend on their order. */
 export const clusterIncidents: Suite = {
   name: "cluster-incidents",
   about:

@@ -20,14 +20,11 @@ const BY_KAFKAJS = "by-kafkajs";
 const settings = {
   "broker.session.timeout.ms": "3000",
   "broker.heartbeat.interval.ms": "500",
-  // A program that was killed leaves a transaction open: it is soon aborted.
+  // Quickly abort the open transactions of killed copiers.
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1000",
 };
 
-/**
- * One broker after the other dies, hangs or is cut off, and nobody who reads or writes can tell by
- * the records.
- */
+/** Checks exactly-once delivery while brokers are killed, suspended and partitioned in turn. */
 export const clusterKills: Suite = {
   name: "cluster-kills",
   about:
@@ -66,7 +63,10 @@ export const clusterKills: Suite = {
   },
 };
 
-/** Kills the brokers in turn. Before two of eight kills, another broker is stopped or cut off. */
+/**
+ * Kills the brokers in turn. In every eight kills, one is preceded by suspending another broker and
+ * one by isolating another broker.
+ */
 class Faults implements Restartable {
   readonly bootstrap: string;
   kills = 0;

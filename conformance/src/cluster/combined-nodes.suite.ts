@@ -12,7 +12,7 @@ import { NODE_IDS, ThreeMachines, untilHealthy } from "./three-machines.ts";
 
 const ADMIN = "naru-secure/admin.properties";
 
-/** The commands of docs/operating/three-machines.md, with loopback addresses and other ports. */
+/** Runs the commands of docs/operating/three-machines.md on loopback addresses and other ports. */
 export const combinedNodes: Suite = {
   name: "combined-nodes",
   about:
@@ -70,13 +70,13 @@ async function survivesFailures({ note }: SuiteContext): Promise<void> {
   await commitsNothingWithoutMajority(machines, kafka);
   await rejoinsAfterWipe(machines, kafka);
   await load.goesOn();
-  // The wiped node is needed for the majority and for min.insync.replicas from here on.
+  // From here on, the quorum majority and min.insync.replicas depend on the wiped node.
   await interrupt(machines.nodes.get(2)!);
   await kafka.admin().createTopic({ name: "later", replicationFactor: 2 });
   note(`${await load.finish()} acknowledged records were each stored once`);
 }
 
-/** The brokers of the frozen controllers keep fetching, which must not count as their votes. */
+/** Suspends two controllers. Their brokers keep fetching, which must not count towards a commit. */
 async function commitsNothingWithoutMajority(machines: ThreeMachines, kafka: Kafka): Promise<void> {
   const { leaderId, observers } = await kafka.admin().describeMetadataQuorum();
   assert.deepEqual(observers, []);
@@ -117,7 +117,7 @@ async function growsFromOneNode(): Promise<void> {
   const [first, { port }] = [machines.on(1), machines];
   const alone = `start --secure --port ${port - 1}`;
   await interrupt(await first.start(alone));
-  // The first start chooses ports after 9092, which other suites also use.
+  // Change the default ports above 9092, which could collide with other suites.
   const file = machines.file(1, "naru-secure/server.properties");
   const text = fs.readFileSync(file, "utf8").replaceAll(/(INTERNAL:\/\/.*?:)\d+/g, `$1${port + 1}`);
   fs.writeFileSync(file, text.replaceAll(/(CONTROLLER:\/\/.*?:)\d+/g, `$1${port}`));
@@ -167,7 +167,9 @@ async function fill(client: Kafka, values: readonly string[]): Promise<void> {
   await kafka.admin().alterConsumerGroupOffsets("billing", offsets);
 }
 
-/** Nodes 1 and 2 commit a topic. Node 2 is then wiped, and starts with only node 3. */
+/**
+ * Commits a topic on nodes 1 and 2, wipes node 2, and checks that 2 and 3 cannot elect a leader.
+ */
 async function wipedWithoutMajority(kafkaVersion?: string): Promise<void> {
   await using machines = await ThreeMachines.create(kafkaVersion);
   const line = (id: number): string => machines.command(id, "--log-level warn");

@@ -65,7 +65,7 @@ async function growsFromStaticVoter(): Promise<void> {
   await cluster.checkRecords();
 }
 
-/** Combined nodes that Apache Kafka has formatted with its defaults. Controllers use SASL/PLAIN. */
+/** Combined nodes formatted by Apache Kafka with its defaults. Controllers use SASL/PLAIN. */
 class KafkaVolumes implements AsyncDisposable {
   readonly machines: ThreeMachines;
   readonly kafka: Kafka;

@@ -13,10 +13,12 @@ import { apacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import type { Suite } from "../runner/suite.ts";
 
-/** Topics with replicas 1, 2 and 3, by their min.insync.replicas. */
+/** The min.insync.replicas value of each test topic. All have replicas 1, 2 and 3. */
 const TOPICS = { one: "1", two: "2" };
 
-/** Our brokers under Apache Kafka's controller, which knows nothing of their damage checks. */
+/**
+ * Tests Naru brokers with damaged logs under Apache Kafka's controller, which has no damage checks.
+ */
 export const damagedReplica: Suite = {
   name: "damaged-replica",
   about:
@@ -59,7 +61,9 @@ async function send(nodes: MixedNodes, topics: readonly string[], value: string)
   await producer.send(topics.map((topic) => ({ topic, value })));
 }
 
-/** Broker 2 comes first in the assignment, and lacks a record that broker 3 has. */
+/**
+ * Deletes the last leader's logs. Broker 2 precedes broker 3 in the assignment, but has less data.
+ */
 async function loseDirectories(nodes: MixedNodes, prefix: string): Promise<void> {
   const topics = Object.keys(TOPICS).map((name) => `${prefix}-${name}`);
   for (const [name, count] of Object.entries(TOPICS))

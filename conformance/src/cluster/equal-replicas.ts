@@ -4,7 +4,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { eventually, untilInSync, type MixedNodes } from "@naru/harness/brokers/mixed-nodes";
 
-/** The segment files of a replica, oldest first. */
+/** Returns the segment files of a replica, oldest first. */
 export function segmentsOf(nodes: MixedNodes, id: number, partition: string): string[] {
   const folder = path.join(nodes.dataDir(id), partition);
   const names = fs.readdirSync(folder).filter((name) => name.endsWith(".log"));

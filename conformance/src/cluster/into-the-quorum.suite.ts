@@ -10,7 +10,7 @@ import type { Suite, SuiteContext } from "../runner/suite.ts";
 
 const METADATA = "__cluster_metadata-0";
 
-/** The lines of docs/operating/cluster.md, with other ports. */
+/** Runs the commands of docs/operating/cluster.md on other ports. */
 export const intoTheQuorum: Suite = {
   name: "into-the-quorum",
   about: "a node under load migrates to an Apache Kafka quorum and grows to three brokers",
@@ -82,7 +82,7 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
     `${await load.finish()} records; longest gap after the end of broker 1: ${load.takeLongestGapMs()} ms`,
   );
   assert.match(await naru.refused(alone), /naru start --controllers localhost:\d+/);
-  // The one address that the broker is given may be that of the dead controller.
+  // The broker's only bootstrap controller may be the one that was killed.
   await naru.start(`${alone} ${controllers}`);
 }
 
@@ -119,7 +119,7 @@ async function hasSafeSettings(bootstrapServers: string): Promise<void> {
   assert.equal(config?.entries.get("min.insync.replicas")?.value, "2");
 }
 
-/** Method: the command is killed as soon as the files show a step, and is then typed again. */
+/** Kills the migration as soon as its files show that a step was reached, then reruns it. */
 async function killedAtEachStep(): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
@@ -184,7 +184,7 @@ async function fromOwnController({ note }: SuiteContext): Promise<void> {
   await load.finish();
 }
 
-/** Three addresses of loopback stand for the machines, which start at the same time. */
+/** Starts three controllers concurrently, with loopback addresses in place of separate machines. */
 async function onThreeMachines(): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();

@@ -8,7 +8,7 @@ import { eventually, PATIENCE_MS, writeProperties } from "@naru/harness/brokers/
 import { RunningProcess } from "@naru/harness/processes";
 import { newFolder } from "@naru/harness/temp-directories";
 
-/** A line of Kafka's verifiable producer or consumer. */
+/** A JSON output line of Kafka's verifiable producer or consumer. */
 interface Event {
   readonly name: string;
   readonly timestamp: number;
@@ -18,7 +18,7 @@ interface Event {
 
 const RECORDS_A_SECOND = 100;
 
-/** Kafka's verifiable producer with acks=all, and a group of each given protocol, on one topic. */
+/** Runs Kafka's verifiable producer with acks=all, and one consumer group per given protocol. */
 export class JavaLoad implements Disposable {
   readonly #bootstrap: string;
   readonly #topic: string;
@@ -59,7 +59,7 @@ export class JavaLoad implements Disposable {
     });
   }
 
-  /** Waits for more acknowledgements, and until each group has read all up to them. */
+  /** Waits until more records are acknowledged and every group has consumed them. */
   async goesOn(): Promise<void> {
     const count = this.#acknowledged.length + RECORDS_A_SECOND / 2;
     await eventually("more acknowledgements", () =>
@@ -68,14 +68,14 @@ export class JavaLoad implements Disposable {
     await this.#untilRead([...this.#acknowledged]);
   }
 
-  /** The longest time between two acknowledgements of one partition, since the last call. */
+  /** Returns the longest gap between acknowledgements on any partition since the previous call. */
   takeLongestGapMs(): number {
     const gapMs = this.#gapMs;
     this.#gapMs = 0;
     return gapMs;
   }
 
-  /** Stops the producer. Every record must be acknowledged, stored once, and read by each group. */
+  /** Stops the producer, and checks that each record was acknowledged, stored once and consumed. */
   async finish(): Promise<number> {
     await this.goesOn();
     this.#producer.signal("SIGTERM");
@@ -113,7 +113,7 @@ export class JavaLoad implements Disposable {
 
   #sent(event: Event): void {
     const { name, timestamp, partition, value } = event;
-    // The tool may try one more record while it closes its producer.
+    // The tool may attempt one more send while it closes its producer.
     const isClosing = /has been closed|closed while/.test(JSON.stringify(event));
     if (name === "producer_send_error" && !isClosing) this.#failures.push(event);
     if (name !== "producer_send_success") return;

@@ -15,7 +15,7 @@ const PAUSE_MS = 50;
 const PATIENCE_MS = 120_000;
 const LIMIT_MS = 1_800_000;
 
-/** Kills without a rest between them, of one broker, two or all, while a producer writes on. */
+/** Repeatedly kills one, two or all brokers, with no pause, while a producer keeps writing. */
 export const manyKills: Suite = {
   name: "many-kills",
   about: "one, two or all of three brokers are killed under load: 6 kills, with --all 200",

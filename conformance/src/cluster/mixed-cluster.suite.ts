@@ -28,7 +28,7 @@ const onBothBrokers = [
   [2, 1],
 ];
 
-/** Naru's controller, with a broker of ours and one of Apache Kafka beside each other. */
+/** Runs one Naru broker and one Apache Kafka broker under Naru's controller. */
 export const mixedCluster: Suite = {
   name: "mixed-cluster",
   about: "an Apache Kafka broker joins Naru's controller, as leader and as follower",
@@ -127,7 +127,7 @@ async function untilAllInSync(kafka: Kafka): Promise<void> {
   });
 }
 
-/** Formats the folder of a Java broker, and returns how it is started. */
+/** Formats a data directory for an Apache Kafka broker, and returns a function that starts it. */
 async function formatTheirs({
   host,
   port: controllerPort,

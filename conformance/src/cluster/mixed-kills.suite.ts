@@ -25,7 +25,7 @@ const settings = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000,
 };
 
-/** With `--target apache-kafka` all four brokers are Java's: what fails there is not our fault. */
+/** With `--target apache-kafka`, all four brokers run Apache Kafka, as a control. */
 export const mixedKills: Suite = {
   name: "mixed-kills",
   about: "100,000 records copied in transactions on two Java and two Naru brokers, under faults",
@@ -52,7 +52,7 @@ export const mixedKills: Suite = {
   },
 };
 
-/** In turn: kill -9 and SIGSTOP of a broker of each kind, and the loss of the quorum's leader. */
+/** Cycles through SIGKILL and SIGSTOP of each kind of broker, and SIGKILL of the quorum leader. */
 function faultsOf(nodes: MixedNodes, note: (text: string) => void): Restartable {
   const kill = async (id: number): Promise<void> => {
     note(`kill -9 of broker ${id} (${nodes.kinds.get(id)})`);

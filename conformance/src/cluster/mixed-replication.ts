@@ -103,7 +103,7 @@ async function compaction(nodes: MixedNodes, tools: KafkaTools): Promise<void> {
   };
   await createEverywhere(nodes, topic, BOTH_WAYS, configs);
   const producer = nodes.kafka.producer({ compressionType: "lz4" });
-  // Segments roll by the times of their records, on every replica alike.
+  // Segments roll by record timestamp, so all replicas roll at the same offsets.
   const startMs = Date.now() - 60_000;
   for (const [round, keys] of ["abc", "ab", "a", "z"].entries()) {
     const timestamp = startMs + round * 10_000;
@@ -137,7 +137,7 @@ async function compaction(nodes: MixedNodes, tools: KafkaTools): Promise<void> {
   await eventually("copies of compacted logs", () => areCompacted([3, 4]));
 }
 
-/** A leader takes records that its follower never gets, and comes back as that one's follower. */
+/** Checks that a leader with unreplicated records truncates them when it rejoins as a follower. */
 export async function truncation(
   nodes: MixedNodes,
   { leader, follower }: Record<"leader" | "follower", number>,

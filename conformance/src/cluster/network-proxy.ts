@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import * as net from "node:net";
 
-/** Where the client id begins in the first frame of a connection. */
+/** Byte offset of the client id in a request frame. */
 const CLIENT_ID_AT = 14;
 
 interface Link {
@@ -10,15 +10,15 @@ interface Link {
 }
 
 /**
- * Proxies between the nodes of a cluster, which can be cut as a cable can: bytes wait, and nobody
- * is told. The calling node is known by its client id, `broker-N...`.
+ * TCP proxies that simulate a network partition between cluster nodes. Data is held back without
+ * closing the connection. The source node is identified by its client id, `broker-N...`.
  */
 export class NetworkProxy implements Disposable {
   readonly #servers: net.Server[] = [];
   readonly #links = new Set<Link>();
   #cutOff: number | undefined;
 
-  /** Returns the port by which other nodes reach this port of a node. */
+  /** Starts a proxy for a node's port, and returns the port that other nodes must connect to. */
   async proxy(nodeId: number, port: number): Promise<number> {
     const server = net.createServer({ noDelay: true }, (caller) => {
       caller.on("error", () => {});
@@ -29,7 +29,7 @@ export class NetworkProxy implements Disposable {
     return (server.address() as net.AddressInfo).port;
   }
 
-  /** Holds all that goes between this node and the others. */
+  /** Isolates a node by pausing all traffic between it and the other nodes. */
   cut(nodeId: number): void {
     this.#cutOff = nodeId;
     for (const link of this.#links) this.#steer(link);

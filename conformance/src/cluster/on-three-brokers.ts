@@ -3,7 +3,7 @@ import { SkipError, type Suite } from "../runner/suite.ts";
 
 const LIMIT_MS = 600_000;
 
-/** A suite that was written for one broker, against a cluster with three replicas of everything. */
+/** Adapts a single-broker suite to run against three brokers with replication factor 3. */
 export function onThreeBrokers(suite: Suite, when: "always" | "with --all"): Suite {
   return {
     ...suite,

@@ -19,7 +19,7 @@ const TOPIC = "moved";
 const REASSIGN = "kafka-reassign-partitions";
 const plan = (name: string): string => `--reassignment-json-file ${name}.json`;
 
-/** A step with --execute, --cancel or --alter changes the metadata; the next one waits for that. */
+/** After --execute, --cancel or --alter, the next step waits for the metadata to propagate. */
 const whileThrottled: readonly Step[] = [
   [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3"],
   [REASSIGN, "--generate --topics-to-move-json-file topics.json --broker-list 3,3"],
@@ -66,7 +66,9 @@ const afterwards: readonly Step[] = [
   ["kafka-cluster", "unregister --id 7"],
 ];
 
-/** What the tools print while an operator moves a partition from broker 1 to broker 3. */
+/**
+ * Reassigns a partition from broker 1 to broker 3 with the admin tools, and returns their output.
+ */
 export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<string[]> {
   const folder = writePlans(nodes);
   const printed: string[] = [];
@@ -84,7 +86,7 @@ export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<
     if (code === 0 && /--execute|--cancel|--alter/.test(line)) await untilMetadataArrived(nodes);
   };
   await createEverywhere(nodes, TOPIC, [[1]]);
-  // Java's throttle lets a megabyte pass every eleven seconds, however low it is.
+  // Apache Kafka lets one megabyte through every eleven seconds, however low the throttle is.
   const producer = nodes.kafka.producer();
   for (let batch = 0; batch < 20; batch += 1)
     await producer.send({ topic: TOPIC, value: "x".repeat(900_000) });
@@ -118,7 +120,7 @@ function writePlans(nodes: MixedNodes): string {
   return folder;
 }
 
-/** Each kind of broker names its own supported ranges. The levels that are on must be the same. */
+/** Extracts the nonzero finalized levels, because the supported ranges differ by implementation. */
 function finalizedLevels(text: string): string {
   const levels = text.matchAll(/Feature: (\S+).*FinalizedVersionLevel: ([1-9]\S*)/g);
   return Array.from(levels, ([, name, level]) => `${name}=${level}`).join("\n");

@@ -10,7 +10,7 @@ import { naruCommand } from "@naru/harness/brokers/naru";
 import { output } from "@naru/harness/processes";
 import { hasLog, readInGroup, untilPlaced, type IncidentContext } from "./broker-incidents.ts";
 
-/** They go on where `brokerIncidents` end: broker 3 is dead, so a move to it never completes. */
+/** Scenarios that follow `brokerIncidents`. Broker 3 is dead, so a reassignment to it stalls. */
 export const reassignmentIncidents: IncidentContext = {
   // linkedin/kafka#14
   "a topic that is deleted during its move takes the move along": async (nodes) => {

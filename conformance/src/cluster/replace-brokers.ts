@@ -7,8 +7,8 @@ import {
 import type { JavaLoad } from "./java-load.ts";
 
 /**
- * Stops one broker after the other, and starts this kind on its folder. Returns the longest gap
- * between two acknowledgements of a partition meanwhile, in ms.
+ * Restarts each broker in turn as the given implementation, on the same data directory. Returns the
+ * longest gap between acknowledgements on any partition, in milliseconds.
  */
 export async function replaceBrokers(
   nodes: MixedNodes,

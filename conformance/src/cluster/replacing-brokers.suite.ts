@@ -11,7 +11,7 @@ const rounds = [
   { kind: "java", name: "Naru by Java" },
 ] as const;
 
-/** docs/operating/replace-brokers.md */
+/** Tests the rolling replacement that docs/operating/replace-brokers.md describes. */
 export const replacingBrokers: Suite = {
   name: "replacing-brokers",
   about: "three Java brokers become Naru brokers and Java again, under Java clients",

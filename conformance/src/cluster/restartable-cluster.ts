@@ -13,11 +13,11 @@ export const CONTROLLER = 100;
 type Settings = Readonly<Record<string, string>>;
 
 export interface ClusterOptions extends StartOptions {
-  /** The nodes reach each other through these. Clients go straight to the brokers. */
+  /** Proxies for traffic between nodes. Clients connect to the brokers directly. */
   readonly links?: NetworkProxy;
 }
 
-/** How a node is started, each time. */
+/** The port, data directory and arguments of a node, which are reused on every restart. */
 interface Place {
   readonly port: number;
   readonly folder: string;
@@ -26,7 +26,7 @@ interface Place {
 
 const replicated: Settings = { "default.replication.factor": "3", "min.insync.replicas": "2" };
 
-/** A controller and three brokers, each a process of its own, as one starts them by hand. */
+/** A controller and three brokers, each in its own `naru start` process. */
 export class RestartableCluster implements AsyncDisposable {
   readonly bootstrap: string;
   readonly controller: RunningProcess;
@@ -39,7 +39,7 @@ export class RestartableCluster implements AsyncDisposable {
     this.bootstrap = places.map(({ port }) => `127.0.0.1:${port}`).join();
   }
 
-  /** `port` is that of broker 1. */
+  /** Starts the cluster. `options.port` is the client port of broker 1. */
   static async start(options: ClusterOptions = {}): Promise<RestartableCluster> {
     const { folder = newFolder("cluster"), links } = options;
     const place = async (
@@ -87,12 +87,12 @@ export class RestartableCluster implements AsyncDisposable {
     return cluster;
   }
 
-  /** The process that this broker has, or had last. */
+  /** Returns the broker's current or most recent process. */
   broker(nodeId: number): RunningBroker {
     return this.#running.get(nodeId)!;
   }
 
-  /** Resolves when it answers. */
+  /** Starts a broker, and resolves when it responds to requests. */
   async startBroker(nodeId: number): Promise<void> {
     this.#running.set(
       nodeId,
@@ -100,7 +100,7 @@ export class RestartableCluster implements AsyncDisposable {
     );
   }
 
-  /** Ends the brokers, then the controller. */
+  /** Stops or kills the brokers, then the controller. */
   async end(how: "stop" | "kill"): Promise<void> {
     await Promise.all([...this.#running.values()].map((broker) => broker[how]()));
     this.controller.signal(how === "stop" ? "SIGTERM" : "SIGKILL");
@@ -112,7 +112,10 @@ export class RestartableCluster implements AsyncDisposable {
   }
 }
 
-/** A cluster in the place of one broker: clients begin at broker 1, and all nodes end together. */
+/**
+ * A cluster that substitutes for a single broker. Clients bootstrap from broker 1, and all nodes
+ * stop together.
+ */
 export const clusterTarget: Target = {
   name: "naru",
   brokerIds: BROKERS,

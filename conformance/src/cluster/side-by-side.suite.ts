@@ -41,8 +41,8 @@ export const sideBySide: Suite = {
       tool === "kafka-reassign-partitions"
         ? run(naruCommand, [tool, ...words])
         : theirs(tool, words);
-    // Kafka's tools choose their broker themselves, so the same folders serve as one kind at a
-    // time.
+    // Kafka's tools may pick any broker, so only one implementation runs at a time, on the same
+    // data directories.
     await Promise.all([1, 3].map((id) => nodes.start(id, "naru")));
     const throughOurs = await operatorSession(nodes, theirs);
     await check("our kafka-reassign-partitions prints what Kafka's does", async () => {

@@ -9,7 +9,7 @@ import type { Suite } from "../runner/suite.ts";
 
 const LIMIT_MS = 45_000;
 
-/** The commands of docs/operating/cluster.md, as a person types them. */
+/** Runs the `naru start --brokers` commands of docs/operating/cluster.md. */
 export const startBrokers: Suite = {
   name: "start-brokers",
   about:
@@ -120,7 +120,7 @@ async function restoreController(port: number, folder: string): Promise<void> {
   await stop(restored);
 }
 
-/** The first of so many free ports. */
+/** Returns the first of `count` consecutive free ports. */
 async function freePortsInARow(count: number): Promise<number> {
   const ports = [await freePort()];
   while (ports.at(-count) !== ports.at(-1)! - count + 1) ports.push(await freePort());

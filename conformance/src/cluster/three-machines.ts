@@ -11,7 +11,7 @@ import { CliSession, quorumPort } from "./cli-session.ts";
 
 export const NODE_IDS = [1, 2, 3] as const;
 
-/** Returns a function from a machine's number to its address, in a random loopback subnet. */
+/** Returns a function that maps a machine id to an address in a random loopback subnet. */
 export function loopbackMachines(): (id: number) => string {
   const subnet = `127.${randomInt(1, 255)}.${randomInt(256)}`;
   return (id) => `${subnet}.${id}`;
@@ -20,9 +20,9 @@ export function loopbackMachines(): (id: number) => string {
 /** Three machines, each with its own loopback address and working directory. */
 export class ThreeMachines implements AsyncDisposable {
   readonly host = loopbackMachines();
-  /** The controller's port. The clients' port precedes it. */
+  /** The controller port. The client port is one lower. */
   readonly port: number;
-  /** The last process that `start` has started on each machine. */
+  /** The most recently started process on each machine. */
   readonly nodes = new Map<number, RunningProcess>();
   readonly #sessions: readonly CliSession[];
 
@@ -55,7 +55,9 @@ export class ThreeMachines implements AsyncDisposable {
     return NODE_IDS.map((id) => this.broker(id)).join();
   }
 
-  /** Returns the documented command. The machines share a file system, so it has --data-dir. */
+  /**
+   * Returns the documented start command, plus --data-dir because the machines share a file system.
+   */
   command(id: number, flags = "--secure"): string {
     const voters = NODE_IDS.map((each) => this.controller(each)).join();
     const place = `--host ${this.host(id)} --port ${this.port - 1} --data-dir ./naru-data`;
@@ -66,7 +68,7 @@ export class ThreeMachines implements AsyncDisposable {
     this.nodes.set(id, await this.on(id).start(line));
   }
 
-  /** Starts a secure node with Kafka's variables instead of --voters. */
+  /** Starts a secure node with `KAFKA_*` environment variables instead of --voters. */
   async startFromVariables(id: number): Promise<void> {
     const line = this.command(id).replace(/--voters \S+/, "--config-from-env");
     const node = await this.on(id).start(line, {
@@ -77,7 +79,7 @@ export class ThreeMachines implements AsyncDisposable {
     this.nodes.set(id, node);
   }
 
-  /** Copies the directory of --secure to the other machines. */
+  /** Copies the directory that --secure generates to the other machines. */
   copyCertificates(from: number): void {
     for (const id of NODE_IDS.filter((each) => each !== from))
       fs.cpSync(this.file(from, "naru-secure"), this.file(id, "naru-secure"), { recursive: true });

@@ -12,7 +12,7 @@ import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const PARTITIONS = 6;
 
-/** Our client, and who is in a group with it. */
+/** Pairs of a Naru client and a third-party client that share a group. */
 const companies: readonly (readonly [string, Client, Client])[] = [
   ["java-range", naruClients.range, rangeClients.java],
   ["java-cooperative", naruClients.cooperative, movingClients.classic],
@@ -20,7 +20,7 @@ const companies: readonly (readonly [string, Client, Client])[] = [
   ["kafkajs", naruClients.roundRobin, kafkaJsClient],
 ];
 
-/** Groups in which our client stands beside those of others. */
+/** Tests Naru's consumer in groups that also contain third-party consumers. */
 export const clientGroups: Suite = {
   name: "client-groups",
   about: "@naru/client in groups with Java's consumer and KafkaJS: joining, leaving, killed",
@@ -39,7 +39,7 @@ export const clientGroups: Suite = {
   },
 };
 
-/** Ours comes first and last; each of the two leads the group for a while, and each is killed. */
+/** Joins and kills members so that each client is the group leader once and is killed once. */
 async function meet(
   broker: RunningBroker,
   { name, ours, other }: { readonly name: string; readonly ours: Client; readonly other: Client },

@@ -17,13 +17,13 @@ const RECORDS = PARTITIONS * RECORDS_EACH;
 const QUICK = { "group.initial.rebalance.delay.ms": "300" };
 const WAIT_MS = 40_000;
 
-/** The subject of the suite: a broker with a full topic, and the client that uses it. */
+/** The suite's context, with a broker whose topic is already populated. */
 interface Setting extends SuiteContext {
   broker: RunningBroker;
   readonly data: string;
 }
 
-/** Groups of the classic protocol, by the members that other people wrote. */
+/** Tests the classic group protocol with third-party consumers. */
 export const consumerGroups: Suite = {
   name: "consumer-groups",
   about: "classic groups of KafkaJS, @platformatic/kafka, kcat and the Java consumer",
@@ -71,7 +71,7 @@ function kafkaOf({ broker }: Setting): Kafka {
   });
 }
 
-/** A KafkaJS member that counts what it is given, and notes which partitions it has. */
+/** A KafkaJS member that records the offsets it consumes and its current assignment. */
 class Member {
   readonly seen: string[] = [];
   partitions: readonly number[] = [];
@@ -132,7 +132,7 @@ async function checkKafkaJs(setting: Setting): Promise<void> {
       const kafka = kafkaOf(setting);
       const admin = kafka.admin();
       await admin.connect();
-      // Kafka reads its groups only after it has begun to serve.
+      // Kafka accepts requests before it has loaded its groups.
       const [committed] = await until("the group is loaded", WAIT_MS, () =>
         admin.fetchOffsets({ groupId: "js", topics: [TOPIC] }),
       );

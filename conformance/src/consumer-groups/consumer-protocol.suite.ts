@@ -6,13 +6,15 @@ import { groupScripts, type GroupScript } from "./scripts/consumer-group-scripts
 import { ConsumerGroupSession } from "./scripts/consumer-group-session.ts";
 import { compareScripts } from "./scripts/compare-scripts.ts";
 
-/** One partition to read, and in it a batch for each operation. */
+/** Uses one offsets partition and no linger, so that each operation writes its own batch. */
 const oneByOne = {
   "offsets.topic.num.partitions": "1",
   "group.coordinator.append.linger.ms": "0",
 };
 
-/** Members of consumer groups say the same to both brokers; answers and records are the same. */
+/**
+ * Sends the same KIP-848 requests to both brokers, and compares responses and coordinator records.
+ */
 export const consumerProtocol: Suite = {
   name: "consumer-protocol",
   about: "scripted KIP-848 sessions: Naru's responses and records equal Apache Kafka's",

@@ -11,7 +11,7 @@ const session = "consumer.session.timeout.ms";
 const heartbeat = "consumer.heartbeat.interval.ms";
 const assignment = "consumer.assignment.interval.ms";
 
-/** Values that are refused, and the sentence that Kafka's tool shows. */
+/** Invalid configuration changes, and the error message that kafka-configs prints for each. */
 const refusals: readonly (readonly [change: string, sentence: string])[] = [
   ["nonsense=1", "Unknown group config name: nonsense"],
   [`${session}=x`, `Invalid value x for configuration ${session}: Not a number of type INT`],
@@ -38,7 +38,7 @@ const refusals: readonly (readonly [change: string, sentence: string])[] = [
   ],
 ];
 
-/** Kafka's own tool sets, describes and removes what holds for one group. */
+/** Sets, describes and deletes group configurations with kafka-configs. */
 export const groupConfigs: Suite = {
   name: "group-configs",
   about: "kafka-configs --entity-type groups prints the same as against Kafka",
@@ -100,7 +100,7 @@ export const groupConfigs: Suite = {
   },
 };
 
-/** What a member that joins the group is told. */
+/** Joins the group, and returns the heartbeat interval in the response. */
 async function heartbeatIntervalMs(connection: WireConnection, groupId: string): Promise<number> {
   const response = await until("the member joins", WAIT_MS, async () => {
     await connection.response(groupCalls.findCoordinator, 4, {

@@ -11,7 +11,7 @@ import { compareScripts } from "./scripts/compare-scripts.ts";
 
 const onePartition = { "offsets.topic.num.partitions": "1" };
 
-/** Members of both protocols in one group say the same to both brokers. */
+/** Sends the same mixed-protocol group requests to both brokers, and compares the results. */
 export const groupConversion: Suite = {
   name: "group-conversion",
   about: "a group converts between protocols: Naru's responses and records equal Apache Kafka's",
@@ -35,7 +35,7 @@ async function heardFrom(broker: RunningBroker, script: MixedScript): Promise<st
   return talk.heard;
 }
 
-/** A group of both protocols, on a broker that stops and on the other one that takes over. */
+/** Moves a mixed-protocol group's data directory between Naru and Kafka, in both directions. */
 async function swap(target: Target): Promise<void> {
   const [fromKafka, fromOurs] = await Promise.all([
     heardFromTwo(kafkaTarget, target),

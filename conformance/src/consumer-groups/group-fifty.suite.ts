@@ -4,13 +4,13 @@ import { eachClient } from "./members/each-client.ts";
 import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
-/** Not a multiple of the members: some have one more than others. */
+/** Not a multiple of the member count, so the assignment is uneven. */
 const PARTITIONS = 60;
 const MEMBERS = 50;
-/** Fifty members keep a small machine busy. */
+/** Number of clients tested concurrently. Fifty members already saturate a small machine. */
 const AT_ONCE = 3;
 
-/** Fifty members of one client, of which half are killed at once. */
+/** For each client, starts a group of fifty members and kills half of them at once. */
 export const groupFifty: Suite = {
   name: "group-fifty",
   about: "fifty members of every client divide 60 partitions; half of them are killed",

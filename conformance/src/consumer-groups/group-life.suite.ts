@@ -7,10 +7,10 @@ import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const PARTITIONS = 7;
-/** Most of a life is waiting for sessions to end. */
+/** Number of clients tested concurrently. The tests mostly wait for session timeouts. */
 const AT_ONCE = 6;
 
-/** The life of a group of 1 to 5 members, for each client in each protocol. */
+/** Tests membership changes in a group of one to five members, for each client and protocol. */
 export const groupLife: Suite = {
   name: "group-life",
   about: "members of every client join, leave, are killed and hang; each record is read",
@@ -48,7 +48,7 @@ async function live(broker: RunningBroker, client: Client, name: string): Promis
   await trial.finish();
 }
 
-/** A new member takes partitions from others, and nobody else gets a new one. */
+/** Asserts that, with a sticky assignor, existing members gain no partitions when members join. */
 function checkSticks(client: Client, before: Division, after: Division): void {
   if (!stickyAssignors.has(client.assignor)) return;
   for (const [member, owned] of before) {

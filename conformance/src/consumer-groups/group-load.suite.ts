@@ -21,7 +21,9 @@ const FETCH_VERSION = 7;
 const FIND_VERSION = 3;
 const READY_LIMIT_MS = 30_000;
 const CLEANING_LIMIT_MS = 60_000;
-/** Ten times what it takes on a small busy machine: what it bounds is the kind, not the speed. */
+/**
+ * Ten times the load time on a small, busy machine. It detects only order-of-magnitude regressions.
+ */
 const LOAD_MS_MAX = 10_000;
 
 const settings = {
@@ -32,7 +34,7 @@ const settings = {
   "log.initial.task.delay.ms": "500",
 };
 
-/** A million offset commits: how long they load, what cleaning leaves of them. */
+/** Checks the load time of a million offset commits, and the result of compacting them. */
 export const groupLoad: Suite = {
   name: "group-load",
   about: "a million offset commits are loaded, compacted and loaded again",
@@ -71,7 +73,7 @@ async function commitAll(broker: RunningBroker): Promise<void> {
   );
 }
 
-/** The offset of every partition, as a consumer without a group's assignment; true when taken. */
+/** Commits an offset for every partition as a standalone consumer. Returns true on success. */
 async function commit(
   connection: WireConnection,
   groupId: string,
@@ -127,7 +129,7 @@ async function checkLoads(
   });
 }
 
-/** Waits until every group has its last offsets; what the broker says of its loading. */
+/** Waits until every group has its final offsets, and returns the load statistics from the log. */
 async function loaded(broker: RunningBroker): Promise<{ records: number; ms: number }> {
   using connection = await WireConnection.open(broker);
   const partitionIndexes = Array.from({ length: PARTITIONS }, (_, index) => index);

@@ -6,7 +6,7 @@ import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const PARTITIONS = 10;
 
-/** One group of members that different people wrote, and that must agree on how to divide. */
+/** Tests groups whose members use different client libraries or protocols. */
 export const groupMixed: Suite = {
   name: "group-mixed",
   about: "Java, librdkafka and franz-go members in one group, and both protocols in one",
@@ -32,7 +32,7 @@ export const groupMixed: Suite = {
   },
 };
 
-/** They come one after the other; then the first, which divided for all, is killed. */
+/** Joins each client in turn, then kills the first client's members, including the group leader. */
 async function mix(
   broker: RunningBroker,
   name: string,
@@ -57,7 +57,9 @@ async function mix(
   await trial.finish();
 }
 
-/** The first member of the consumer protocol takes the group along, and the last one back. */
+/**
+ * Upgrades a live group to the consumer protocol and downgrades it again, by changing its members.
+ */
 async function move(broker: RunningBroker): Promise<void> {
   const { classic, consumer, confluent } = movingClients;
   const options = { name: "moving", partitions: PARTITIONS, assignor: classic.assignor };

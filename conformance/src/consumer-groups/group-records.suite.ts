@@ -11,7 +11,7 @@ const TOPIC = "orders";
 const PARTITIONS = 4;
 const OFFSETS_PARTITIONS = 5;
 
-/** What a session of a classic group leaves in `__consumer_offsets`. */
+/** Checks the records that a classic group session writes to `__consumer_offsets`. */
 export const groupRecords: Suite = {
   name: "group-records",
   about: "the records that a member's session writes to __consumer_offsets",

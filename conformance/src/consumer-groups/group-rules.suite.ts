@@ -18,7 +18,7 @@ const GROUP_COUNT = 400;
 const TURN_COUNT = 8;
 const HASH_COUNT = 500;
 
-/** Our rules of consumer groups against the classes in Kafka's jars. */
+/** Compares Naru's assignors, metadata hashes and subscription patterns with Kafka's classes. */
 export const groupRules: Suite = {
   name: "group-rules",
   about: "assignors, metadata hashes and subscription patterns match Kafka's classes",
@@ -46,8 +46,8 @@ async function checkAssignors(check: Check, seed: number): Promise<void> {
 }
 
 /**
- * Kafka's results depend on the order of its hash maps: it is told ours where it takes an order,
- * and asked for its own (of a set of topic ids) where it makes one.
+ * Kafka's results depend on hash map iteration order. The test passes Naru's order where Kafka
+ * accepts one, and queries Kafka's order for the set of topic ids that it builds itself.
  */
 async function compareAssignments(name: string, seed: number): Promise<void> {
   const assignor = servedAssignors.get(name)!;
@@ -86,7 +86,7 @@ function question(assignor: string, { members, topics, isHomogeneous }: GroupToA
   };
 }
 
-/** Members without partitions left out, partitions in order. */
+/** Normalizes an assignment by sorting partitions and omitting members that have none. */
 function plain(assignment: ReadonlyMap<string, PartitionsByTopic>): object {
   const entries = Array.from(assignment, ([memberId, target]) => {
     const sorted = Object.entries(lists(target)).filter(([, partitions]) => partitions.length > 0);

@@ -17,7 +17,7 @@ const settings = { "group.initial.rebalance.delay.ms": "300" };
 
 type Start = (options: StartOptions) => Promise<RunningBroker>;
 
-/** One folder, three brokers one after the other, and a group that goes on where it was. */
+/** Checks that a group resumes as its data directory moves from Naru to Apache Kafka and back. */
 export const groupSwap: Suite = {
   name: "group-swap",
   about: "a group resumes when its data directory moves from Naru to Apache Kafka and back",
@@ -41,7 +41,7 @@ export const groupSwap: Suite = {
         await until("the records are taken", WAIT_MS, async () => {
           const at = { topic: TOPIC, partition: 0 };
           const taken = await produce(connection, at, batchOf(records));
-          // A broker that has just started may not lead yet.
+          // A broker that has just started may not be the partition leader yet.
           return taken?.error === "NONE" ? true : undefined;
         });
         const kafka = new kafkaJs.Kafka({

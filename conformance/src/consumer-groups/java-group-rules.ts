@@ -4,7 +4,9 @@ import { groupRulesFile } from "../runner/java-programs.ts";
 
 const LIMIT_MS = 120_000;
 
-/** The results of Kafka's own classes, which a Java program returns for each question. */
+/**
+ * Sends each query as a JSON line to a Java program, and returns the results of Kafka's classes.
+ */
 export async function askKafka(
   questions: readonly object[],
   program: string = groupRulesFile,

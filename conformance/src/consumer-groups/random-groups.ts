@@ -7,7 +7,7 @@ import type {
 
 const CHANGES = ["join", "leave", "subscribe", "grow", "nothing"] as const;
 
-/** A group as it comes to be: each turn changes something, and what was assigned is its target. */
+/** A random consumer group whose members, subscriptions and topics change between assignments. */
 export class RandomGroup {
   readonly isHomogeneous: boolean;
   readonly #dice: SeededRandom;
@@ -28,7 +28,7 @@ export class RandomGroup {
     return [...this.#topics.keys()];
   }
 
-  /** The topics in this order, where the order of a set is seen. */
+  /** Returns the assignor's input, with topics and subscriptions iterating in `order`. */
   group(order: readonly string[] = this.topicIds): GroupToAssign {
     const topics = order.map((id) => [id, topicOf(id, this.#topics.get(id)!)] as const);
     const members = Array.from(this.#members, ([memberId, member]) => {
@@ -42,7 +42,7 @@ export class RandomGroup {
     };
   }
 
-  /** The response becomes the target, then something happens. */
+  /** Makes the assignment the members' target, then applies one to three random changes. */
   goOn(assignment: ReadonlyMap<string, PartitionsByTopic>): void {
     for (const [memberId, member] of this.#members) {
       this.#members.set(memberId, { ...member, target: assignment.get(memberId) ?? new Map() });

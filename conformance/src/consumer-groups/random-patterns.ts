@@ -1,4 +1,4 @@
-/** Names that topics may have, and a few that they may not. */
+/** Valid topic names, and a few invalid ones. */
 export const namesToMatch = [
   "orders",
   "orders.eu",
@@ -20,8 +20,9 @@ export const namesToMatch = [
 ];
 
 /**
- * Regular expressions right and wrong: what RE2/J takes, and its words for what it does not. Not
- * here: `(a{1000}){1000}` and the like, which it compiles to millions of instructions. We refuse.
+ * Valid and invalid patterns, for comparing matches and error messages with RE2/J. Patterns like
+ * `(a{1000}){1000}` are omitted, because RE2/J compiles them to millions of instructions and Naru
+ * rejects them.
  */
 export const patterns = [
   "",

@@ -15,7 +15,7 @@ const GROUP = "email-send-group";
 const PARTITIONS = 4;
 const WAIT_MS = 45_000;
 
-/** An application that changes from one protocol to the other, member by member, and back. */
+/** Migrates a group from the classic to the consumer protocol and back, one member at a time. */
 export const rollingUpgrade: Suite = {
   name: "rolling-upgrade",
   about: "Java consumers of both protocols share a group that is converted under them",
@@ -75,7 +75,7 @@ export const rollingUpgrade: Suite = {
   },
 };
 
-/** A member of the classic protocol; stopped when it is disposed of. */
+/** A member that uses the classic protocol. Disposing of it stops it. */
 interface OtherMember extends AsyncDisposable {
   readonly seen: () => readonly string[];
 }
@@ -125,7 +125,7 @@ async function checkOther(what: {
   });
 }
 
-/** Kafka's console consumers by name. */
+/** A set of named kafka-console-consumer processes in one group. */
 class Members implements Disposable {
   readonly #broker: RunningBroker;
   readonly #group: string;
@@ -145,14 +145,14 @@ class Members implements Disposable {
     this.#processes.set(name, process);
   }
 
-  /** It leaves the group before it ends. */
+  /** Stops a consumer with SIGTERM, so that it leaves the group before it exits. */
   async stop(name: string): Promise<void> {
     const process = this.#processes.get(name)!;
     process.signal("SIGTERM");
     await process.exited;
   }
 
-  /** What any of them has read. */
+  /** The values that any of the consumers has printed. */
   get seen(): ReadonlySet<string> {
     return new Set([...this.#processes.values()].flatMap(({ stdout }) => stdout.split("\n")));
   }
@@ -172,7 +172,7 @@ async function sendAll(connection: WireConnection, what: string): Promise<string
   return values;
 }
 
-/** A stable classic group of so many? */
+/** Returns true if the group is a stable classic group with `count` members. */
 async function hasClassic(connection: WireConnection, count: number): Promise<true | undefined> {
   const response = await connection.response(groupCalls.describeClassic, 5, {
     groups: [GROUP],
@@ -183,7 +183,9 @@ async function hasClassic(connection: WireConnection, count: number): Promise<tr
   return isStable && group!.members.length === count ? true : undefined;
 }
 
-/** A consumer group whose members, by their types, have reached their target and share evenly? */
+/**
+ * Returns true if the consumer group is stable, balanced, and has members of exactly these types.
+ */
 async function isShared(
   connection: WireConnection,
   { group, types }: { group: string; types: readonly number[] },

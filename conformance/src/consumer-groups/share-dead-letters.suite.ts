@@ -25,7 +25,9 @@ const settings = {
   "group.share.heartbeat.interval.ms": "200",
 };
 
-/** Naru and Apache Kafka write the same dead letters, also to each other's partitions. */
+/**
+ * Checks that Naru and Apache Kafka write the same dead letters, also to each other's partitions.
+ */
 export const shareDeadLetters: Suite = {
   name: "share-dead-letters",
   about: `dead-letter topics of share groups, compared with Apache Kafka ${newerKafkaVersion}`,

@@ -9,7 +9,7 @@ import { checkConfigs } from "./parity/configs-tool.ts";
 
 const script = path.join(repository, "bin", "kafka-topics.sh");
 
-/** What is asked, one after another, of our script and of Kafka's tool. */
+/** Named command lines that run in order with Naru's script and with Kafka's tool. */
 const questions: readonly (readonly [string, string])[] = [
   ["all topics", "--list"],
   ["a topic", "--describe --topic first"],
@@ -27,7 +27,7 @@ const questions: readonly (readonly [string, string])[] = [
   ["no action at all", "--topic first"],
 ];
 
-/** The scripts in bin stand where people had Kafka's own. */
+/** Checks that the admin scripts in `bin` are drop-in replacements for Kafka's. */
 export const adminToolParity: Suite = {
   name: "admin-tool-parity",
   about: "kafka-topics.sh and kafka-configs.sh print the same output as Kafka's tools",

@@ -4,10 +4,10 @@ import { BothTools } from "./parity/both-tools.ts";
 import { compareConsoleConsumers } from "./parity/console-consumer.ts";
 import { compareConsoleProducers } from "./parity/console-producer.ts";
 
-/** Groups need not wait for members that do not come, and one partition has all of them. */
+/** No initial rebalance delay, and one offsets partition for all groups. */
 const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "1" };
 
-/** The console tools stand where people had Kafka's own. */
+/** Checks that the console scripts in `bin` are drop-in replacements for Kafka's. */
 export const consoleToolParity: Suite = {
   name: "console-tool-parity",
   about: "kafka-console-consumer.sh and kafka-console-producer.sh behave like Kafka's tools",

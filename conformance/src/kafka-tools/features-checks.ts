@@ -12,7 +12,7 @@ function oneFailed(sentence: string): readonly [number, string] {
   return [1, `${sentence}\n`];
 }
 
-/** Words of kafka-features in this order, with what Apache Kafka 4.3.1 says to each. */
+/** Ordered kafka-features commands, with the exit code and output under Apache Kafka 4.3.1. */
 const told: readonly (readonly [string, readonly [number, string]])[] = [
   [
     "upgrade --feature metadata.version=26 --dry-run",
@@ -105,7 +105,7 @@ const told: readonly (readonly [string, readonly [number, string]])[] = [
   ],
 ];
 
-/** What kafka-features does to the levels of a cluster that begins at metadata.version 25. */
+/** Changes feature levels with kafka-features, on a cluster that starts at metadata.version 25. */
 export async function checkFeatures(
   broker: RunningBroker,
   { tools, check }: { readonly tools: KafkaTools; readonly check: Check },

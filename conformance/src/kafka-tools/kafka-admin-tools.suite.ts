@@ -17,7 +17,7 @@ interface Tooled {
   readonly server: readonly string[];
 }
 
-/** Kafka's own tools for configuration and for the cluster itself. */
+/** Runs Kafka's configuration and cluster administration tools against the target. */
 export const kafkaAdminTools: Suite = {
   name: "kafka-admin-tools",
   about: "Apache Kafka's own tools for configuration, log directories, features and the quorum",

@@ -17,7 +17,7 @@ interface Tooled {
   readonly folder: string;
 }
 
-/** Kafka's own tools for topics and records: what they print is what they understood. */
+/** Runs Kafka's topic, producer and consumer tools against the target, and checks their output. */
 export const kafkaTools: Suite = {
   name: "kafka-tools",
   about: "Apache Kafka's own tools for topics, producers, consumers and offsets",
@@ -191,7 +191,9 @@ async function checkRecords(tooled: Tooled, broker: RunningBroker): Promise<void
   });
 }
 
-/** What kafka-console-consumer prints for topic, partition, first offset and number of records. */
+/**
+ * Returns the lines that kafka-console-consumer prints for a topic, partition, offset and count.
+ */
 async function consume(
   { tools, server }: Tooled,
   [topic, partition, offset, count]: readonly string[],

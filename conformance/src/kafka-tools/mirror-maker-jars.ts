@@ -13,7 +13,7 @@ const jars = path.join(cacheFolder, kafkaVersion, "mirror");
 const names = ["connect-mirror", "connect-mirror-client"] as const;
 const COPY_LIMIT_MS = 120_000;
 
-/** The two jars that MirrorMaker has beside those of Kafka's tools. */
+/** The two jars that MirrorMaker needs in addition to those of Kafka's tools. */
 export const mirrorMaker: Need = { missing };
 
 async function missing(): Promise<string | undefined> {
@@ -39,7 +39,7 @@ async function missing(): Promise<string | undefined> {
   return undefined;
 }
 
-/** Copies from one cluster to the other until it is told to end. */
+/** Starts MirrorMaker 2 with a properties file. */
 export function startMirrorMaker(properties: string): RunningProcess {
   const main = ["org.apache.kafka.connect.mirror.MirrorMaker", properties];
   const classes = names.map((name) => path.join(jars, `${name}-${kafkaVersion}.jar`)).join(":");

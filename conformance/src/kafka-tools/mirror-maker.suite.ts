@@ -14,7 +14,7 @@ const COPY_LIMIT_MS = 60_000;
 const STOP_LIMIT_MS = 30_000;
 const GROUP = "readers";
 
-/** MirrorMaker 2 between two brokers: what people copy a cluster with when they move. */
+/** Runs MirrorMaker 2 between two brokers, as in a cluster migration. */
 export const mirrorMakerSuite: Suite = {
   name: "mirror-maker",
   about: "MirrorMaker 2 copies topics and a group's offsets, and logs no error",
@@ -60,8 +60,8 @@ export const mirrorMakerSuite: Suite = {
       const errors = mirror.output.split("\n").filter((line) => /^\[[^\]]*\] ERROR/.test(line));
       assert.deepEqual(errors, []);
     });
-    // From here on it logs errors of its own making: its end cuts off the calls that it makes each
-    // second.
+    // This check comes last, because shutdown interrupts MirrorMaker's periodic calls and logs
+    // errors.
     await check("it ends when it is told to", async () => {
       mirror.signal("SIGTERM");
       await within("the end of MirrorMaker", STOP_LIMIT_MS, mirror.exited);
@@ -94,8 +94,7 @@ function settings(from: RunningBroker, to: RunningBroker): string {
     "sync.group.offsets.enabled": "true",
     "sync.group.offsets.interval.seconds": "1",
     "emit.checkpoints.interval.seconds": "1",
-    // The interval in which MirrorMaker writes the offsets of one cluster that correspond to those
-    // of the other.
+    // Write offset syncs as often as possible, so that translated offsets are exact.
     "offset.lag.max": "0",
     "to.offset.flush.interval.ms": "1000",
     "dedicated.mode.enable.internal.rest": "false",

@@ -11,7 +11,7 @@ const settings = {
   "transaction.state.log.num.partitions": "1",
 };
 
-/** Keeps the counts of sent records, and of all other figures the number of their decimals. */
+/** Masks each number with its count of decimal places, except the counts of sent records. */
 function plain(stdout: string): string {
   return stdout
     .replace(/^0\t.*$/m, "0\tN")
@@ -21,7 +21,7 @@ function plain(stdout: string): string {
     );
 }
 
-/** Scripts that parse the lines of Kafka's measuring tools can parse ours. */
+/** Checks that Naru's performance tools have the same output format as Kafka's. */
 export const perfToolParity: Suite = {
   name: "perf-tool-parity",
   about: "the producer, consumer and end-to-end performance tools print the same output as Kafka's",

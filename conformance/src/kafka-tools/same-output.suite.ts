@@ -40,7 +40,7 @@ const groupTool = (words: string): Question => [
   { plain: inNoOrder },
 ];
 
-/** In this order: later questions see what earlier ones have changed. */
+/** The order matters, because later commands depend on the changes of earlier ones. */
 const questions: readonly Question[] = [
   ...topicQuestions,
   ...recordQuestions,
@@ -55,7 +55,7 @@ const questions: readonly Question[] = [
   ...performanceQuestions,
 ];
 
-/** The output of Kafka's tools, which is what people see of a broker. */
+/** Compares the output of the command-line tools against Naru and against Apache Kafka. */
 export const sameOutput: Suite = {
   name: "same-output",
   about: "Kafka's tools and those in bin/ print the same output for Naru and for Apache Kafka",

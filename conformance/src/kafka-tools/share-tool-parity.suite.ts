@@ -15,7 +15,7 @@ const settings = {
   "group.share.heartbeat.interval.ms": "200",
 };
 
-/** Commands that change nothing. The group `busy` has a member, and `idle` has none. */
+/** Commands that leave the state unchanged. The group `busy` has a member, and `idle` has none. */
 const queries = [
   "--list --state stable",
   "--describe --all-groups",
@@ -34,7 +34,7 @@ const queries = [
   "--reset-offsets --group idle --topic jobs --to-latest",
 ];
 
-/** The life of one group, with a pattern for the output of each step. */
+/** Commands that create, use and delete a group, each with a pattern for its expected output. */
 const lifecycle = [
   ["kafka-share-groups", "--reset-offsets --topic jobs --to-earliest --execute", /jobs +0 +0/],
   [
@@ -56,7 +56,7 @@ export const shareToolParity: Suite = {
   targets: bothTargets,
   needs: [apacheKafka],
   async run({ target, check }) {
-    // The harness's default format predates share groups.
+    // The harness's default storage format predates share groups.
     await using broker = await (target.name === "naru"
       ? target.start({ settings })
       : startKafka({ settings, format: [] }));

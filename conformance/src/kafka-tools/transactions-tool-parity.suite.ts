@@ -6,12 +6,12 @@ import { compareTransactions } from "./parity/transactions.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const settings = {
-  // A transaction comes to hang where brokers do not verify what a producer sends.
+  // Disabling verification lets the test create a hanging transaction.
   "transaction.partition.verification.enable": "false",
   "transaction.state.log.num.partitions": "1",
 };
 
-/** bin/kafka-transactions.sh stands where people had Kafka's own. */
+/** Checks that bin/kafka-transactions.sh is a drop-in replacement for Kafka's tool. */
 export const transactionsToolParity: Suite = {
   name: "transactions-tool-parity",
   about: "kafka-transactions.sh prints the same output as Kafka's tool",

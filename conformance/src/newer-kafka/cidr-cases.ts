@@ -25,7 +25,9 @@ const writtenAddresses: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** Returns the written hosts and a random range of every prefix length, each with addresses. */
+/**
+ * Yields the fixed hosts and a random range of every prefix length, each with addresses to test.
+ */
 export function* hostCases(
   random: SeededRandom,
 ): Generator<{ readonly host: string; readonly addresses: readonly string[] }> {

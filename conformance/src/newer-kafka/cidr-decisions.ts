@@ -11,7 +11,7 @@ import { hostCases } from "./cidr-cases.ts";
 
 const program = path.join(import.meta.dirname, "../../programs/java/Decisions.java");
 
-/** Allows WRITE on the topic `orders`. */
+/** An ACL that allows WRITE on the topic `orders`. */
 export const writeOrders = {
   resourceType: 2,
   resourceName: "orders",

@@ -20,7 +20,7 @@ interface Session {
   readonly lines: string[];
 }
 
-/** Sends the requests that are new in Kafka 4.4 to a new broker. Returns one line per result. */
+/** Sends the requests that Kafka 4.4 added to a fresh broker. Returns one line per result. */
 export async function newResponses(broker: RunningBroker): Promise<string[]> {
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
   using wire = await WireConnection.open(broker);

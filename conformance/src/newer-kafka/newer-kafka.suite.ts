@@ -124,7 +124,7 @@ async function unregisterController(): Promise<void> {
   await nodes.end(running, "SIGTERM");
   assert.match(await remove(running), /^Unregistered controller/);
   await assert.rejects(remove(running), /is not a voter/);
-  // The broker reads both records from its copy of the log, and then follows the controller again.
+  // After a restart, the broker replays both unregistration records and follows the controller.
   await nodes.end(1, "SIGTERM");
   await nodes.start(1, "naru", ALLOW_STREAMS);
   await nodes.admin.createTopic({ name: "orders" });

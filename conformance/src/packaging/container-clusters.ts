@@ -15,7 +15,7 @@ type Variables = Record<string, string>;
 /** A container's host name and variables. */
 interface Container {
   readonly name: string;
-  /** YAML reads a bare number as a number. */
+  /** Values can be numbers, because YAML parses unquoted digits as a number. */
   readonly env: Readonly<Record<string, string | number>>;
 }
 
@@ -80,7 +80,9 @@ function podVariables(declared: readonly PodVariable[], ordinal: number): Variab
   return env;
 }
 
-/** Gives each container a loopback address and a volume, and moves its ports to free ones. */
+/**
+ * Simulates containers as local processes, each with a loopback address, a volume and free ports.
+ */
 class LoopbackContainers implements AsyncDisposable {
   readonly #host = loopbackMachines();
   readonly #image: ScriptedImage;

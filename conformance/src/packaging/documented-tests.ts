@@ -16,14 +16,14 @@ const runners: Readonly<Record<string, TestRunner>> = {
   "cluster-node.test.mjs": nodeTest,
 };
 
-/** A test as a file, with the runner that it is written for. */
+/** A test file and the test runner that it is written for. */
 export interface TestFile {
   readonly name: string;
   readonly text: string;
   readonly runner: TestRunner;
 }
 
-/** The guide's files by name, which each block has in its first line. */
+/** Returns the code blocks of the testing guide, keyed by the file name in their first line. */
 function guideFiles(): Map<string, string> {
   const page = fs.readFileSync(path.join(root, "docs/guides/testing.md"), "utf8");
   const blocks = page.matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms);
@@ -51,13 +51,13 @@ export function guideTests(): TestFile[] {
   });
 }
 
-/** A test of ours in Jest, for what no page shows. */
+/** Returns a Jest test from `programs/test-runners`, for a case that the documentation omits. */
 export function ownTest(name: "client.test.js" | "compacted.test.js"): TestFile {
   const text = fs.readFileSync(path.join(root, "conformance/programs/test-runners", name), "utf8");
   return { name, text, runner: jestCommonJs };
 }
 
-/** The README's test for any runner, repeated with KafkaJS and with the drop-in. */
+/** Adapts the README's test to a runner, and repeats it with KafkaJS and with the drop-in. */
 export function readmeTest(runner: TestRunner): TestFile {
   const readme = fs.readFileSync(path.join(root, "README.md"), "utf8");
   const example = /^test\(.*?^\}\);$/ms.exec(readme);

@@ -20,7 +20,7 @@ const environments = [
 ];
 const roundTrip = program("round-trip.mjs");
 
-/** The `naru` package in an empty project. The git URL installs the last commit. */
+/** Installs the `naru` package into an empty project and uses it. The git URL installs HEAD. */
 export const install: Suite = {
   name: "install",
   about:
@@ -130,7 +130,7 @@ async function runRoundTrip(project: UserProject, runtime: readonly string[]): P
 async function useCommand(project: UserProject, naru: readonly string[]): Promise<void> {
   const [port, consolePort] = [await freePort(), await freePort()];
   const server = ["--bootstrap-server", `localhost:${port}`];
-  // Started as `npx` starts it. A signal to `npx` itself would not reach the broker on every npm.
+  // Run the binary directly, because not every npm version forwards signals through `npx`.
   const flags = [`--port=${port}`, "--console", `--console-port=${consolePort}`];
   const broker = project.start(["node_modules/.bin/naru", "start", ...flags]);
   try {
@@ -177,7 +177,7 @@ async function useSecureBroker(project: UserProject): Promise<void> {
   assert.equal((await broker.exited).code, 0, broker.output);
 }
 
-/** The bundle runs in a project that has nothing installed, as on AWS Lambda. */
+/** Bundles the program and runs it in a project without dependencies, as on AWS Lambda. */
 async function runBundled(
   from: UserProject,
   to: UserProject,

@@ -1,4 +1,4 @@
-/** The runtimes and package managers that `node-versions/package.json` names. */
+/** Installs the runtimes and package managers listed in `node-versions/package.json`. */
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { cacheFolder } from "@naru/harness/apache-kafka/installation";
@@ -6,7 +6,7 @@ import type { Need } from "@naru/harness/prerequisites";
 import { once } from "../runner/toolchains.ts";
 import { npmProject } from "./npm-project.ts";
 
-/** What comes with the suite: the list of versions, and the program that each runs. */
+/** Directory of the version list and of the client program that runs on each version. */
 export const nodeVersionsSource = path.join(import.meta.dirname, "../../programs/node-versions");
 const folder = path.join(cacheFolder, "node-versions");
 

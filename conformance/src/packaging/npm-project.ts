@@ -17,7 +17,9 @@ export const npmInstallFlags = [
   "--loglevel=error",
 ];
 
-/** Installs what a package.json names into a folder, which is kept until that text changes. */
+/**
+ * Installs a manifest's dependencies into a directory, which is cached until the manifest changes.
+ */
 export function npmProject(folder: string, manifest: string): Need {
   return once(async () => {
     const complete = path.join(folder, "complete");

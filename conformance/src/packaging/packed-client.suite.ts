@@ -6,14 +6,14 @@ import { pack } from "./project.ts";
 import { UserProject } from "./user-project.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
-/** Each with the Node that runs it. */
+/** Maps each major version of npm to the Node version that runs it. */
 const npmVersions = { 10: 20, 11: 22, 12: 24 };
 const nodeMajors = [20, 22, 24, 26];
 const PACKAGES_MAX = 4;
 const BYTES_MAX = 6_000_000;
 const program = fs.readFileSync(path.join(nodeVersionsSource, "client.mjs"), "utf8");
 
-/** The client as those have it who install it. */
+/** Installs the packed client with several npm versions, and runs it on several Node versions. */
 export const packedClient: Suite = {
   name: "packed-client",
   about: "the packed client, installed by npm 10, 11 and 12, on Node 20.19, 22, 24 and 26",

@@ -16,9 +16,9 @@ import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 const LIMIT_MS = 180_000;
 const source = path.join(repository, "conformance/programs/kafkajs-dependents");
 const exampleFolder = path.join(repository, "examples/nestjs-kafkajs");
-/** CommonJS, with NestJS 11, TypeScript 4.9 and the libraries. */
+/** A CommonJS project with NestJS 11, TypeScript 4.9 and libraries that depend on KafkaJS. */
 const older = path.join(cacheFolder, "kafkajs-company");
-/** The example's own project: ECMAScript modules, with NestJS 12. */
+/** An ES module project with the example's dependencies, including NestJS 12. */
 const newer = path.join(cacheFolder, "kafkajs-nestjs");
 const tsc7 = [
   path.join(repository, "node_modules/typescript/bin/tsc"),
@@ -31,7 +31,7 @@ const settings = {
   "num.partitions": "3",
 };
 
-/** `@naru/kafkajs` under the name `kafkajs`, in projects that had the real one. */
+/** Installs `@naru/kafkajs` under the name `kafkajs` in projects that used KafkaJS. */
 export const packedKafkajs: Suite = {
   name: "packed-kafkajs",
   about: "@naru/kafkajs installed as kafkajs: types, tracers and other libraries, NestJS 11 and 12",

@@ -23,21 +23,23 @@ export async function start(): Promise<string> {
 }
 `;
 
-/** `naru/nestjs` is left to the suite `nestjs`, because it needs other compiler options. */
+/**
+ * Excludes `naru/nestjs`, which needs other compiler options and is covered by the `nestjs` suite.
+ */
 const everySubpath = Object.keys(naru.exports)
   .filter((subpath) => !/nestjs|types|package\.json/.test(subpath))
   .map((subpath, index) => `export * as entry${index} from "naru${subpath.slice(1)}";\n`);
 
-/** Each is compiled as an ES module and as CommonJS. */
+/** Programs that are each compiled as an ES module and as CommonJS. */
 const consumerTexts = {
   scoped: consumerText,
   naru: consumerText.replaceAll("@naru/", "naru/") + everySubpath.join(""),
 };
 
-/** Only Naru's own ES modules import these, so they need no CommonJS form. */
+/** Only Naru's own ES modules import these entry points, so they need no CommonJS build. */
 const internalEntries = ["./tools", "./parts", "./node"];
 
-/** The packed packages, as a user installs them. */
+/** Lints the packed packages, and compiles programs against their type declarations. */
 export const packedPackages: Suite = {
   name: "packed-packages",
   about: "publint, are-the-types-wrong and TypeScript 5.9 on the packed packages",

@@ -12,24 +12,28 @@ import { npmProject, npmInstallFlags } from "./npm-project.ts";
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
 const toolsManifest = path.join(root, "conformance/programs/test-runners/package.json");
-/** The project lies below the tools, where Node finds them and npm leaves them alone. */
+/**
+ * Projects are nested in this directory, so Node resolves the tools but npm does not prune them.
+ */
 const toolsFolder = path.join(cacheFolder, "test-runners");
 /** Checkouts share the cache, and must not replace each other's tarballs and projects. */
 const projectsFolder = path.join(toolsFolder, hash("sha256", root).slice(0, 8));
 const PACK_LIMIT_MS = 400_000;
 
-/** Jest, vitest, publint and are-the-types-wrong, in the versions that `test-runners` names. */
+/**
+ * Jest, vitest, publint and are-the-types-wrong, at the versions in `test-runners/package.json`.
+ */
 export const testRunners: Need = npmProject(toolsFolder, fs.readFileSync(toolsManifest, "utf8"));
 
-/** The main file of a tool that `testRunners` brought. */
+/** Returns the path of a file in a tool that `testRunners` installed. */
 export function toolFile(file: string): string {
   return path.join(toolsFolder, "node_modules", file);
 }
 
-/** A project that has only what npm installed from the packed packages, and their peers. */
+/** A project that contains only the packed packages and their dependencies and peers. */
 export interface PackedProject {
   readonly folder: string;
-  /** What npm packed. */
+  /** Paths of the tarballs. */
   readonly files: readonly string[];
   /** The names of the packages that `require` can load. */
   readonly packages: readonly string[];
@@ -39,7 +43,7 @@ export interface PackedProject {
 /** The version that `@naru/nestjs` is developed with. */
 export const ownNestVersion = conformance.dependencies["@nestjs/core"];
 
-/** NestJS in a version, and what it needs beside it. */
+/** Returns the npm specifiers for a NestJS version and its peer dependencies. */
 export function nestPackages(version: string): string[] {
   const { rxjs, "reflect-metadata": metadata } = conformance.dependencies;
   const nest = ["common", "core"].map((name) => `@nestjs/${name}@${version}`);
@@ -48,20 +52,20 @@ export function nestPackages(version: string): string[] {
 
 let made: Promise<PackedProject> | undefined;
 
-/** Packs and installs once, however many suites ask. */
+/** Returns the shared project. The packages are packed and installed only on the first call. */
 export function packedProject(): Promise<PackedProject> {
   made ??= make();
   return made;
 }
 
-/** Packs these packages, or all of them, and returns the files. */
+/** Packs the named packages, or all of them by default, and returns the tarball paths. */
 export async function pack(folder: string, names: readonly string[] = []): Promise<string[]> {
   const words = [path.join(root, "tools/pack.mjs"), "--to", folder, ...names];
   const files = await output(process.execPath, words, { cwd: root, limitMs: PACK_LIMIT_MS });
   return files.trim().split("\n");
 }
 
-/** Makes a project with these packages, each a file or a name with its version. */
+/** Creates a project and installs packages into it, each given as a tarball or `name@version`. */
 export async function install(name: string, packages: readonly string[]): Promise<string> {
   const folder = path.join(projectsFolder, name);
   fs.rmSync(folder, { recursive: true, force: true });

@@ -7,9 +7,9 @@ import { output, RunningProcess } from "@naru/harness/processes";
 const STEP_LIMIT_MS = 600_000;
 
 /**
- * Runs the Dockerfile's instructions without Docker, with their absolute paths moved below `root`.
- * This machine replaces the base image and the images that supply Java and Apache Kafka, and
- * the current user replaces USER.
+ * Runs the Dockerfile's instructions without Docker, with absolute paths relocated under `root`.
+ * The host stands in for the base image and for the Java and Apache Kafka images, and the current
+ * user stands in for USER.
  */
 export class ScriptedImage {
   readonly #root: string;
@@ -22,7 +22,7 @@ export class ScriptedImage {
     fs.mkdirSync(this.relocate("/usr/bin"), { recursive: true });
   }
 
-  /** Moves the image's paths in a text below the root. */
+  /** Prefixes the image's absolute paths in a string with the root directory. */
   relocate(text: string): string {
     return text.replaceAll(/\/(bitnami|opt|mnt|usr|var\/lib)\//g, `${this.#root}$&`);
   }

@@ -1,12 +1,12 @@
 import { toolFile } from "./project.ts";
 
-/** A test runner, and how a test is written for it. */
+/** A test runner and its conventions for test files. */
 export interface TestRunner {
   readonly name: string;
-  /** The ending of its tests' files. */
+  /** File name suffix of its tests. */
   readonly ending: string;
   readonly imports: string;
-  /** What follows `node` to run one file. */
+  /** Returns the `node` arguments that run one test file. */
   readonly words: (file: string) => readonly string[];
 }
 

@@ -15,7 +15,9 @@ import type { Suite } from "../runner/suite.ts";
 const RUN_LIMIT_MS = 120_000;
 const env = { KAFKAJS_NO_PARTITIONER_WARNING: "1" };
 
-/** A broker in a user's test: the documentation's examples, from the packed packages. */
+/**
+ * Runs the documented tests with an embedded broker in each test runner, on the packed packages.
+ */
 export const testRunners: Suite = {
   name: "test-runners",
   about: "the README's example and the guide's under Jest, vitest and node:test",

@@ -15,7 +15,7 @@ const tools = [
   "webpack-cli@7.3.4",
 ];
 
-/** The packed packages under tools that replace Node's globals, timers or module loading. */
+/** Tests the packed packages with tools that replace Node's globals, timers or module loading. */
 export const toolchains: Suite = {
   name: "toolchains",
   about: "Jest's jsdom, fake timers before the import, webpack and Yarn Plug'n'Play",

@@ -11,7 +11,7 @@ import type { Suite } from "../runner/suite.ts";
 import { install, nestPackages, packedProject, testRunners } from "./project.ts";
 
 const LIMIT_MS = 300_000;
-/** NestJS 12 is an ES module, which CommonJS declarations can import from TypeScript 5.8. */
+/** NestJS 12 is an ES module, which CommonJS declarations can import only since TypeScript 5.8. */
 const NEST_VERSION = "11.2.14";
 const compilers = { oldest: "5.4.5", newest: naru.devDependencies.typescript };
 const libraries = (
@@ -19,11 +19,11 @@ const libraries = (
 ).map((name) => `${name}@${conformance.dependencies[name]}`);
 const entryPoints = Object.entries(naru.exports)
   .filter(([, target]) => Object.hasOwn(Object(target), "require"))
-  // Its functions take and return Hono's types, which require TypeScript 5.7.
+  // This entry point exposes Hono's types, which require TypeScript 5.7.
   .filter(([subpath]) => subpath !== "./monitor/server")
   .map(([subpath]) => `naru${subpath.slice(1)}`);
 
-/** The declarations of the packed package, as the compiler of a user's project sees them. */
+/** Compiles user programs against the type declarations of the packed package. */
 export const types: Suite = {
   name: "types",
   about: "the declarations of the naru package on the oldest and newest supported TypeScript",
@@ -118,7 +118,7 @@ function inferredTypesProgram(): string {
     ${exports.join("\n")}`;
 }
 
-/** Asks the language service what an editor shows at each use of the two names. */
+/** Checks that editor hovers mark only the `Admin` and `Producer` constructors as deprecated. */
 function checkHovers(project: string): void {
   const file = path.join(project, "hover.cts");
   const ts: typeof TypeScript = createRequire(file)("oldest");

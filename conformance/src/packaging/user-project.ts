@@ -5,7 +5,7 @@ import { nodeProgram } from "./node-versions.ts";
 
 const LIMIT_MS = 400_000;
 
-/** An empty project of a user, whose commands all run on one version of Node. */
+/** An empty npm project whose commands all run on one version of Node. */
 export class UserProject {
   readonly directory: string;
   readonly #options: RunOptions;

@@ -9,7 +9,7 @@ import type { Suite } from "../runner/suite.ts";
 
 const DEFINITIONS_MIN = 270;
 
-/** Our tables of messages and records against the definitions inside Kafka's jars. */
+/** Compares Naru's message and record definitions with those in Kafka's jars. */
 export const codecTables: Suite = {
   name: "codec-tables",
   about: "every message and record is defined as in Kafka's own jars",
@@ -25,7 +25,7 @@ export const codecTables: Suite = {
   },
 };
 
-/** Returns the definitions of the newer Kafka, with those of streams groups from the default. */
+/** Returns the newer Kafka's definitions, but the default version's for streams groups. */
 function expectedDefinitions(): Map<string, string> {
   const isStreams = ([file]: readonly [string, string]): boolean => file.includes("/StreamsGroup");
   const newer = [...readKafkaDefinitions(librariesFolder(newerKafkaVersion))]

@@ -12,14 +12,14 @@ import { NumberWriter } from "../storage/acknowledged-load.ts";
 
 const IDLE_CONNECTIONS = 100;
 const QUICK_CONNECTIONS = 2_000;
-/** Fewer than wait in line before they are accepted (socket.listen.backlog.size: 50). */
+/** Below the listen backlog (socket.listen.backlog.size is 50). */
 const AT_ONCE = 20;
-/** What another client may wait for its response while the bad ones are there. */
+/** Maximum response time for a well-behaved client while other connections misbehave. */
 const ANSWER_MS_MAX = 2_000;
 const GROWTH_BYTES_MAX = 64 * 1024 * 1024;
 const CLOSE_MS_MAX = 5_000;
 
-/** Misbehaving clients: others are still served, and memory does not grow. */
+/** Checks that misbehaving clients neither block other clients nor cause memory growth. */
 export const misbehavingConnections: Suite = {
   name: "misbehaving-connections",
   about: "idle, stalled, malformed and flooding connections do not block others or grow memory",
@@ -46,7 +46,7 @@ export const misbehavingConnections: Suite = {
       const frame = requestFrame(calls.metadata, 8, { topics: null }, 1);
       half.send(frame.subarray(0, frame.length - 3));
       await checkServed(broker, writer);
-      // Kafka waits for the idle limit; Naru has a time limit for a frame that has begun.
+      // Kafka waits for the idle timeout. Naru has a separate timeout for an incomplete frame.
       if (target.name === "naru") await within("its end", CLOSE_MS_MAX, half.closed);
     });
     await check(
@@ -107,7 +107,7 @@ async function checkNoise(
   });
 }
 
-/** Opens some connections; the last is answered, so none of them waits to be accepted any more. */
+/** Opens `AT_ONCE` connections. A response on the last one shows that all have been accepted. */
 async function openSome(broker: RunningBroker): Promise<WireConnection[]> {
   const some: WireConnection[] = [];
   for (let i = 0; i < AT_ONCE; i += 1) some.push(await WireConnection.open(broker));
@@ -140,7 +140,9 @@ function frameOf(hex: string): Uint8Array {
   return frame;
 }
 
-/** A new client gets its response in time, and the one that writes goes on. */
+/**
+ * Checks that a new client gets a timely response and that the background writer makes progress.
+ */
 async function checkServed(broker: RunningBroker, writer: NumberWriter): Promise<void> {
   const before = writer.count;
   using connection = await WireConnection.open(broker);

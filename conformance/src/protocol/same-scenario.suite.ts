@@ -28,7 +28,7 @@ const scenarios = {
   loggers: askLoggers,
 } as const;
 
-/** One list of questions, asked of Naru and of Apache Kafka: the responses are the same. */
+/** Sends a fixed list of requests to Naru and Apache Kafka, and compares the responses. */
 export const sameScenario: Suite = {
   name: "same-scenario",
   about: "valid and invalid requests get the same responses from Naru and Apache Kafka",
@@ -67,7 +67,7 @@ function difference(question: string, theirs?: string, ours?: string): string[] 
 
 interface Told {
   readonly responses: Responses;
-  /** What ApiVersions tells, by key. */
+  /** The version ranges from ApiVersions, by API key. */
   readonly versions: ReadonlyMap<string, string>;
 }
 

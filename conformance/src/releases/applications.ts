@@ -1,10 +1,10 @@
-// The applications whose state the fixtures hold. They take the packages as
-// arguments, so that the same code runs on a release and on today's packages.
+// The applications whose state is stored in the fixtures. They take the packages as arguments, so
+// that the same code runs on a release and on the current packages.
 import * as path from "node:path";
 import type * as Client from "@naru/client";
 import type * as Streams from "@naru/streams";
 
-/** The listener never finishes these offsets of the topic `jobs`, and finishes all others. */
+/** Offsets of the topic `jobs` that are left unprocessed. All other offsets are completed. */
 export const unfinishedJobs: readonly number[] = [2, 5];
 export const JOB_COUNT = 10;
 export const jobOptions = {
@@ -47,7 +47,7 @@ export function wordCount(
   return { streams, countOf: async (word) => streams.store(counts).get(word) };
 }
 
-/** One value for each tag of the default format of streams state. */
+/** Contains one value for each type tag of the default streams state format. */
 export const taggedValue: object = {
   date: new Date(86_400_000),
   set: new Set(["a"]),

@@ -4,7 +4,9 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
 
-/** Connects to a cluster, as the first user if the fixture has a `--secure` directory. */
+/**
+ * Creates a client, which authenticates as the admin user if the fixture was made with `--secure`.
+ */
 export function clientOf(directory: string, bootstrapServers: string): Kafka {
   const file = path.join(directory, "secure/admin.properties");
   const login = fs.existsSync(file) ? fromProperties(fs.readFileSync(file, "utf8")) : {};
@@ -19,7 +21,7 @@ export function savedFiles(directory: string): string[] {
   return fs.globSync(path.join(directory, "data/*/*committed.log"));
 }
 
-/** What clients can see of a cluster's stored data, one fact a line. */
+/** Returns a sorted description of the cluster's data as clients see it, with one fact per line. */
 export async function contentsOf(
   kafka: Kafka,
   { isSecure }: { isSecure: boolean },

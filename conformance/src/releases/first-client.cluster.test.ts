@@ -1,4 +1,4 @@
-// The deprecated client classes, used as a program of the first release uses them.
+// Tests the deprecated client classes as programs written for the first release use them.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { parseProperties, startBroker } from "@naru/broker";
@@ -67,7 +67,7 @@ test("Admin creates topics from partitionCount or assignments", async () => {
   );
 });
 
-test("Admin takes quotas as maps, and SCRAM credentials that are already salted", async () => {
+test("Admin accepts quotas as maps, and SCRAM credentials that are already salted", async () => {
   const entity = new Map([["user", "ann"]]);
   const values = new Map([["producer_byte_rate", 1_000]]);
   await admin.alterClientQuotas(entity, values);
@@ -122,7 +122,7 @@ test("PartitionReader throws for a topic that does not exist", async () => {
   reader.close();
 });
 
-test("GroupMembership shares partitions by range, commits and leaves", async () => {
+test("GroupMembership assigns partitions by range, commits offsets and leaves the group", async () => {
   await admin.createTopic({ name: "shared", partitionCount: 3 });
   const options = { groupId: "g", topics: ["shared"] };
   const [one, two] = [new GroupMembership(cluster, options), new GroupMembership(cluster, options)];

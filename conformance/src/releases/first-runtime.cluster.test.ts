@@ -1,4 +1,4 @@
-// A hand-written runtime with only the members of the first release.
+// Tests a user-defined runtime that has only the members of the first release's interface.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
@@ -22,7 +22,7 @@ function firstRuntime() {
   } as Runtime;
 }
 
-test("a broker and a client run on it, also after a restart", async () => {
+test("a broker and a client run on a first-release runtime, including after a restart", async () => {
   const runtime = firstRuntime();
   for (const offset of [0, 1]) {
     await using broker = await startBroker({ dataDir: "/data", runtime });

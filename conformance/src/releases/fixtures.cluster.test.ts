@@ -1,5 +1,5 @@
-// Opens the data that each release wrote (see write-fixtures.ts) with today's code. `contents.txt`
-// in a fixture lists what clients saw while the release was running.
+// Opens the data that each release wrote (see write-fixtures.ts) with the current code. A fixture's
+// `contents.txt` lists what clients could read while the release was running.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
@@ -63,7 +63,7 @@ const testdata = path.join(import.meta.dirname, "testdata");
 for (const archive of fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted()) {
   const name = path.basename(archive, ".tar.gz");
   const { words = [], checks } = fixtures[name]!;
-  test(`the fixture "${name}" of ${path.dirname(archive)} opens whole`, async (t) => {
+  test(`the fixture "${name}" of ${path.dirname(archive)} opens with its data intact`, async (t) => {
     const directory = newFolder(name);
     await output("tar", ["-xzf", path.join(testdata, archive)], { cwd: directory });
     await using naru = await startNaru({ sources: repository, directory, words });
@@ -111,7 +111,7 @@ async function keepsMonitorHistory({ directory, bootstrapServers }: Opened) {
   const written = JSON.parse(
     fs.readFileSync(path.join(directory, "history.json"), "utf8"),
   ) as LagHistory["points"];
-  // The monitor drops old history, so it runs a minute after the fixture was written.
+  // The monitor expires old history, so set its clock to a minute after the fixture was written.
   const runtime = nodeRuntime();
   runtime.clock.nowMs = () => written[0]!.timeMs + 60_000;
   const history = path.join(directory, "history.sqlite");
@@ -161,7 +161,7 @@ async function servesSchemas({ kafka, directory, bootstrapServers }: Opened) {
     for await (const { value } of consumer.records({ until: "end" })) values.push(value);
     assert.partialDeepStrictEqual(values, [invoice, invoice]);
   }
-  // The new records have registered no schema and no version.
+  // Producing the new records must not have registered a schema or a version.
   const written = fs.readFileSync(path.join(directory, "schemas.json"), "utf8");
   assert.deepEqual(await schemasOf(registry), JSON.parse(written));
   const config = await registry.request("GET", "/config/avro-prefix-value");

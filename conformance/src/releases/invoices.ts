@@ -28,7 +28,7 @@ const formats = {
   },
 };
 
-/** Returns two topics for each format: with the schema ID as a prefix, and with a GUID header. */
+/** Returns two topics per format, one with a schema ID prefix and one with a GUID header. */
 export function invoiceTopics(
   packages: Pick<typeof Client, "topic"> & Pick<typeof Serdes, keyof typeof formats>,
   registry: Serdes.SchemaRegistryClient,

@@ -57,7 +57,7 @@ const history: Need = {
     ),
 };
 
-/** The examples of each release, taken from git history, run unchanged on today's packages. */
+/** Extracts each release's examples from git, and runs them unchanged on the current packages. */
 export const releasedExamples: Suite = {
   name: "released-examples",
   about: "the examples of every release, unchanged, against today's packages",
@@ -86,7 +86,7 @@ export const releasedExamples: Suite = {
   },
 };
 
-/** Returns the release's `examples` directory, beside today's `node_modules` and `bin`. */
+/** Extracts the release's `examples` directory, and links the current `node_modules` and `bin`. */
 async function extractExamples(commit: string, directory: string): Promise<string> {
   fs.mkdirSync(directory);
   const archive = path.join(directory, "examples.tar");
@@ -98,7 +98,7 @@ async function extractExamples(commit: string, directory: string): Promise<strin
   return path.join(directory, "examples");
 }
 
-/** This example installs `@naru/kafkajs` under the name `kafkajs`, and needs a running broker. */
+/** Runs an example that imports `@naru/kafkajs` as `kafkajs` and needs a running broker. */
 async function runWithNaruAsKafkajs(cwd: string, { target }: SuiteContext): Promise<string> {
   await using broker = await target.start({
     settings: { "group.initial.rebalance.delay.ms": "0" },

@@ -1,4 +1,4 @@
-// Uses of released types that once stopped compiling. `npm run check:types` checks this file.
+// Uses of released types that must continue to compile. `npm run check:types` checks this file.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BrokerOptions } from "@naru/broker";
@@ -13,7 +13,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 
 type Assignable<From extends To, To> = [From, To];
 type Side = "producer" | "consumer" | undefined;
-/** A program's translation of the monitor's messages has exactly these notices. */
+/** The notice kinds that existing translations of the monitor's messages cover. */
 type NoticeKind =
   | "unlisted"
   | "brokerFailed"
@@ -44,7 +44,7 @@ export type ImplementedByPrograms = [
   >,
 ];
 
-/** Written for 991a72d. Compiled, not run. */
+/** A program written for release 991a72d. It is compiled, not run. */
 export async function firstReleaseProgram(cluster: Cluster): Promise<void> {
   const topics: NewTopic[] = [
     { name: "a", partitionCount: 3 },
@@ -55,20 +55,20 @@ export async function firstReleaseProgram(cluster: Cluster): Promise<void> {
   const producer: Producer = new Producer(cluster, options);
   await producer.send({ topic: "a", value: "v" });
 
-  // The annotations that the changelog recommends.
+  // The type annotations that the changelog recommends.
   const admin: InstanceType<typeof Admin> = new Admin(cluster);
   await admin.describeGroups(["g"]);
   const first: InstanceType<typeof Producer> = new Producer(cluster);
   await first.send({ topic: "a", value: "v", headers: [{ key: "name", value: "value" }] });
 }
 
-/** The assertion that the changelog recommends for a runtime of 991a72d. */
+/** Uses the type assertion that the changelog recommends for a runtime written for 991a72d. */
 export function firstReleaseRuntime(clock: Omit<Clock, "keepAlive">): Runtime {
   const { disk, network, random, workers } = nodeRuntime();
   return { clock, disk, network, random, workers } as Runtime;
 }
 
-/** Written for 72ff1c0. Compiled, not run. */
+/** A program written for release 72ff1c0. It is compiled, not run. */
 export async function secondReleaseProgram(kafka: Kafka, own: Runtime): Promise<void> {
   const admin: Admin = kafka.admin();
   const producer: Producer = kafka.producer();
@@ -88,7 +88,7 @@ export async function secondReleaseProgram(kafka: Kafka, own: Runtime): Promise<
   start(own);
 }
 
-test("the readers of configuration files accept the released option types", () => {
+test("fromSpring and fromProperties accept the released option types", () => {
   const options: SpringOptions = { side: "consumer" };
   assert.equal(fromSpring("spring.kafka.client-id: a", options).clientId, "a");
   assert.equal(fromProperties("client.id=a", options).clientId, "a");

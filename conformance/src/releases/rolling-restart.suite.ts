@@ -13,7 +13,7 @@ import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";
 
 const LAST_RELEASE = "a4d27f1e";
 
-/** The procedure of docs/operating/upgrading.md. It needs the repository's history. */
+/** Tests the procedure in docs/operating/upgrading.md. Requires the repository's git history. */
 export const rollingRestart: Suite = {
   name: "rolling-restart",
   about: "with --all, a cluster of the last release is upgraded and rolled back under load",

@@ -10,14 +10,16 @@ export interface StartedNaru extends AsyncDisposable {
 }
 
 export interface StartOptions {
-  /** The checkout whose command runs. */
+  /** Path of the checkout to run. */
   readonly sources: string;
-  /** Holds `data`, and `secure` for a start with `--secure`. */
+  /** Contains the `data` directory, and the `secure` directory if `--secure` is used. */
   readonly directory: string;
   readonly words?: readonly string[];
 }
 
-/** Nothing expires, so the age of a fixture does not matter. Few partitions keep it small. */
+/**
+ * Disables expiry, so that a fixture's age does not matter. Few partitions keep the fixture small.
+ */
 const settings = [
   "log.retention.ms=-1",
   "offsets.retention.minutes=2147483647",
@@ -25,7 +27,7 @@ const settings = [
   "transaction.state.log.num.partitions=2",
   "group.initial.rebalance.delay.ms=0",
 ];
-/** Three brokers and a controller take ports from this many consecutive ones. */
+/** Number of consecutive ports to reserve for three brokers and a controller. */
 const PORT_COUNT = 5;
 const LIFE_MS_MAX = 110_000;
 
@@ -64,7 +66,7 @@ export async function startNaru({
   };
 }
 
-/** The ports that were free when the file was written may be in use now. */
+/** Assigns new ports to the internal listeners, because the stored ones may now be in use. */
 async function moveInternalListeners(file: string): Promise<void> {
   if (!fs.existsSync(file)) return;
   let text = fs.readFileSync(file, "utf8");

@@ -72,7 +72,7 @@ async function writeFixture(name: string, fill: Fill, options: FixtureOptions = 
   console.log(`wrote ${archive}`);
 }
 
-/** Several segments, every codec, tombstones, transactions, deleted data and group offsets. */
+/** Writes several segments, every codec, tombstones, transactions, a deleted topic and offsets. */
 async function fillBroker(kafka: Client.Kafka): Promise<void> {
   const admin = kafka.admin();
   await admin.createTopics([
@@ -116,7 +116,9 @@ async function fillBroker(kafka: Client.Kafka): Promise<void> {
   }
 }
 
-/** Not for a kill: older releases write the log start offset only at the next checkpoint. */
+/**
+ * Requires a clean stop, because older releases persist the log start offset only at checkpoints.
+ */
 async function fillAndDeleteRecords(kafka: Client.Kafka): Promise<void> {
   await fillBroker(kafka);
   await kafka.admin().deleteRecords([{ topic: "orders", partition: 1, beforeOffset: 2 }]);
@@ -140,7 +142,7 @@ async function fillSecure(kafka: Client.Kafka): Promise<void> {
   ]);
 }
 
-/** Returns the exports of the release's modules, which are named by their directories. */
+/** Imports the release's modules by directory, and merges their exports. */
 async function load<Exports>(...directories: string[]): Promise<Exports> {
   const files = directories.map((each) => path.join(sources, "packages", each, "index.ts"));
   return Object.assign({}, ...(await Promise.all(files.map((file) => import(file))))) as Exports;
@@ -194,7 +196,7 @@ function loseUnsyncedBytes(directory: string): void {
   }
 }
 
-/** Gives one of three brokers records that the others lack, so that it has to truncate them. */
+/** Gives one of three brokers a record that the others lack, so that it must truncate its log. */
 async function divergeOneBroker(directory: string): Promise<void> {
   const run = async (place: string, work: (kafka: Client.Kafka) => Promise<unknown>) => {
     await using naru = await startNaru({ sources, directory: place, words: ["--brokers=3"] });
@@ -259,7 +261,7 @@ async function until(isReached: () => Promise<boolean>): Promise<void> {
   while (!(await isReached())) await sleep(100, undefined, { signal });
 }
 
-/** The only change to the release: its certificates would expire after ten years. */
+/** Extends the certificates' ten-year validity. This is the only patch applied to the release. */
 function extendCertificates(file: string): void {
   const text = fs.readFileSync(file, "utf8");
   const extended = text

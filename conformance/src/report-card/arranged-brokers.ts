@@ -14,23 +14,27 @@ import { newFolder, removeFolder } from "@naru/harness/temp-directories";
 type Settings = Readonly<Record<string, string | number | boolean>>;
 type Protocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
 
-/** A listener for the tests. Ports are free ones, unless the tests have them written in. */
+/** A client listener. It uses a free port unless the tests hard-code one. */
 export interface Listener {
   readonly port?: (nodeId: number) => number;
   /** The port of a proxy in front of it. */
   readonly advertisedPort?: (nodeId: number) => number;
 }
 
-/** The brokers that a suite wants. Naru and Apache Kafka get the same server.properties. */
+/**
+ * The cluster layout that a suite requires. Naru and Apache Kafka get the same server.properties.
+ */
 export interface Arrangement {
-  /** One broker is its own controller. Several have a controller beside them, and a rack each. */
+  /**
+   * A single broker is also the controller. Several get a separate controller and one rack each.
+   */
   readonly nodeIds: readonly number[];
   readonly listeners: Partial<Record<Protocol, Listener>>;
   /** Passwords by mechanism and user. */
   readonly users?: Partial<
     Record<"PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512", Readonly<Record<string, string>>>
   >;
-  /** Whether there is an authorizer, which allows everything that no ACL speaks of. */
+  /** Whether to enable the authorizer, with `allow.everyone.if.no.acl.found`. */
   readonly hasAcls?: boolean;
   readonly settings?: Settings;
 }
@@ -38,14 +42,14 @@ export interface Arrangement {
 const CONTROLLER_ID = 100;
 const MODULES = "org.apache.kafka.common.security";
 
-/** Brokers of one kind, each a process, in the arrangement of a suite. */
+/** Naru or Apache Kafka broker processes, started in the layout that a suite requires. */
 export class ArrangedBrokers implements AsyncDisposable {
   readonly kind: TargetName;
-  /** For their data, and for the files of the tests. */
+  /** Directory for the brokers' data and the tests' files. */
   readonly folder: string;
   readonly keys: TestKeys;
   readonly #arrangement: Arrangement;
-  /** By listener name and node id. */
+  /** Ports by listener name and node id. */
   readonly #ports = new Map<string, number>();
   readonly #running = new Map<number, RunningBroker>();
   #controller: RunningProcess | undefined;
@@ -70,12 +74,12 @@ export class ArrangedBrokers implements AsyncDisposable {
     return brokers;
   }
 
-  /** The port that a broker listens on. */
+  /** Returns the port of a broker's listener. */
   port(listener: Protocol, nodeId = this.#arrangement.nodeIds[0]!): number {
     return this.#ports.get(`${listener} ${nodeId}`)!;
   }
 
-  /** `host:port` of all brokers, with commas. */
+  /** Returns the comma-separated `host:port` addresses of all brokers. */
   bootstrap(listener: Protocol = "PLAINTEXT"): string {
     return this.#arrangement.nodeIds.map((id) => `127.0.0.1:${this.port(listener, id)}`).join();
   }
@@ -84,7 +88,7 @@ export class ArrangedBrokers implements AsyncDisposable {
     return this.#running.get(nodeId)!;
   }
 
-  /** Resolves when the broker answers. */
+  /** Starts a broker, and resolves when it responds to requests. */
   async startBroker(nodeId: number): Promise<void> {
     const [command, ...words] = this.#commandOf(nodeId);
     const place = { port: this.#ports.get(`NODES ${nodeId}`)!, folder: this.#dataDir(nodeId) };
@@ -227,7 +231,7 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 }
 
-/** The arrangement in words, for the page. */
+/** Describes the cluster layout for the report card page. */
 export function describeArrangement({ nodeIds, listeners, users, hasAcls }: Arrangement): string {
   return [
     nodeIds.length === 1 ? "1 broker" : `${nodeIds.length} brokers`,

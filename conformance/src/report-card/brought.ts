@@ -8,15 +8,15 @@ import { once } from "../runner/toolchains.ts";
 
 const BUILD_LIMIT_MS = 900_000;
 
-/** The report card's own files: results, and what its suites need beside their tests. */
+/** Directory of the report card's results and support files. */
 export const cardFolder = path.join(import.meta.dirname, "..", "..", "report-card");
 
-/** Something that is downloaded or built once, into a folder of the cache. */
+/** A dependency that is downloaded or built once into a cache directory. */
 export interface Brought extends Need {
   readonly folder: string;
 }
 
-/** `name` must change when what `bring` makes does: a version is part of it. */
+/** Defines a cached dependency. `name` is the cache key, so it must include the version. */
 export function brought(
   name: string,
   tool: string,
@@ -50,7 +50,7 @@ export function build(
   return output(command, words, { limitMs: BUILD_LIMIT_MS, ...options });
 }
 
-/** A Python of its own with these packages. Returns its command. */
+/** Creates a Python virtual environment with these packages, and returns its interpreter. */
 export async function makePython(folder: string, packages: readonly string[]): Promise<string> {
   await build("python3", ["-m", "venv", path.join(folder, "python")]);
   await build(pythonIn(folder), ["-m", "pip", "install", "-q", ...packages]);
@@ -61,7 +61,7 @@ export function pythonIn(folder: string): string {
   return path.join(folder, "python", "bin", "python");
 }
 
-/** The jars that the pom in a folder of the report card names. */
+/** Defines the jars listed by the pom.xml in a subdirectory of the report card. */
 export function broughtJars(name: string): Brought {
   const libraries = path.join(cacheFolder, "report-card", name, "libs");
   const pom = path.join(cardFolder, name, "pom.xml");

@@ -3,36 +3,36 @@ import type { ArrangedBrokers, Arrangement } from "./arranged-brokers.ts";
 
 export type Outcome = "passed" | "failed" | "skipped";
 
-/** What one run of a test gave. */
+/** The result of one run of a test. */
 export interface TestRun {
-  /** The outcome of each of its cases by name. A test without cases is its own only case. */
+  /** The outcome of each case by name. A test without subtests counts as one case. */
   readonly cases: Readonly<Record<string, Outcome>>;
-  /** All that it printed. It is kept for failed tests. */
+  /** The test's output, which is saved if it failed. */
   readonly output: string;
 }
 
-/** Runs the tests of a suite against brokers that are up, each test by itself. */
+/** Runs the tests of a suite individually against running brokers. */
 export interface Driver extends Partial<AsyncDisposable> {
   run(test: string): Promise<TestRun>;
 }
 
-/** Tests that another project has written, and how they are run here. */
+/** A third-party test suite, and how to run it. */
 export interface ForeignSuite {
-  /** What `npm run report-card` takes, and the name of its file of results. */
+  /** The argument for `npm run report-card`, and the name of the results file. */
   readonly name: string;
-  /** The project, as its users call it. */
+  /** The project's display name. */
   readonly title: string;
   readonly version: string;
   /** Where the tests come from. */
   readonly source: string;
   readonly arrangement: Arrangement;
-  /** They bring and build the tests. */
+  /** Prerequisites that download and build the tests. */
   readonly needs: readonly Need[];
-  /** How many tests run at once. Default: 1. */
+  /** Number of tests that run concurrently. Default: 1. */
   readonly concurrency?: number;
-  /** What is not run, or is skipped by the suite itself, and why. */
+  /** Sentences that explain which tests are excluded or skipped, and why. */
   readonly leftOut: readonly string[];
-  /** Why a case fails on Naru alone, by a part of its name. */
+  /** Explanations for cases that fail only on Naru, keyed by a substring of the case name. */
   readonly reasons?: Readonly<Record<string, string>>;
   /** The tests that `--ci` runs. Default: none. */
   readonly inCi?: RegExp;
@@ -40,5 +40,5 @@ export interface ForeignSuite {
   open(brokers: ArrangedBrokers): Promise<Driver> | Driver;
 }
 
-/** A test is ended, and has failed, after so long. */
+/** A test that runs longer than this is killed and counted as failed. */
 export const TEST_LIMIT_MS = 300_000;

@@ -10,7 +10,7 @@ const printed = `=== RUN   TestRead
         --- SKIP: TestRead/compressed/zstd (0.00s)
 FAIL`;
 
-test("the innermost subtests are the cases", () => {
+test("only the innermost subtests are reported as cases", () => {
   assert.deepEqual(goCases("TestRead", printed, { hasFailed: true }), {
     "TestRead/plain": "passed",
     "TestRead/compressed/lz4": "failed",
@@ -18,7 +18,7 @@ test("the innermost subtests are the cases", () => {
   });
 });
 
-test("a test that ends by a panic behind its subtests has failed", () => {
+test("a test that panics after its subtests have passed is reported as failed", () => {
   const cut = "    --- PASS: TestRead/plain (0.10s)\npanic: test timed out after 5m0s";
   assert.deepEqual(goCases("TestRead", cut, { hasFailed: true }), {
     "TestRead/plain": "passed",
@@ -26,7 +26,7 @@ test("a test that ends by a panic behind its subtests has failed", () => {
   });
 });
 
-test("a program that runs no test has failed", () => {
+test("a run that matches no test is reported as failed", () => {
   const none = "testing: warning: no tests to run\nPASS";
   assert.deepEqual(goCases("TestRead", none, { hasFailed: false }), { TestRead: "failed" });
 });

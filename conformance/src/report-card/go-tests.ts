@@ -8,12 +8,12 @@ import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
 interface GoTestsOptions {
   readonly module: string;
   readonly version: string;
-  /** Folders of the module. The tests of all but the first are named `folder:Test`. */
+  /** Package directories in the module. Tests outside the first are named `directory:Test`. */
   readonly packages: readonly [string, ...string[]];
   readonly tags?: string;
-  /** Subtests that are left out, as `go test -skip` takes them. */
+  /** Pattern of the subtests to exclude, for `go test -skip`. */
   readonly skip?: string;
-  /** Only the tests of files with such a text count: the others never reach a broker. */
+  /** Selects the test files whose source matches. The other files never use a broker. */
   readonly reachesBroker: RegExp;
 }
 
@@ -23,7 +23,7 @@ const outcomes: Readonly<Record<string, Outcome>> = {
   SKIP: "skipped",
 };
 
-/** The tests that a Go module holds, compiled once. Each runs in a process of its own. */
+/** The tests of a Go module. They are compiled once, and each runs in its own process. */
 export class GoTests implements Need {
   readonly #options: GoTestsOptions;
   readonly #brought: Brought;
@@ -37,7 +37,7 @@ export class GoTests implements Need {
         Dir: string;
       };
       fs.symlinkSync(cwd, path.join(folder, "module"));
-      // Go may want to add to these two, and its own copy of a module cannot be written.
+      // Copy these files, because Go may update them and the module cache is read-only.
       for (const name of ["go.mod", "go.sum"]) {
         fs.writeFileSync(path.join(folder, name), fs.readFileSync(path.join(cwd, name)));
       }
@@ -90,8 +90,8 @@ export class GoTests implements Need {
 }
 
 /**
- * Reads what `go test -v` prints. The cases are the innermost subtests. A test that fails by
- * itself, by a panic or by its time limit is a failed case, too.
+ * Parses the output of `go test -v`. The cases are the innermost subtests. If the test fails
+ * outside its subtests, such as by a panic or timeout, it is itself a failed case.
  */
 export function goCases(
   test: string,

@@ -39,7 +39,7 @@ Suites:
   ${names.join("\n  ")}`;
 
 interface Choice {
-  /** Set when only a part of the tests runs. */
+  /** Pattern of the tests to run. Undefined runs all tests. */
   readonly only: RegExp | undefined;
   readonly resumes: boolean;
   /** Whether a new failure counts even if the test passes when it is rerun. */
@@ -76,7 +76,7 @@ async function judgeAll({ values, positionals }: ReturnType<typeof parsed>): Pro
   }
 }
 
-/** Prints the closing lines, and returns the exit code. */
+/** Prints the summary, and returns the exit code. */
 function sumUp(): number {
   for (const loss of tally.losses) console.log(`worse than before: ${loss}`);
   console.log(`${tally.passed} passed, ${tally.losses.length} failed, ${tally.skipped} skipped`);

@@ -1,4 +1,4 @@
-/** The scenarios of our client against brokers that others have built. */
+/** Runs the scenarios of Naru's client against other broker implementations. */
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { inspect } from "node:util";
@@ -28,11 +28,13 @@ interface Started extends AsyncDisposable {
 }
 
 export interface OtherBroker {
-  /** The name of its file of results. */
+  /** The name of its results file. */
   readonly name: string;
   readonly title: string;
   readonly need: Need;
-  /** Why scenarios fail there, by a part of their name. The first that fits counts. */
+  /**
+   * Explanations for failures, keyed by a substring of the scenario name. The first match applies.
+   */
   readonly reasons: Readonly<Record<string, string>>;
   start(): Promise<Started>;
 }
@@ -46,7 +48,7 @@ export interface ClientResult {
 const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
   fs.cpSync(path.join(cardFolder, "kfake"), cwd, { recursive: true });
   await build("go", ["mod", "init", "brokers"], { cwd });
-  // kfake names a version of franz-go that is too old for it.
+  // kfake's go.mod requires a franz-go version that is too old to build it.
   const franzGo = "github.com/twmb/franz-go";
   await build("go", ["get", `${franzGo}/pkg/kfake@${KFAKE_VERSION}`, `${franzGo}@v1.22.4`], {
     cwd,
@@ -69,7 +71,7 @@ function apacheKafkaOf(version: string, reasons: OtherBroker["reasons"] = {}): O
   };
 }
 
-/** A program that prints its bootstrap servers. */
+/** Starts a program that prints its bootstrap servers as its first line. */
 async function startProgram(command: string, words: readonly string[] = []): Promise<Started> {
   const child = new RunningProcess(command, words);
   return {
@@ -114,8 +116,8 @@ export const otherBrokers: readonly OtherBroker[] = [
 ];
 
 /**
- * Prints each scenario as it ends. One that fails and did not `before` runs again on new brokers:
- * if it passes there, it wavers.
+ * Runs the scenarios and prints each result. A failure that is not in `before` is retried on new
+ * brokers, and is reported as flaky if it then passes.
  */
 export async function runClientScenarios(
   broker: OtherBroker,

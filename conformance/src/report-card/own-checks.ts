@@ -6,7 +6,7 @@ import type { Suite } from "../runner/suite.ts";
 import type { ArrangedBrokers } from "./arranged-brokers.ts";
 import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
 
-/** A test that is a function of ours: it has failed when it throws. */
+/** Runs a function as a test case, which fails if the function throws. */
 export async function runCase(name: string, body: () => Promise<void> | void): Promise<TestRun> {
   try {
     await within(name, TEST_LIMIT_MS, Promise.resolve(body()));
@@ -16,7 +16,7 @@ export async function runCase(name: string, body: () => Promise<void> | void): P
   }
 }
 
-/** Runs a suite of `npm run conformance` on brokers of the same kind. Its checks are the cases. */
+/** Runs a conformance suite on the same broker implementation. Each check is one case. */
 export async function runChecks(suite: Suite, { kind, folder }: ArrangedBrokers): Promise<TestRun> {
   const runs: TestRun[] = [];
   const whole = await runCase(suite.name, () =>

@@ -41,7 +41,7 @@ interface FailureCount {
 
 const BY_HAND = "its repository and were run manually because no package contains them";
 
-/** The page, from the committed results. */
+/** Renders the report card page from the committed results. */
 export function reportCardPage(): string {
   const rows: Row[] = [
     ...foreignSuites.flatMap((suite) => rowOf(suite) ?? []),
@@ -184,7 +184,7 @@ ${counts}
 ${result.findings.map((finding) => `- ${finding}\n`).join("")}`;
 }
 
-/** Scenarios of our own are named one by one. */
+/** Renders a table that lists every case of one of Naru's own suites. */
 function ownCases(suite: ForeignSuite, heading: string): string {
   const result = readResult<Verdicts>(suite.name);
   if (result === undefined) return "Not run yet.";

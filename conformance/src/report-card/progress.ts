@@ -3,13 +3,15 @@ import * as path from "node:path";
 import type { TestRun } from "./foreign-suite.ts";
 import type { Round, Runs } from "./verdicts.ts";
 
-/** The runs of a suite so far. They are kept in a folder, so that a stopped command can go on. */
+/**
+ * The runs of a suite so far. They are stored on disk, so that an interrupted command can resume.
+ */
 export class Progress {
   readonly #folder: string;
   readonly #file: string;
   readonly #tests: Record<string, Runs> = {};
 
-  /** Without `resumes`, or when the run before came to its end, it begins with nothing. */
+  /** Loads an unfinished run if `resumes` is set and one exists. Otherwise starts empty. */
   constructor(folder: string, { resumes }: { resumes: boolean }) {
     this.#folder = folder;
     this.#file = path.join(folder, "unfinished.json");
@@ -25,7 +27,7 @@ export class Progress {
     return this.#tests[test] ?? {};
   }
 
-  /** Returns the file with the output of a test that failed. */
+  /** Records a run. If it failed, saves its output and returns the file's path. */
   add(test: string, round: Round, { cases, output }: TestRun): string | undefined {
     this.#tests[test] = { ...this.of(test), [round]: cases };
     fs.writeFileSync(`${this.#file}.part`, JSON.stringify(this.#tests));
@@ -36,7 +38,7 @@ export class Progress {
     return file;
   }
 
-  /** The output of failed tests stays until the next run. */
+  /** Deletes the resume state. The output of failed tests is kept until the next run. */
   finish(): void {
     fs.rmSync(this.#file, { force: true });
   }

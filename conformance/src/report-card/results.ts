@@ -2,20 +2,20 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { cardFolder } from "./brought.ts";
 
-/** What is committed of a run: the page is made from these. */
+/** A result with its date, as committed to git. The page is generated from these. */
 export type Dated<T> = T & { readonly date: string };
 
 function fileOf(name: string): string {
   return path.join(cardFolder, "results", `${name}.json`);
 }
 
-/** undefined when there is none yet. */
+/** Returns the committed result, or undefined if there is none. */
 export function readResult<T>(name: string): Dated<T> | undefined {
   if (!fs.existsSync(fileOf(name))) return undefined;
   return JSON.parse(fs.readFileSync(fileOf(name), "utf8")) as Dated<T>;
 }
 
-/** Of the suites that no package holds. Whoever has run one puts its result into `by-hand`. */
+/** Returns the results in `by-hand`, for suites that are not packaged and must be run manually. */
 export function resultsByHand<T>(): Dated<T>[] {
   const files = fs.readdirSync(path.join(cardFolder, "results", "by-hand")).toSorted();
   return files.flatMap((file) => readResult<T>(`by-hand/${path.parse(file).name}`) ?? []);

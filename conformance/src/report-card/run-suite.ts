@@ -3,7 +3,7 @@ import type { ForeignSuite } from "./foreign-suite.ts";
 import type { Progress } from "./progress.ts";
 import { isDue, type Round, rounds, type Verdicts, verdictsOf } from "./verdicts.ts";
 
-/** Runs tests of a suite on Naru, and those that fail again there and on Apache Kafka. */
+/** Runs tests on Naru, reruns the failures, and runs repeated failures on Apache Kafka. */
 export async function runForeignSuite(
   suite: ForeignSuite,
   tests: readonly string[],

@@ -7,7 +7,10 @@ export class Tally {
   /** One sentence for each result that fails the command. */
   readonly losses: string[] = [];
 
-  /** Records a suite with a missing prerequisite. In CI, only the allowed skips are harmless. */
+  /**
+   * Records a suite with a missing prerequisite. In CI, that is a failure unless the skip is
+   * allowed.
+   */
   skip(suite: string, reason: string, env: NodeJS.ProcessEnv = process.env): void {
     if (maySkip(reason, env)) this.skipped += 1;
     else this.losses.push(`${suite}: cannot be skipped with CI=true: ${reason}`);

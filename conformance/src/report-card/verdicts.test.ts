@@ -5,7 +5,7 @@ import { isDue, losses, rounds, type Runs, strictLosses, verdictsOf } from "./ve
 const dueRounds = (runs: Runs): string[] => rounds.filter((round) => isDue(round, runs));
 const nothing = verdictsOf([]);
 
-test("a test goes to Apache Kafka only when it has failed twice on Naru", () => {
+test("a test runs on Apache Kafka only after it has failed twice on Naru", () => {
   const naru = { a: "failed", b: "passed" } as const;
   assert.deepEqual(dueRounds({}), ["naru"]);
   assert.deepEqual(dueRounds({ naru: { a: "passed", b: "skipped" } }), []);
@@ -14,7 +14,7 @@ test("a test goes to Apache Kafka only when it has failed twice on Naru", () => 
   assert.deepEqual(dueRounds({ naru, "naru-again": naru }), ["apache-kafka"]);
 });
 
-test("a case that fails on both does not hide its neighbour that fails on Naru alone", () => {
+test("a case that fails on both brokers does not hide a sibling that fails only on Naru", () => {
   const naru = { a: "failed", b: "failed", c: "failed", d: "passed", e: "skipped" } as const;
   const runs: Runs = {
     naru,
@@ -30,19 +30,19 @@ test("a case that fails on both does not hide its neighbour that fails on Naru a
   });
 });
 
-test("a test that crashes on Naru and passes with all its cases on Kafka fails on Naru alone", () => {
+test("a test that crashes on Naru and passes on Kafka counts as failing only on Naru", () => {
   const naru = { whole: "failed" } as const;
   const runs: Runs = { naru, "naru-again": naru, "apache-kafka": { "whole/a": "passed" } };
   assert.deepEqual(verdictsOf([runs]).failedOnNaruAlone, ["whole"]);
 });
 
-test("a case that a crash on Apache Kafka did not reach fails on Naru alone", () => {
+test("a failed case that a crashed Apache Kafka run did not reach counts as failing only on Naru", () => {
   const naru = { "whole/a": "failed", "whole/b": "failed" } as const;
   const runs: Runs = { naru, "naru-again": naru, "apache-kafka": { "whole/a": "failed" } };
   assert.deepEqual(verdictsOf([runs]).failedOnNaruAlone, ["whole/b"]);
 });
 
-test("a new failure and a new skip are losses; a known failure and a wavering test are not", () => {
+test("new failures and new skips are regressions, but known failures and flaky tests are not", () => {
   const before = { ...nothing, passed: ["a", "b", "c"], failedOnNaruAlone: ["d"] };
   const now = { ...nothing, failedOnNaruAlone: ["a", "d"], skipped: ["b"], wavering: ["c"] };
   assert.deepEqual(losses(before, now), [
@@ -51,7 +51,7 @@ test("a new failure and a new skip are losses; a known failure and a wavering te
   ]);
 });
 
-test("in CI, a case that passed before and fails its first run is a loss, whatever follows", () => {
+test("in CI, a previously passing case that fails its first run is a regression regardless of reruns", () => {
   const before = { ...nothing, passed: ["a", "b", "c", "d"] };
   const naru = { a: "failed", b: "failed", c: "failed", d: "passed" } as const;
   const runs: Runs = {
@@ -66,7 +66,7 @@ test("in CI, a case that passed before and fails its first run is a loss, whatev
   ]);
 });
 
-test("in CI, a test that crashes before it reports its cases is a loss even if a rerun passes", () => {
+test("in CI, a test that crashes before reporting its cases is a regression even if a rerun passes", () => {
   const before = { ...nothing, passed: ["file::a"] };
   const runs: Runs = { naru: { file: "failed" }, "naru-again": { "file::a": "passed" } };
   assert.deepEqual(strictLosses(before, verdictsOf([runs])), [
@@ -74,7 +74,7 @@ test("in CI, a test that crashes before it reports its cases is a loss even if a
   ]);
 });
 
-test("in CI, the failures in the committed result are not losses", () => {
+test("in CI, failures that are in the committed result are not regressions", () => {
   const before = { ...nothing, wavering: ["a"], failedOnBoth: ["b"], failedOnNaruAlone: ["c"] };
   assert.deepEqual(strictLosses(before, before), []);
   assert.deepEqual(strictLosses(before, { ...nothing, wavering: ["b", "c"] }), []);

@@ -1,6 +1,6 @@
 /**
- * What the runs of a suite's tests amount to. A test runs on Naru. If a case of it fails, it runs
- * there again, alone and on new brokers; if the case fails again, the test runs on Apache Kafka.
+ * Classifies test results. A test first runs on Naru. If one of its cases fails, the test is rerun
+ * alone on new Naru brokers. If that case fails again, the test runs on Apache Kafka.
  */
 import type { Outcome } from "./foreign-suite.ts";
 
@@ -11,17 +11,17 @@ type Cases = Readonly<Record<string, Outcome>>;
 /** The runs of one test so far. */
 export type Runs = Partial<Record<Round, Cases>>;
 
-/** The names of cases by what became of them. */
+/** Case names, grouped by verdict. */
 export interface Verdicts {
   passed: string[];
   skipped: string[];
-  /** They failed on Naru, and passed there at the second try. */
+  /** Flaky cases, which failed on Naru and passed on the rerun. */
   wavering: string[];
   failedOnBoth: string[];
   failedOnNaruAlone: string[];
 }
 
-/** Whether a test has still to run in this round. */
+/** Returns whether a test still has to run in this round. */
 export function isDue(round: Round, runs: Runs): boolean {
   if (runs[round] !== undefined) return false;
   if (round === "naru") return true;
@@ -47,7 +47,7 @@ export function verdictsOf(tests: readonly Runs[]): Verdicts {
   return verdicts;
 }
 
-/** In what a result is worse than the one before, a sentence each. */
+/** Returns one sentence for each regression from the previous result. */
 export function losses(before: Verdicts, now: Verdicts): string[] {
   const known = new Set([...before.failedOnNaruAlone, ...before.failedOnBoth]);
   const passed = new Set(before.passed);
@@ -82,12 +82,17 @@ function casesThat(outcome: Outcome, cases: Cases = {}): string[] {
     .toSorted();
 }
 
-/** A case that Apache Kafka's run did not reach is no excuse for Naru. */
+/**
+ * Returns whether the run reported the case as failed. A case that it never reached does not count.
+ */
 function isSeenFailing(cases: Cases | undefined, name: string): boolean {
   return casesThat("failed", cases).some((each) => each === name || each.startsWith(`${name}/`));
 }
 
-/** A case that a run does not name has failed if the test ended early, or has other names now. */
+/**
+ * Returns whether the case failed. If it is absent, any failure in the run counts, because the test
+ * may have ended early or named its cases differently.
+ */
 function hasFailed(cases: Cases | undefined, name: string): boolean {
   if (cases === undefined) return false;
   return name in cases ? cases[name] === "failed" : casesThat("failed", cases).length > 0;

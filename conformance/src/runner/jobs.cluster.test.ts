@@ -7,7 +7,7 @@ import { runInJobs } from "./jobs.ts";
 const program = [path.join(import.meta.dirname, "testdata/job.ts")] as const;
 after(removeAllFolders);
 
-test("suites that build the packages run in one job, and others beside them", async () => {
+test("suites that build the packages share one job, and other suites run in another", async () => {
   const suites = [
     { name: "a", buildsPackages: true },
     { name: "b", buildsPackages: true },
@@ -26,7 +26,7 @@ test("a suite that must run alone starts after all others have finished", async 
   assert.equal([...tallies.keys()].at(-1), "alone");
 });
 
-test("a suite that ends its process has failed, and the next one runs", async () => {
+test("a suite whose process exits is reported as failed, and the next suite still runs", async () => {
   const tallies = await runInJobs([{ name: "crash" }, { name: "next" }], { jobCount: 1, program });
   assert.deepEqual(
     [...tallies.values()].map(({ failures }) => failures[0]),

@@ -42,7 +42,7 @@ export async function runInJobs(
   return tallies;
 }
 
-/** The job's side: runs what it is told. Resolves when nothing more will come. */
+/** Runs the suites that the parent process sends. Resolves when the parent disconnects. */
 export function serveAsJob(run: (name: string) => Promise<Tally>): Promise<void> {
   process.on("message", (name: string) => void run(name).then((tally) => process.send?.(tally)));
   return new Promise((resolve) => {
@@ -68,7 +68,7 @@ class Job {
       const failures = [`${name}: its process ended with ${code ?? signal}`];
       resolve({ passed: 0, failed: 1, skipped: 0, failures });
     };
-    // A process that cannot be told any more is about to exit.
+    // Ignore send errors. They mean that the process is exiting, which `onExit` handles.
     this.#child
       .once("message", resolve)
       .once("exit", onExit)

@@ -70,7 +70,7 @@ class SuiteRun {
   }
 
   readonly check: Check = async (name, body) => {
-    // A suite that ran over its limit has failed already. Its later results are ignored.
+    // A suite that exceeded its time limit has already failed. Its later results are ignored.
     if (this.#isOver) throw new Error(`${this.#suite.name}: its time is over.`);
     this.count += 1;
     const startMs = performance.now();

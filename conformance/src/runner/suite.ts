@@ -1,39 +1,41 @@
 import type { Target, TargetName } from "@naru/harness/brokers/target";
 import type { Need } from "@naru/harness/prerequisites";
 
-/** One named statement of behaviour, in a time limit. A failure ends it, not the suite. */
+/** Runs one named check with a time limit. A failure is recorded and does not end the suite. */
 export type Check = (name: string, body: () => Promise<void> | void) => Promise<void>;
 
 export interface SuiteContext {
   readonly target: Target;
   readonly check: Check;
-  /** A folder of the suite's own; it is removed at the end. */
+  /** A temporary directory that is removed when the suite ends. */
   readonly folder: string;
-  /** Prints a line of what was measured. */
+  /** Prints an informational line, such as a measurement. */
   readonly note: (text: string) => void;
-  /** Whether a suite that has a long form shall take it. */
+  /** Whether to run the suite's long form (`--all`). */
   readonly isLong: boolean;
 }
 
-/** One subject that is tested with other people's software. */
+/** A group of related checks. */
 export interface Suite {
   readonly name: string;
   readonly about: string;
-  /** What it can be held against: Apache Kafka itself tells failures of the suite from ours. */
+  /**
+   * The brokers that it can test. A run on Apache Kafka separates bugs in the suite from Naru's.
+   */
   readonly targets: readonly TargetName[];
   readonly needs: readonly Need[];
-  /** It writes or reads `dist` of the packages: no two such suites run at the same time. */
+  /** Whether it writes or reads the packages' `dist`. Such suites never run concurrently. */
   readonly buildsPackages?: boolean;
   /** Its timeouts are too short for a busy machine, so no other suite runs at the same time. */
   readonly runsAlone?: boolean;
-  /** How long all of it may take. */
+  /** Time limit for the whole suite. */
   readonly limitMs?: number;
-  /** How long one check may take. */
+  /** Time limit for each check. */
   readonly checkLimitMs?: number;
   run(context: SuiteContext): Promise<void>;
 }
 
-/** Thrown where something turns out to be impossible on this machine. */
+/** Skips the current check or suite, because it cannot run on this machine. */
 export class SkipError extends Error {}
 
 export const bothTargets: readonly TargetName[] = ["naru", "apache-kafka"];

@@ -14,17 +14,17 @@ import { hasCommand, lastLines, run } from "@naru/harness/processes";
 const here = path.join(import.meta.dirname, "../../programs/group-members");
 const BUILD_LIMIT_MS = 240_000;
 
-/** The program that Go builds of `members/franz-go`. */
+/** Path of the binary built from `programs/group-members/franz-go`. */
 export const franzGoProgram = path.join(cacheFolder, "franz-go-member");
 const pythonFolder = path.join(cacheFolder, "python");
-/** The Python that has confluent-kafka. */
+/** The Python interpreter that has confluent-kafka installed. */
 export const pythonCommand = commandIn(pythonFolder);
-/** The program of the members of confluent-kafka. */
+/** The group member program for confluent-kafka. */
 export const pythonProgram = path.join(here, "member.py");
-/** The folder of the compiled Member.java. */
+/** Output directory of the compiled Member.java. */
 export const javaClasses = path.join(cacheFolder, "members");
 
-/** A command that must succeed; undefined, or why it did not. */
+/** Runs a build step. Returns undefined on success, or a description of the failure. */
 export async function step(
   command: string,
   words: readonly string[],
@@ -36,16 +36,16 @@ export async function step(
   return `${command} ${words.slice(0, 3).join(" ")} ended with ${done.code ?? done.signal}: ${said}`;
 }
 
-/** Does the work once, however many suites ask. */
+/** Creates a prerequisite that runs `work` at most once and caches the result. */
 export function once(work: () => Promise<string | undefined>): Need {
   let response: Promise<string | undefined> | undefined;
   return { missing: () => (response ??= work()) };
 }
 
-/** franz-go's member, built by Go, which brings its modules. */
+/** Builds the franz-go group member. Go downloads its modules. */
 export const franzGo: Need = once(async () => {
   if (!(await hasCommand("go"))) return "there is no go to build the member of franz-go";
-  // Go's own cache makes this quick where nothing has changed.
+  // Go's build cache makes this fast if nothing has changed.
   return step("go", ["build", "-o", franzGoProgram, "."], path.join(here, "franz-go"));
 });
 
@@ -68,7 +68,7 @@ function commandIn(folder: string): string {
   return path.join(folder, "bin", "python");
 }
 
-/** confluent-kafka in a Python of its own. */
+/** Installs confluent-kafka in a virtual environment. */
 export const confluentKafka = pythonWith("confluent-kafka==2.16.1", pythonFolder);
 
 const registryFolder = path.join(cacheFolder, "python-schema-registry");
@@ -82,13 +82,13 @@ export const pythonWithSchemaRegistry = {
 };
 
 const otlpFolder = path.join(cacheFolder, "opentelemetry-proto");
-/** OpenTelemetry's protobuf definitions, and the Python that has them. */
+/** A Python environment with OpenTelemetry's protobuf definitions. */
 export const openTelemetryProto = {
   command: commandIn(otlpFolder),
   need: pythonWith("opentelemetry-proto==1.38.0", otlpFolder),
 };
 
-/** A version of kafka-python, and the Python that has it. */
+/** A Python environment with one version of kafka-python. */
 export interface KafkaPython {
   readonly version: string;
   readonly command: string;

@@ -30,7 +30,7 @@ interface Version {
 
 type Versions = readonly [before: Version, after: Version];
 
-/** Returns the texts of a schema and of its later version. */
+/** Returns the JSON text of a schema and of its later version. */
 export function evolvedAvro(random: SeededRandom): [string, string] {
   const evolution = new Evolution(random);
   const [before, after] = random.chance(0.8) ? evolution.record(0) : evolution.union(0);
@@ -115,7 +115,7 @@ class Evolution {
     ];
   }
 
-  /** Each is in a record of its own, so that a union cannot resolve it to another logical type. */
+  /** Wraps each logical type in a record, so that a union cannot resolve it to another one. */
   #logical(): Versions {
     const name = `L${this.#nameCount++}`;
     const decimal = { logicalType: "decimal", precision: 28, scale: this.#random.below(9) };

@@ -15,7 +15,7 @@ import { registryPrograms } from "./registry-process.ts";
 const PAIR_COUNT = 10_000;
 const LIMIT_MS = 180_000;
 const libraries = path.join(cacheFolder, "avro", "libs");
-/** The class path of Apache Avro, and its download. */
+/** The class path of Apache Avro. `avroJars` downloads the jars. */
 export const avroClassPath = path.join(libraries, "*");
 export const avroJars = once(() =>
   downloadJars({ name: "Apache Avro", pom: path.join(registryPrograms, "pom.xml"), libraries }),

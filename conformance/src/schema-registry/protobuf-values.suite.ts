@@ -22,7 +22,7 @@ const LIMIT_MS = 1_800_000;
 /** The magic byte, the schema ID and the index of the first message. */
 const PREFIX_BYTES = 6;
 
-/** A result of Google's runtime. Null stands for a rejection. */
+/** A result from Google's runtime. A null value means that the input was rejected. */
 interface Result {
   readonly value: unknown;
   readonly data?: string | null;
@@ -32,9 +32,9 @@ interface Result {
 interface Case {
   readonly schemas: readonly string[];
   readonly id: number;
-  /** The same values as Google's runtime and as Naru wrote them, in hexadecimal. */
+  /** Each value as serialized by Google's runtime and by Naru, in hexadecimal. */
   readonly written: readonly (readonly [string, string])[];
-  /** Everything that is read, starting with `written`. */
+  /** All payloads to deserialize, starting with those in `written`. */
   readonly data: readonly string[];
 }
 

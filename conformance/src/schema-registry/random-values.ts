@@ -1,7 +1,7 @@
-// Random data that does not depend on a schema. A serde selects the data that is valid for one.
+// Generates random data without a schema. A serde then filters out data that its schema rejects.
 import type { SeededRandom } from "@naru/harness/seeded-random";
 
-/** Small numbers are valid as lengths, counts and branch indexes. */
+/** Returns a payload of small numbers, which are valid as lengths, counts and branch indexes. */
 export function avroPayload(random: SeededRandom): number[] {
   return Array.from({ length: 400 }, () => random.pick([0, 0, 0, 2, 2, 4, 6]));
 }

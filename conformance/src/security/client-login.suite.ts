@@ -16,7 +16,7 @@ import { alice, SESSION_MS, startSecuredKafka, type SecuredKafka } from "./secur
 import type { Check, Suite } from "../runner/suite.ts";
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
-/** Requests at a time, and for how many sessions. */
+/** Number of concurrent requests, and number of SASL sessions that the load must span. */
 const LOAD = { requestCount: 20, sessionCount: 3 };
 const runtime = nodeRuntime();
 
@@ -27,7 +27,7 @@ interface Login {
   readonly sasl?: SaslOptions | undefined;
 }
 
-/** The asking side of TLS and SASL against listeners of Apache Kafka. */
+/** Tests the client side of TLS and SASL against Apache Kafka's listeners. */
 export const clientLogin: Suite = {
   name: "client-login",
   about:
@@ -66,7 +66,7 @@ async function letIn(login: Login): Promise<void> {
   }
 }
 
-/** Kafka's unsecured tokens: claims without a signature. */
+/** Returns an unsigned JWT, which Kafka's unsecured OAUTHBEARER validator accepts. */
 function tokenOf(subject: string): string {
   const seconds = Math.floor(Date.now() / 1000);
   const claims = { sub: subject, iat: seconds, exp: seconds + 3_600 };
@@ -87,7 +87,7 @@ function javaSettings(trustStore: string, password: string): string {
   ].join("\n");
 }
 
-/** A whole client, not a connection alone. */
+/** Tests authentication through the `Kafka` client instead of a single connection. */
 async function checkClient(check: Check, { ca, saslSslPort }: SecuredKafka): Promise<void> {
   const as = (password: string): Kafka => {
     const sasl = { mechanism: "SCRAM-SHA-256", username: alice.username, password } as const;
@@ -112,7 +112,7 @@ async function checkClient(check: Check, { ca, saslSslPort }: SecuredKafka): Pro
   });
 }
 
-/** Kafka's tool and ours take one file. */
+/** Checks that Kafka's tools and Naru's accept the same properties file. */
 async function checkTools(check: Check, kafka: SecuredKafka, folder: string): Promise<void> {
   const [file, wrong] = ["client.properties", "wrong.properties"].map((name) =>
     path.join(folder, name),
@@ -218,7 +218,7 @@ async function failureOf(login: Login): Promise<Failure> {
   throw new Error("found a connection that was let in, expected an error.");
 }
 
-/** Several requests at any time, through the ends of several sessions. */
+/** Keeps requests in flight across several reauthentications of one connection. */
 async function renewUnderLoad({ ca, saslSslPort: port }: SecuredKafka): Promise<void> {
   let tokenCount = 0;
   const token = async (): Promise<{ value: string }> => {
@@ -234,7 +234,7 @@ async function renewUnderLoad({ ca, saslSslPort: port }: SecuredKafka): Promise<
     while (tokenCount <= LOAD.sessionCount) assert.equal(await brokerCount(connection), 1);
   };
   await Promise.all(Array.from({ length: LOAD.requestCount }, ask));
-  // A quiet connection outlives its session: the next request finds out.
+  // An idle connection outlives its session, so the next request must reauthenticate.
   await runtime.clock.after(SESSION_MS + 500);
   assert.equal(await brokerCount(connection), 1);
   assert.ok(connection.isOpen, `expected an open connection after ${tokenCount} logins`);

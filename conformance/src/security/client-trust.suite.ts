@@ -11,7 +11,7 @@ import type { Check, Suite } from "../runner/suite.ts";
 
 type Settings = Record<string, string>;
 
-/** The chain that each broker sends, and the trust stores below with which clients accept it. */
+/** Each server certificate chain, with the entries of `trustStores` that must accept it. */
 const servers = [
   [
     ["server", "issuing-ca", "root-ca"],
@@ -22,7 +22,7 @@ const servers = [
     ["root-ca", "issuing-ca", "server", "namesake-ca root-ca"],
   ],
   [["server"], ["issuing-ca", "server"]],
-  // Its authorities are those in the client's key store.
+  // This chain's CAs are the ones in the client's key store.
   [["impostor", "team-ca"], ["clients-ca"]],
 ] as const;
 const trustStores = [
@@ -35,7 +35,9 @@ const trustStores = [
   "",
 ];
 
-/** Key store formats, trust stores and certificate chains, with Java's client and Naru's. */
+/**
+ * Compares Java's client and Naru's across key store formats, trust stores and certificate chains.
+ */
 export const clientTrust: Suite = {
   name: "client-trust",
   about: "Naru's client trusts the same brokers as Java's, for each store format and chain",
@@ -75,7 +77,7 @@ export const clientTrust: Suite = {
   },
 };
 
-/** Both clients, which get the same properties file. Any failure but one of TLS throws. */
+/** Connects with either client, using the same properties. Errors other than TLS failures throw. */
 class Clients implements Disposable {
   readonly #stores: OpensslStores;
   readonly #tools = new KafkaTools();
@@ -115,7 +117,7 @@ function textOf(settings: Settings): string {
     .join("\n");
 }
 
-/** It trusts only the clients' root, so a client has to send its whole chain. */
+/** Starts a broker that trusts only the clients' root CA, so a client must send its whole chain. */
 async function startTlsBroker(
   stores: OpensslStores,
   chain: readonly string[],

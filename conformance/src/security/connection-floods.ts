@@ -8,7 +8,7 @@ import type { SuiteContext } from "../runner/suite.ts";
 
 const MIB = 1_048_576;
 
-/** Waves of connections that never log in. Others are served meanwhile, in bounded memory. */
+/** Opens waves of unauthenticated connections. Other clients must still work, in bounded memory. */
 export async function checkFloods(
   { check, note, isLong }: Pick<SuiteContext, "check" | "note" | "isLong">,
   { broker, addresses }: SecuredBroker,
@@ -48,7 +48,8 @@ export async function checkFloods(
         `${what}: ${sizes.map((size) => Math.round(size / MIB)).join(", ")} MiB before and after each wave`,
       );
       assert.ok(Math.max(...sizes) - sizes[0]! < 200 * MIB);
-      // The first waves fill the allocator. Later ones leave only garbage, which V8 collects late.
+      // The first waves warm up the allocator. Later ones add only garbage, which V8 collects
+      // lazily.
       if (isLong) assert.ok(sizes.at(-1)! - sizes[20]! < 48 * MIB);
     });
   }

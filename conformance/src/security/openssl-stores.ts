@@ -5,9 +5,9 @@ import * as path from "node:path";
 export const STORE_PASSWORD = "secret1";
 
 /**
- * Certificates and stores in one directory, made by openssl and keytool.
+ * Certificates and stores in one directory, created with openssl and keytool.
  *
- *   root-ca -> issuing-ca -> server          namesake-ca: the name of root-ca, and another key
+ *   root-ca -> issuing-ca -> server          namesake-ca: root-ca's subject with a different key
  *   clients-ca -> team-ca -> client, impostor
  */
 export class OpensslStores {

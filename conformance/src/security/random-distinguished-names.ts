@@ -3,7 +3,7 @@ import { distinguishedName } from "../../../packages/broker/src/security/disting
 import { principalMapping } from "../../../packages/broker/src/security/principal-mapping.ts";
 import type { Step } from "../../../packages/broker/test/security/random-acls.ts";
 
-/** CN twice, OU, O, C, L, ST, STREET, serial number, DC, UID, e-mail. */
+/** OIDs of CN (twice), OU, O, C, L, ST, STREET, serial number, DC, UID and email address. */
 const oids = [
   "550403",
   "550403",
@@ -30,11 +30,13 @@ const rules = [
   "DEFAULT",
 ];
 
-/** A random name of a certificate: as it is, and after random mapping rules. */
+/**
+ * Generates a random distinguished name, and maps it with the default rule and with random rules.
+ */
 export function nameSteps(dice: SeededRandom): Step[] {
   const attribute = (): Buffer => {
     const text = Array.from({ length: dice.between(1, 7) }, () => dice.pick(signs)).join("");
-    // UTF8String; of plain text also PrintableString, IA5String and OCTET STRING.
+    // Use UTF8String, or for ASCII text also PrintableString, IA5String or OCTET STRING.
     const tag = /^[ -~]*$/.test(text) ? dice.pick([0x0c, 0x13, 0x16, 0x04]) : 0x0c;
     return der(0x30, [
       der(0x06, [Buffer.from(dice.pick(oids), "hex")]),

@@ -2,11 +2,11 @@ import { messageOf } from "@naru/runtime";
 import { output } from "@naru/harness/processes";
 
 /**
- * One client logs in over TLS and sends `count` records, a tenth of a second apart. It sends one
- * more, "last", in a transaction, and reads all of them in a group.
+ * A client authenticates over TLS and sends `count` records at 100 ms intervals. It then sends the
+ * record "last" in a transaction, and consumes all records in a group.
  */
 export interface LoginTrial {
-  /** Of topic, group and transactional id. */
+  /** The topic name, group id and transactional id. */
   readonly name: string;
   readonly address: string;
   readonly mechanism: "SSL" | "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512" | "OAUTHBEARER";
@@ -14,15 +14,15 @@ export interface LoginTrial {
   /** A password or a token. */
   readonly secret: string;
   readonly caFile: string;
-  /** Key and certificate, for the mechanism SSL. */
+  /** File with the client key and certificate, for the SSL mechanism. */
   readonly identityFile: string;
   readonly count: number;
 }
 
-/** Runs trials; the outcome of each is "ok", or the client's own error. */
+/** Runs trials. Each outcome is "ok" or the client's error message. */
 export type RunTrials = (trials: readonly LoginTrial[]) => Promise<string[]>;
 
-/** A program that reads one trial a line, with tabs between its fields. */
+/** Runs trials in an external program that reads one tab-separated trial per line. */
 export function inProgram(command: string, words: () => readonly string[]): RunTrials {
   return async (trials) => {
     const input = trials
@@ -35,7 +35,7 @@ export function inProgram(command: string, words: () => readonly string[]): RunT
   };
 }
 
-/** A client in this process. */
+/** Runs trials with a client in this process. */
 export function inProcess(trial: (one: LoginTrial) => Promise<void>): RunTrials {
   return (trials) => Promise.all(trials.map((one) => trial(one).then(() => "ok", messagesOf)));
 }

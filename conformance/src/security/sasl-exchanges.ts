@@ -20,7 +20,10 @@ const scram =
   async (talk) =>
     (await talk.scram(...words)).outcome;
 
-/** Conversations on a new connection. Sessions of PLAIN have an end, those of SCRAM have none. */
+/**
+ * SASL exchanges that each run on a new connection. PLAIN sessions expire, and SCRAM sessions do
+ * not.
+ */
 export const saslExchanges: Readonly<Record<string, LoginTalk>> = {
   "no login": async () => "",
   "ApiVersions twice": async (talk) => [

@@ -22,7 +22,9 @@ import type { Suite } from "../runner/suite.ts";
 
 const LIMIT_MS = 120_000;
 
-/** `naru start --secure` as its greeting says, and Apache Kafka on the same two folders. */
+/**
+ * Follows the instructions that `naru start --secure` prints, then runs Apache Kafka on its files.
+ */
 export const secureStart: Suite = {
   name: "secure-start",
   about:
@@ -62,7 +64,7 @@ export const secureStart: Suite = {
   },
 };
 
-/** A working folder with `naru-secure` and `naru-data`. */
+/** A working directory that contains `naru-secure` and `naru-data`. */
 class Site {
   readonly folder: string;
   readonly properties: string;
@@ -72,7 +74,7 @@ class Site {
     this.properties = path.join(folder, "naru-secure", "server.properties");
   }
 
-  /** The file is edited before the first start: other suites may take 9093 and 9094 meanwhile. */
+  /** Prepares the directory with free ports, because other suites may use 9093 and 9094. */
   static async make(folder: string): Promise<Site> {
     const site = new Site(folder);
     const request = { hosts: [], port: await freePort(), dataDir: path.join(folder, "naru-data") };
@@ -100,10 +102,10 @@ class Site {
     return started(child, async () => child.stdout.includes("Try in another terminal"));
   }
 
-  /** Resolves when the cluster has this many brokers. */
+  /** Starts Apache Kafka, and resolves when the cluster has `brokerCount` brokers. */
   startKafka(properties: string, brokerCount: number): Promise<Started> {
     return started(new RunningProcess("java", kafkaNodeArguments(properties)), async () => {
-      // Each look is a TLS handshake and a login, which Java should not have to compete with.
+      // Poll slowly, because each TLS handshake and authentication takes CPU from the starting JVM.
       await timers.setTimeout(500);
       await using kafka = this.client("admin");
       return (await kafka.admin().describeCluster()).nodes.length === brokerCount;

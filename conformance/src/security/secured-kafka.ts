@@ -5,22 +5,22 @@ import type { RunningBroker } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
 
-/** A user that every mechanism knows. */
+/** A user that exists for every password mechanism. */
 export const alice = { username: "alice", password: "wonderland" };
 
-/** How long a login holds, so that a suite sees several. */
+/** SASL session lifetime, short enough that a suite spans several sessions. */
 export const SESSION_MS = 2_500;
 
-/** An Apache Kafka with listeners that need authentication. */
+/** An Apache Kafka broker with listeners that require authentication. */
 export interface SecuredKafka extends AsyncDisposable {
   readonly broker: RunningBroker;
-  /** Any mechanism, over TLS. */
+  /** Port of the SASL_SSL listener, which enables all mechanisms. */
   readonly saslSslPort: number;
-  /** TLS that asks for a certificate. */
+  /** Port of the SSL listener, which requires a client certificate. */
   readonly sslPort: number;
-  /** The certificate of the broker, which is its own authority. */
+  /** The broker's self-signed certificate. */
   readonly ca: string;
-  /** The same with its key: a client that shows it is let in, too. */
+  /** The broker's certificate and key, which are also accepted as a client identity. */
   readonly identity: { readonly pfx: Uint8Array; readonly passphrase: string };
 }
 
@@ -28,7 +28,7 @@ const STORE_PASSWORD = "secret1";
 const KEYTOOL_LIMIT_MS = 20_000;
 const security = "org.apache.kafka.common.security";
 
-/** Starts it with a certificate for localhost and 127.0.0.1. */
+/** Starts the broker with a certificate for localhost and 127.0.0.1. */
 export async function startSecuredKafka(folder: string): Promise<SecuredKafka> {
   const store = path.join(folder, "broker.p12");
   const ca = await makeCertificate(store);
@@ -86,7 +86,7 @@ export async function startSecuredKafka(folder: string): Promise<SecuredKafka> {
   };
 }
 
-/** Makes a key and its certificate; the certificate as PEM. */
+/** Generates a key and a self-signed certificate, and returns the certificate as PEM. */
 async function makeCertificate(store: string): Promise<string> {
   const access = ["-storetype", "PKCS12", "-keystore", store, "-storepass", STORE_PASSWORD];
   const subject = ["-dname", "CN=localhost", "-ext", "san=dns:localhost,ip:127.0.0.1"];

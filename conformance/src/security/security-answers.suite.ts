@@ -49,10 +49,10 @@ const acls = [
   ...grant("local", ["all"], { topic: "*", ...own }, { host: "10.0.0.1" }),
 ];
 
-/** Responses by where they were given. */
+/** Flattened responses, keyed by a description of the request. */
 type Answers = Map<string, Pick<Difference, "api" | "version" | "request"> & { leaves: Leaves }>;
 
-/** The same requests, as seven users, to our broker and to Apache Kafka. */
+/** Sends the same requests as seven users to Naru and Apache Kafka, and compares the responses. */
 export const securityAnswers: Suite = {
   name: "security-answers",
   about: "authorization errors, filtered responses, SASL exchanges and tools match Apache Kafka's",
@@ -85,7 +85,7 @@ export const securityAnswers: Suite = {
   },
 };
 
-/** Topics, groups with offsets, an open transaction, and the ACLs. */
+/** Creates the ACLs, topics, groups with offsets, and an open transaction. */
 async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
   const admin = secured.kafka.admin();
   const names = ["orders-a", "secret"];

@@ -28,7 +28,7 @@ interface Case extends Partial<LoginTrial> {
   readonly outcome: RegExp;
 }
 
-/** Seven clients log in to our broker in every way that they know. */
+/** Authenticates seven clients to Naru's broker with every mechanism that each supports. */
 export const securityClients: Suite = {
   name: "security-clients",
   about:
@@ -113,7 +113,8 @@ async function tryCases(
     ...one,
   }));
   await secured.kafka.admin().createTopics(trials.map(({ name }) => ({ name })));
-  // It sends the brokers' version of AddPartitionsToTxn, for which Kafka asks this, too.
+  // @platformatic/kafka sends the broker-only AddPartitionsToTxn versions, which need
+  // ClusterAction.
   const extra =
     client.name === "platformatic"
       ? grant("alice", ["clusterAction"], { cluster: "kafka-cluster" })

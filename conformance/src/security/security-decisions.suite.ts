@@ -11,7 +11,7 @@ import { nameSteps } from "./random-distinguished-names.ts";
 
 const program = path.join(import.meta.dirname, "../../programs/java/Decisions.java");
 
-/** Our authorizer and our names of certificates against the classes of Kafka and Java. */
+/** Compares Naru's authorizer and certificate principal names with Kafka's and Java's classes. */
 export const securityDecisions: Suite = {
   name: "security-decisions",
   about: "ACLs decide as Kafka's StandardAuthorizer does, and certificates get Java's names",
@@ -37,7 +37,7 @@ export const securityDecisions: Suite = {
   },
 };
 
-/** Kafka passes over the ACLs for `*` when a longer name begins with a star (decision 0031). */
+/** Kafka ignores wildcard ACLs for a longer resource name that starts with `*` (decision 0031). */
 function escapesWildcard(words: Step["words"]): boolean {
   return words[0] === "ask" && /^\*./.test(String(words.at(-1)));
 }

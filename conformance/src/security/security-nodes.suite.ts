@@ -34,7 +34,9 @@ interface BrokerPair {
   readonly controllerPort: number;
 }
 
-/** A node of ours and one of Apache Kafka. Only the long form has every mechanism and both ways. */
+/**
+ * Pairs a Naru node with an Apache Kafka node. The long form covers all mechanisms and both roles.
+ */
 export const securityNodes: Suite = {
   name: "security-nodes",
   about: "Naru and Java brokers and controllers authenticate to each other with each mechanism",
@@ -56,7 +58,7 @@ export const securityNodes: Suite = {
   },
 };
 
-/** Each broker leads one partition, and a record is acknowledged only when the other has it. */
+/** Replicates in both directions. Each broker leads one partition with min.insync.replicas=2. */
 async function replicate(pair: BrokerPair): Promise<void> {
   const audit = pair.keys.write("audit.jsonl", "");
   await using _first = await startNode(pair.controller, pair);

@@ -17,7 +17,7 @@ export interface LoginClient {
   readonly name: string;
   readonly need?: Need;
   readonly run: RunTrials;
-  /** librdkafka 2.0 in kcat takes no given token, and does not log in again. */
+  /** kcat's librdkafka 2.0 cannot use a supplied OAuth token, and does not reauthenticate. */
   readonly isKcat?: true;
 }
 
@@ -115,7 +115,7 @@ async function withKafkaJs(trial: LoginTrial): Promise<void> {
     ...(mechanism === "SSL" ? {} : { sasl }),
     logLevel: kafkajs.logLevel.NOTHING,
     connectionTimeout: 30_000,
-    // Its default of 10 s is longer than a session here. It would log in before every request.
+    // The default of 10 s exceeds the session, so KafkaJS would reauthenticate on every request.
     reauthenticationThreshold: 2_000,
   });
   const [plain, transactional, consumer] = [

@@ -13,7 +13,7 @@ import { newFolder } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import type { Check } from "../runner/suite.ts";
 
-/** One after the other. Together they leave the brokers as they were. */
+/** Commands that run in order. The whole sequence leaves the broker's state unchanged. */
 const lines: readonly (readonly [tool: ToolName, line: string])[] = [
   [
     "kafka-acls",
@@ -38,7 +38,7 @@ const lines: readonly (readonly [tool: ToolName, line: string])[] = [
   ["kafka-configs", "--describe --user viewer"],
 ];
 
-/** Kafka's tools and ours, against Apache Kafka and against ours. */
+/** Compares the output of Kafka's tools and Naru's, against both brokers. */
 export async function checkSameTools(
   check: Check,
   brokers: { naru: SecuredBroker; kafka: SecuredBroker },
@@ -86,7 +86,10 @@ export async function checkSameTools(
   );
 }
 
-/** Apache Kafka answers before its broker has a change. A later change shows when it has. */
+/**
+ * Waits until the broker has applied earlier changes, by writing a marker quota and polling for it.
+ * Apache Kafka responds before its broker applies a change.
+ */
 export async function untilApplied({ kafka }: SecuredBroker): Promise<void> {
   const rate = Date.now();
   await kafka
@@ -105,7 +108,9 @@ const ours: RunTool = (tool, words) => run(path.join(repository, "bin", `${tool}
 
 const FORMAT = "format -t MkU3OEVBNTcwNTJENDM2Qk";
 
-/** What the tool prints for a new folder. Naru then starts on it, and its user logs in. */
+/**
+ * Formats a directory and returns the tool's output. Checks that its user can authenticate on Naru.
+ */
 async function storageLife(runTool: RunTool): Promise<string> {
   const folder = newFolder("storage");
   const said = await runStorage(runTool, { folder, names: ["data"] }, [
@@ -122,7 +127,7 @@ async function storageLife(runTool: RunTool): Promise<string> {
   return said.replace(/directory\.id=[\w-]+/, "");
 }
 
-/** What the tool prints for two folders, and the voters that it writes. */
+/** Formats two directories, and returns the tool's output and the voters that it wrote. */
 async function quorumFolders(runTool: RunTool): Promise<unknown> {
   const folder = newFolder("storage");
   const voters = "1@localhost:9093:JEXY6aqzQY-32P5TStzaFg,2@other:9094:MvDxzVmcRsaTz33bUuRU6A";
@@ -132,7 +137,7 @@ async function quorumFolders(runTool: RunTool): Promise<unknown> {
     `${FORMAT} -r 4.1 -f kraft.version=1 -I ${voters}`,
     "info",
   ]);
-  // Kafka formats its folders in the order of their hashes.
+  // Kafka formats the directories in hash order.
   return [said.split("\n").toSorted(), await readNodes(nodeRuntime(), path.join(folder, "a"))];
 }
 

@@ -21,11 +21,11 @@ interface Acknowledged {
 }
 
 /**
- * An idempotent producer that writes numbers 0, 1, 2 ... with acks=all, one batch at a time, and
- * sends a batch again, on a new connection when need be, until it is acknowledged.
+ * An idempotent producer that writes the numbers 0, 1, 2 ... with acks=all, one batch at a time. It
+ * retries each batch until it is acknowledged, and reconnects when necessary.
  *
- * So in the end the partition must hold the numbers in order, each once, and each acknowledged
- * batch at the offset in its response, whatever happened to the broker.
+ * Regardless of broker failures, the partition must therefore contain each number once and in
+ * order, with every batch at its acknowledged offset.
  */
 export class NumberWriter {
   readonly #at: PartitionName;
@@ -37,18 +37,18 @@ export class NumberWriter {
   #isStopped = false;
   #running: Promise<void> | undefined;
 
-  /** `address` says where the broker is now; undefined while there is none. */
+  /** `address` returns the broker's current address, or undefined while it is down. */
   constructor(at: PartitionName, address: () => Address | undefined) {
     this.#at = at;
     this.#address = address;
   }
 
-  /** Numbers acknowledged so far. */
+  /** Number of acknowledged records. */
   get count(): number {
     return this.#acknowledged.length * BATCH_RECORDS;
   }
 
-  /** Errors that the broker answered, by name. */
+  /** Counts of the errors that the broker returned, by error name. */
   get errors(): ReadonlyMap<string, number> {
     return this.#errors;
   }
@@ -57,7 +57,7 @@ export class NumberWriter {
     this.#running = this.#run();
   }
 
-  /** Ends after the batch in hand is acknowledged. */
+  /** Stops after the in-flight batch is acknowledged. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#running;
@@ -78,7 +78,7 @@ export class NumberWriter {
         const baseOffset = await this.#write(first);
         if (baseOffset !== undefined) return baseOffset;
       } catch {
-        // The connection is gone or was refused: a new one is tried below.
+        // The connection was lost or refused. The next attempt reconnects.
       }
       this.#connection?.[Symbol.dispose]();
       this.#connection = undefined;
@@ -102,7 +102,7 @@ export class NumberWriter {
     return undefined;
   }
 
-  /** Reads the partition back and judges it. */
+  /** Reads the partition and verifies it against the acknowledgements. */
   async check(connection: WireConnection): Promise<void> {
     const records = await readAll(connection, this.#at);
     const values = records.map(({ value }) => Number(new TextDecoder().decode(value ?? undefined)));
@@ -120,7 +120,7 @@ export class NumberWriter {
 
 function numbersFrom(first: number): RecordToWrite[] {
   return Array.from({ length: BATCH_RECORDS }, (_, i) => ({
-    // Of today: a producer whose last record is a day old is forgotten.
+    // Use the current time, because producer state expires a day after the last record's timestamp.
     timestamp: Date.now(),
     key: null,
     value: new TextEncoder().encode(String(first + i)),

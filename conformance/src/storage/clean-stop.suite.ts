@@ -12,8 +12,8 @@ const ROUNDS = 3;
 const NUMBERS_MIN = 200;
 
 /**
- * SIGTERM under load: the folder is marked as cleanly stopped, and the next start need not verify
- * it.
+ * Checks that SIGTERM under load writes the clean shutdown marker, so the next start skips
+ * recovery.
  */
 export const cleanStop: Suite = {
   name: "clean-stop",

@@ -21,7 +21,9 @@ const configs = {
   "delete.retention.ms": "500",
 };
 
-/** One compacted topic, cleaned now by us, now by Apache Kafka, beside a plain map. */
+/**
+ * Lets Naru and Apache Kafka compact one topic alternately, and compares it with an in-memory map.
+ */
 export const compaction: Suite = {
   name: "compaction",
   about: "a compacted topic keeps its latest values, whichever of the two brokers cleans it",
@@ -61,7 +63,9 @@ class Balances {
     this.folder = path.join(data, "balances-0");
   }
 
-  /** A broker's life on the folder. */
+  /**
+   * Starts a broker on the directory, writes records, waits for compaction, verifies, and stops.
+   */
   async turn(
     start: (options: StartOptions) => Promise<RunningBroker>,
     { isFirst }: { isFirst: boolean },
@@ -112,7 +116,7 @@ class Balances {
   }
 
   async #check(at: readonly string[]): Promise<void> {
-    // Of one partition by name, so that no group is needed.
+    // Assign the partition directly, so that no group is needed.
     const where = ["--topic", "balances", "--partition", "0", "--offset", "earliest"];
     const words = [...at, ...where, "--timeout-ms", "4000"];
     const print = ["--formatter-property", "print.key=true"];

@@ -8,7 +8,7 @@ import { lineOf } from "./sample-batches.ts";
 const EARLIEST = -2;
 const FETCH_BYTES = 1_000_000;
 
-/** All records of all topics but internal ones, and the aborted transactions, as lines of text. */
+/** Returns the records and aborted transactions of all non-internal topics, as sorted lines. */
 export async function contentsOf(connection: WireConnection): Promise<string[]> {
   const metadata = await connection.response(calls.metadata, 8, { topics: null });
   const lines: string[] = [];
@@ -34,7 +34,7 @@ async function transactionsOf(
 ): Promise<string[]> {
   const aborted = new Set<number>();
   for (let offset = start; ;) {
-    // A fetch may end with a segment, and tells of no more than it holds.
+    // A fetch may stop at a segment boundary, and lists only the aborted transactions up to there.
     const fetched = await fetchCommitted(connection, at, offset);
     for (const { firstOffset } of fetched.abortedTransactions ?? []) aborted.add(firstOffset);
     const batches = [...batchesIn(fetched.records ?? new Uint8Array(0))];

@@ -10,11 +10,10 @@ const LATEST = -1;
 const paid = { topic: "paid", partition: 0 };
 
 /**
- * The contents of a folder that filler.py filled, as a broker returns them, in lines of text
- * without ids: records, aborted transactions, ends, the offsets of the group, and how the last
- * transaction ended.
+ * Describes a data directory that filler.py populated, as lines without ids. The lines cover
+ * records, aborted transactions, end offsets, group offsets and the last transaction's state.
  *
- * Asked once no transaction is open: one that was left open is aborted after its time-out.
+ * First waits until any open transaction has timed out and been aborted.
  */
 export async function factsOf(
   broker: RunningBroker,
@@ -41,7 +40,7 @@ export async function factsOf(
   ];
 }
 
-/** The lines of a table, one space between cells, in an order of their own. */
+/** Returns the sorted lines of a table, with one space between cells. */
 function rowsOf(table: string): string[] {
   const lines = table.split("\n").map((line) => line.trim().replace(/\s+/g, " "));
   return lines.filter((line) => line !== "").toSorted();

@@ -9,13 +9,13 @@ import { batchOf, produce, textRecord } from "@naru/harness/wire/topic";
 import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
 import { fill } from "./sample-batches.ts";
 
-/** Files of one kind anywhere below a folder. */
+/** Returns the files with a suffix, searching the directory recursively. */
 function filesEnding(folder: string, ending: string): string[] {
   const names = fs.readdirSync(folder, { recursive: true, encoding: "utf8" });
   return names.filter((name) => name.endsWith(ending)).map((name) => path.join(folder, name));
 }
 
-/** Kafka's reader of files reads what lies in the folder after a clean stop. */
+/** Checks that kafka-dump-log can read the data directory after a clean shutdown. */
 export const dumpLog: Suite = {
   name: "dump-log",
   about: "kafka-dump-log reads segments, indexes, snapshots and the metadata log",
@@ -47,7 +47,7 @@ async function fillFolder(target: Target, data: string): Promise<void> {
   await using broker = await target.start({ folder: data, settings });
   using connection = await WireConnection.open(broker);
   await fill(connection);
-  // Several segments of the smallest size, each with index entries.
+  // Fill several minimum-size segments, each with index entries.
   const records = Array.from({ length: 50 }, (_, i) =>
     textRecord(`k${i}`, "v".repeat(1000), i + 1),
   );
@@ -105,7 +105,7 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
     for (const file of filesEnding(data, "leader-epoch-checkpoint")) {
       if (file.includes("__cluster_metadata")) continue;
       const text = fs.readFileSync(file, "utf8");
-      // A log without records has no epoch yet, one cut at its start begins there.
+      // An empty log has no epoch. After DeleteRecords, the epoch begins at the log start offset.
       assert.match(text, /^0\n(0\n|1\n0 (0|30)\n)$/, file);
     }
   });
@@ -127,7 +127,8 @@ async function checkMetadata(check: Check, data: string, dump: Dump): Promise<vo
     assert.match(text, /LeaderChange/);
   });
   await check("the metadata log's indexes, where there are any", async () => {
-    // Naru reads its metadata log from its start and keeps none; Kafka then builds its own.
+    // Naru writes no indexes for the metadata log, which it reads sequentially. Kafka rebuilds
+    // them.
     for (const ending of [".index", ".timeindex"]) {
       const files = filesEnding(metadata, ending);
       if (files.length > 0) await dump(files, "--index-sanity-check");

@@ -19,7 +19,7 @@ const COMMITTED = 8;
 
 const settings = {
   "group.initial.rebalance.delay.ms": "0",
-  // Of one partition each, whoever makes the folder: where a group is, is not the question here.
+  // Use one partition per internal topic, because coordinator placement is not under test.
   "offsets.topic.num.partitions": "1",
   "transaction.state.log.num.partitions": "1",
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "500",
@@ -32,7 +32,7 @@ const ends = [
 
 type End = (typeof ends)[number];
 
-/** One filling on either broker; the folder is then opened by both. All four say the same. */
+/** Populates a directory with each broker and opens it with both. All four results must match. */
 export const filledFolder: Suite = {
   name: "filled-folder",
   about: "a data directory has the same records, offsets and transactions on both brokers",
@@ -42,7 +42,7 @@ export const filledFolder: Suite = {
   checkLimitMs: 150_000,
   async run(context) {
     using tools = new KafkaTools();
-    // Against itself, Apache Kafka shows that what is asked can be answered.
+    // With Apache Kafka as the target, the suite only validates its own expectations.
     const brokers = context.target.name === "naru" ? [kafkaTarget, naruTarget] : [kafkaTarget];
     for (const end of ends) {
       let expected: readonly string[] | undefined;
@@ -55,7 +55,7 @@ export const filledFolder: Suite = {
           const name = `filled by ${filledBy.name}, ${end.about}, opened by ${openedBy.name}`;
           await context.check(name, async () => {
             const facts = await open(context, openedBy, { data, tools, end });
-            // What Apache Kafka says of its own folder is what the others must say.
+            // The reference is Apache Kafka's result on its own directory, which comes first.
             expected ??= facts;
             assert.deepEqual(facts, expected);
           });
@@ -73,7 +73,7 @@ async function fill(target: Target, folder: string, { end, open: words }: End): 
   await broker[end]();
 }
 
-/** Opens a copy: each broker finds the folder as the filling left it. */
+/** Opens a copy of the directory, so that each broker starts from the same state. */
 async function open(
   { folder, note }: SuiteContext,
   target: Target,
@@ -95,7 +95,7 @@ async function open(
  * Lets Apache Kafka recover the directory while transaction timeouts are suspended.
  *
  * After a kill, Kafka 4.3.1 runs its coordinator under the old registration until that is fenced.
- * If it aborts a transaction meanwhile, it takes the leaderless partitions for deleted and skips
+ * If it aborts a transaction meanwhile, it treats the leaderless partitions as deleted and skips
  * their markers. The transaction then hangs.
  */
 async function recoverWithoutAborting(folder: string): Promise<void> {
@@ -109,7 +109,7 @@ async function countCommitted(broker: RunningBroker): Promise<number> {
   return (await output("kcat", [...words, "-X", "isolation.level=read_committed"])).length;
 }
 
-/** That the lines say something: the offsets of the group, and the last end of a transaction. */
+/** Checks that the reference contains the group's offsets and a completed transaction. */
 function checkExpected(lines: readonly string[]): void {
   for (const wanted of [/^billing orders 0 7 /, /^billing orders 1 3 /, /^till Complete/]) {
     assert.ok(

@@ -27,7 +27,10 @@ const settings = { ...shareQueueSettings, "offsets.topic.num.partitions": "1" };
 
 const REFUSAL_LIMIT_MS = 10_000;
 
-/** One folder, now ours, now Apache Kafka's: each goes on where the other stopped. */
+/**
+ * Alternates Naru and Apache Kafka on one data directory. Each must continue from the other's
+ * state.
+ */
 export const folderSwap: Suite = {
   name: "folder-swap",
   about: "Apache Kafka starts on Naru's data directory, and Naru starts on it afterwards",
@@ -73,7 +76,7 @@ export const folderSwap: Suite = {
 async function filledBy(start: Start, folder: string, end: End): Promise<Filling> {
   await using broker = await start({ folder, settings });
   using connection = await WireConnection.open(broker);
-  // Both write the starts of logs once a minute: a kill may undo what DeleteRecords did.
+  // Log start offsets may be checkpointed only once a minute, so a kill can undo DeleteRecords.
   const records = await fill(connection, { deletesRecords: end === "stop" });
   await checkFilling(connection, records);
   const queue = new ShareQueue();

@@ -1,14 +1,14 @@
 import * as path from "node:path";
 import { oldestFormat } from "@naru/harness/apache-kafka/server";
 
-/** A folder that Apache Kafka wrote, with what it holds as text beside it. */
+/** A data directory written by Apache Kafka, with a text file that lists its contents. */
 export interface GoldenFolder {
   readonly name: string;
   readonly about: string;
-  /** Words for `kafka-storage format`. */
+  /** Arguments for `kafka-storage format`. */
   readonly format: readonly string[];
   readonly end: "stop" | "kill";
-  /** Transactions as Transactions.java takes them. */
+  /** Transaction arguments for Transactions.java. */
   readonly transactions: readonly string[];
 }
 
@@ -40,12 +40,12 @@ export const goldenFolders: readonly GoldenFolder[] = [
 
 const home = path.join(import.meta.dirname, "..", "..", "golden");
 
-/** Where the folder is kept. */
+/** Returns the path of the committed directory. */
 export function pathOf(folder: GoldenFolder): string {
   return path.join(home, folder.name);
 }
 
-/** The text of what it holds. */
+/** Returns the path of the file that lists the directory's expected contents. */
 export function expectedFileOf(folder: GoldenFolder): string {
   return path.join(home, `${folder.name}.txt`);
 }

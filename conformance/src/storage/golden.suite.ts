@@ -6,12 +6,14 @@ import { contentsOf } from "./directory-contents.ts";
 import { expectedFileOf, goldenFolders, pathOf } from "./golden-directories.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
-/** Kafka aborts a transaction that is open for too long; the folder shall stay as it is. */
+/** Keeps Kafka from aborting the open transaction, which would change the contents. */
 const keepsTransactions = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "600000",
 };
 
-/** Folders that Apache Kafka wrote, kept in this repository. `main.ts --make-golden` makes them. */
+/**
+ * Opens the committed data directories of Apache Kafka. `main.ts --make-golden` regenerates them.
+ */
 export const golden: Suite = {
   name: "golden",
   about: "data directories written by Apache Kafka open with all their records",
@@ -24,7 +26,7 @@ export const golden: Suite = {
         const data = path.join(folder, one.name);
         fs.cpSync(pathOf(one), data, { recursive: true });
         const expected = fs.readFileSync(expectedFileOf(one), "utf8").trimEnd().split("\n");
-        // Twice: the second start is on what the first one left.
+        // Start twice, to also verify the directory that the first start leaves behind.
         for (let start = 1; start <= 2; start += 1) {
           await using broker = await target.start({ folder: data, settings });
           using connection = await WireConnection.open(broker);

@@ -9,7 +9,7 @@ import { createTopic } from "@naru/harness/wire/topic";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 import { NumberWriter } from "./acknowledged-load.ts";
 
-/** Apache Kafka takes 12 s to start after a kill, until its own old session has run out. */
+/** Apache Kafka takes 12 s to restart after a kill, because its old session must expire first. */
 const rounds = { naru: 6, "apache-kafka": 2 } as const;
 const ROUND_MS_MIN = 200;
 const ROUND_MS_SPREAD = 1_200;
@@ -18,7 +18,7 @@ const CRASH_LOOP_MS_MAX = 700;
 const PARTITIONS = 3;
 
 /**
- * The process is killed at any time, under load: each acknowledged record is there exactly once.
+ * Kills the broker at random times under load. Each acknowledged record must exist exactly once.
  */
 export const kill: Suite = {
   name: "kill",

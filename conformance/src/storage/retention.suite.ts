@@ -9,7 +9,7 @@ import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const RETENTION_MS = 2000;
 const CHECK_INTERVAL_MS = 1000;
-/** How exactly this suite sees a file go, on a machine that has other work as well. */
+/** Tolerance for observing a file's deletion on a busy machine. */
 const SIGHT_MS = 250;
 const LOOK_MS = 50;
 const FULL_MS = 3000;
@@ -23,10 +23,12 @@ const settings = {
   "log.cleaner.backoff.ms": "500",
   "log.cleaner.min.cleanable.ratio": "0.01",
 };
-/** Removed files leave the disk soon: the load would fill a small one in a minute. */
+/** Deletes segment files quickly, because the load would fill a small disk in a minute. */
 const segments = { "segment.bytes": "4194304", "file.delete.delay.ms": "1000" };
 
-/** Retention keeps up with a produce load, beside a cleaner that has work all the time. */
+/**
+ * Checks that retention keeps up with a produce load while the log cleaner is continuously busy.
+ */
 export const retention: Suite = {
   name: "retention",
   about: "expired segments are deleted on time at half the maximum load, with compaction enabled",
@@ -63,13 +65,13 @@ export const retention: Suite = {
   },
 };
 
-/** The end of a batch in the log, and the time that its records bear. */
+/** The end offset of a batch and the timestamp of its records. */
 interface BatchEnd {
   readonly offset: number;
   readonly timestamp: number;
 }
 
-/** Writes to both topics over several connections; how many batches, and where some ended. */
+/** Writes to both topics concurrently. Returns the batch count and the batch ends in `expiring`. */
 async function write(
   broker: RunningBroker,
   { forMs, perSecond }: { forMs: number; perSecond: number },
@@ -113,10 +115,10 @@ function someRecords(timestamp: number): Uint8Array {
   return batchOf(records);
 }
 
-/** Sees when the closed segments of a partition go. */
+/** Polls a partition directory to record when its closed segments are deleted. */
 class SegmentWatch {
   readonly #folder: string;
-  /** By base offset: where the segment ended, and when it was last seen. */
+  /** The end offset of each closed segment and when it was last seen, by base offset. */
   readonly #closed = new Map<number, { readonly end: number; seenAt: number }>();
   #present = new Set<number>();
   #isOver = false;
@@ -146,7 +148,7 @@ class SegmentWatch {
     }
   }
 
-  /** The most that a segment was seen after its last record had been kept long enough. */
+  /** Returns the longest time that any segment remained after its last record had expired. */
   latestMs(ends: readonly BatchEnd[]): number {
     const sorted = ends.toSorted((a, b) => a.offset - b.offset);
     const late = [...this.#closed.values()].map(({ end, seenAt }) => {

@@ -12,12 +12,12 @@ import {
   readAll,
 } from "@naru/harness/wire/topic";
 
-/** A record before it has an offset. */
+/** A record that has not been assigned an offset. */
 type RecordToFill = Omit<LogRecord, "offset">;
 
 const codecs: readonly CompressionType[] = ["none", "gzip", "snappy", "lz4", "zstd"];
 const BATCH_RECORDS = 20;
-/** Of today: a producer whose last record is a day old is forgotten. */
+/** The current time, because producer state expires a day after the last record's timestamp. */
 const START_MS = Date.now();
 const EARLIEST = -2;
 const TIMEOUT_MS = 10_000;
@@ -27,12 +27,12 @@ const once: PartitionName = { topic: "once", partition: 1 };
 const trimmed: PartitionName = { topic: "trimmed", partition: 0 };
 const TRIMMED_TO = 30;
 
-/** What a broker was filled with, and what may be asked of it later, by whichever broker. */
+/** The expected state of a populated data directory, for verification on any broker. */
 export interface Filling {
   /** Expected records as text lines, by `topic-partition`. */
   readonly lines: Map<string, string[]>;
   readonly producer: IdempotentProducer;
-  /** Where the log of `trimmed-0` begins. */
+  /** The log start offset of `trimmed-0`. */
   readonly trimmedTo: number;
 }
 
@@ -40,13 +40,13 @@ interface IdempotentProducer {
   readonly id: number;
   readonly epoch: number;
   nextSequence: number;
-  /** The last batch and the offset that it got: sent again, it must get that offset again. */
+  /** The last batch and its offset. A retry of the batch must return the same offset. */
   last: { readonly batch: Uint8Array; readonly baseOffset: number };
 }
 
 /**
- * Makes topics with every codec, an idempotent producer whose topic has a codec of its own,
- * settings and deleted records.
+ * Creates and populates topics that cover every codec, an idempotent producer on a recompressing
+ * topic, topic configurations and deleted records.
  */
 export async function fill(
   connection: WireConnection,
@@ -71,7 +71,7 @@ export async function fill(
   return filling;
 }
 
-/** Appends some more of the same: a broker goes on where another stopped. */
+/** Appends more batches, continuing the producer's sequence even on a different broker. */
 export async function append(
   connection: WireConnection,
   filling: Filling,
@@ -112,7 +112,9 @@ async function appendBatch(
   return appended.baseOffset;
 }
 
-/** Everything is there as written; a retry gets its old offset; the start of the log is kept. */
+/**
+ * Verifies the records, the log start offset, the deduplication of a retry, and a topic setting.
+ */
 export async function checkFilling(connection: WireConnection, filling: Filling): Promise<void> {
   for (const at of [mixed, once, trimmed]) {
     const start = await offsetAt(connection, at, EARLIEST);
@@ -158,7 +160,7 @@ function remember(
   }
 }
 
-/** A record as one line of text: offset, timestamp, key, value, headers; `-` is null. */
+/** Formats a record's offset, timestamp, key, value and headers as one line, with `-` for null. */
 export function lineOf(record: LogRecord): string {
   const headers = record.headers.map(({ key, value }) => `${key}=${textOf(value)}`).join(",");
   const { offset, timestamp, key, value } = record;

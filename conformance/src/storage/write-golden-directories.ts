@@ -11,10 +11,10 @@ import { fill } from "./sample-batches.ts";
 import { contentsOf } from "./directory-contents.ts";
 import { expectedFileOf, goldenFolders, type GoldenFolder, pathOf } from "./golden-directories.ts";
 
-/** Zeros left at the end of an index that Kafka had made for more entries: some, not 10 MiB. */
+/** Bytes of trailing zeros to keep in an index file, which Kafka preallocates to 10 MiB. */
 const ZEROS_KEPT = 1_200;
 
-/** Makes the committed folders anew, with the Apache Kafka of the pom. */
+/** Regenerates the committed directories with the default Apache Kafka version. */
 export async function makeFolders(): Promise<void> {
   const missing = await apacheKafkaMissing();
   if (missing !== undefined) throw new Error(`golden folders: ${missing}.`);
@@ -37,7 +37,7 @@ async function make(folder: GoldenFolder): Promise<number> {
     const batch = batchOf(records, { compression: i % 2 === 0 ? "none" : "zstd" });
     await produce(connection, { topic: "compacted", partition: 0 }, batch);
   }
-  // Its records are from 2023: kept by time, they would be gone soon.
+  // Disable retention, because this topic's records have timestamps in 2023.
   await createTopic(connection, "paid", { configs: { "retention.ms": "-1" } });
   const words = [transactionsFile, broker.bootstrap, "paid", ...folder.transactions];
   await output("java", javaWords(words));
@@ -56,7 +56,7 @@ function cutZeros(file: string): void {
   const bytes = fs.readFileSync(file);
   let end = bytes.length;
   while (end > 0 && bytes[end - 1] === 0) end -= 1;
-  // Entries of an index have 8 bytes, of a time index 12: a number of both.
+  // Round to 24 bytes, because offset index entries have 8 bytes and time index entries 12.
   const kept = Math.ceil((end + ZEROS_KEPT) / 24) * 24;
   if (kept < bytes.length) fs.writeFileSync(file, bytes.subarray(0, kept));
 }

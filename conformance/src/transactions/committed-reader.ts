@@ -1,11 +1,10 @@
 import { RunningProcess } from "@naru/harness/processes";
 
 /**
- * Reads a topic with kcat, read_committed, from its beginning on for as long as it lives.
+ * Continuously consumes a topic from the beginning, with kcat and read_committed.
  *
- * The records of each partition must be the numbers 0, 1, 2 and so on: a record that is there
- * twice, out of order, or seen although its transaction is aborted (its number comes again) is the
- * fault, and the first one is kept.
+ * Each partition must contain the numbers 0, 1, 2 and so on. A duplicate, a reordering or a visible
+ * aborted record breaks that sequence. `fault` describes the first violation.
  */
 export class CommittedReader implements Disposable {
   fault: string | undefined;
@@ -26,7 +25,7 @@ export class CommittedReader implements Disposable {
     });
   }
 
-  /** Records seen so far, of all partitions. */
+  /** Number of records consumed so far from all partitions. */
   get count(): number {
     return this.#counts.reduce((sum, each) => sum + each, 0);
   }

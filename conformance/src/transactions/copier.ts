@@ -3,7 +3,7 @@ import { javaWords } from "@naru/harness/apache-kafka/installation";
 import { lastLines, RunningProcess } from "@naru/harness/processes";
 import { pythonCommand } from "../runner/toolchains.ts";
 
-/** What a program copies. */
+/** The parameters of a copy job. */
 export interface CopyWork {
   readonly bootstrap: string;
   readonly source: string;
@@ -12,9 +12,11 @@ export interface CopyWork {
   readonly seed: number;
 }
 
-/** A program ends by itself when its broker is away for too long, but not for ever. */
+/**
+ * Maximum number of restarts after a copier exits on its own, as it does in a long broker outage.
+ */
 const FAILURES_MAX = 40;
-/** In one transaction; of librdkafka's each takes a tenth of a second, however small. */
+/** Records per transaction. A librdkafka transaction takes 100 ms regardless of its size. */
 const JAVA_RECORDS = 300;
 const LIBRDKAFKA_RECORDS = 1_000;
 
@@ -22,14 +24,14 @@ const pythonProgram = path.join(import.meta.dirname, "../../programs/transaction
 
 const clientProgram = path.join(import.meta.dirname, "client-copier.ts");
 
-/** A program that copies a topic in transactions: killed, and started again until it is done. */
+/** Runs a program that copies a topic in transactions, and restarts it until it has finished. */
 export class Copier {
   readonly name: string;
-  /** Resolves when all is copied; rejects when the program cannot go on. */
+  /** Resolves when the copy is complete. Rejects after `FAILURES_MAX` failures. */
   readonly done: Promise<void>;
   isDone = false;
   kills = 0;
-  /** How it ended where nobody killed it. */
+  /** Descriptions of the failures that `kill` did not cause. */
   readonly failures: string[] = [];
   readonly #command: string;
   readonly #words: (start: number) => string[];
@@ -43,7 +45,7 @@ export class Copier {
     this.done.catch(() => undefined);
   }
 
-  /** SIGKILL; it starts again by itself. */
+  /** Sends SIGKILL. The program is restarted automatically. */
   kill(): void {
     if (this.#process?.isRunning !== true) return;
     this.kills += 1;
@@ -72,7 +74,7 @@ export class Copier {
   }
 }
 
-/** Apache Kafka's own copier of one partition; its transactions are of version 2. */
+/** Runs Apache Kafka's TransactionalMessageCopier on one partition, with transaction version 2. */
 export function javaCopier(work: CopyWork, partition: number): Copier {
   const options = {
     "broker-list": work.bootstrap,
@@ -93,7 +95,7 @@ export function javaCopier(work: CopyWork, partition: number): Copier {
   return new Copier(`the Java copier of partition ${partition}`, "java", () => all);
 }
 
-/** A copier of all partitions by librdkafka; its transactions are of version 1. */
+/** Copies all partitions with librdkafka, which uses transaction version 1. */
 export function librdkafkaCopier(work: CopyWork): Copier {
   const { bootstrap, source, target, transactionTimeoutMs, seed } = work;
   return new Copier("the copier of librdkafka", pythonCommand, (start) => [
@@ -109,7 +111,7 @@ export function librdkafkaCopier(work: CopyWork): Copier {
   ]);
 }
 
-/** One of several members of a group that copy by our own client, and share the partitions. */
+/** Runs one member of a group of copiers that use Naru's client and share the partitions. */
 export function clientCopier(work: CopyWork, member: number): Copier {
   const { bootstrap, source, target, transactionTimeoutMs, seed } = work;
   return new Copier(`member ${member} of our client`, process.execPath, (start) => [
@@ -124,7 +126,7 @@ export function clientCopier(work: CopyWork, member: number): Copier {
   ]);
 }
 
-/** A copier of all partitions by KafkaJS; its transactions are of version 1. */
+/** Copies all partitions with KafkaJS, which uses transaction version 1. */
 export function kafkaJsCopier({
   bootstrap,
   source,

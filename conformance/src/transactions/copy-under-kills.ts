@@ -14,13 +14,13 @@ import {
 } from "./copier.ts";
 
 export const SOURCE = "numbers";
-/** What the copiers write. */
+/** The output topics of the copiers. */
 export const TARGETS = ["by-java", "by-librdkafka", "by-naru"] as const;
 export const PARTITIONS = 2;
 const KILLS_MIN = 2;
 const READ_LIMIT_MS = 30_000;
 
-/** A broker, or several, whose processes are killed and started again. */
+/** One or more brokers that can be killed and restarted. */
 export interface Restartable {
   readonly bootstrap: string;
   readonly kills: number;
@@ -29,11 +29,11 @@ export interface Restartable {
 
 export interface KillingPlan {
   readonly seed: number;
-  /** In SOURCE: in each partition the numbers from 0 on. */
+  /** Total number of records in `SOURCE`. Each partition holds consecutive numbers from 0. */
   readonly records: number;
   readonly killsMax: number;
   readonly transactionTimeoutMs: number;
-  /** A further topic, which KafkaJS copies to. */
+  /** An additional output topic, for a KafkaJS copier. */
   readonly kafkaJsTarget?: string;
 }
 
@@ -74,7 +74,7 @@ export async function copyUnderKills(
   assert.ok(broker.kills >= KILLS_MIN, `${broker.kills} kills say little, expected ${KILLS_MIN}`);
 }
 
-/** Kills now a broker, now a copier, now both, until all is copied. */
+/** Randomly kills a broker, a copier or both, then waits until all copies are complete. */
 async function killAround(
   broker: Restartable,
   copiers: readonly Copier[],
@@ -90,7 +90,7 @@ async function killAround(
   await done;
 }
 
-/** The input: in each partition the numbers from 0 on. */
+/** Creates the topics, and fills each input partition with consecutive numbers from 0. */
 export async function makeNumbers(
   bootstrapServers: string,
   count: number,

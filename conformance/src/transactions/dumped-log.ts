@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 
-/** The partitions of a folder that a session with transactions writes to. */
+/** The partitions that a transactional session writes to. */
 export type DumpedPartition = "__transaction_state-0" | "__consumer_offsets-0" | "paid-0";
 
 const decoders: Readonly<Record<DumpedPartition, readonly string[]>> = {
@@ -10,10 +10,10 @@ const decoders: Readonly<Record<DumpedPartition, readonly string[]>> = {
   "paid-0": ["--print-data-log"],
 };
 
-/** A record after its offset and time: sizes, then key and payload. */
+/** Captures the sizes, key and payload of a record line, but not its offset and timestamp. */
 const RECORD = /(keySize: \S+ valueSize: \S+) .*headerKeys: \[\] ?(.*)$/;
 
-/** Names producer ids in the order of their coming, so that two brokers' lines can be compared. */
+/** Dumps logs as comparable text, with producer ids numbered in order of first appearance. */
 export class DumpedLogs {
   readonly #tools: KafkaTools;
   readonly #data: string;
@@ -24,7 +24,9 @@ export class DumpedLogs {
     this.#data = data;
   }
 
-  /** Batches and records of a first segment as kafka-dump-log tells them, times apart. */
+  /**
+   * Returns the batches and records of the first segment from kafka-dump-log, without timestamps.
+   */
   async lines(partition: DumpedPartition): Promise<string[]> {
     const log = path.join(this.#data, partition, "00000000000000000000.log");
     const words = [...decoders[partition], "--files", log];

@@ -11,18 +11,20 @@ import { bothTargets, type Suite } from "../runner/suite.ts";
 
 const recordsOf = { some: 100_000, all: 500_000 } as const;
 const BATCH_RECORDS = 1_000;
-/** Apache Kafka takes 12 s to start after a kill, until its own old session has run out. */
+/** Apache Kafka takes 12 s to restart after a kill, because its old session must expire first. */
 const killsMax = { naru: { some: 7, all: 60 }, "apache-kafka": { some: 2, all: 6 } } as const;
-/** More than a start takes: what times out while Apache Kafka 4.3.1 starts may get no marker. */
+/**
+ * Longer than a restart, because Kafka 4.3.1 may skip markers if a timeout occurs during startup.
+ */
 const transactionTimeoutsMs = { naru: 6_000, "apache-kafka": 25_000 } as const;
 const LIMIT_MS = { some: 150_000, all: 900_000 } as const;
 
 const settings = {
-  // A program that was killed leaves a transaction open: it is soon aborted.
+  // Quickly abort the open transactions of killed copiers.
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1000",
 };
 
-/** Consume, process, produce: the output is the input, whatever is killed on the way. */
+/** Checks that consume-transform-produce loops copy exactly once while processes are killed. */
 export const exactlyOnce: Suite = {
   name: "exactly-once",
   about: "100,000 records copied in transactions under kill -9: each once, in order, none aborted",
@@ -63,7 +65,7 @@ export const exactlyOnce: Suite = {
   },
 };
 
-/** The input: in each partition the numbers from 0 on. */
+/** Creates the topics, and fills each input partition with consecutive numbers from 0. */
 async function makeNumbers(broker: RestartableBroker, records: number): Promise<void> {
   using connection = await WireConnection.open(broker.current);
   for (const topic of [SOURCE, ...TARGETS]) {

@@ -13,8 +13,8 @@ const LATEST = -1;
 const HOUR_MS = 3_600_000;
 
 /**
- * A transaction that no coordinator knows of holds up every read_committed reader for ever. It
- * comes about where brokers do not verify what a producer sends; an operator finds and ends it.
+ * A transaction that its coordinator does not track blocks read_committed consumers forever. It can
+ * occur when partition verification is disabled, and an operator must find and abort it.
  */
 export const hangingTransaction: Suite = {
   name: "hanging-transaction",
@@ -82,7 +82,7 @@ export const hangingTransaction: Suite = {
   },
 };
 
-/** Sends a transactional batch of an hour ago, of which the coordinator was not told. */
+/** Sends an hour-old transactional batch without adding its partition to the transaction. */
 async function produceWithoutAdding(
   connection: WireConnection,
   transactionalId: string,
@@ -106,7 +106,7 @@ async function readCommitted(broker: RunningBroker): Promise<string[]> {
   return values.split("\n").filter((line) => line !== "");
 }
 
-/** The cells of a table without its heading. */
+/** Returns the cells of a table, without the header row. */
 function rowsOf(table: string): string[][] {
   const lines = table.split("\n").filter((line) => line.trim() !== "");
   return lines.slice(1).map((line) =>

@@ -35,7 +35,7 @@ function fail(error: unknown): never {
 process.on("uncaughtException", fail);
 
 await Promise.all([producer.connect(), consumer.connect(), admin.connect()]);
-// KafkaJS cannot ask for stable offsets. They are, once the earlier life's transaction has ended.
+// KafkaJS cannot request stable offsets, so first end any open transaction of the previous run.
 await (await producer.transaction()).abort();
 const ends = await admin.fetchTopicOffsets(source);
 const [committed] = await admin.fetchOffsets({ groupId: target, topics: [source] });
@@ -48,7 +48,7 @@ function endWhenCopied(): void {
 }
 
 async function copy({ partition, messages }: Batch): Promise<void> {
-  // After a rebalance it may begin at an offset whose successor is committed and not yet stable.
+  // After a rebalance, KafkaJS may resume from an old offset while the latest commit is pending.
   const fresh = messages.filter(({ offset }) => Number(offset) >= next.get(partition)!);
   if (fresh.length === 0) return;
   const offset = Number(fresh.at(-1)!.offset) + 1;

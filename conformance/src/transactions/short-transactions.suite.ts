@@ -18,7 +18,7 @@ const counts = {
 } as const;
 const LONG_LIMIT_MS = 900_000;
 
-/** Transactions that follow on each other as fast as Kafka's own producer can end them. */
+/** Runs back-to-back transactions as fast as Kafka's Java producer can complete them. */
 export const shortTransactions: Suite = {
   name: "short-transactions",
   about: "Kafka's producer aborts what it has just sent, and commits one record after another",

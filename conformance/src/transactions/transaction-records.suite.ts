@@ -26,7 +26,7 @@ const settings = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "200",
 };
 
-/** The two clients: transactions of version 1 and of version 2. */
+/** librdkafka uses transaction version 1, and Java uses version 2. */
 const clients = {
   librdkafka: (words: readonly string[]) =>
     output(pythonCommand, [
@@ -44,8 +44,8 @@ const clients = {
 } as const;
 
 /**
- * What a session leaves in the logs, record by record and batch by batch. The golden file is what
- * Apache Kafka wrote; UPDATE_GOLDEN=1 with --target apache-kafka writes it anew.
+ * Compares the batches and records that transactions write with a golden file from Apache Kafka. To
+ * regenerate the file, set UPDATE_GOLDEN=1 and pass --target apache-kafka.
  */
 export const transactionRecords: Suite = {
   name: "transaction-records",
@@ -79,7 +79,7 @@ export const transactionRecords: Suite = {
   },
 };
 
-/** Naru adds the topic id to transactional offsets, as both do for other commits. 18 bytes. */
+/** Removes the 18-byte topic id that only Naru adds to transactional offset commits. */
 function withoutTopicId(line: string): string {
   const stripped = line.replace(/,"topicId":"[\w-]+"/, "");
   if (stripped === line) return line;
@@ -128,7 +128,7 @@ class Session {
     return `${this.client}-${name}`;
   }
 
-  /** One life of a transactional id's program. */
+  /** Runs the client program once with the named transactional id. */
   async run(
     name: string,
     words: readonly string[],

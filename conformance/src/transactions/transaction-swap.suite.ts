@@ -30,7 +30,7 @@ const settings = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1000",
 };
 
-/** One folder, three brokers one after the other, each with transactions that it cannot end. */
+/** Alternates Naru and Apache Kafka on one directory. Each inherits unfinished transactions. */
 export const transactionSwap: Suite = {
   name: "transaction-swap",
   about: "the next broker on a data directory completes open and prepared transactions",
@@ -60,7 +60,7 @@ export const transactionSwap: Suite = {
   },
 };
 
-/** An open transaction, one that will time out, and one that is committed last of all. */
+/** Leaves an open transaction, one that will time out, and a committed one. */
 async function leave(connection: WireConnection, life: number): Promise<void> {
   for (const kind of ["open", "timed", "decided"]) {
     await createTopic(connection, topicOf(kind, life), { partitions: 2 });
@@ -107,7 +107,7 @@ async function untilIn(connection: WireConnection, id: string, state: RegExp): P
   );
 }
 
-/** A record and its marker, which may have come twice, and nothing that is open. */
+/** Waits until the partition has a record, at least one marker, and no open transaction. */
 async function untilStable(connection: WireConnection, at: PartitionName): Promise<void> {
   await until(`${at.topic}-${at.partition} is stable`, END_LIMIT_MS, async () => {
     const end = await offsetAt(connection, at, LATEST);

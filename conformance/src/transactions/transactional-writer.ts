@@ -10,10 +10,7 @@ const TRANSACTION = 1;
 const READY_LIMIT_MS = 30_000;
 const TIMEOUT_MS = 10_000;
 
-/**
- * A producer of a transactional id for which the broker adds partitions to the transaction
- * (KIP-890).
- */
+/** A transactional producer that relies on the broker to add partitions implicitly (KIP-890). */
 export class TransactionalWriter {
   readonly #connection: WireConnection;
   readonly transactionalId: string;
@@ -25,7 +22,7 @@ export class TransactionalWriter {
     this.transactionalId = transactionalId;
   }
 
-  /** Aborts an open transaction of this id. */
+  /** Obtains a producer id and epoch, which aborts any open transaction of this id. */
   async init(transactionTimeoutMs: number): Promise<void> {
     const { transactionalId } = this;
     await findCoordinator(this.#connection, TRANSACTION, transactionalId);
@@ -77,7 +74,7 @@ export class TransactionalWriter {
   }
 }
 
-/** The first who asks has the coordinator's topic made. */
+/** Waits for a key's coordinator. The first request creates the coordinator's topic. */
 export async function findCoordinator(
   connection: WireConnection,
   keyType: number,
@@ -90,7 +87,10 @@ export async function findCoordinator(
   });
 }
 
-/** undefined while a transaction holds it, or the coordinator is not ready. */
+/**
+ * Returns the committed offset, or undefined if a commit is pending or the coordinator is not
+ * ready.
+ */
 export async function stableOffset(
   connection: WireConnection,
   groupId: string,
@@ -104,7 +104,7 @@ export async function stableOffset(
   return group.errorCode === 0 && found?.errorCode === 0 ? found.committedOffset : undefined;
 }
 
-/** Kafka's name of the state that an id's transaction is in. */
+/** Returns the state of a transactional id, or the name of the error. */
 export async function transactionState(
   connection: WireConnection,
   transactionalId: string,

@@ -7,7 +7,7 @@ import { bothTargets, type Suite } from "../../runner/suite.ts";
 const example = path.join(repository, "examples", "email-send");
 const LIMIT_MS = 90_000;
 
-/** The example with the email listener runs as its header says. */
+/** Runs the email-send example and checks its output. */
 export const emailSend: Suite = {
   name: "email-send",
   about: "examples/email-send: 300 emails, some of which fail twice and some always",
@@ -16,7 +16,7 @@ export const emailSend: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ target, check }) {
     await check("each email is sent, or dead after its fifth try", async () => {
-      // On Naru the example brings its own broker.
+      // With the Naru target, the example starts its own broker.
       await using broker = target.name === "naru" ? undefined : await target.start();
       const options = broker === undefined ? [] : ["--", "--bootstrap-server", broker.bootstrap];
       const words = ["start", "--silent", ...options];

@@ -7,7 +7,7 @@ import { bothTargets, type Suite } from "../../runner/suite.ts";
 const example = path.join(repository, "examples", "flights", "src", "main.ts");
 const LIMIT_MS = 120_000;
 
-/** The example with real data runs as its header says. */
+/** Runs the flights example, which uses real data, and checks its record counts. */
 export const flights: Suite = {
   name: "flights",
   about: "examples/flights: 200,000 real records, counted against the file they come from",
@@ -17,7 +17,7 @@ export const flights: Suite = {
   async run({ target, check, note }) {
     await check("the counts of both topics are those of the file", async () => {
       const words = ["--conditions=@naru/source", example];
-      // On Naru the example brings its own broker.
+      // With the Naru target, the example starts its own broker.
       await using broker = target.name === "naru" ? undefined : await target.start();
       if (broker !== undefined) words.push("--bootstrap-server", broker.bootstrap);
       const finished = await run(process.execPath, words, { limitMs: LIMIT_MS });

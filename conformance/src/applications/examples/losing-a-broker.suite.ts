@@ -7,7 +7,7 @@ import type { Suite } from "../../runner/suite.ts";
 const example = path.join(repository, "examples", "losing-a-broker", "src", "main.ts");
 const LIMIT_MS = 60_000;
 
-/** The example with a dying broker runs as its header says. */
+/** Runs the losing-a-broker example and checks that only `acks=1` loses acknowledged records. */
 export const losingABroker: Suite = {
   name: "losing-a-broker",
   about: "examples/losing-a-broker: durable settings lose nothing, available ones do",

@@ -12,12 +12,12 @@ import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.t
 const example = path.join(repository, "examples", "orders-and-payments", "src", "main.ts");
 const RESULT = /^Each of \d+ paid orders was shipped once\.$/m;
 const LIMIT_MS = 150_000;
-/** Less, so that a failure tells what was printed. */
+/** Shorter than the check's timeout, so that a failure includes the example's output. */
 const RUN_LIMIT_MS = 120_000;
-/** Apache Kafka takes 12 s to start after a kill, until its own old session has run out. */
+/** Apache Kafka takes 12 s to restart after a kill, because its old session must expire first. */
 const brokerKills = { naru: 5, "apache-kafka": 2 } as const;
 
-/** The example runs as its header says, and also when it is the broker that is killed. */
+/** Runs the orders-and-payments example while its instances, and then the broker, are killed. */
 export const ordersAndPayments: Suite = {
   name: "orders-and-payments",
   about: "examples/orders-and-payments: each paid order is shipped once, under random kills",
@@ -48,7 +48,7 @@ export const ordersAndPayments: Suite = {
 };
 
 function startBroker({ target, folder }: SuiteContext, name: string): Promise<RestartableBroker> {
-  // So that nobody waits for instances that were killed.
+  // Short timeouts, so that killed instances do not delay rebalances or transactions.
   const settings = {
     "group.initial.rebalance.delay.ms": "0",
     "group.min.session.timeout.ms": "500",
@@ -57,19 +57,20 @@ function startBroker({ target, folder }: SuiteContext, name: string): Promise<Re
   return RestartableBroker.start(target, { folder: path.join(folder, name), settings });
 }
 
-/** Kills while orders are shipped for the first time, and waits for the program's own end. */
+/** Kills the broker repeatedly until the redrive starts, then waits for the example to exit. */
 async function killBroker(
   broker: RestartableBroker,
   program: RunningProcess,
   { kills, dice }: { kills: number; dice: SeededRandom },
 ): Promise<void> {
-  // A CreateTopics that is sent again after a kill finds its own topics, and the example ends.
+  // Wait for topic creation. A CreateTopics request that is retried after a kill would fail because
+  // the topics exist, and the example would exit.
   await until(
     "the example's start",
     RUN_LIMIT_MS,
     () => program.stdout !== "" || !program.isRunning || undefined,
   );
-  // A redrive that is interrupted may send some orders back twice.
+  // An interrupted redrive may republish some orders twice.
   const isRedriven = (): boolean => program.stdout.includes("were given up");
   for (let kill = 0; kill < kills && program.isRunning && !isRedriven(); kill += 1) {
     await Promise.race([timers.setTimeout(dice.between(100, 1_800)), program.exited]);

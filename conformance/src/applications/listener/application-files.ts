@@ -6,7 +6,7 @@ export interface Application {
   /** Contents by path. The first is the main file. */
   readonly files: Readonly<Record<string, string>>;
   readonly env?: Variables;
-  /** Spring Boot does not start with it. */
+  /** Whether Spring Boot rejects this configuration. */
   readonly isInvalid?: boolean;
 }
 

@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { RunningProcess } from "@naru/harness/processes";
 import { librariesOf, springKafkaFolder, type SpringBootVersion } from "./spring-kafka.ts";
 
-/** What somebody did with an email: a try of it, or its end as a dead letter. */
+/** A delivery attempt for an email, or its arrival in the dead-letter topic. */
 export interface EmailFate {
   readonly side: string;
   readonly fate: "tried" | "dead";
@@ -11,18 +11,18 @@ export interface EmailFate {
   readonly topic: string;
 }
 
-/** What its annotation is called since Spring Boot 4. */
+/** Source replacements for the `@Backoff` annotation, which was renamed in Spring Boot 4. */
 const NEW_NAMES = [
   ["org.springframework.retry.annotation.Backoff", "org.springframework.kafka.annotation.BackOff"],
   ["backoff = @Backoff", "backOff = @BackOff"],
 ] as const;
 
-/** Starts EmailConsumer.java in a folder of its own; ends by SIGTERM. */
+/** Starts a copy of EmailConsumer.java in its own directory. Stop it with SIGTERM. */
 export function startEmailConsumer(options: {
   readonly version: SpringBootVersion;
   readonly bootstrap: string;
   readonly folder: string;
-  /** Further settings of Spring's, `--key=value`. */
+  /** Additional Spring properties, as `--key=value`. */
   readonly settings: readonly string[];
   readonly heard: (fate: EmailFate) => void;
 }): RunningProcess {

@@ -6,7 +6,7 @@ import { Stage } from "../../../../packages/listener/test/scenario-context.ts";
 import { transactionScenarios } from "../../../../packages/listener/test/transaction-scenarios.ts";
 import { bothTargets, type Check, type Suite } from "../../runner/suite.ts";
 
-/** The shortest that a busy machine keeps: a handler that takes `LONG_MS` outlasts them. */
+/** The shortest timeout that is reliable on a busy machine. `LONG_MS` must exceed it. */
 const LIMIT_MS = 6_000;
 const LONG_MS = 7_000;
 const HEARTBEAT_MS = 1_000;
@@ -27,7 +27,7 @@ const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {
   consumer: { groupProtocol: "consumer", maxPollIntervalMs: LIMIT_MS },
 };
 
-/** Our listeners: the same scenarios on every broker. */
+/** Runs the same `@naru/listener` scenarios against every broker. */
 export const listener: Suite = {
   name: "listener",
   about: "@naru/listener scenarios on Naru in memory and on disk, and on Apache Kafka",
@@ -46,7 +46,7 @@ export const listener: Suite = {
 
 const scenarios = [...listenerScenarios, ...transactionScenarios];
 
-/** All at once: they mostly wait. */
+/** Runs all scenarios concurrently, because they spend most of their time waiting. */
 async function runAll(bootstrapServers: string, check: Check): Promise<void> {
   const checks: Promise<void>[] = [];
   for (const [protocol, consumer] of Object.entries(memberships)) {

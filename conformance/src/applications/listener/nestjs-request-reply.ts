@@ -15,9 +15,9 @@ import { until } from "@naru/harness/waiting";
 const REPLIES = "to-naru.reply";
 const JOIN_LIMIT_MS = 30_000;
 
-/** NestJS as both sides of a conversation. */
+/** A NestJS application that both sends requests and replies to them. */
 export interface NestSide extends AsyncDisposable {
-  /** Asks the topic to-naru; rejects with what the answer says in place of one. */
+  /** Sends a request to the topic to-naru. Rejects if the reply contains an error. */
   ask(question: unknown): Promise<unknown>;
 }
 
@@ -31,7 +31,7 @@ class Answers {
 // oxlint-disable-next-line typescript/no-extraneous-class -- a module of NestJS is a class
 class Application {}
 
-/** Answers the requests of the topic to-nest, and asks. */
+/** Starts a NestJS server for the topic to-nest, and a client for the topic to-naru. */
 export async function startNest(bootstrap: string): Promise<NestSide> {
   decorate();
   const options: KafkaOptions = {
@@ -49,7 +49,7 @@ export async function startNest(bootstrap: string): Promise<NestSide> {
   const client = new ClientKafka(options.options!);
   client.subscribeToResponseOf("to-naru");
   await Promise.all([application.listen(), client.connect()]);
-  // It can ask when its group has given it a partition of the replies.
+  // The client cannot send requests until it is assigned a partition of the reply topic.
   await until(
     "NestJS reads replies",
     JOIN_LIMIT_MS,
@@ -63,7 +63,7 @@ export async function startNest(bootstrap: string): Promise<NestSide> {
   };
 }
 
-/** Node runs no decorators: they are called as what they are, functions. */
+/** Applies the decorators as plain functions, because Node does not support decorator syntax. */
 function decorate(): void {
   const { prototype } = Answers;
   const answer = Object.getOwnPropertyDescriptor(prototype, "answer")!;

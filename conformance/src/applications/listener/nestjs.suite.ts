@@ -37,7 +37,7 @@ const projects: readonly Project[] = [
   },
 ];
 
-/** `@naru/nestjs` in applications as their authors have them: compiled, from packed packages. */
+/** Tests `@naru/nestjs` in compiled applications that install the packed packages, as users do. */
 export const nestjs: Suite = {
   name: "nestjs",
   about: "an application of NestJS 11 (CommonJS, Jest) and 12 (ECMAScript modules)",
@@ -87,7 +87,10 @@ async function compile(folder: string, type: string): Promise<void> {
   await output(process.execPath, words, { cwd: folder });
 }
 
-/** Ends the application in the midst of its work. One partition: what is done has no gaps. */
+/**
+ * Sends SIGTERM during processing and checks the committed offset. With one partition, that offset
+ * equals the number of processed records.
+ */
 async function endsCommitted(folder: string, bootstrapServers: string): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });
   const admin = kafka.admin();

@@ -7,10 +7,10 @@ import { bothTargets, type Suite } from "../../runner/suite.ts";
 import { springKafka } from "./spring-kafka.ts";
 
 const TOPICS = ["to-naru", "to-naru.reply", "to-nest", "to-spring", "spring-replies"];
-/** Java starts meanwhile. */
+/** Includes the JVM's startup time. */
 const timeoutMs = 50_000;
 
-/** Each asks, and each answers: ours, Spring Kafka's and NestJS's. */
+/** Tests request-reply in both directions between Naru's listeners and Spring Kafka or NestJS. */
 export const requestAndReply: Suite = {
   name: "request-and-reply",
   about: "requests and replies between @naru/listener, Spring Kafka 4.1 and NestJS 12",

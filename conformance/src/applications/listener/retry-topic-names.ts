@@ -5,7 +5,10 @@ import type { SeededRandom } from "@naru/harness/seeded-random";
 import { topicChain } from "../../../../packages/listener/src/retry-topics/topic-chain.ts";
 import { librariesOf, springKafkaFolder, type SpringBootVersion } from "./spring-kafka.ts";
 
-/** Settings of chance; without `isBounded` some have no longest delay, as Spring 4 reads them. */
+/**
+ * Returns random retry topic settings. Unless `isBounded`, some have no maximum delay, which Spring
+ * Boot 4 treats as unbounded.
+ */
 export function randomSettings(dice: SeededRandom, isBounded: boolean): RetryableTopicOptions {
   const delay = dice.between(1, dice.pick([3, 100, 5_000]));
   const multiplier = dice.pick([0, 1, 1.1, 1.5, 2, 2.7, 3, 10]);
@@ -25,14 +28,14 @@ export function randomSettings(dice: SeededRandom, isBounded: boolean): Retryabl
   };
 }
 
-/** A topic `t` and a group `g`, then each topic that follows with its group. */
+/** Returns the topic and group names of the retry chain for topic `t` and group `g`. */
 export function namesOf(options: RetryableTopicOptions): string {
   const { retries, deadLetters } = topicChain(options);
   const suffixes = ["", ...[...retries, ...deadLetters].map(({ suffix }) => suffix)];
   return suffixes.map((suffix) => `t${suffix} g${suffix}`).join(" ");
 }
 
-/** The same by Spring's own classes, in the order of the settings. */
+/** Returns the names that Spring's own classes generate, with one line for each settings object. */
 export async function springNamesOf(
   version: SpringBootVersion,
   settings: readonly RetryableTopicOptions[],

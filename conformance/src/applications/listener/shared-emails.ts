@@ -9,7 +9,7 @@ const EMAIL_COUNT = 600;
 const ATTEMPTS = 5;
 const LIMIT_MS = 60_000;
 
-/** A third of them fails, once to five times. */
+/** A third of the emails fail, between one and five times each. */
 const emails = Array.from({ length: EMAIL_COUNT }, (_, index) => {
   return `${index} ${index % 3 === 0 ? 1 + ((index / 3) % ATTEMPTS) : 0}`;
 });
@@ -18,17 +18,19 @@ const group = "email-send-group";
 const chain = ["", "-retry-100", "-retry-200", "-retry-400", "-retry-800", ".dlt"];
 
 /**
- * Partitions are dealt out by the names of members, which begin with their client's. With these the
- * order of the three sides differs from topic to topic, so each tries again what failed elsewhere:
+ * Partitions are assigned in order of member id, which starts with the client id. These client ids
+ * make the order differ by topic, so each application retries records that failed in another:
  *
- *   email.send, -retry-100   Spring Boot 3, Spring Boot 4, ours
- *   -retry-200               Spring Boot 4, Spring Boot 3, ours
- *   -retry-400, -retry-800   Spring Boot 4, ours, Spring Boot 3 (consumer-GROUP-1)
+ *   email.send, -retry-100   Spring Boot 3, Spring Boot 4, Naru
+ *   -retry-200               Spring Boot 4, Spring Boot 3, Naru
+ *   -retry-400, -retry-800   Spring Boot 4, Naru, Spring Boot 3 (consumer-GROUP-1)
  */
 const springBoot4Name = `consumer-${group}-retry-2`;
 const ourName = `consumer-${group}-retry-3`;
 
-/** Emails that two Spring applications and a listener of ours work on as members of one group. */
+/**
+ * Two Spring applications and a Naru listener that process emails as members of the same groups.
+ */
 export class SharedEmails implements AsyncDisposable {
   readonly kafka: Kafka;
   readonly #fates: EmailFate[] = [];
@@ -43,7 +45,7 @@ export class SharedEmails implements AsyncDisposable {
     });
     this.#listeners = new KafkaListeners(this.kafka);
     const heard = (fate: EmailFate): void => void this.#fates.push(fate);
-    // A partition that waits for a retry is asked for again when the fetch before has ended.
+    // A partition that was paused for a retry is not fetched until the in-flight fetch completes.
     const settings = ["--spring.kafka.consumer.fetch-max-wait=20ms"];
     const named = [...settings, `--spring.kafka.consumer.client-id=${springBoot4Name}`];
     this.#springs = [
@@ -52,7 +54,7 @@ export class SharedEmails implements AsyncDisposable {
     ];
   }
 
-  /** Resolves when each side has its part of every topic. */
+  /** Resolves when all three applications are assigned partitions of every topic. */
   static async start(bootstrap: string, folder: string): Promise<SharedEmails> {
     const kafka = new Kafka({ bootstrapServers: bootstrap, logger: silentLogger });
     const topics = chain.map((suffix) => ({ name: `email.send${suffix}`, numPartitions: 6 }));
@@ -95,20 +97,20 @@ export class SharedEmails implements AsyncDisposable {
     });
   }
 
-  /** Resolves when each has succeeded, or has died after exactly five tries. */
+  /** Sends the emails. Resolves when each has succeeded or is dead-lettered after five attempts. */
   async send(): Promise<void> {
     const template = new KafkaTemplate(this.kafka);
     await Promise.all(emails.map((email) => template.send("email.send", email, email)));
     await this.#done({ tries: ATTEMPTS, deaths: 1 });
   }
 
-  /** Whoever gave a record up, it is tried by all sides again. */
+  /** Redrives the dead letters, which must be retried whichever application dead-lettered them. */
   async redrive(): Promise<void> {
     await deadLetters(this.kafka, "email.send.dlt").redrive();
     await this.#done({ tries: 2 * ATTEMPTS - 1, deaths: 2 });
   }
 
-  /** The sides that have tried an email again after it had failed on another. */
+  /** Returns the applications that retried an email after it failed in another application. */
   takenOver(): Set<string> {
     const taken = new Set<string>();
     const last = new Map<string, EmailFate>();
@@ -131,7 +133,7 @@ export class SharedEmails implements AsyncDisposable {
     return this.#fates.filter(({ fate }) => fate === "tried");
   }
 
-  /** Resolves when all are done, each after exactly as many tries as it should have had. */
+  /** Waits until all emails are processed, and checks the number of attempts for each. */
   async #done(ofDead: { readonly tries: number; readonly deaths: number }): Promise<void> {
     const expected = new Map(
       emails.map((email) => {

@@ -41,7 +41,7 @@ function compare({ files, env, isInvalid = false }: Application, directory: stri
   assert.equal(rejection !== undefined, isInvalid, `Spring Boot: ${rejection ?? "accepted"}`);
   if (isInvalid) return assert.throws(() => sides.map(read), { code: "INVALID_CONFIG" });
   for (const side of sides) {
-    // Spring always sets this one, to Kafka's default.
+    // Spring always sets `isolation.level`, to Kafka's default.
     const text = fs
       .readFileSync(path.join(directory, `${side}.out`), "utf8")
       .replace("isolation.level=read_uncommitted\n", "");

@@ -9,7 +9,7 @@ import type { Application } from "./application-files.ts";
 const here = path.join(import.meta.dirname, "../../../programs/spring-boot");
 const libraries = path.join(cacheFolder, "spring-boot", "libs");
 
-/** Spring Boot's jars, which Maven brings when they are not there yet. */
+/** Spring Boot's jars. Maven downloads them if they are not cached. */
 export const springBoot: Need = {
   missing: () => downloadJars({ name: "Spring Boot", pom: path.join(here, "pom.xml"), libraries }),
 };

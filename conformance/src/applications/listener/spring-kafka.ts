@@ -3,18 +3,18 @@ import { cacheFolder } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
 import type { Need } from "@naru/harness/prerequisites";
 
-/** Spring Boot 3 brings Spring Kafka 3.3, Spring Boot 4 brings 4.1. */
+/** Spring Boot 3 includes Spring Kafka 3.3, and Spring Boot 4 includes Spring Kafka 4.1. */
 export type SpringBootVersion = 3 | 4;
 export const springBootVersions: readonly SpringBootVersion[] = [3, 4];
 
-/** Java programs, and the pom. */
+/** Directory of the Java programs and their pom.xml. */
 export const springKafkaFolder = path.join(import.meta.dirname, "../../../programs/spring-kafka");
 
 export function librariesOf(version: SpringBootVersion): string {
   return path.join(cacheFolder, `spring-kafka-${version}`, "libs");
 }
 
-/** Both versions, which Maven brings when they are not there yet. */
+/** The jars of both Spring Boot versions. Maven downloads them if they are not cached. */
 export const springKafka: Need = {
   async missing() {
     for (const version of springBootVersions) {

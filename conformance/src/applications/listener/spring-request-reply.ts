@@ -2,13 +2,15 @@ import * as path from "node:path";
 import { RunningProcess } from "@naru/harness/processes";
 import { librariesOf, springKafkaFolder } from "./spring-kafka.ts";
 
-/** Spring as both sides of a conversation. */
+/** A Spring application that both sends requests and replies to them. */
 export interface SpringSide extends AsyncDisposable {
-  /** Asks the topic to-naru; one question after the other. */
+  /** Sends a request to the topic to-naru. Requests are processed sequentially. */
   ask(question: string): Promise<string>;
 }
 
-/** Answers the requests of the topic to-spring, and asks. */
+/**
+ * Starts a Spring application that replies on the topic to-spring and sends requests to to-naru.
+ */
 export function startSpring(bootstrap: string): SpringSide {
   const program = path.join(springKafkaFolder, "RequestAndReply.java");
   const words = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(4), "*"), program];

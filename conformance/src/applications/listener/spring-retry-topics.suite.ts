@@ -8,7 +8,7 @@ import { springBootVersions, springKafka } from "./spring-kafka.ts";
 
 const SETTING_COUNT = 1_000;
 
-/** Retry topics and dead letters that a listener of ours shares with Spring's. */
+/** Tests that Naru's and Spring's listeners can share retry topics and dead-letter topics. */
 export const springRetryTopics: Suite = {
   name: "spring-retry-topics",
   about: "retry topics and dead letters are shared with Spring's listeners, names and all",

@@ -142,7 +142,10 @@ async function checkControllerOutage(prometheus: Served, quorum: MixedNodes): Pr
   assert.equal((await query(prometheus, 'naru_ready{job="naru"} == 1')).length, 3);
 }
 
-/** Shortens delays of up to a minute. Alerts that a busy machine could cause have longer ones. */
+/**
+ * Writes the alert rules with `for` durations of up to a minute cut to 1 s. Alerts that a busy
+ * machine could trigger have longer durations, which are unchanged.
+ */
 function writeRules(folder: string, freeDiskThreshold: number): string {
   const rules = fs.readFileSync(shippedRules, "utf8").replaceAll(/for: (1m|30s)/g, "for: 1s");
   fs.writeFileSync(`${folder}/rules.yml`, rules.replace("< 0.15", `< ${freeDiskThreshold}`));

@@ -5,12 +5,10 @@ import type { Browser, Locator, Page } from "playwright-core";
 
 const WAIT_MS = 90_000;
 
-/**
- * Somebody at the console, who finds things by their roles and names as a screen reader tells them.
- */
+/** Drives the console in a browser, locating elements by their accessible roles and names. */
 export class Visitor {
   readonly page: Page;
-  /** Errors of scripts, breaches of the security policy, and requests to other servers. */
+  /** Script errors, Content Security Policy and accessibility violations, and external requests. */
   readonly faults: string[] = [];
   readonly #url: string;
 
@@ -40,7 +38,7 @@ export class Visitor {
     await this.page.goto(`${this.#url}/#/${view}`);
   }
 
-  /** In the topmost dialog, if one is open. */
+  /** Locates an element, within the topmost dialog if one is open. */
   find(role: Parameters<Page["getByRole"]>[0], name: string): Locator {
     return this.page
       .locator("dialog, body:not(:has(dialog))")
@@ -49,7 +47,7 @@ export class Visitor {
       .last();
   }
 
-  /** By keyboard. */
+  /** Activates a button or link with the keyboard. */
   press(role: "button" | "link", name: string): Promise<void> {
     return this.find(role, name).press("Enter");
   }
@@ -58,7 +56,7 @@ export class Visitor {
     await this.find("combobox", label).selectOption({ label: choice });
   }
 
-  /** Types into the view's search field, which `/` leads to. */
+  /** Focuses the search field with the `/` shortcut, then submits the text. */
   async search(text: string): Promise<void> {
     await this.page.getByRole("searchbox").waitFor();
     await this.page.getByRole("heading", { level: 1 }).press("/");
@@ -72,8 +70,8 @@ export class Visitor {
   }
 
   /**
-   * Has axe-core judge the view, dark on a phone and light on a desk. NARU_SCREENSHOTS names a
-   * folder for both.
+   * Audits the view with axe-core, in dark mode at phone width and in light mode at desktop width.
+   * Saves a screenshot of each in the NARU_SCREENSHOTS directory, if that variable is set.
    */
   async audit(name: string): Promise<void> {
     const { page } = this;

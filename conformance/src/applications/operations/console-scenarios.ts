@@ -182,7 +182,7 @@ export async function resetShareGroup(visitor: Visitor, kafka: Kafka): Promise<v
   assert.equal((await kafka.admin().listShareGroupOffsets("workers"))[0]?.lag, 7);
 }
 
-/** Last of all, for it makes the cluster slow to start. */
+/** Must run last, because the many topics make the cluster slow to start. */
 export async function findTopicAmongMany(
   visitor: Visitor,
   kafka: Kafka,

@@ -58,7 +58,7 @@ export const consoleSuite: Suite = {
     });
     for (const [name, visit] of Object.entries(visits))
       await check(name, () => visit(visitor, kafka, { isLong }));
-    // The harness formats Apache Kafka without share groups.
+    // The harness formats Apache Kafka's storage with share groups disabled.
     if (target.name === "naru")
       await check("a share group is shown and reset", () => resetShareGroup(visitor, kafka));
     await check("two versions of a schema are compared", () =>

@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 
-/** Our dashboard and alert rules. */
+/** Directory of Naru's Grafana dashboards and Prometheus alert rules. */
 export const monitoringFolder = path.join(
   import.meta.dirname,
   "../../../../docs/operating/monitoring",
@@ -11,7 +11,7 @@ const TOPICS = '{instance="$instance",topic=~"$topic"}';
 const CLUSTER = 'namespace="$namespace",cluster_name="$cluster"';
 const GROUPS = `{${CLUSTER},group=~"$group",group!=""}`;
 
-/** What Grafana's dashboard 7589 and kafka-lag-exporter's ask, but for the panels about a JVM. */
+/** Queries of Grafana dashboard 7589 and the kafka-lag-exporter dashboard, except JVM panels. */
 const foreignQueries = [
   `sum(rate(kafka_topic_partition_current_offset${TOPICS}[1m])) by (topic)`,
   `sum(kafka_consumergroup_lag${TOPICS}) by (consumergroup, topic)`,
@@ -29,14 +29,14 @@ const foreignQueries = [
 ];
 
 /**
- * The queries of those two and of ours, with their variables filled. Those that are not named match
- * all.
+ * Returns the queries of the third-party lag dashboards and of Naru's, with variables substituted.
+ * A variable that is not supplied matches everything.
  */
 export function dashboardQueries(variables: Readonly<Record<string, string>>): string[] {
   return withVariables([...foreignQueries, ...queriesOf("grafana-dashboard.json")], variables);
 }
 
-/** Returns the queries of the broker dashboard, with their variables filled. */
+/** Returns the queries of the broker dashboard, with variables substituted. */
 export function brokerDashboardQueries(variables: Readonly<Record<string, string>>): string[] {
   return withVariables(queriesOf("broker-dashboard.json"), variables);
 }

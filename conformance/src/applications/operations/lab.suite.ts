@@ -19,10 +19,12 @@ producersPerTopic: 1
 producerRate: 200
 testDurationMinutes: 5
 `;
-/** V8 grows a semi-space only while new objects survive. */
+/** Keeps some objects alive, because V8 grows the semi-space only if new objects survive. */
 const GARBAGE = "const kept = []; for (let i = 0; i < 1e6; i++) kept[i % 2e4] = Array(20).fill(i)";
 
-/** The lab's commands with their real processes. Its figures are checked in virtual time. */
+/**
+ * Runs the `naru lab` commands as real processes. Unit tests check their figures in virtual time.
+ */
 export const lab: Suite = {
   name: "lab",
   about: "naru lab starts its brokers and its load, reports, and leaves nothing behind",

@@ -9,14 +9,16 @@ import { openTelemetryProto } from "../../runner/toolchains.ts";
 export const WAIT_MS = 50_000;
 const BUILD_MS = 600_000;
 
-/** JSON is YAML. */
+/** Writes the configuration as JSON, which is valid YAML, and returns the flag that loads it. */
 function configFlag(folder: string, name: string, config: object): string {
   const file = path.join(folder, `${name}.yml`);
   fs.writeFileSync(file, JSON.stringify(config));
   return `--config.file=${file}`;
 }
 
-/** Scrapes a target twice: as it is, and with the label `namespace` that Kubernetes adds. */
+/**
+ * Starts Prometheus with two jobs for the target. One adds a `namespace` label, as in Kubernetes.
+ */
 export function startPrometheus(
   folder: string,
   { target, token }: { target: string; token: string },
@@ -54,7 +56,7 @@ export function startAlertmanager(folder: string, webhook: string): Promise<Serv
   return serve("prometheus-alertmanager", words, "/-/ready");
 }
 
-/** Go builds it first, which takes a minute. */
+/** Builds statsd_exporter with Go, which takes about a minute, and starts it. */
 export async function startStatsdExporter(udpPort: number): Promise<Served> {
   await output("go", ["install", "github.com/prometheus/statsd_exporter@v0.28.0"], {
     env: { GOBIN: cacheFolder },
@@ -80,8 +82,8 @@ for metric in request.resource_metrics[0].scope_metrics[0].metrics:
 `;
 
 /**
- * A line for each point, as OpenTelemetry's protobuf definitions read it; they refuse unknown
- * fields.
+ * Parses an OTLP body with OpenTelemetry's protobuf definitions, which reject unknown fields.
+ * Returns one line per data point.
  */
 export function readOtlp(body: string): Promise<string> {
   return output(openTelemetryProto.command, ["-c", READ_OTLP], { input: body });

@@ -25,10 +25,10 @@ import { LagFixture } from "../../../../packages/monitor/test/lag-fixture.ts";
 import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
 const TOKEN = "a-token-of-some-length";
-/** With every character that one of the formats gives a meaning. */
+/** A group id that contains the special characters of every export format. */
 const ODD_GROUP = 'a "b"\\\n|#,한글';
 
-/** Keeps the first body that is posted to each path. */
+/** An HTTP server that records the first request body posted to each path. */
 interface Inbox extends AsyncDisposable {
   readonly url: string;
   at(path: string): Promise<string>;
@@ -89,7 +89,9 @@ export const monitorExporters: Suite = {
   },
 };
 
-/** `orders` is eight behind, of which three are gone; the other groups have read all. */
+/**
+ * Gives the group `orders` a lag of 8, and deletes 3 of those records. Other groups have no lag.
+ */
 async function loseRecords(bootstrapServers: string): Promise<void> {
   await using stage = new LagFixture(
     new Kafka({ bootstrapServers, logger: silentLogger }),

@@ -23,7 +23,8 @@ export const monitor: Suite = {
   async run({ target, check }) {
     await using broker = await target.start({ settings });
     const client = { bootstrapServers: broker.bootstrap, logger: silentLogger };
-    // Many at once, for they mostly wait. Burrow's count commits, which an open transaction hides.
+    // Scenarios mostly wait, so they run concurrently. The Burrow scenarios run separately, because
+    // they count commits, which an open transaction would hide.
     const scenarios = [...Object.entries(lagScenarios).entries()];
     for (const some of Map.groupBy(scenarios, ([, [name]]) => name.startsWith("Burrow")).values()) {
       const checks = some.map(([index, [name, scenario]]) =>

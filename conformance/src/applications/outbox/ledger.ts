@@ -16,7 +16,7 @@ export const ledgerTables = ["ledger", "applied"].map(
   (name) => `CREATE TABLE ${name} (key text PRIMARY KEY, events text[])`,
 );
 
-/** The numbers of events that the consumer applied wrongly. */
+/** Counts of events that the consumer applied incorrectly, by kind of error. */
 export type Audit = Record<"lost" | "repeated" | "uncommitted" | "reordered", number>;
 
 /** Appends an event to the list of its key. */

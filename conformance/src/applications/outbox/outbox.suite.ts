@@ -102,7 +102,7 @@ async function withRig(url: string, body: (rig: Rig) => Promise<void>): Promise<
   await body({ database, kafka, spawnRelay: () => new RunningProcess(process.execPath, words) });
 }
 
-/** A lock on one row blocks the relay's DELETE, after Kafka has acknowledged that row's batch. */
+/** Kills a relay between Kafka's acknowledgement and its DELETE, which a row lock blocks. */
 function killRelayAfterSend({ database, spawnRelay }: Rig): Promise<void> {
   return database.transaction(async (tx) => {
     const untilRow = (sql: string) =>

@@ -36,7 +36,9 @@ export async function startPostgres(): Promise<{ url: string } & AsyncDisposable
   };
 }
 
-/** PostgreSQL does not run as root. */
+/**
+ * Returns the command line. As root it switches user, because PostgreSQL refuses to run as root.
+ */
 function commandOf(name: string, line: string): [string, string[]] {
   const [program, words] = [path.join(directory, name), line.split(" ")];
   const asPostgres = ["--reuid=postgres", "--regid=postgres", "--clear-groups"];

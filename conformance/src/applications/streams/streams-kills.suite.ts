@@ -8,7 +8,7 @@ import { bothTargets, type Suite } from "../../runner/suite.ts";
 const example = path.join(repository, "examples", "orders-and-payments-streams", "src", "main.ts");
 const LIMIT_MS = 900_000;
 
-/** The example, and in the long form 200,000 orders on three brokers. */
+/** Runs the streams example under kills. The long form uses 200,000 orders and three brokers. */
 export const streamsKills: Suite = {
   name: "streams-kills",
   about:

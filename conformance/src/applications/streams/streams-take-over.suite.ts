@@ -26,7 +26,7 @@ const LIMIT_MS = 300_000;
 type Input = { topic: string; key: string; value: string; timestamp: number };
 type Result = { readonly key: Buffer | null; readonly value: Buffer | null };
 
-/** One application moves from Java to TypeScript and back, on Apache Kafka. */
+/** Migrates an application from Kafka Streams to `@naru/streams` and back, on Apache Kafka. */
 export const streamsTakeOver: Suite = {
   name: "streams-take-over",
   about: "an application runs in Kafka Streams, in @naru/streams, and in Kafka Streams again",
@@ -97,7 +97,8 @@ export const streamsTakeOver: Suite = {
 };
 
 /**
- * Ten seconds each. Windows, sessions and joins reach across their ends; a last record closes all.
+ * Returns three phases of input, of ten seconds each. Windows, sessions and joins span the phase
+ * boundaries, and the final records close all windows.
  */
 function inputPhases(startMs: number): Input[][] {
   const recordsAt = (second: number): Input[] =>
@@ -140,7 +141,7 @@ async function compareResults(kafka: Kafka, records: readonly Input[]): Promise<
       const pairs = results.map(
         ({ key, value }) => [key?.toString("hex"), value?.toString("hex")] as const,
       );
-      // Each final result comes once; of a table's updates the last one counts.
+      // Final results must appear exactly once. For table updates, compare the last value per key.
       const counted =
         name === "shipments" || name === "window-counts" ? pairs : [...new Map(pairs)];
       return counted

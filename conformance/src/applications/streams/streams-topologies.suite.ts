@@ -27,7 +27,7 @@ import {
 const LIMIT_MS = 3_000_000;
 const parts = ["reuse.ktable.source.topics", "merge.repartition.topics", "single.store.self.join"];
 
-/** Our test driver beside Java's, on random topologies. */
+/** Compares Naru's `TopologyTestDriver` with Java's on random topologies. */
 export const streamsTopologies: Suite = {
   name: "streams-topologies",
   about:
@@ -67,7 +67,7 @@ interface Run {
   readonly seed: number;
   readonly trial: Trial;
   readonly ours: Outcome;
-  /** Ours without optimization, which another run compares with Java's. */
+  /** Naru's outcome without optimization. A separate run compares it with Java's. */
   readonly none: Outcome;
 }
 
@@ -78,11 +78,15 @@ function runsOf(seed: number, { isLong }: { isLong: boolean }): Run[] {
     const trial = { ...plain, optimization };
     return { seed, trial, none, ours: index === 0 ? none : ourOutcome(trial) };
   });
-  // The short form leaves out a part that changes nothing here. If it does in Java, "all" shows it.
+  // The short form skips optimizations that do not change Naru's outcome. If one changes Java's
+  // outcome, the "all" run detects it.
   return runs.filter(({ ours }, index) => isLong || index < 2 || !isDeepStrictEqual(ours, none));
 }
 
-/** A difference passes only where Java's own error or description shows a fault of its merge. */
+/**
+ * Classifies a run. A difference is accepted only if Java's error or topology description shows a
+ * bug in its merging of repartition topics.
+ */
 function verdictOn(
   { trial: { steps }, ours, none }: Run,
   java: Outcome | { error: string },
@@ -95,7 +99,7 @@ function verdictOn(
       : `different: ${java.error.slice(0, 200)}`;
   }
   if (isDeepStrictEqual(comparable(ours), comparable(java))) {
-    // Java also counts the rows that a store drops because their retention is over.
+    // Java's dropped-records count includes rows that a store drops as past retention.
     const expiresRows = steps.some(
       ({ windows }) => windows !== undefined && !("sizeMs" in windows),
     );
@@ -114,7 +118,7 @@ function verdictOn(
   return "different";
 }
 
-/** The two serdes of a trial's texts differ in JSON's quotes. Only repartition topics lose them. */
+/** Strips JSON quotes from repartition topic values, the only difference between the two serdes. */
 function withoutQuotes(outcome: Outcome): object {
   const topics = Object.entries(outcome.topics).map(([name, lines]) => [
     name,

@@ -1,9 +1,10 @@
 /**
- * A note of a program that differs between the two packages, with both values and the reason.
+ * A known difference between KafkaJS and the drop-in in one observation (`note`) of a program. The
+ * kinds are:
  *
- *   mended    a fault of KafkaJS
- *   added     more than KafkaJS has
- *   left out  an inner part of KafkaJS
+ *   mended    the drop-in fixes a KafkaJS bug
+ *   added     the drop-in has a feature that KafkaJS lacks
+ *   left out  the drop-in omits a KafkaJS internal
  */
 export interface Difference {
   readonly program: string;

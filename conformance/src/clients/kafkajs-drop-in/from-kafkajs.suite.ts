@@ -17,7 +17,7 @@ const settings = {
   "allow.everyone.if.no.acl.found": "true",
 };
 
-/** `@naru/kafkajs` beside the real KafkaJS. */
+/** Runs the same programs with `@naru/kafkajs` and KafkaJS, and compares their observations. */
 export const fromKafkajs: Suite = {
   name: "from-kafkajs",
   about: "the same programs with KafkaJS and with @naru/kafkajs, and both in one group",
@@ -25,7 +25,7 @@ export const fromKafkajs: Suite = {
   needs: [],
   limitMs: 2 * LIMIT_MS,
   checkLimitMs: LIMIT_MS,
-  // KafkaJS has races of its own on a busy machine.
+  // KafkaJS has race conditions that appear on a busy machine.
   runsAlone: true,
   async run({ target, check, note }) {
     await using broker = await target.start({ settings });
@@ -51,7 +51,7 @@ export const fromKafkajs: Suite = {
   },
 };
 
-/** A program that has failed has its stack in place of notes. */
+/** Returns each program's observations, or its stack trace if it failed. */
 async function notesOf(side: Side, bootstrap: string): Promise<Record<string, Notes | string>> {
   return JSON.parse(
     await output(process.execPath, ["--conditions=@naru/source", program, side, bootstrap], {
@@ -60,7 +60,7 @@ async function notesOf(side: Side, bootstrap: string): Promise<Record<string, No
   );
 }
 
-/** Checks the notes that are listed as differences, and returns the others. */
+/** Asserts the observations that are listed as known differences, and returns the others. */
 function unlisted(
   title: string,
   side: Side,

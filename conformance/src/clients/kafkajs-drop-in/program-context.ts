@@ -3,17 +3,17 @@ import type * as KafkaJs from "@naru/kafkajs";
 import { until, within } from "@naru/harness/waiting";
 
 export type Side = "kafkajs" | "ours";
-/** The observations of one program, by their names. */
+/** The observations of one program, keyed by name. */
 export type Notes = Record<string, unknown>;
-/** Programs by their titles. Each runs once with each package. */
+/** Test programs, keyed by title. Each runs once with each package. */
 export type Programs = Record<string, (stage: Stage) => Promise<Notes>>;
 
 const LIMIT_MS = 90_000;
-/** For a fault of KafkaJS, by which something never happens. A slow machine changes nothing. */
+/** Wait for an event that a KafkaJS bug prevents. A slow machine cannot change the result. */
 const NEVER_MS = 2_000;
 export const quickRetry = { initialRetryTime: 20, maxRetryTime: 200, retries: 2 };
 
-/** One program's package, with a topic of two partitions and a group, both called `name`. */
+/** Fixture for one program and package. Its two-partition topic and its group are called `name`. */
 export class Stage {
   readonly kafkajs: typeof KafkaJs;
   readonly name: string;
@@ -48,7 +48,7 @@ export class Stage {
     });
   }
 
-  /** A `Kafka` whose sockets lose what they receive while `loses` says so. */
+  /** Returns a `Kafka` whose sockets discard incoming data while `loses` returns true. */
   lossyKafka(
     loses: (socket: net.Socket) => boolean,
     config: Partial<KafkaJs.KafkaConfig> = {},
@@ -72,7 +72,7 @@ export class Stage {
     });
   }
 
-  /** Connected, and subscribed from the beginning. */
+  /** Returns a connected consumer that is subscribed from the beginning of the topic. */
   async consumer(config: Partial<KafkaJs.ConsumerConfig> = {}): Promise<KafkaJs.Consumer> {
     const consumer = this.kafka.consumer({
       groupId: this.name,
@@ -86,7 +86,7 @@ export class Stage {
     return consumer;
   }
 
-  /** The first messages of the topic, as a new consumer gets them. */
+  /** Reads at least `count` messages from the topic with a new consumer. */
   async read(
     count: number,
     config: Partial<KafkaJs.ConsumerConfig> = {},
@@ -99,7 +99,7 @@ export class Stage {
     return messages;
   }
 
-  /** The group's offsets, by partition. */
+  /** Returns the group's committed offsets, in partition order. */
   async committed(): Promise<string[]> {
     const [list] = await this.admin.fetchOffsets({ groupId: this.name, topics: [this.name] });
     return list!.partitions
@@ -111,7 +111,10 @@ export class Stage {
     await until(String(isSo), LIMIT_MS, async () => (await isSo()) || undefined);
   }
 
-  /** Whether something happens that never does with KafkaJS. */
+  /**
+   * Returns whether a condition becomes true in time. Waits only briefly with KafkaJS, where it
+   * never does.
+   */
   happens(isSo: () => unknown): Promise<boolean> {
     return until(
       "it",
@@ -128,14 +131,16 @@ export class Stage {
   }
 }
 
-/** KafkaJS takes the late end of a socket that it has closed for the end of the next one. */
+/**
+ * Destroys sockets on `end`, because KafkaJS attributes a late end event to its next connection.
+ */
 export function socketFactory({ host, port, onConnect }: KafkaJs.ISocketFactoryArgs): net.Socket {
   const socket = net.connect({ host, port }, onConnect);
   socket.end = () => socket.destroy();
   return socket;
 }
 
-/** The fields of an object with their types, for values that differ from run to run. */
+/** Returns the type of each field, for comparing objects whose values vary between runs. */
 export function shape(object: object | undefined): Record<string, string> {
   return Object.fromEntries(Object.entries(object!).map(([name, value]) => [name, typeof value]));
 }

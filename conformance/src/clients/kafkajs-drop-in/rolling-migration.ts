@@ -17,8 +17,8 @@ interface Member {
 }
 
 /**
- * Replaces six members of KafkaJS by ours, one by one and under load, and back again. Resolves to
- * the number of records, and of calls of handlers.
+ * Replaces six KafkaJS members with drop-in members one at a time under load, then reverses the
+ * migration. Resolves to the number of records and of handler calls.
  */
 export async function rollingMigration(
   bootstrap: string,
@@ -27,7 +27,7 @@ export async function rollingMigration(
   const kafka = new ours.Kafka(group.config);
   const [admin, producer] = [kafka.admin(), kafka.producer({ idempotent: true })];
   await admin.createTopics({ timeout: LIMIT_MS, topics: [{ topic, numPartitions: PARTITIONS }] });
-  // KafkaJS crashes when it meets a coordinator that is still loading.
+  // KafkaJS crashes if the group coordinator is still loading.
   await until("the coordinator", LIMIT_MS, () => admin.fetchOffsets({ groupId }));
   await producer.connect();
   const end = new AbortController();
@@ -69,7 +69,9 @@ export async function rollingMigration(
   }
 }
 
-/** One record for each partition in each round; resolves to the number of rounds. */
+/**
+ * Writes one record per partition in each round until aborted. Resolves to the number of rounds.
+ */
 async function writeUntil(producer: ours.Producer, signal: AbortSignal): Promise<number> {
   const messages = Array.from({ length: PARTITIONS }, (_, partition) => ({
     partition,
@@ -83,7 +85,7 @@ async function writeUntil(producer: ours.Producer, signal: AbortSignal): Promise
 
 class Group {
   readonly config: ours.KafkaConfig;
-  /** By partition, the first offset that no handler has finished. */
+  /** The first unprocessed offset of each partition. */
   readonly next = Array.from({ length: PARTITIONS }, () => 0);
   readonly faults: string[] = [];
   callCount = 0;

@@ -26,7 +26,7 @@ const ERROR_FIELDS = [
 const [side, bootstrap] = process.argv.slice(2) as [Side, string];
 const prefix = crypto.randomUUID().slice(0, 8);
 const kafkajs = side === "ours" ? ours : (real as unknown as typeof ours);
-// All names have one length, and so have all bytes that hold them.
+// Names have equal length, so byte sizes in the observations are comparable.
 const all = Object.entries(programs).map(([title, program], index) => ({
   title,
   program,

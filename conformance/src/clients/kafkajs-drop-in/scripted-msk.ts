@@ -25,7 +25,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 
 const MECHANISM = "AWS_MSK_IAM";
 
-/** By API key. */
+/** Request handlers by API key. */
 const handlers: Record<number, (request: Reader, response: Writer, version: number) => void> = {
   [apis.ApiVersions.key](_, response, version) {
     const apiKeys = Object.keys(handlers)
@@ -63,7 +63,9 @@ const handlers: Record<number, (request: Reader, response: Writer, version: numb
     encodeMetadataResponse(response, { brokers: [], controllerId: -1, topics: [] }, version),
 };
 
-/** A broker that speaks Amazon MSK's IAM login, and lets in the access key "KNOWN". */
+/**
+ * Starts a mock broker that implements Amazon MSK IAM authentication for the access key "KNOWN".
+ */
 export function scriptedMsk(): Promise<Listener> {
   return nodeRuntime().network.listen({ host: "127.0.0.1", port: 0 }, (connection) => {
     const frames = new FrameCollector((frame) => connection.write(respond(frame)));

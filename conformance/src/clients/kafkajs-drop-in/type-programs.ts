@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 
-/** Arguments for the types that take some. */
+/** Type arguments for KafkaJS's generic types. */
 const typeArguments: Readonly<Record<string, string>> = {
   SASLMechanismOptions: '<"plain" | "aws">',
   Without: "<{ a: 1 }, { b: 2 }>",
@@ -9,8 +9,8 @@ const typeArguments: Readonly<Record<string, string>> = {
 };
 
 /**
- * Writes the programs that must compile into a project that has ours as `kafkajs`, and KafkaJS as
- * `real-kafkajs`. Returns their files, and how many names KafkaJS declares.
+ * Writes the type tests into a project where the drop-in is installed as `kafkajs` and KafkaJS as
+ * `real-kafkajs`. Returns the file names and the number of names that KafkaJS declares.
  */
 export function writeTypePrograms(project: string): { files: string[]; nameCount: number } {
   const program = fs.readFileSync(path.join(import.meta.dirname, "typed-program.ts"), "utf8");
@@ -36,7 +36,10 @@ export function writeTypePrograms(project: string): { files: string[]; nameCount
   return { files: Object.keys(files), nameCount: names.length };
 }
 
-/** Each type fits the other package's, both ways, and has all its fields. A value may have more. */
+/**
+ * Returns assertions that a type is mutually assignable between the packages and has all of
+ * KafkaJS's keys. A value of the drop-in may have extra members.
+ */
 function fits([, kind, name, bracket]: RegExpExecArray): string[] {
   const type = `${name}${bracket === "" ? "" : (typeArguments[name!] ?? "<{ a: 1 }>")}`;
   const asValue = [`void ((it: typeof ours.${name}): typeof real.${name} => it);`];

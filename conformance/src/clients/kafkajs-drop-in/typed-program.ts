@@ -1,4 +1,4 @@
-// The ways in which programs use KafkaJS's types. It is compiled with both packages, and never run.
+// Typical uses of KafkaJS's types. This file is compiled against both packages, and is never run.
 import kafkajs, {
   CompressionCodecs,
   CompressionTypes,

@@ -312,12 +312,12 @@ async function replicas(admin: Admin): Promise<void> {
   await assert.rejects(admin.unregisterBroker(999), { code: "BROKER_ID_NOT_REGISTERED" });
   const voter = { voterId: 999, voterDirectoryId: topicId };
   await assert.rejects(admin.removeRaftVoter(voter), ({ code }: Error & { code: string }) =>
-    // Naru has one controller, which no other node replaces.
+    // Naru has a single controller, and does not support changing the voter set.
     ["VOTER_NOT_FOUND", "UNSUPPORTED_VERSION"].includes(code),
   );
 }
 
-/** The codes of a PartialFailureError by index. */
+/** Returns the index and error code of each failure in a PartialFailureError. */
 async function failuresOf(call: Promise<unknown>): Promise<[number, string][]> {
   const outcome = await call.then(
     () => ({ failures: new Map<number, Error & { code: string }>() }),
@@ -329,7 +329,9 @@ async function failuresOf(call: Promise<unknown>): Promise<[number, string][]> {
 
 const ATTEMPTS = 500;
 
-/** Brokers apply changes of the controller a moment after it has acknowledged them. */
+/**
+ * Polls a condition, because brokers apply a metadata change after the controller acknowledges it.
+ */
 async function until(isSo: () => Promise<boolean>): Promise<void> {
   for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) if (await isSo()) return;
   assert.fail(`it is not so after ${ATTEMPTS} questions`);

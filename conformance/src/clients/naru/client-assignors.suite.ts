@@ -21,7 +21,7 @@ const assignors = [
   "CooperativeStickyAssignor",
 ];
 
-/** The assignors of our client against the classes in Kafka's jars. */
+/** Compares the client's partition assignors with Apache Kafka's on random groups. */
 export const clientAssignors: Suite = {
   name: "client-assignors",
   about: "the client's assignors produce the same assignments as Kafka's classes",
@@ -67,12 +67,13 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
   assert.ok(invalidCount <= theirs.length / 100, `${invalidCount} of Kafka's are invalid`);
 }
 
-/** Topic-partitions by member. */
+/** Assigned topic partitions by member id. */
 type Shares = Readonly<Record<string, readonly string[]>>;
 
 /**
- * Whether a member gets a topic that it does not read. Kafka's StickyAssignor does that, rarely, to
- * a member that was away for a generation and has changed its subscription meanwhile.
+ * Returns whether a member is assigned a topic that it does not subscribe to. Kafka's
+ * StickyAssignor occasionally does this if a member missed a generation and changed its
+ * subscription.
  */
 function givesUnread({ members }: GroupToAssign, shares: Shares): boolean {
   return members.some(({ memberId, topics }) =>

@@ -31,21 +31,21 @@ const clients: readonly Client[] = [
   },
 ];
 
-/** Defaults that are not Kafka's, or not those of each of its clients. */
+/** Keys whose default in Naru differs from that of at least one Java client. */
 const otherDefaults = new Set([
-  // Kafka has none.
+  // Kafka has no default.
   "bootstrap.servers",
   "client.id",
-  // A name instead of one of Java's classes.
+  // Naru uses a short name instead of a Java class name.
   "partitioner.class",
   "partition.assignment.strategy",
-  // One of Kafka's clients has another than the others, and ours share one.
+  // The Java clients have different defaults, and Naru's clients share one.
   "connections.max.idle.ms",
   "enable.metrics.push",
   "receive.buffer.bytes",
 ]);
 
-/** The option tables of the client against the tables in Kafka's own classes. */
+/** Compares the client's configuration tables with those of Kafka's Java clients. */
 export const clientConfigs: Suite = {
   name: "client-configs",
   about: "every key of Java's clients is known, with its type and default",

@@ -12,7 +12,7 @@ const RECORD_COUNT = { some: 20_000, all: 100_000 } as const;
 const MARKERS_LIMIT_MS = 30_000;
 const LIMIT_MS = { some: 240_000, all: 900_000 } as const;
 
-/** Our client goes on while brokers of Apache Kafka are killed. */
+/** Tests Naru's client while Apache Kafka brokers are killed and restarted. */
 export const clientFailover: Suite = {
   name: "client-failover",
   about:
@@ -45,7 +45,7 @@ export const clientFailover: Suite = {
       }
       await check("a loop of transactions copies each record exactly once, in order", async () => {
         await copy(kafka, count);
-        // Readers see a commit once its markers are written, a moment after its response.
+        // A commit becomes visible when its markers are written, shortly after the response.
         await until("the last markers", MARKERS_LIMIT_MS, async () => {
           const end = await endOf(kafka, "copies");
           const isSeen = end > 0 && end === (await endOf(kafka, "copies", "read_uncommitted"));
@@ -59,7 +59,10 @@ export const clientFailover: Suite = {
   },
 };
 
-/** The leader is in rack 1; the consumer in rack 3 asks it once, and goes to its own replica. */
+/**
+ * Checks that a consumer in rack 3 fetches once from the leader in rack 1, then from its local
+ * replica.
+ */
 async function readNearby(kafka: Kafka, cluster: KafkaCluster): Promise<void> {
   await kafka.admin().createTopic({ name: "near", replicasAssignments: [[1, 2, 3]] });
   const fetches: string[] = [];
@@ -91,7 +94,7 @@ async function readNearby(kafka: Kafka, cluster: KafkaCluster): Promise<void> {
   assert.equal(fetches.lastIndexOf(leader!), 0, "the leader was asked again");
 }
 
-/** Kills nodes 2 and 3 in turn, and starts each again. */
+/** Kills and restarts nodes 2 and 3 alternately. */
 class Killer {
   #isStopped = false;
   #kills = 0;
@@ -99,7 +102,7 @@ class Killer {
 
   constructor(cluster: KafkaCluster) {
     this.#done = this.#run(cluster);
-    // `stop` throws it.
+    // `stop` rethrows the error.
     this.#done.catch(() => {});
   }
 
@@ -116,20 +119,20 @@ class Killer {
       this.#kills += 1;
       await timers.setTimeout(2_000);
       await cluster.startNode(nodeId);
-      // Its replicas catch up before the other one goes: min.insync.replicas is 2.
+      // Let its replicas catch up before the next kill, because min.insync.replicas is 2.
       await timers.setTimeout(4_000);
     }
   }
 }
 
-/** Numbers in order in each partition, sent by many calls that do not wait for each other. */
+/** Sends consecutive numbers round-robin to the partitions, without awaiting each send. */
 async function produce(kafka: Kafka, count: number): Promise<void> {
   await using producer = kafka.producer({ lingerMs: 5 });
   const sends: Promise<unknown>[] = [];
   for (let number = 0; number < count; number += 1) {
     const partition = number % PARTITION_COUNT;
     sends.push(producer.send({ topic: "numbers", partition, value: String(number) }));
-    // Slow enough for several kills.
+    // Throttle, so that the run spans several kills.
     if (number % 500 === 499) await timers.setTimeout(200);
   }
   await Promise.all(sends);
@@ -146,7 +149,7 @@ function assertNumbers(records: readonly ConsumerRecord[], count: number): void 
   }
 }
 
-/** The sum of the ends of all partitions. */
+/** Returns the sum of the end offsets of all partitions. */
 async function endOf(
   kafka: Kafka,
   topic: string,
@@ -168,7 +171,7 @@ async function readAll(kafka: Kafka, topic: string): Promise<ConsumerRecord[]> {
   return records;
 }
 
-/** Two members, of which one leaves half way: together they read everything. */
+/** Checks that two members read every record between them, although one leaves halfway. */
 async function readInGroup(
   cluster: KafkaCluster,
   groupProtocol: "classic" | "consumer",

@@ -9,7 +9,7 @@ import { naruClients } from "../../consumer-groups/members/clients.ts";
 import { GroupUnderLoad, quickGroups } from "../../consumer-groups/members/group-under-load.ts";
 import type { Suite } from "../../runner/suite.ts";
 
-/** Our own client with a broker that is older than it: they speak the versions that both know. */
+/** Tests Naru's client against an older Apache Kafka, which exercises API version negotiation. */
 export const clientOlderKafka: Suite = {
   name: "client-older-kafka",
   about: `@naru/client: producer, consumer and admin on Apache Kafka ${olderKafkaVersion}`,

@@ -14,7 +14,7 @@ import type { Suite } from "../../runner/suite.ts";
 const KEY_COUNT = 1_000_000;
 const PARTITION_COUNTS = [3, 6, 7, 12, 64] as const;
 const LIBRDKAFKA_KEY_COUNT = 20_000;
-/** Of the topics that librdkafka makes up. */
+/** Partition count of the topics that librdkafka's mock cluster creates. */
 const LIBRDKAFKA_PARTITION_COUNT = 4;
 const LIMIT_MS = 120_000;
 
@@ -25,7 +25,9 @@ const librdkafkas: readonly (readonly [PartitionerName, string])[] = [
   ["fnv1aRandom", "fnv1a_random"],
 ];
 
-/** Keys go where other clients put them: else a key's records would stand in two partitions. */
+/**
+ * Checks that keys map to the same partitions as in other clients, which per-key ordering needs.
+ */
 export const clientPartitioners: Suite = {
   name: "client-partitioners",
   about: "a million keys are partitioned as by the Java producer, and others as by librdkafka",
@@ -58,7 +60,7 @@ async function compareWithJava(): Promise<void> {
 }
 
 async function compareWithLibrdkafka(name: PartitionerName, theirs: string): Promise<void> {
-  // Without random: an empty key counts as none for `consistent`, and goes to partition 0.
+  // Exclude empty keys. `consistent` treats them as null keys and sends them to partition 0.
   const keys = randomKeys(LIBRDKAFKA_KEY_COUNT).filter((key) => key.length > 0);
   const input = keys.map((key) => `${Buffer.from(key).toString("hex")}\n`).join("");
   const file = path.join(import.meta.dirname, "../../../programs/group-members/partitions.py");
@@ -67,7 +69,7 @@ async function compareWithLibrdkafka(name: PartitionerName, theirs: string): Pro
   assert.deepEqual(ours, said.trimEnd().split("\n").map(Number));
 }
 
-/** Where one of our partitioners puts keys. */
+/** Returns the partition that the named Naru partitioner selects for each key. */
 function places(name: PartitionerName, keys: readonly Uint8Array[], count: number): number[] {
   const settings = {
     batchSize: 16_384,

@@ -31,7 +31,7 @@ export const clientShare: Suite = {
   async run({ target, check }) {
     const settings = shareBrokerSettings;
     if (target.name !== "naru") assert.equal(await apacheKafkaMissing(), undefined);
-    // The harness's default format predates share groups.
+    // The harness's default storage format predates share groups.
     await using broker = await (target.name === "naru"
       ? target.start({ settings })
       : startKafka({ settings, format: [] }));

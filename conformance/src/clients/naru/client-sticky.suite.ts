@@ -16,7 +16,7 @@ import {
 import type { Suite } from "../../runner/suite.ts";
 
 const PARTITION_COUNT = 3;
-/** Of an even share of the records, and of the number of batches: both depend on chance. */
+/** Relative tolerance for the records per partition and the batch count, which are both random. */
 const TOLERANCE = 0.1;
 
 const sendings: Readonly<Record<string, Sending>> = {
@@ -34,15 +34,18 @@ const sendings: Readonly<Record<string, Sending>> = {
   },
 };
 
-/** The partitioners that Apache Kafka 4.0 took away, against their classes. */
+/**
+ * Compares `sticky` and `uniformSticky` with the Java partitioners that Apache Kafka 4.0 removed.
+ */
 export const clientSticky: Suite = {
   name: "client-sticky",
   about: `sticky and uniformSticky fill batches and partitions as in Apache Kafka ${olderKafkaVersion}`,
   targets: ["naru"],
   needs: [olderApacheKafka],
   async run({ check }) {
-    // In memory: thousands of flushes wait for no disk.
-    // The records are of 1970, and the first check of retention comes after 30 s.
+    // In-memory storage avoids disk waits on thousands of flushes. Retention is disabled because
+    // the records have 1970 timestamps and would be deleted by the first retention check, after 30
+    // s.
     await using broker = await startBroker({ memory: true, config: { "log.retention.ms": -1 } });
     const server = broker.bootstrapServers;
     const { hostname: host, port } = new URL(`kafka://${server}`);
@@ -68,7 +71,7 @@ export const clientSticky: Suite = {
   },
 };
 
-/** One batch is open at a time; when it has left, the next one is in another partition. */
+/** Asserts that each batch holds consecutive records, and that the next uses another partition. */
 function assertOneAfterTheOther(batches: readonly SentBatch[]): void {
   for (const [index, { partition, first, recordCount }] of batches.slice(0, -1).entries()) {
     const next = batches[index + 1]!;
@@ -77,7 +80,7 @@ function assertOneAfterTheOther(batches: readonly SentBatch[]): void {
   }
 }
 
-/** All records are there, and each partition has about as many. */
+/** Asserts that no record is missing and that the partitions have similar record counts. */
 function assertShares(batches: readonly SentBatch[]): void {
   const counts = Array.from({ length: PARTITION_COUNT }, () => 0);
   for (const { partition, recordCount } of batches) counts[partition]! += recordCount;

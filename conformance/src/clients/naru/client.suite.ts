@@ -2,13 +2,13 @@ import { startBroker } from "@naru/broker";
 import { clientScenarios } from "./scenarios.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
-/** Kafka needs an authorizer to keep ACLs; clients without a login are super users. */
+/** Kafka needs an authorizer to store ACLs. Unauthenticated clients are made super users. */
 const withAcls = {
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   "super.users": "User:ANONYMOUS",
 };
 
-/** Our own client: the same scenarios on every broker. */
+/** Runs the same client scenarios against every broker. */
 export const client: Suite = {
   name: "client",
   about: "@naru/client: producer, consumer and admin, on Naru in memory and on disk, and on Kafka",

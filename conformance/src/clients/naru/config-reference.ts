@@ -1,15 +1,17 @@
 import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 
-/** What Kafka's own reference says of a key. */
+/** The documented type and default of a Kafka configuration key. */
 export interface KafkaConfig {
   readonly type: string;
-  /** null when there is none. */
+  /** Null if the key has no default. */
   readonly default: string | null;
 }
 
 const ENTRY = /<h4><a id="([^"]+)">.*?Type:<\/th><td>(.*?)<\/td>.*?Default:<\/th><td>(.*?)<\/td>/gs;
 
-/** The keys of one of Kafka's clients, from the page that its class prints. */
+/**
+ * Returns a Java client's configuration keys, parsed from the HTML that its config class prints.
+ */
 export async function kafkaConfigs(
   tools: KafkaTools,
   className: string,
@@ -23,7 +25,7 @@ export async function kafkaConfigs(
   );
 }
 
-/** `540000 (9 minutes)` is 540000; two quotes stand for the empty text. */
+/** Parses a documented default. Drops a suffix like ` (9 minutes)`, and reads `""` as empty. */
 function defaultOf(text: string): string | null {
   if (text === "" || text === "null") return null;
   return text === "&quot;&quot;" || text === '""' ? "" : text.replace(/ \(.*\)$/, "");

@@ -35,7 +35,7 @@ export async function produceAndConsume(bootstrapServers: string): Promise<strin
   await bill(kafka);
   const isolationLevel = "read_committed";
   await using invoices = kafka.consumer({ ...options, isolationLevel, topics: ["invoices"] });
-  // A commit is decided before it is visible: this waits for the first one.
+  // A commit returns before its records are visible, so wait for the first record.
   for await (const { key, value } of invoices) {
     seen.push(`invoice ${key?.toString()} ${value?.toString()}`);
     break;
@@ -43,7 +43,7 @@ export async function produceAndConsume(bootstrapServers: string): Promise<strin
   return seen;
 }
 
-/** The output records and the offsets of the input are committed together or not at all. */
+/** Commits the output records and the input offsets atomically. */
 async function bill(kafka: Kafka): Promise<void> {
   const orders = topic("orders", { key: serdes.string, value: serdes.json<Order>() });
   const billing = kafka.consumer({
@@ -83,7 +83,7 @@ export async function asInJava(file: string): Promise<Kafka> {
   );
 }
 
-/** @public Compiled, and not run: each line must be refused. */
+/** @public Compiled, and not run. The compiler must reject each call. */
 export async function refused(producer: Producer): Promise<void> {
   const orders = topic("orders", { key: serdes.string, value: serdes.json<Order>() });
   // @ts-expect-error -- an Order has a total

@@ -42,7 +42,7 @@ test("a consumer's work is linear in the number of its topics", async (t) => {
     roundrobin: client({ partitionAssignmentStrategy: "roundrobin" }),
     sticky: client({ partitionAssignmentStrategy: "cooperative-sticky" }),
     "KIP-848": client({ groupProtocol: "consumer" }),
-    // The second start finds committed offsets.
+    // The second start exercises the path with committed offsets.
     async listener(groupId: string) {
       for (let start = 0; start < 2; start++) {
         await using listeners = new KafkaListeners(kafka);

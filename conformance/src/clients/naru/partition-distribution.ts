@@ -6,16 +6,16 @@ import { output } from "@naru/harness/processes";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { fetchBytes } from "@naru/harness/wire/topic";
 
-/** Numbered records of one size, and when the batches are emptied. */
+/** Partitioner, flush and key settings for sending numbered records of equal size. */
 export interface Sending {
   readonly partitioner: "sticky" | "uniformSticky";
-  /** A flush after every so many records; NEVER for batches that leave when they are full. */
+  /** Number of records between flushes. With `NEVER`, batches are sent only when full. */
   readonly flushEvery: number;
-  /** Every so many records, one has a key; NEVER for none. */
+  /** Every nth record has a key. With `NEVER`, none has. */
   readonly keyEvery: number;
 }
 
-/** A number that Java's `int` holds, and no record has. */
+/** An interval that fits in a Java `int` and exceeds the record count. */
 export const NEVER = 2 ** 31 - 1;
 
 export const RECORD_COUNT = 20_000;
@@ -27,7 +27,7 @@ const javaClasses = {
   uniformSticky: "org.apache.kafka.clients.producer.UniformStickyPartitioner",
 };
 
-/** Sends with the partitioners that Java's client had until 3.9. */
+/** Sends the records with the Java client's partitioners, which were removed after 3.9. */
 export async function sendWithJava(server: string, topic: string, sending: Sending): Promise<void> {
   const { partitioner, flushEvery, keyEvery } = sending;
   const numbers = [BATCH_SIZE, RECORD_COUNT, flushEvery, keyEvery].map(String);
@@ -35,7 +35,7 @@ export async function sendWithJava(server: string, topic: string, sending: Sendi
   await output("java", javaWords(main, { version: olderKafkaVersion }), { limitMs: LIMIT_MS });
 }
 
-/** Sends the same with our client. */
+/** Sends the same records as `sendWithJava`, with Naru's client. */
 export async function sendWithOurs(kafka: Kafka, topic: string, sending: Sending): Promise<void> {
   const { partitioner, flushEvery, keyEvery } = sending;
   const settings = { partitionerClass: partitioner, batchSize: BATCH_SIZE, lingerMs: 60_000 };
@@ -54,11 +54,11 @@ export async function sendWithOurs(kafka: Kafka, topic: string, sending: Sending
 export interface SentBatch {
   readonly partition: number;
   readonly recordCount: number;
-  /** The number of its first record. */
+  /** The number in the value of the batch's first record. */
   readonly first: number;
 }
 
-/** The batches of a topic, in the order in which they were begun. */
+/** Returns the batches of a topic in creation order. */
 export async function batchesOf(
   connection: WireConnection,
   topic: string,

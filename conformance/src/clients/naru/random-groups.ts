@@ -17,7 +17,7 @@ interface Member {
 
 const RACKS = ["r1", "r2", "r3"];
 
-/** A classic group as it comes to be: each turn assigns, and changes something. */
+/** A random classic group whose members, subscriptions and topics change between generations. */
 export class RandomClientGroup {
   readonly #dice: SeededRandom;
   readonly #assignor: PartitionAssignor;
@@ -55,7 +55,7 @@ export class RandomClientGroup {
         return {
           ...member,
           topics,
-          // Whatever it reads no more was given back before it joined.
+          // Partitions of unsubscribed topics are revoked before the member rejoins.
           ownedPartitions: isCooperative
             ? last.partitions.filter(({ topic }) => topics.includes(topic))
             : [],
@@ -66,7 +66,7 @@ export class RandomClientGroup {
     };
   }
 
-  /** Members take the assignment over, but for some that were away; then something changes. */
+  /** Applies the assignment, which some members miss, then makes up to two random changes. */
   goOn(assignment: GroupAssignment): void {
     this.#generationId += 1;
     for (const member of this.#members) {

@@ -1,7 +1,7 @@
-/** A program that uses the client, on topics of its own. */
+/** A program that exercises the client on its own topics. */
 export interface ClientScenario {
   readonly name: string;
-  /** The first Apache Kafka that has what it asks for; left out when 3.9 has it. */
+  /** Minimum Apache Kafka version. Omitted if 3.9 supports the scenario. */
   readonly since?: "4.0" | "4.1";
   readonly run: (bootstrapServers: string) => Promise<void>;
 }

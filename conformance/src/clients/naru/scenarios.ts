@@ -54,7 +54,7 @@ export const clientScenarios: readonly ClientScenario[] = [
         const consumer = kafka.consumer({ ...options, topics: ["polled"] });
         const records = await consumer.poll({ timeoutMs: 30_000 });
         if (commits) await consumer.commit(records[0]);
-        // Longer than a check may take: it must not wait for a next poll.
+        // The timeout exceeds the check's limit, so the check fails if `close` waits for a poll.
         await consumer.close({ timeoutMs: 120_000 });
         return records.map(({ value }) => String(value)).join("");
       };
@@ -87,7 +87,7 @@ async function roundTrip(bootstrapServers: string, options: ProducerOptions): Pr
   await using kafka = new Kafka({ bootstrapServers });
   const topic = `round-${options.compressionType}`;
   const bytes = Uint8Array.from({ length: 256 }, (_, index) => index);
-  // A broker may give a new topic several partitions.
+  // An auto-created topic may have several partitions.
   const place = { topic, partition: 0 };
   const sent = await kafka.producer(options).send([
     { ...place, key: bytes, value: bytes, timestamp: 1_700_000_000_123 },

@@ -2,10 +2,13 @@ import assert from "node:assert/strict";
 import { Kafka, type Producer, type TransactionError } from "@naru/client";
 import type { ClientScenario } from "./scenario.ts";
 
-/** Records and offsets of transactions, as consumers of committed records see them. */
+/**
+ * Returns scenarios that check the visibility of transactional records and offsets at a feature
+ * level.
+ */
 export function transactionScenarios(level: 0 | 1 | 2): ClientScenario[] {
   const at = `transaction.version ${level}`;
-  // Without the feature, Kafka works as with level 0.
+  // Brokers without the `transaction.version` feature behave as level 0.
   const since = level === 0 ? {} : ({ since: "4.0" } as const);
   return [
     {
@@ -26,7 +29,7 @@ export function transactionScenarios(level: 0 | 1 | 2): ClientScenario[] {
 
 interface TransactionScenario {
   readonly name: string;
-  /** `own` is the name of its topic, transactional id and group. */
+  /** `own` is the scenario's topic name, transactional id and group id. */
   readonly run: (kafka: Kafka, own: string) => Promise<void>;
 }
 
@@ -125,7 +128,7 @@ function writeOne(producer: Producer, topic: string, value: string): Promise<unk
   return producer.transaction((tx) => tx.send({ topic, value }));
 }
 
-/** What is there of a topic with one partition, once all that was decided before is visible. */
+/** Returns the committed values of a single-partition topic, by reading up to a sentinel record. */
 async function committed(kafka: Kafka, topic: string): Promise<string[]> {
   await kafka.producer().send({ topic, value: END });
   await using consumer = kafka.consumer({

@@ -1,13 +1,15 @@
-/** The partitions of each member, by its name. */
+/** The assigned partitions of each member, keyed by member name. */
 export type Division = ReadonlyMap<string, readonly number[]>;
 
-/** How an assignor divides one topic that all members want. */
+/** The assignment strategy for a single topic that all members subscribe to. */
 export type Assignor = "range" | "roundrobin" | "uniform" | "cooperative-sticky";
 
-/** These leave a member what it has, but for what the others need. */
+/** Assignors that move a partition only when that is needed for balance. */
 export const stickyAssignors: ReadonlySet<Assignor> = new Set(["uniform", "cooperative-sticky"]);
 
-/** The error in a division; undefined when it is as the assignor promises. */
+/**
+ * Describes how an assignment violates the assignor's guarantees. Returns undefined if it is valid.
+ */
 export function assignmentViolation(
   division: Division,
   assignor: Assignor,
@@ -24,7 +26,7 @@ export function assignmentViolation(
   return undefined;
 }
 
-/** Each member has one run of partitions, and the longer runs come first. */
+/** Checks that each member has one contiguous range, and that longer ranges come first. */
 function rangeFault(owners: readonly string[]): string | undefined {
   const runs: { owner: string; length: number }[] = [];
   for (const owner of owners) {
@@ -41,7 +43,7 @@ function rangeFault(owners: readonly string[]): string | undefined {
   return isFalling ? undefined : `the longer runs are not the first: ${owners.join(", ")}`;
 }
 
-/** Partition after partition goes to the next member, and after the last to the first. */
+/** Checks that consecutive partitions cycle through the members. */
 function roundRobinFault(owners: readonly string[], members: number): string | undefined {
   const wrong = owners.findIndex((owner, index) => owner !== owners[index % members]);
   if (wrong < 0) return undefined;

@@ -14,20 +14,20 @@ import {
 } from "../../runner/toolchains.ts";
 import { type MemberOptions, wordsOf } from "./member-program.ts";
 
-/** A client as a member of a group: how its program is started. */
+/** A client library and protocol, with the command that starts it as a group member. */
 export interface Client {
   readonly name: string;
   readonly protocol: "classic" | "consumer";
   readonly assignor: Assignor;
   readonly need: Need;
   /**
-   * kcat is one member a process, and says what it does in words of its own. When it is told to
-   * end it commits a record that it has not printed: it may leave only when all has been read.
+   * kcat runs one member per process and has its own output format. On shutdown it commits a record
+   * that it has not printed, so it may leave only after all records are consumed.
    */
   readonly isKcat?: true;
   /**
-   * After a rebalance it still gives out, and commits, what it held before, and reads that again:
-   * with Apache Kafka, too. Such a client has at least once, and no more.
+   * After a rebalance, the client still delivers and commits buffered records, then fetches them
+   * again. This also happens with Apache Kafka. Only at-least-once delivery is checked.
    */
   readonly readsAgain?: true;
   readonly program: (options: MemberOptions) => readonly string[];
@@ -60,7 +60,7 @@ const kcat: Program = {
   need: command("kcat"),
   isKcat: true,
   program: ({ bootstrap, group, topic, assignor, sessionMs, heartbeatMs }) => [
-    // Its records and its rebalances in one stream, so that their order is kept.
+    // Merge records and rebalance messages into one stream to preserve their order.
     "sh",
     "-c",
     'exec kcat "$@" 2>&1',
@@ -105,7 +105,7 @@ function client(
   return { name: `${name} (${protocol}, ${assignor})`, protocol, assignor, ...program };
 }
 
-/** The clients that can divide by range among each other, in one classic group. */
+/** Clients that can share a classic group with the range assignor. */
 export const rangeClients = {
   kcat: client("kcat", "classic", "range", kcat),
   confluent: client("confluent-kafka", "classic", "range", confluent),
@@ -113,14 +113,14 @@ export const rangeClients = {
   franz: client("franz-go", "classic", "range", franz),
 } as const;
 
-/** The clients that can take a group from one protocol to the other while it works (KIP-848). */
+/** Clients that can migrate a live group between the classic and consumer (KIP-848) protocols. */
 export const movingClients = {
   classic: client("Java", "classic", "cooperative-sticky", java),
   consumer: client("Java", "consumer", "uniform", java),
   confluent: client("confluent-kafka", "consumer", "uniform", confluent),
 } as const;
 
-/** Our own client, by how its group divides. */
+/** Naru's client, with each protocol and assignor. */
 export const naruClients = {
   range: client("@naru/client", "classic", "range", naru),
   roundRobin: client("@naru/client", "classic", "roundrobin", naru),
@@ -130,7 +130,7 @@ export const naruClients = {
 
 export const kafkaJsClient = client("KafkaJS", "classic", "roundrobin", kafkaJs);
 
-/** Every client in every protocol that it speaks. */
+/** Every client, with each group protocol that it supports. */
 export const clients: readonly Client[] = [
   naruClients.range,
   naruClients.cooperative,

@@ -8,9 +8,9 @@ const FIND_LIMIT_MS = 30_000;
 const PAUSE_MS = 250;
 const OFFSET_FETCH_VERSION = 7;
 
-/** Looks at a group's committed offsets again and again: they must never go back. */
+/** Polls a group's committed offsets and checks that they never decrease. */
 export class CommitMonitor {
-  /** What went back, and what ended the watch. */
+  /** Offset regressions, and any error that stopped the polling. */
   readonly faults: string[] = [];
   readonly committed: number[];
   readonly #connection: WireConnection;
@@ -59,7 +59,7 @@ export class CommitMonitor {
       topics: [{ name: this.#topic, partitionIndexes }],
     });
     for (const { partitionIndex, committedOffset, errorCode } of topics[0]?.partitions ?? []) {
-      // A broker that is not ready yet says so, and a group without a commit says -1.
+      // Skip errors from a coordinator that is not ready, and -1, which means no committed offset.
       if (errorCode !== 0 || committedOffset < 0) continue;
       const before = this.committed[partitionIndex]!;
       if (committedOffset < before) {
@@ -74,6 +74,6 @@ export class CommitMonitor {
 export interface WatchOptions extends Omit<PartitionName, "partition"> {
   readonly group: string;
   readonly partitions: number;
-  /** Called with what is newly committed. */
+  /** Called when a partition's committed offset increases. */
   readonly onCommit: (partition: number, offset: number) => void;
 }

@@ -1,7 +1,7 @@
 import { SkipError, type SuiteContext } from "../../runner/suite.ts";
 import type { Client } from "./clients.ts";
 
-/** Skips a check that needs these clients where one of them cannot be had. */
+/** Skips the current check if any of these clients is unavailable. */
 export async function needClients(clients: readonly Client[]): Promise<void> {
   for (const { need } of clients) {
     const missing = await need.missing();
@@ -9,7 +9,9 @@ export async function needClients(clients: readonly Client[]): Promise<void> {
   }
 }
 
-/** One check for each client, some at a time; each is given a name for its group and topic. */
+/**
+ * Runs one check per client, `atOnce` at a time. Each gets a unique name for its group and topic.
+ */
 export async function eachClient(
   { check }: SuiteContext,
   clients: readonly Client[],

@@ -8,7 +8,7 @@ import { type Assignor, type Division, assignmentViolation } from "./assignment-
 import { GroupLedger } from "./ledger.ts";
 import { TopicWriter } from "./writer.ts";
 
-/** Settings of a broker that removes silent members as soon as it may. */
+/** Broker settings with short rebalance delays and session timeouts. */
 export const quickGroups = {
   "group.initial.rebalance.delay.ms": "300",
   "offsets.topic.num.partitions": "5",
@@ -23,18 +23,18 @@ const SESSION_MS = 6000;
 const HEARTBEAT_MS = 500;
 const STABLE_MS = 45_000;
 const READ_MS = 8000;
-/** Rounds of records that a stable group must read, each once. */
+/** Minimum number of new records per partition that a stable group must consume exactly once. */
 const ROUND_RECORDS = 9;
 
 export interface TrialOptions {
   /** The name of the group and of its topic. */
   readonly name: string;
   readonly partitions: number;
-  /** How it divides, where `stable` is told nothing else. */
+  /** The expected assignor, unless `stable` is called with another. */
   readonly assignor: Assignor;
 }
 
-/** One group on trial: records are written all the time while members come and go. */
+/** A group under test. Records are produced continuously while members join and leave. */
 export class GroupUnderLoad implements AsyncDisposable {
   readonly #broker: RunningBroker;
   readonly #options: TrialOptions;
@@ -69,7 +69,7 @@ export class GroupUnderLoad implements AsyncDisposable {
     return new GroupUnderLoad(broker, options, { ledger, writer, watch });
   }
 
-  /** Members that start now. */
+  /** Starts `members` members that join the group. */
   join(client: Client, name: string, members: number): MemberProcesses {
     const crew = new MemberProcesses(
       client,
@@ -106,7 +106,7 @@ export class GroupUnderLoad implements AsyncDisposable {
     await crew.kill();
   }
 
-  /** These members hang, and the broker must remove them. */
+  /** Suspends the members with SIGSTOP, so that the broker must expire them. */
   pause(crew: MemberProcesses): void {
     this.#present.delete(crew);
     crew.pause();
@@ -118,8 +118,8 @@ export class GroupUnderLoad implements AsyncDisposable {
   }
 
   /**
-   * Waits until the members that are present divide the partitions as the assignor says, and what
-   * is written from then on is read once. The division.
+   * Waits until the active members have a valid assignment, and checks that new records are
+   * consumed exactly once. Returns the assignment.
    */
   async stable(when: string, assignor = this.#options.assignor): Promise<Division> {
     const { partitions } = this.#options;
@@ -145,7 +145,7 @@ export class GroupUnderLoad implements AsyncDisposable {
     return division;
   }
 
-  /** Ends the trial, and checks that everything was read and committed, without a fault. */
+  /** Stops the load, and checks that all records were consumed and committed with no violation. */
   async finish(): Promise<void> {
     await this.#writer.stop();
     const { ends } = this.#writer;

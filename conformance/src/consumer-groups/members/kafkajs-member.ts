@@ -20,7 +20,7 @@ async function startMember(voice: Voice): Promise<Consumer> {
   });
   consumer.on("consumer.rebalancing", () => voice.has([]));
   consumer.on("consumer.group_join", ({ payload }) => {
-    // An eager member gives up all and begins anew from what is committed.
+    // An eager rebalance revokes all partitions and resumes from the committed offsets.
     voice.has([]);
     voice.has(payload.memberAssignment[topic] ?? []);
   });

@@ -5,7 +5,7 @@ import type { MemberEvent } from "./member-program.ts";
 
 type Words = [member: string, event: string, ...numbers: number[]];
 
-/** One line of each member at each millisecond; the partition is 0. */
+/** Builds a ledger for partition 0 from events that are one millisecond apart. */
 function ledgerOf(...lines: Words[]): GroupLedger {
   const ledger = new GroupLedger(1);
   for (const [at, [member, event, ...numbers]] of lines.entries()) {
@@ -26,28 +26,28 @@ const begun: Words[] = [
   ["a", "committed", 2],
 ];
 
-test("a member may continue at the commit, or read uncommitted records again", () => {
+test("a new owner may start at the committed offset or after records that were already read", () => {
   ledgerOf(...begun, ["a", "revoked"], ["b", "assigned"], ["b", "records", 2, 3]).check();
   ledgerOf(...begun, ["b", "assigned"], ["b", "records", 3]).check();
 });
 
-test("a member that begins before the commit is a fault", () => {
+test("check fails if a member starts before the committed offset", () => {
   const ledger = ledgerOf(...begun, ["b", "assigned"], ["b", "records", 1, 2]);
   assert.throws(() => ledger.check(), /b begins at 1, committed was 2/);
 });
 
-test("a member that begins beyond everything that was read is a fault", () => {
+test("check fails if a member skips records that no member has read", () => {
   const ledger = ledgerOf(...begun, ["b", "assigned"], ["b", "records", 4]);
   assert.throws(() => ledger.check(), /b begins at 4, nobody has read beyond 3/);
 });
 
-test("a gap is seen, in one line and between two", () => {
+test("check detects an offset gap within one event and between events", () => {
   assert.throws(() => ledgerOf(["a", "assigned"], ["a", "records", 0, 2]).check(), /without gaps/);
   const ledger = ledgerOf(...begun, ["a", "records", 4]);
   assert.throws(() => ledger.check(), /a goes on at 4, after 2/);
 });
 
-test("it knows what is unread and who owns what", () => {
+test("reports unread and duplicate records, and the current assignment", () => {
   const ledger = ledgerOf(...begun, ["b", "assigned"], ["b", "records", 2]);
   assert.deepEqual(ledger.notRead(0, [0], [5]), ["0-3: 0", "0-4: 0"]);
   assert.deepEqual(ledger.notRead(1, [0], [3]), ["0-2: 2"]);

@@ -13,7 +13,7 @@ import assert from "node:assert/strict";
 import type { Division } from "./assignment-checks.ts";
 import type { MemberEvent } from "./member-program.ts";
 
-/** Keeps what the members of one group said. */
+/** Records the events of one group's members. */
 export class GroupLedger {
   readonly #events: MemberEvent[] = [];
   readonly #owned = new Map<string, Set<number>>();
@@ -24,7 +24,7 @@ export class GroupLedger {
     this.#times = Array.from({ length: partitions }, () => new Map<number, number>());
   }
 
-  /** Grows with each assignment and revocation. */
+  /** Number of assignment and revocation events so far. */
   get changes(): number {
     return this.#changes;
   }
@@ -45,7 +45,7 @@ export class GroupLedger {
     }
   }
 
-  /** What these members have now, as they say. */
+  /** Returns the current assignment of these members, according to their events. */
   division(members: readonly string[]): Division {
     return new Map(
       members.map((member) => [
@@ -55,12 +55,15 @@ export class GroupLedger {
     );
   }
 
-  /** How often a record was read. */
+  /** Returns how many times a record was consumed. */
   timesRead(partition: number, offset: number): number {
     return this.#times[partition]!.get(offset) ?? 0;
   }
 
-  /** Offsets from `from` up to `to`, each a list by partition, that were not read `times` times. */
+  /**
+   * Lists the offsets in [from, to) of each partition that were not consumed exactly `times` times.
+   * If `times` is 0, lists the offsets that were never consumed.
+   */
   notRead(times: number, from: readonly number[], to: readonly number[]): string[] {
     const found: string[] = [];
     for (const [partition, end] of to.entries()) {
@@ -73,7 +76,7 @@ export class GroupLedger {
     return found;
   }
 
-  /** Judges the order of things; a client that reads again may go back, but skip nothing. */
+  /** Verifies the events in time order. With `readsAgain`, members may rewind but not skip. */
   check({ readsAgain }: { readonly readsAgain: boolean } = { readsAgain: false }): void {
     const checks = this.#times.map(
       (_, partition) => new PartitionCheck(`partition ${partition}`, readsAgain),
@@ -90,10 +93,10 @@ export class GroupLedger {
   }
 }
 
-/** A member's reading of one partition, from its assignment to the next change. */
+/** A member's position in one partition, from its assignment until the next revocation. */
 interface Reading {
   readonly assignedAt: number;
-  /** Undefined until it has read something. */
+  /** The next expected offset. Undefined until the member has consumed a record. */
   next: number | undefined;
 }
 
@@ -123,7 +126,8 @@ class PartitionCheck {
 
   read(member: string, offsets: readonly number[]): void {
     const reading = this.#readings.get(member);
-    // A member may still hold records of what was revoked: nobody counts on what it does with them.
+    // A member may still deliver buffered records of a revoked partition. Their order is not
+    // checked.
     if (reading !== undefined) this.#follow(member, reading, offsets);
     this.#highestRead = Math.max(this.#highestRead, offsets.at(-1)!);
   }

@@ -3,7 +3,7 @@ import type { Client } from "./clients.ts";
 import type { GroupLedger } from "./ledger.ts";
 import type { MemberEvent, MemberOptions } from "./member-program.ts";
 
-/** Members that come and go together: one process, or with kcat one each. */
+/** Members that join and leave together. They share one process, except with kcat. */
 export class MemberProcesses {
   readonly client: Client;
   readonly members: readonly string[];
@@ -32,13 +32,13 @@ export class MemberProcesses {
     });
   }
 
-  /** For a message about a failure. */
+  /** Recent errors and standard error output, for failure messages. */
   get lastWords(): string {
     const said = this.#processes.map(({ stderr }) => stderr.slice(-500)).join("");
     return `${this.members[0]}...: ${[...new Set(this.#refused.slice(-20))].join("; ")} ${said}`;
   }
 
-  /** They leave the group, and their processes end. */
+  /** Makes the members leave the group, and waits for their processes to exit. */
   async leave(): Promise<void> {
     for (const one of this.#processes) {
       if (this.client.isKcat === true) one.signal("SIGTERM");
@@ -66,11 +66,11 @@ export class MemberProcesses {
 }
 
 function takeJson(line: string, take: (event: MemberEvent) => void): void {
-  // What a runtime itself has to say is no event; it stays in the process's output.
+  // Other lines come from the language runtime, and remain in the process output.
   if (line.startsWith("{")) take(JSON.parse(line) as MemberEvent);
 }
 
-/** kcat prints `partition-offset` for each record, and says its rebalances. */
+/** Parses a line of kcat's output, which is a `partition-offset` pair or a rebalance message. */
 function takeKcat(line: string, member: string, take: (event: MemberEvent) => void): void {
   const at = performance.timeOrigin + performance.now();
   const record = /^(\d+)-(\d+)$/.exec(line);

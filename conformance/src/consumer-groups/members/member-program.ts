@@ -14,7 +14,7 @@ export interface MemberOptions {
   readonly topic: string;
   readonly protocol: "classic" | "consumer";
   readonly assignor: string;
-  /** Its members are called `name-0`, `name-1` and so on. */
+  /** Prefix of the member names `name-0`, `name-1` and so on. */
   readonly name: string;
   readonly members: number;
   readonly sessionMs: number;
@@ -22,7 +22,7 @@ export interface MemberOptions {
 }
 
 export type MemberEvent = {
-  /** Milliseconds of the machine's clock: all programs run on one machine. */
+  /** Wall-clock time in milliseconds. It is comparable because all programs run on one machine. */
   readonly at: number;
   readonly member: string;
 } & (
@@ -38,12 +38,12 @@ type Said = MemberEvent extends infer Event
     : never
   : never;
 
-/** The words of a program's command line. */
+/** Converts the options to command-line arguments. */
 export function wordsOf(options: MemberOptions): string[] {
   return Object.entries(options).map(([key, value]) => `${key}=${value}`);
 }
 
-/** The options in a command line. */
+/** Parses the options from command-line arguments. */
 export function optionsOf(words: readonly string[]): MemberOptions {
   const given = new Map(words.map((word) => word.split(/=(.*)/s) as [string, string]));
   const text = (key: string): string => given.get(key) ?? "";
@@ -60,7 +60,7 @@ export function optionsOf(words: readonly string[]): MemberOptions {
   };
 }
 
-/** Says what a member does; the partitions it has are kept here, so that they are said once. */
+/** Prints a member's events. Tracks the assignment, so that only changes are printed. */
 export class Voice {
   readonly member: string;
   #owned: readonly number[] = [];
@@ -74,7 +74,7 @@ export class Voice {
     process.stdout.write(`${JSON.stringify({ at, member: this.member, ...said })}\n`);
   }
 
-  /** From now on the member has these partitions and no others. */
+  /** Sets the full assignment, and prints the revoked and newly assigned partitions. */
   has(partitions: readonly number[]): void {
     const revoked = this.#owned.filter((one) => !partitions.includes(one));
     const assigned = partitions.filter((one) => !this.#owned.includes(one));
@@ -88,7 +88,7 @@ export class Voice {
   }
 }
 
-/** Resolves when nobody wants the program any more. */
+/** Resolves when standard input closes, which is the signal to exit. */
 export async function inputEnded(): Promise<void> {
   for await (const _ of process.stdin);
 }

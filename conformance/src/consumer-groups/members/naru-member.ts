@@ -6,7 +6,7 @@ const options = optionsOf(process.argv.slice(2));
 const { topic } = options;
 const kafka = new Kafka({ bootstrapServers: options.bootstrap, clientId: options.name });
 
-/** What KafkaJS calls its own: to be in a group with it, a member must offer that. */
+/** KafkaJS's round-robin assignor. A member must offer this name to share a group with KafkaJS. */
 const asKafkaJs: PartitionAssignor = {
   name: "RoundRobinAssigner",
   assign({ members, topics }) {

@@ -8,7 +8,7 @@ const options = optionsOf(process.argv.slice(2));
 const LOOK_MS = 20;
 const AGAIN_MS = 200;
 
-/** One member. After what its consumer does not outlive, it goes on with a new consumer. */
+/** A group member that replaces its consumer after a fatal error. */
 class Member {
   readonly #voice: Voice;
   #consumer: Consumer | undefined;
@@ -46,7 +46,7 @@ class Member {
     this.#voice.has([]);
   }
 
-  /** A member of the consumer protocol says nothing when it is assigned something: look. */
+  /** Polls the assignment, because the library emits no event for it with the consumer protocol. */
   #look(): void {
     this.#checkMembership();
     if (this.#isRebalancing || this.#consumer === undefined) return;
@@ -70,7 +70,7 @@ class Member {
       autocommit: false,
       maxWaitTime: 200,
     });
-    // A member that the broker has forgotten goes on with its old epoch for ever.
+    // After the broker removes a member, the library would keep using the old epoch forever.
     consumer.on("consumer:heartbeat:error", ({ error }) => {
       const isForgotten = JSON.stringify(error, Object.getOwnPropertyNames(error)).includes(
         "UNKNOWN_MEMBER",

@@ -7,9 +7,9 @@ import { createTopic } from "@naru/harness/wire/topic";
 const PAUSE_MS = 100;
 const VALUES = ["0", "1", "2"];
 
-/** Writes a few records to every partition of a topic again and again. */
+/** Continuously produces a few records to every partition of a topic. */
 export class TopicWriter {
-  /** The end of each partition: how many records it holds. */
+  /** The end offset of each partition. */
   readonly ends: number[];
   readonly #kafka: Kafka;
   readonly #producer: Producer;
@@ -27,7 +27,7 @@ export class TopicWriter {
     this.ends = Array.from({ length: partitions }, () => 0);
   }
 
-  /** Creates the topic and begins. */
+  /** Creates the topic and starts producing. */
   static async start(address: Address, topic: string, partitions: number): Promise<TopicWriter> {
     using connection = await WireConnection.open(address);
     await createTopic(connection, topic, { partitions });
@@ -36,7 +36,7 @@ export class TopicWriter {
     return writer;
   }
 
-  /** Resolves when nothing more is written, until `goOn`. */
+  /** Pauses the writer, and resolves when the in-flight writes have completed. */
   async pause(): Promise<void> {
     this.#isPaused = true;
     await this.#round;
@@ -46,7 +46,7 @@ export class TopicWriter {
     this.#isPaused = false;
   }
 
-  /** Throws when the writer had to give up. */
+  /** Stops the writer. Throws if a write failed. */
   async stop(): Promise<void> {
     this.#isOver = true;
     await this.#running;

@@ -4,14 +4,14 @@ import type { RunningBroker } from "@naru/harness/brokers/target";
 import type { SuiteContext } from "../../runner/suite.ts";
 import { differences } from "./line-differences.ts";
 
-/** A talk that is held with both brokers. */
+/** A request sequence that runs against both brokers. */
 interface Script {
   readonly name: string;
-  /** Scripts with the same settings share the two brokers. */
+  /** Broker settings. Scripts with equal settings share a pair of brokers. */
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** One check for each script: the responses of the target are those of Apache Kafka. */
+/** Runs one check per script, which compares the target's responses with Apache Kafka's. */
 export async function compareScripts<S extends Script>(
   { target, check }: Pick<SuiteContext, "target" | "check">,
   scripts: readonly S[],

@@ -1,16 +1,16 @@
 import type { ConsumerGroupSession } from "./consumer-group-session.ts";
 
-/** One talk with a consumer group. It is the same on every run, but for ids and times. */
+/** A request sequence for a consumer group. It is deterministic except for ids and timestamps. */
 export interface GroupScript {
   readonly name: string;
-  /** Keys of server.properties that it needs; scripts with the same share a broker. */
+  /** Required broker settings. Scripts with equal settings share a broker. */
   readonly settings: Readonly<Record<string, string>>;
   run(talk: ConsumerGroupSession): Promise<void>;
 }
 
-/** Every change is a new assignment at once. */
+/** Computes a new target assignment immediately after every change. */
 const atOnce = { "group.consumer.assignment.interval.ms": "0" };
-/** Long enough that nothing here happens after it by chance. */
+/** Delays new assignments long enough that only an explicit pause outlasts the interval. */
 const putOff = { "group.consumer.assignment.interval.ms": "3000" };
 const shortLives = {
   ...atOnce,
@@ -21,7 +21,7 @@ const shortLives = {
 };
 const small = { ...atOnce, "group.consumer.max.size": "2" };
 
-/** A join, and as many heartbeats as a member needs to have all that it is to have. */
+/** Sends enough heartbeats for the members to reconcile to their target assignments. */
 const settle = async (talk: ConsumerGroupSession, ...names: readonly string[]): Promise<void> => {
   for (let round = 0; round < 3; round += 1) for (const name of names) await talk.beat(name);
 };
@@ -78,7 +78,7 @@ const epochs: GroupScript = {
     await talk.join("a", { topics: ["orders"] });
     await talk.beat("a", { epoch: 99 });
     await talk.beat("a", { epoch: 1 });
-    // The response to this one is lost: the member still says what it knew.
+    // Simulate a lost response. Member a then sends its previous epoch.
     await talk.join("b", { topics: ["orders"] });
     await talk.beat("a", { says: "nothing" });
     await talk.beat("a");
@@ -211,7 +211,7 @@ const patterns: GroupScript = {
   name: "patterns",
   settings: atOnce,
   async run(talk) {
-    // Of several topics it would be a matter of their ids who gets which.
+    // Use one topic. With several, the assignment would depend on the random topic ids.
     await talk.create("orders", 2);
     const pattern = talk.topic("ord.*").replaceAll("-", "[-]");
     await talk.join("a", { pattern });
@@ -226,7 +226,7 @@ const patterns: GroupScript = {
     await talk.change("b", { pattern: "(" });
     await talk.change("b", { pattern: `${pattern}s` });
     await talk.beat("b");
-    // Within ten seconds of the last time the topics are not looked through again.
+    // The coordinator resolves regular expressions at most once every ten seconds.
     await talk.pause(10_000);
     await talk.beat("b");
     await talk.untilPatternsResolved(2);
@@ -246,7 +246,7 @@ const deaths: GroupScript = {
   name: "deaths",
   settings: shortLives,
   async run(talk) {
-    // Enough partitions that b must revoke one for c, and so runs into its rebalance timeout.
+    // Enough partitions that b must revoke one for c, and so exceeds its rebalance timeout.
     await talk.create("orders", 6);
     await talk.join("a", { topics: ["orders"] });
     await talk.join("b", { topics: ["orders"], rebalanceTimeoutMs: 2_000 });
@@ -259,7 +259,7 @@ const deaths: GroupScript = {
     await talk.describe();
     await talk.join("b", { topics: ["orders"], rebalanceTimeoutMs: 2_000 });
     await settle(talk, "a", "b");
-    // b is to give up a partition, and does not say that it has.
+    // Member b must revoke a partition, but never acknowledges the revocation.
     await talk.join("c", { topics: ["orders"] });
     await settle(talk, "a", "c");
     await talk.beat("b", { says: "nothing" });

@@ -12,7 +12,7 @@ const TIMEOUT_MS = 10_000;
 const HEARTBEAT_VERSION = 1;
 const COMMIT_VERSION = 9;
 
-/** What a member says with its first heartbeat, and later when it has changed. */
+/** The fields that a member sends in its first heartbeat, and again when they change. */
 export interface Wishes {
   readonly topics?: readonly string[];
   readonly pattern?: string;
@@ -28,7 +28,7 @@ interface Member {
 }
 
 /**
- * A conversation with the coordinator of one group. Its responses are noted without ids and times.
+ * Sends requests to one group's coordinator and records the responses without ids and timestamps.
  */
 export class ConsumerGroupSession {
   readonly heard: string[] = [];
@@ -42,12 +42,12 @@ export class ConsumerGroupSession {
     this.groupId = groupId;
   }
 
-  /** The group's own name for a topic: scripts do not disturb one another. */
+  /** Prefixes a topic name with the group id, to isolate scripts from each other. */
   topic(name: string): string {
     return `${this.groupId}.${name}`;
   }
 
-  /** The talk goes on with another broker, which has the folder now. */
+  /** Continues the session with another broker that has taken over the data directory. */
   async moveTo(connection: WireConnection): Promise<void> {
     this.#connection = connection;
     await this.#coordinatorServes("NONE");
@@ -104,7 +104,7 @@ export class ConsumerGroupSession {
     await timers.setTimeout(ms);
   }
 
-  /** Waits until the coordinator has written `count` results of regular expressions in total. */
+  /** Waits until the coordinator has written `count` batches with a resolved regular expression. */
   async untilPatternsResolved(count: number): Promise<void> {
     await until("the regular expression", TIMEOUT_MS, async () => {
       const batches = await groupRecords(this.#connection, this.groupId);
@@ -149,7 +149,7 @@ export class ConsumerGroupSession {
     });
   }
 
-  /** An ordinary heartbeat: the epoch, and what the member has when that is to be said. */
+  /** Sends a regular heartbeat with the member epoch and, by default, the owned partitions. */
   beat(name: string, how: { says?: "owned" | "nothing"; epoch?: number } = {}): Promise<void> {
     const member = this.#members.get(name);
     return this.say(name, {
@@ -173,7 +173,7 @@ export class ConsumerGroupSession {
     return this.say(name, { memberEpoch: epoch, instanceId });
   }
 
-  /** Any heartbeat, right or wrong. */
+  /** Sends an arbitrary, possibly invalid heartbeat, and records the response. */
   async say(name: string, draft: Partial<Heartbeat>, version = HEARTBEAT_VERSION): Promise<void> {
     const response = await this.#connection.response(groupCalls.heartbeat, version, {
       groupId: this.groupId,
@@ -249,7 +249,7 @@ export class ConsumerGroupSession {
     }
   }
 
-  /** How the APIs of classic groups and of all groups see it. */
+  /** Records how DescribeGroups and ListGroups report the group. */
   async lookAround(): Promise<void> {
     for (const version of [5, 6]) {
       const groups = [this.groupId];
@@ -279,7 +279,7 @@ export class ConsumerGroupSession {
     this.#hear(`deleted <- ${response.results.map((r) => nameOf(r.errorCode)).join()}`);
   }
 
-  /** A new member of the classic protocol asks for its id. */
+  /** Sends the first JoinGroup request of a classic member, which has no member id. */
   async joinClassic(): Promise<void> {
     const response = await this.#connection.response(groupCalls.join, 9, {
       groupId: this.groupId,
@@ -301,11 +301,11 @@ export class ConsumerGroupSession {
     this.#hear(`taken out <- ${nameOf(response.errorCode)} ${codes.join()}`);
   }
 
-  /** All that was written of the group, batch by batch. */
+  /** Appends the group's `__consumer_offsets` records to the transcript, batch by batch. */
   async records(): Promise<void> {
     const batches = await groupRecords(this.#connection, this.groupId);
     for (const batch of batches) {
-      // Members are kept in no order that can be seen.
+      // The order of the members' records within a batch is unspecified.
       const lines = batch.map((record) => this.plainly(JSON.stringify(this.#sorted(record))));
       this.heard.push(`  batch: ${lines.toSorted().join("\n         ")}`);
     }
@@ -332,7 +332,7 @@ export class ConsumerGroupSession {
     return `[${all.toSorted().join(" ")}]`;
   }
 
-  /** The same with all topics in the order of their names: Kafka has none. */
+  /** Recursively sorts topics by name, because Kafka's order is unspecified. */
   #sorted(value: unknown): unknown {
     if (Array.isArray(value)) {
       const name = (item: unknown): string =>
@@ -351,11 +351,11 @@ export class ConsumerGroupSession {
     this.heard.push(this.plainly(line));
   }
 
-  /** Without ids and addresses. */
+  /** Replaces ids and addresses with stable placeholders. */
   protected plainly(text: string): string {
     let plain = text;
     for (const [id, name] of this.#topicNames) plain = plain.replaceAll(id, name);
-    // What is left of that form is the id of a member that did not choose one.
+    // Any remaining 22-character id is a member id that the broker generated.
     return plain.replaceAll("/127.0.0.1", "/host").replaceAll(/"[\w-]{22}"/g, '"some id"');
   }
 }

@@ -1,6 +1,6 @@
 import type { MixedProtocolSession } from "./mixed-protocol-session.ts";
 
-/** One talk with a group that members of both protocols join. */
+/** A request sequence for a group with members of both protocols. */
 export interface MixedScript {
   readonly name: string;
   readonly settings: Readonly<Record<string, string>>;
@@ -16,7 +16,7 @@ const policy = (value: string): Record<string, string> => ({
   "group.consumer.migration.policy": value,
 });
 
-/** A classic group of one that has all. */
+/** Creates a classic group whose only member owns all partitions. */
 async function classicGroup(talk: MixedProtocolSession): Promise<void> {
   await talk.create("orders", 3);
   await talk.joinClassicAs("a");
@@ -82,7 +82,7 @@ const secondClassic: MixedScript = {
     await talk.heartbeat("nobody");
     await talk.leaveAs("nobody");
     await talk.leaveAs("b");
-    // Who gets what b had is chance: only one is left before it is divided.
+    // The new owner of b's partitions would be random, so leave only one member.
     await talk.leaveAs("a");
     await talk.beat("x");
     await talk.describe();
@@ -94,7 +94,7 @@ const whileRebalancing: MixedScript = {
   name: "while-rebalancing",
   settings: atOnce,
   async run(talk) {
-    // With more partitions it would be chance who of the two new ones gets which.
+    // With more partitions, their distribution between the two new members would be random.
     await talk.create("orders", 1);
     await talk.joinClassicAs("a");
     await talk.sync("a", { a: "orders:0" });
@@ -127,12 +127,12 @@ const staticMembers: MixedScript = {
     await talk.joinClassicAs("a", { instanceId: "j" });
     await talk.sync("a");
     await talk.describe();
-    // In the other protocol, the last of its own.
+    // Replace the last consumer-protocol member with a classic member of the same instance id.
     await talk.joinClassicAs("y", { instanceId: "i" });
     await talk.describe();
     await talk.heartbeat("a");
     await talk.heartbeat("y");
-    // And back, one after the other.
+    // Replace both classic members with consumer-protocol members, one at a time.
     await talk.join("z", { topics: ["orders"], instanceId: "i" });
     await talk.describe();
     await talk.heartbeat("y");
@@ -183,7 +183,7 @@ const sessions: MixedScript = {
     await talk.beat("x");
     await talk.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
     await talk.sync("b");
-    // The last of the consumer protocol dies: a classic group.
+    // The last consumer-protocol member expires, which downgrades the group to classic.
     await talk.untilListedAs("classic");
     await talk.heartbeat("b");
     await talk.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
@@ -224,7 +224,7 @@ function forbidden(value: string): MixedScript {
   };
 }
 
-/** A talk that goes on with another broker. */
+/** A script whose second half runs on another broker, with the same data directory. */
 export const twoLives = {
   name: "two-lives",
   settings: atOnce,

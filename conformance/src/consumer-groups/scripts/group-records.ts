@@ -3,7 +3,7 @@ import { decodeGroupRecord } from "@naru/protocol/messages/group-records";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { fetchBytes } from "@naru/harness/wire/topic";
 
-/** What differs from run to run, each with what is told in its place. */
+/** Normalizers for the record fields that vary between runs. */
 const veiled: Readonly<Record<string, (value: unknown) => unknown>> = {
   metadataHash: (value) => (value === 0n ? 0 : "some"),
   assignmentTimestamp: (value) => (value === 0 ? 0 : "then"),
@@ -15,7 +15,7 @@ const veiled: Readonly<Record<string, (value: unknown) => unknown>> = {
   version: () => "any",
 };
 
-/** All records of a group, by batches; of an offsets topic that has one partition. */
+/** Returns a group's records by batch. The offsets topic must have a single partition. */
 export async function groupRecords(
   connection: WireConnection,
   groupId: string,
@@ -32,7 +32,7 @@ export async function groupRecords(
     .filter((records) => records.length > 0);
 }
 
-/** Kafka writes a member's partitions and their epochs in the order of a hash table. */
+/** Maps partitions to their epochs, because Kafka writes both lists in hash table order. */
 function epochsByPartition(value: unknown): unknown {
   const topics = value as { partitions: number[]; assignmentEpochs: number[] | null }[];
   return topics.map(({ partitions, assignmentEpochs, ...topic }) => ({

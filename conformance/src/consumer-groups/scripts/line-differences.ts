@@ -1,6 +1,6 @@
 const DIFFERENCES_SHOWN = 6;
 
-/** The first lines that differ; "" when none does. */
+/** Formats the first few differing lines. Returns an empty string if there are none. */
 export function differences(ours: readonly string[], theirs: readonly string[]): string {
   return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, index) => index)
     .filter((index) => ours[index] !== theirs[index])

@@ -24,17 +24,17 @@ const COMMIT_VERSION = 8;
 const syncCall = call(apis.SyncGroup, encodeSyncGroupRequest, decodeSyncGroupResponse);
 const heartbeatCall = call(apis.Heartbeat, encodeHeartbeatRequest, decodeHeartbeatResponse);
 
-/** What a member of the classic protocol says when it joins. */
+/** The JoinGroup parameters of a classic member. */
 export interface ClassicWishes {
   readonly topics?: readonly string[];
-  /** `orders:0,1` */
+  /** Owned partitions, such as `orders:0,1`. */
   readonly owned?: string;
   readonly protocols?: readonly string[];
   readonly instanceId?: string;
   readonly sessionTimeoutMs?: number;
   readonly rebalanceTimeoutMs?: number;
   readonly version?: number;
-  /** The response comes only after others have said something. */
+  /** Whether the request blocks until other members act, and so needs its own connection. */
   readonly waits?: boolean;
 }
 
@@ -47,10 +47,10 @@ const usualWishes = {
   rebalanceTimeoutMs: 10_000,
 } as const satisfies ClassicWishes;
 
-/** A talk that members of the classic protocol take part in, too. Brokers give them their ids. */
+/** A session that also has classic members, whose ids the broker generates. */
 export class MixedProtocolSession extends ConsumerGroupSession {
   #connection: WireConnection;
-  /** For a request that waits while others go on. */
+  /** A second connection, for a request that blocks while other requests are sent. */
   readonly #aside: WireConnection;
   readonly #ids = new Map<string, string>();
   readonly #generations = new Map<string, number>();
@@ -67,7 +67,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     await super.moveTo(connection);
   }
 
-  /** Once more with the id, where one is given first. */
+  /** Sends JoinGroup, and repeats it with the new member id after MEMBER_ID_REQUIRED. */
   async joinClassicAs(name: string, wishes: ClassicWishes = {}): Promise<void> {
     const { topics, protocols, owned, version, ...times } = { ...usualWishes, ...wishes };
     const named = topics.map((topic) => this.topic(topic));
@@ -103,7 +103,10 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     );
   }
 
-  /** `assignments` by name, of a leader: `orders:0,1`, and after a plus what is the assignor's. */
+  /**
+   * Sends SyncGroup. The leader passes `assignments` by member name, as `orders:0,1`, optionally
+   * followed by `+` and the assignor's user data.
+   */
   async sync(
     name: string,
     assignments: Readonly<Record<string, string>> = {},
@@ -164,7 +167,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     this.heard.push(group, ...members.toSorted());
   }
 
-  /** All that was written of the group, with names in place of the ids that a broker gave. */
+  /** Appends the group's records to the transcript, and replaces member ids with names. */
   override async records(): Promise<void> {
     for (const batch of await groupRecords(this.#connection, this.groupId)) {
       const lines = batch.map((record) => this.plainly(JSON.stringify(inNoOrder(record))));
@@ -188,7 +191,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     };
   }
 
-  /** `orders:0,1` with the talk's own name of the topic; nothing of "". */
+  /** Parses `orders:0,1`, using the session's prefixed topic name. Returns no topics for "". */
   #named(text: string): { topic: string; partitions: number[] }[] {
     if (text === "") return [];
     const [topic = "", partitions = ""] = text.split(":");
@@ -196,7 +199,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
   }
 }
 
-/** A classic group that was a consumer group has its members, and its leader, by chance. */
+/** Normalizes the member order and the leader, which are arbitrary after a downgrade to classic. */
 function inNoOrder(record: unknown): unknown {
   const { type, value } = record as { type: string; value: StoredGroup | null };
   if (type !== "GroupMetadata" || value === null || value.members.length < 2) return record;

@@ -132,7 +132,7 @@ export const clusterQuestions: readonly Question[] = [
   ["kafka-broker-api-versions", "", { ...part, plain: servedApis }],
   ["kafka-log-dirs", "--describe --topic-list k-second", { plain: withoutFolder }],
   ["kafka-log-dirs", "--describe --broker-list 7 --topic-list k-second", { plain: withoutFolder }],
-  // Without an authorizer Kafka's tool prints a Java stack, and ours the reason alone.
+  // Without an authorizer, Kafka's tool prints a stack trace and Naru's prints only the error.
   ["kafka-acls", "--list", { isTheirsAlone: true }],
   [
     "kafka-acls",
@@ -163,7 +163,7 @@ function withoutFolder(text: string): string {
   return text.replaceAll(/"logDir":"[^"]*"/g, '"logDir":"<folder>"');
 }
 
-/** After what counts transactions: how many these are is a matter of time. */
+/** These run after the transaction commands, because their transaction count depends on timing. */
 export const performanceQuestions: readonly Question[] = [
   ["kafka-topics", "--create --topic %-perf"],
   [
@@ -179,7 +179,7 @@ export const performanceQuestions: readonly Question[] = [
   ["kafka-consumer-perf-test", "--topic k-perf --num-records 2000 --timeout 20000", numbers],
 ];
 
-/** Kafka's tool ends what is open; ours does so in a suite of its own. */
+/** Commands that terminate open transactions. A separate suite runs them with Naru's tool. */
 export const endingQuestions: readonly Question[] = [
   "abort --topic hung --partition 0 --start-offset 1",
   "find-hanging --topic hung",
@@ -195,7 +195,10 @@ export const endingQuestions: readonly Question[] = [
   },
 ]);
 
-/** Naru has no streams groups or metadata versions before Kafka 4.0, and has the levels of 4.4. */
+/**
+ * Masks known differences. Naru lacks streams groups and metadata versions before 4.0, and supports
+ * the feature levels of Kafka 4.4.
+ */
 function commonFeatures(text: string): string {
   return text
     .split("\n")

@@ -8,16 +8,18 @@ import type { Finished } from "@naru/harness/processes";
 import { BothTools } from "../parity/both-tools.ts";
 import { plainly } from "./normalize-output.ts";
 
-/** What a tool gets beside its arguments, and which part of its output is compared. */
+/** The standard input of a command, and how its output is compared. */
 export interface Asking {
   readonly input?: string;
-  /** The words that the output has in every run. */
+  /** Normalizes output that varies between runs. */
   readonly plain?: (text: string) => string;
-  /** What Naru prints must be among what Kafka prints: it has fewer APIs and settings. */
+  /**
+   * Accepts a subset of Kafka's output lines, because Naru has fewer APIs and configuration keys.
+   */
   readonly isPart?: boolean;
-  /** Only Kafka's own tool is asked: of ours, if there is one, another suite asks it. */
+  /** Runs only Kafka's tool. If Naru has an equivalent, another suite tests it. */
   readonly isTheirsAlone?: boolean;
-  /** Kafka's tool ends its process by itself: it runs in one of its own. */
+  /** Runs Kafka's tool in a separate JVM, because it exits the process. */
   readonly endsProcess?: boolean;
 }
 
@@ -28,9 +30,9 @@ interface Told {
 }
 
 /**
- * A command for Naru and for Apache Kafka, with Kafka's tool and, where there is one, with ours.
- * All outputs must be the same. `%` in a word is `k` for Kafka's tool and `n` for ours: what one
- * changes, the other has not seen.
+ * Runs a command against Naru and Apache Kafka, with Kafka's tool and with Naru's if it has one.
+ * All outputs must match. `%` in an argument becomes `k` for Kafka's tool and `n` for Naru's, so
+ * the two tools modify separate resources.
  */
 export class OutputComparison implements Disposable {
   readonly #naru: BothTools;
@@ -73,12 +75,12 @@ export class OutputComparison implements Disposable {
 }
 
 function toldOf({ code, stdout, stderr }: Finished, { plain = (text) => text }: Asking): Told {
-  // The driver keeps a tool from ending the process by an exception that some tools catch.
+  // The driver intercepts exits by throwing an exception, which some tools catch and report.
   const said = stdout.replace("\nError: Executing consumer group command failed due to null\n", "");
   return { code, stdout: plain(plainly(said)), stderr: plainly(withoutNoise(stderr)) };
 }
 
-/** Every line that Naru gives is one that Kafka gives. */
+/** Asserts that every output line from Naru also appears in the output from Kafka. */
 function assertPart(heard: Told, told: Told): void {
   assert.deepEqual([heard.code, heard.stderr], [told.code, told.stderr]);
   const known = new Set(told.stdout.split("\n"));
@@ -89,19 +91,19 @@ function assertPart(heard: Told, told: Told): void {
   assert.ok(heard.stdout.split("\n").length > 5, heard.stdout);
 }
 
-/** Stack traces; warnings, which the driver does not let its tools print. */
+/** Matches stack traces, and warnings, which the driver suppresses for Kafka's tools. */
 const noise = new RegExp(
   String.raw`^(\t|Caused by:|\[.*\] WARN | at \[Source|` +
     String.raw`(java|org\.apache|joptsimple|com\.fasterxml)[\w.]*(Exception|Error)\b)`,
 );
 const lists = /^(Invalid (state|types) list|Option '\[reset-offsets\]' requires one)/;
 
-/** Without Java's stack traces, the help that follows on a mistake, and the driver's own words. */
+/** Removes Java stack traces, the usage text after an error, and the driver's own messages. */
 function withoutNoise(stderr: string): string {
   const lines = stderr
     .split("\n")
     .filter((line) => !noise.test(line))
-    // A set is walked in another order in each process.
+    // Sort these lists, because set iteration order differs between processes.
     .map((line) =>
       lists.test(line)
         ? line

@@ -6,7 +6,7 @@ import type { Check } from "../../runner/suite.ts";
 import { groups } from "./groups.ts";
 import { plainly, withoutIds } from "./normalize-output.ts";
 
-/** The partitions of coordinators, how they are read, and whose records are compared. */
+/** The coordinator partitions to dump, their decoders, and the ids whose records are compared. */
 const dumps = [
   {
     partition: "__consumer_offsets-0",
@@ -20,7 +20,7 @@ const dumps = [
   },
 ] as const;
 
-/** What kafka-dump-log tells of the records that both brokers' coordinators have written. */
+/** Compares kafka-dump-log's output for the coordinator records of the two brokers. */
 export async function checkDumps(
   { naru, kafka }: { readonly naru: RunningBroker; readonly kafka: RunningBroker },
   check: Check,
@@ -42,7 +42,7 @@ export async function checkDumps(
   }
 }
 
-/** Keys and payloads of what is about this group or transactional id, in no order. */
+/** Returns the sorted keys and payloads of the records for a group or transactional id. */
 function recordsOf(name: string, dumped: string): string[] {
   return dumped
     .split("\n")
@@ -53,7 +53,7 @@ function recordsOf(name: string, dumped: string): string[] {
     .toSorted();
 }
 
-/** A set of partitions, in whatever order a hash table has them. */
+/** Sorts a list of partitions that is in hash table order. */
 function inOrder(ids: string): string {
   const numbers = JSON.parse(ids) as number[];
   return JSON.stringify(numbers.toSorted((a, b) => a - b));

@@ -3,12 +3,12 @@ import { WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, produce, textRecord } from "@naru/harness/wire/topic";
 import { MixedProtocolSession } from "../../consumer-groups/scripts/mixed-protocol-session.ts";
 
-/** Nobody here sends heartbeats while tools are asked. */
+/** A timeout long enough that members need no heartbeats while the tools run. */
 const LONG_MS = 1_200_000;
 const classic = { sessionTimeoutMs: LONG_MS, rebalanceTimeoutMs: LONG_MS };
 const consumer = { topics: ["orders"], rebalanceTimeoutMs: LONG_MS };
 
-/** Keys of server.properties with which groups stay as they are made. */
+/** Broker settings that keep the groups in their initial state. */
 export const groupSettings: Readonly<Record<string, string>> = {
   "offsets.topic.num.partitions": "1",
   "group.initial.rebalance.delay.ms": "0",
@@ -19,7 +19,7 @@ export const groupSettings: Readonly<Record<string, string>> = {
 
 const committed = { "orders-0": 1, "orders-1": 2, "orders-2": 4 };
 
-/** How each group comes to be, by name. Each has a topic `orders` of its own. */
+/** The script that sets up each group, by name. Each group has its own `orders` topic. */
 export const groups: Readonly<Record<string, (talk: MixedProtocolSession) => Promise<void>>> = {
   simple: (talk) => talk.commit("", committed),
   "classic-empty": async (talk) => {
@@ -32,11 +32,11 @@ export const groups: Readonly<Record<string, (talk: MixedProtocolSession) => Pro
     await talk.commitAs("a", 3);
   },
   "classic-static": (talk) => aloneInClassic(talk, "till-a"),
-  // Nobody has synced yet.
+  // No member has sent SyncGroup yet.
   "classic-joined": (talk) => talk.joinClassicAs("a", classic),
   "classic-waiting": async (talk) => {
     await aloneInClassic(talk);
-    // It is answered when the other one joins again, which it does not.
+    // This JoinGroup never completes, because the other member does not rejoin.
     talk.joinClassicAs("b", { ...classic, waits: true }).catch(() => undefined);
     await talk.untilListedAs("PreparingRebalance");
   },
@@ -59,7 +59,7 @@ export const groups: Readonly<Record<string, (talk: MixedProtocolSession) => Pro
     await talk.join("x", { ...consumer, instanceId: "till-x", assignor: "range" });
     await talk.beat("x");
   },
-  // It has not given up yet what is to be the other one's.
+  // Member x has not yet revoked the partitions that are moving to y.
   "new-moving": async (talk) => {
     await talk.join("x", consumer);
     await talk.join("y", consumer);
@@ -78,7 +78,7 @@ export const groups: Readonly<Record<string, (talk: MixedProtocolSession) => Pro
   "of-a-rather-long-name-for-widths": (talk) => talk.commit("", { "orders-1": 5 }),
 };
 
-/** Every group twice: one for Kafka's tools to change, one for ours. */
+/** Creates two copies of every group, one for Kafka's tools to modify and one for Naru's. */
 export async function makeGroups(broker: RunningBroker): Promise<Disposable> {
   const open = new DisposableStack();
   const names = Object.keys(groups).flatMap((name) => [`k-${name}`, `n-${name}`]);
@@ -105,12 +105,12 @@ async function aloneInClassic(talk: MixedProtocolSession, instanceId?: string): 
   await talk.sync("a", { a: "orders:0,1,2" });
 }
 
-/** Each group has a table of its own: all of them can be asked for at once. */
+/** Arguments that select all groups. The tool prints a separate table for each. */
 const all = Object.keys(groups)
   .map((name) => `--group %-${name}`)
   .join(" ");
 
-/** What kafka-consumer-groups is asked, in this order; at its end groups are changed. */
+/** Arguments for kafka-consumer-groups that list and describe groups. */
 export const groupQuestions: readonly string[] = [
   "--list",
   "--list --state",
@@ -146,7 +146,7 @@ export const groupQuestions: readonly string[] = [
 const simple = "--reset-offsets --group %-simple";
 const orders = "--topic %-simple.orders";
 
-/** Questions of resetting; what is executed stays so for the next. */
+/** Ordered offset reset commands. The effect of `--execute` is visible to later commands. */
 export const resetQuestions: readonly string[] = [
   `${simple} ${orders} --to-earliest`,
   `${simple} --all-topics --to-latest --dry-run`,

@@ -11,7 +11,7 @@ test("an ID is masked even if it contains text that looks like a name prefix or 
   }
 });
 
-test("other words of an ID's length stay, and masks apply inside longer words", () => {
+test("a word with the length of an ID is preserved, and masks apply inside longer words", () => {
   assert.equal(
     plainly("UnknownServerException consumer-n-busy-1-0b1e6a52-7c1d-4f0e-9a3b-5d2c8e4f6a71"),
     "UnknownServerException consumer-%-busy-1-<uuid>",

@@ -1,7 +1,7 @@
 /** A random ID in URL-safe Base64. It can contain text that another mask matches. */
 const ID = /(?<![\w-])([\w-]{22})(?![\w-])/g;
 
-/** The width of columns stays: an id and a port are as long in every run. */
+/** Masks for variable values. Ids and ports have a fixed length, so column widths are stable. */
 const masks: readonly (readonly [RegExp, string])[] = [
   [/127\.0\.0\.1:\d{4,5}/g, "127.0.0.1:<port>"],
   [/\b[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\b/g, "<uuid>"],
@@ -10,7 +10,7 @@ const masks: readonly (readonly [RegExp, string])[] = [
   [/\b[kn]-/g, "%-"],
 ];
 
-/** What a tool printed, without what differs from run to run. */
+/** Masks the parts of a tool's output that vary between runs. */
 export function plainly(text: string): string {
   // Splitting on a capture group puts the IDs at the odd indexes.
   return text
@@ -23,17 +23,17 @@ function masked(text: string): string {
   return masks.reduce((plain, [pattern, mask]) => plain.replaceAll(pattern, mask), text);
 }
 
-/** For responses whose order is that of a hash table. */
+/** Sorts the lines of output that is in hash table order. */
 export function inNoOrder(text: string): string {
   return text.split("\n").toSorted().join("\n");
 }
 
-/** Numbers that count what has happened so far, and the blanks that fill up their columns. */
+/** Masks numbers and their column padding. */
 export function withoutNumbers(text: string): string {
   return text.replaceAll(/-?\d+ */g, "<n> ").replaceAll(/ms ago +/g, "ms ago ");
 }
 
-/** Ids of topics, directories and clusters. */
+/** Masks topic, directory and cluster ids. */
 export function withoutIds(text: string): string {
   return text.replaceAll(ID, "<id>");
 }

@@ -7,16 +7,16 @@ import { type Finished, run } from "@naru/harness/processes";
 
 const LIMIT_MS = 30_000;
 
-/** What a tool gets beside its arguments, and which part of its output is compared. */
+/** The standard input of a command, and how its result is compared. */
 export interface Question {
   readonly input?: string;
-  /** How both must end; without it they need only end in the same way. */
+  /** The expected exit code. If omitted, the two exit codes only have to be equal. */
   readonly code?: number;
-  /** Leaves out what differs from run to run. */
+  /** Normalizes output that varies between runs. */
   readonly plain?: (stdout: string) => string;
 }
 
-/** One of Kafka's tools and our script of its name, against the same broker. */
+/** Runs a Kafka tool and Naru's script of the same name against one broker. */
 export class BothTools implements Disposable {
   readonly broker: RunningBroker;
   readonly #tools = new KafkaTools();
@@ -36,17 +36,17 @@ export class BothTools implements Disposable {
     return this.#tools.run(tool, this.#addressed(tool, words), input);
   }
 
-  /** As `theirs`, for a tool that ends its process by itself. */
+  /** Like `theirs`, but in a separate JVM, for a tool that exits the process. */
   theirsAlone(tool: ToolName, words: readonly string[]): Promise<Finished> {
     return this.#tools.runAlone(tool, this.#addressed(tool, words));
   }
 
-  /** Of kafka-cluster each subcommand takes the server, not the tool itself. */
+  /** Adds --bootstrap-server, which kafka-cluster expects after the subcommand. */
   #addressed(tool: ToolName, words: readonly string[]): readonly string[] {
     return tool === "kafka-cluster" ? [...words, ...this.#server] : [...this.#server, ...words];
   }
 
-  /** Both end with the same code, and print the same on standard output. */
+  /** Asserts that both tools have the same exit code and standard output. */
   async same(
     tool: ToolName,
     words: readonly string[],

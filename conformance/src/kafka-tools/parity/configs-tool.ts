@@ -8,9 +8,9 @@ import type { Check } from "../../runner/suite.ts";
 
 const script = path.join(repository, "bin", "kafka-configs.sh");
 
-/** Asked in this order of Kafka's tool and then of ours: what is altered twice stays altered. */
+/** Ordered commands. Each runs with Kafka's tool and then Naru's, so changes must be idempotent. */
 const questions: readonly string[] = [
-  // Words that do not fit.
+  // Invalid arguments.
   "--nonsense",
   "--topic first",
   "--describe --alter --topic first",
@@ -94,7 +94,7 @@ const questions: readonly string[] = [
   "--describe --entity-type ips",
 ];
 
-/** bin/kafka-configs.sh and Kafka's own, on a cluster with the topics `first` and `second`. */
+/** Compares bin/kafka-configs.sh with Kafka's tool. Requires the topics `first` and `second`. */
 export async function checkConfigs(
   server: readonly string[],
   { tools, check }: { readonly tools: KafkaTools; readonly check: Check },
@@ -127,14 +127,14 @@ export async function checkConfigs(
   });
 }
 
-/** What both must say: no stack traces, of the usage only what stands above it. */
+/** Returns the comparable part of a result, without stack traces or the option list. */
 function told({ code, stdout, stderr }: Finished): {
   code: number | null;
   stdout: string;
   stderr: readonly string[];
 } {
   const lines = stderr.split("\n").filter((line) => line !== "" && !/^(\t|Caused by:)/.test(line));
-  // Kafka's tool catches the exception by which the driver keeps it from ending the process.
+  // Kafka's tool catches and prints the exception that the driver throws to intercept an exit.
   const noise = lines.indexOf("Tools$Exited");
   if (noise >= 0) lines.splice(noise - 1, 2);
   const usage = lines.findIndex((line) => /^Option +Description/.test(line));

@@ -6,14 +6,14 @@ const TOOL = "kafka-console-consumer";
 const TYPES = "org.apache.kafka.common.serialization";
 const FORMATTERS = "org.apache.kafka.tools.consumer";
 
-/** Lines for `read`, with headers, keys and nulls: six records in partition 0. */
+/** Producer input for the topic `read`: six records with headers, keys and nulls. */
 const INPUT =
   "h1:v1,h2:NUL|k1;one\nNUL|NUL;two\nh:|k;\nNUL|1234;5678\nNUL|k2;NUL\nNUL|k3;last word\n";
 const INPUT_WORDS =
   "--reader-property parse.key=true --reader-property key.separator=; --reader-property parse.headers=true " +
   "--reader-property headers.delimiter=| --reader-property null.marker=NUL";
 
-/** Readings of one partition, without a group: they end by a number, or by a time-out. */
+/** Arguments that consume one partition without a group, until a message count or a timeout. */
 const readings: readonly string[] = [
   "--from-beginning --max-messages 6",
   "--offset 2 --max-messages 2",
@@ -70,7 +70,7 @@ const mistakes: readonly string[] = [
   "--version",
 ];
 
-/** bin/kafka-console-consumer.sh against Kafka's own. */
+/** Compares bin/kafka-console-consumer.sh with Kafka's tool. */
 export async function compareConsoleConsumers(both: BothTools, check: Check): Promise<void> {
   await check("six records to read", async () => {
     const topic = "--create --topic read --partitions 1".split(" ");
@@ -92,7 +92,7 @@ export async function compareConsoleConsumers(both: BothTools, check: Check): Pr
   await compareGroups(both, check);
 }
 
-/** Each tool reads as a group of its own; then both read what the two groups have left behind. */
+/** Consumes with each tool in its own group, then compares the offsets and coordinator records. */
 async function compareGroups(both: BothTools, check: Check): Promise<void> {
   const groupWords = (group: string, words: string): string[] =>
     `--topic read --group ${group} ${words}`.split(" ");

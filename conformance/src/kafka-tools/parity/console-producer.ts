@@ -12,7 +12,7 @@ const KEY = "--reader-property parse.key=true";
 const HEADERS = "--reader-property parse.headers=true";
 const LENIENT = "--reader-property ignore.error=true --reader-property null.marker=NULL";
 
-/** Flags, and lines of standard input. */
+/** Pairs of producer arguments and standard input. */
 const writings: readonly (readonly [words: string, input: string])[] = [
   ["", "one\r\ntwo\rthree\n\nlast"],
   ["", ""],
@@ -59,7 +59,7 @@ const mistakes: readonly string[] = [
   "--version",
 ];
 
-/** bin/kafka-console-producer.sh against Kafka's own: each writes to a topic of its own. */
+/** Compares bin/kafka-console-producer.sh with Kafka's tool. Each writes to a separate topic. */
 export async function compareConsoleProducers(both: BothTools, check: Check): Promise<void> {
   using connection = await WireConnection.open(both.broker);
   for (const [index, [words, input]] of writings.entries()) {
@@ -72,7 +72,7 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
         both.ours(TOOL, wordsOf(topics.ours), input),
       ]);
       assert.deepEqual([ours.code, ours.stdout], [theirs.code, theirs.stdout], ours.stderr);
-      // With acks 0 a tool ends before its records are there.
+      // With acks=0, a tool may exit before its records are appended.
       await until("the same records", APPENDED_MS, async () => {
         const written = await writtenTo(connection, topics.ours);
         assert.deepEqual(written, await writtenTo(connection, topics.theirs));
@@ -93,7 +93,7 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
   });
 }
 
-/** All records of a topic, but for their times. */
+/** Returns the records of a topic as text, with their timestamps zeroed. */
 async function writtenTo(connection: WireConnection, topic: string): Promise<string[]> {
   const records = await readAll(connection, { topic, partition: 0 });
   return records.map((record) => lineOf({ ...record, timestamp: 0 }));

@@ -26,8 +26,9 @@ const addPartitions: Call<
 const HOUR_MS = 3_600_000;
 
 /**
- * `hung-0` has a transaction of an hour ago that no coordinator knows; the id `open` has one open
- * in twelve partitions of `several`, and the id `ended` has none.
+ * Creates three transaction states. `hung-0` has an hour-old hanging transaction that the
+ * coordinator does not track. The id `open` has an open transaction on the twelve partitions of
+ * `several`. The id `ended` has no transaction.
  */
 export async function makeTransactions(connection: WireConnection): Promise<void> {
   const hung = { topic: "hung", partition: 0 };

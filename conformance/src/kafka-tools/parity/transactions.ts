@@ -4,7 +4,7 @@ import type { BothTools } from "./both-tools.ts";
 
 const TOOL = "kafka-transactions";
 
-/** What is answered, and changes nothing. */
+/** Read-only commands that succeed. */
 export const questions: readonly string[] = [
   "list",
   "list --transactional-id-pattern o.*",
@@ -22,7 +22,7 @@ export const questions: readonly string[] = [
   "--version",
 ];
 
-/** What ends with exit code 1. */
+/** Commands that exit with code 1. */
 const mistakes: readonly string[] = [
   "describe --transactional-id nobody",
   "find-hanging --topic nowhere",
@@ -42,7 +42,7 @@ const mistakes: readonly string[] = [
   "--command-config /nowhere/at/all list",
 ];
 
-/** bin/kafka-transactions.sh against Kafka's own, where one transaction hangs and one is open. */
+/** Compares bin/kafka-transactions.sh with Kafka's tool, on a hanging and an open transaction. */
 export async function compareTransactions(both: BothTools, check: Check): Promise<void> {
   for (const words of questions) {
     await check(`${TOOL} ${words}`, () => both.same(TOOL, words.split(" "), { code: 0 }));
@@ -79,7 +79,7 @@ export async function compareTransactions(both: BothTools, check: Check): Promis
   });
 }
 
-/** The line of a description without how long its transaction has been open: time goes on. */
+/** Removes the TransactionDurationMs column, which changes between the two calls. */
 function withoutDuration(stdout: string): string {
   const lines = stdout.split("\n").map((line) => line.split("\t"));
   const column = lines[0]?.findIndex((title) => title.trim() === "TransactionDurationMs");

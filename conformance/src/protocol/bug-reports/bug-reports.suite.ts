@@ -17,10 +17,10 @@ const settings = {
   "transaction.state.log.num.partitions": "1",
   "offsets.load.buffer.size": "65536",
 };
-/** Only a value that was set at run time lets the cleaner of a restarted broker work. */
+/** After a restart, the cleaner runs in time only if the dynamically configured backoff applies. */
 const restartSettings = { ...settings, "log.cleaner.backoff.ms": "3600000" };
 
-/** What people have reported of other brokers and clients, one check for each report. */
+/** Reproduces public bug reports against other brokers and clients, with one check per report. */
 export const bugReports: Suite = {
   name: "bug-reports",
   about:
@@ -43,7 +43,7 @@ export const bugReports: Suite = {
   },
 };
 
-/** Plays the stories of one ending, and gives the broker that was started for them. */
+/** Runs the reproductions that need a stop or a kill, and returns the restarted broker. */
 async function acrossRestart(
   { target, check }: SuiteContext,
   broker: RunningBroker,

@@ -9,14 +9,16 @@ import { append, batchAt, newPartition, offsetsIn, untilOffsets } from "./topic-
 const HOUR_MS = 3_600_000;
 const LONG_MAX = "9223372036854775807";
 
-/** A record that is 2 ms later than its segment's first begins a new one, and all is cleaned. */
+/**
+ * Topic settings that roll a segment after 2 ms of record time and compact every closed segment.
+ */
 export const eagerlyCompacted = {
   "cleanup.policy": "compact",
   "segment.ms": "1",
   "min.cleanable.dirty.ratio": "0",
 };
 
-/** Reports about retention, compaction and the settings that steer them. */
+/** Bug reports about retention, compaction and their configuration. */
 export const cleaningStories: readonly Story[] = [
   {
     behaviour:
@@ -47,7 +49,7 @@ export const cleaningStories: readonly Story[] = [
       const kept = await newPartition(connection, "for-ever", { "retention.ms": LONG_MAX });
       const witness = await newPartition(connection, "for-a-moment", { "retention.ms": "1" });
       await append(connection, kept, batchAt([1]));
-      // The second record expires in a round of retention that began after the first had.
+      // Two expirations prove that a full retention pass has run since the append above.
       for (const timeMs of [1, 2]) {
         await append(connection, witness, batchAt([timeMs]));
         await untilOffsets(connection, witness, []);

@@ -17,15 +17,15 @@ interface Setting {
 
 const operations = { set: 0, append: 2 } as const;
 
-/** The defaults of all brokers. */
+/** The configuration resource for cluster-wide broker defaults. */
 export const everyBroker: Resource = { resourceType: 4, resourceName: "" };
 
-/** A topic as the APIs of configuration name it. */
+/** Returns the configuration resource for a topic. */
 export function topicResource(topic: string): Resource {
   return { resourceType: 2, resourceName: topic };
 }
 
-/** Changes one key and gives the name of the error. */
+/** Changes one configuration key, and returns the error name. */
 export async function alterConfig(
   connection: WireConnection,
   resource: Resource,
@@ -37,7 +37,7 @@ export async function alterConfig(
   return nameOf(responses[0]!.errorCode);
 }
 
-/** Sets one key and waits until the broker shows it. */
+/** Sets one configuration key, and waits until DescribeConfigs returns the new value. */
 export async function setConfig(
   connection: WireConnection,
   resource: Resource,
@@ -49,7 +49,7 @@ export async function setConfig(
   });
 }
 
-/** The value that the broker shows for a key. */
+/** Returns the value that DescribeConfigs reports for a key. */
 export async function configValue(
   connection: WireConnection,
   resource: Resource,

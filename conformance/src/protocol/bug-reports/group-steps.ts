@@ -22,7 +22,7 @@ interface Joiner {
 const GROUP_KEY_TYPE = 0;
 const SESSION_TIMEOUT_MS = 600_000;
 
-/** The group's committed offset, or -1, once its coordinator is ready. */
+/** Waits for the coordinator, and returns the group's committed offset or -1. */
 export async function committedOffset(
   connection: WireConnection,
   groupId: string,
@@ -32,7 +32,7 @@ export async function committedOffset(
   return until("a stable offset", LIMIT_MS, () => stableOffset(connection, groupId, at));
 }
 
-/** Commits an offset from outside the group. */
+/** Commits an offset without joining the group. */
 export async function commit(
   connection: WireConnection,
   groupId: string,
@@ -47,7 +47,7 @@ export async function commit(
   assert.equal(nameOf(response.topics[0]!.partitions[0]!.errorCode), "NONE");
 }
 
-/** A JoinGroup of version 3, which needs no member id from an earlier round. */
+/** Returns a JoinGroup request for version 3, which has no MEMBER_ID_REQUIRED round trip. */
 export function joinRequest({ groupId, memberId = "" }: Joiner): JoinGroupRequestDraft {
   return {
     groupId,
@@ -59,7 +59,7 @@ export function joinRequest({ groupId, memberId = "" }: Joiner): JoinGroupReques
   };
 }
 
-/** Joins a classic group as its only member; with `memberId`, joins again. */
+/** Joins a classic group as its only member, or rejoins if `memberId` is given. */
 export async function join(connection: WireConnection, joiner: Joiner): Promise<Member> {
   const { groupId } = joiner;
   await findCoordinator(connection, GROUP_KEY_TYPE, groupId);
@@ -70,7 +70,7 @@ export async function join(connection: WireConnection, joiner: Joiner): Promise<
   });
 }
 
-/** Hands in the leader's own assignment, and gives the error and the size of what came back. */
+/** Sends SyncGroup as the leader, and returns the error name and the size of the assignment. */
 export async function sync(
   connection: WireConnection,
   member: Member,

@@ -12,7 +12,7 @@ import { topicNames } from "./topic-steps.ts";
 
 const INT32_MAX = 2 ** 31 - 1;
 
-/** Reports about the largest and the longest. */
+/** Bug reports about size limits and extreme values. */
 export const limitStories: readonly Story[] = [
   {
     behaviour: "a topic with a name of 249 characters can be deleted, and a longer one is refused",

@@ -10,7 +10,7 @@ import type { RestartStory } from "./reproduction.ts";
 import { append, batchAt, deleteRecords, deleteTopic, EARLIEST, LATEST } from "./topic-steps.ts";
 import { newPartition, offsetsIn, topicNames, untilOffsets } from "./topic-steps.ts";
 
-/** Reports about what a broker finds in its folder when it starts again. */
+/** Bug reports about recovery from the data directory after a restart. */
 export const restartStories: readonly RestartStory[] = [
   {
     behaviour: "indexes that a kill left full of zeros are built again",

@@ -11,7 +11,7 @@ const codecs: readonly CompressionType[] = ["none", "gzip", "snappy", "lz4", "zs
 const NOT_FOUND = -1;
 const READ_COMMITTED = 1;
 
-/** Reports about finding an offset by a time. */
+/** Bug reports about looking up offsets by timestamp. */
 export const timeStories: readonly Story[] = [
   {
     behaviour: "a search by time finds the very record inside a compressed batch",
@@ -104,7 +104,7 @@ export const timeStories: readonly Story[] = [
   },
 ];
 
-/** Version 1 by hand: our encoder takes no time beyond 2^53. */
+/** A custom ListOffsets v1 encoder, because Naru's encoder rejects timestamps above 2^53. */
 const listOffsetsOf64Bits = {
   ...calls.listOffsets,
   encode(writer: Writer, { at, timestamp }: { at: PartitionName; timestamp: bigint }): void {

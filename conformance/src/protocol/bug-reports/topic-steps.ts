@@ -7,12 +7,12 @@ import { batchOf, createTopic, nameOf, offsetAt, produce } from "@naru/harness/w
 import { readAll, textRecord, type PartitionName } from "@naru/harness/wire/topic";
 import { LIMIT_MS } from "./reproduction.ts";
 
-/** The times by which ListOffsets is asked for something other than a time. */
+/** The sentinel timestamps of ListOffsets. */
 export const LATEST = -1;
 export const EARLIEST = -2;
 export const MAX_TIMESTAMP = -3;
 
-/** The only partition of a new topic, once its leader answers. */
+/** Creates a topic with one partition, and returns the partition when its leader responds. */
 export async function newPartition(
   connection: WireConnection,
   topic: string,
@@ -24,13 +24,13 @@ export async function newPartition(
   return at;
 }
 
-/** One batch with a record for each of the times. */
+/** Returns a batch with one record per timestamp. */
 export function batchAt(timesMs: readonly number[], options: BatchOptions = {}): Uint8Array {
   const records = timesMs.map((timeMs) => textRecord("key", `at ${timeMs}`, timeMs));
   return batchOf(records, options);
 }
 
-/** Appends a batch that must be taken, and gives its base offset. */
+/** Appends a batch, asserts success, and returns its base offset. */
 export async function append(
   connection: WireConnection,
   at: PartitionName,
@@ -41,7 +41,7 @@ export async function append(
   return appended.baseOffset;
 }
 
-/** The offsets of all records that a partition has. */
+/** Returns the offsets of all records in a partition. */
 export async function offsetsIn(connection: WireConnection, at: PartitionName): Promise<number[]> {
   const records = await readAll(connection, at, await offsetAt(connection, at, EARLIEST));
   return records.map(({ offset }) => offset);
@@ -59,7 +59,7 @@ export async function untilOffsets(
   });
 }
 
-/** Moves the log start offset up to `offset`. */
+/** Advances the log start offset to `offset`. */
 export async function deleteRecords(
   connection: WireConnection,
   { topic, partition }: PartitionName,
@@ -81,7 +81,7 @@ export async function deleteTopic(connection: WireConnection, topic: string): Pr
   });
 }
 
-/** Every topic in the broker's metadata. */
+/** Returns the names of all topics in the broker's metadata. */
 export async function topicNames(connection: WireConnection): Promise<(string | null)[]> {
   const { topics } = await connection.response(calls.metadata, 8, { topics: null });
   return topics.map(({ name }) => name);

@@ -6,7 +6,7 @@ import { commit, committedOffset, joinRequest } from "./group-steps.ts";
 import type { Story } from "./reproduction.ts";
 import { newPartition } from "./topic-steps.ts";
 
-/** Reports about requests that are legal, though few clients send them. */
+/** Bug reports about requests that are valid but that few clients send. */
 export const unusualRequestStories: readonly Story[] = [
   {
     behaviour: "a group with an empty id commits, fetches and is described",

@@ -1,11 +1,12 @@
 import type { Difference } from "./difference.ts";
 
 /**
- * A known difference with its reason. All fields that are given must match.
+ * A known difference between Naru and Kafka, with its reason. Every given pattern must match. The
+ * kinds are:
  *
- *   decision  we do otherwise, and mean to
- *   kafka     what Kafka does there is an accident, and no client can depend on it
- *   open      to be done as Kafka does it; the entry goes with the fix
+ *   decision  Naru differs deliberately
+ *   kafka     Kafka's behaviour is incidental, and no client can depend on it
+ *   open      Naru should match Kafka, and the fix must remove the entry
  */
 export interface Accepted {
   readonly kind: "decision" | "kafka" | "open";
@@ -13,7 +14,7 @@ export interface Accepted {
   readonly path: RegExp;
   readonly naru: RegExp;
   readonly kafka: RegExp;
-  /** Where the difference must have been met, when that matters. */
+  /** Restricts the rule to matching scenarios and steps. */
   readonly at?: RegExp;
   readonly because: string;
 }
@@ -258,10 +259,10 @@ export const accepted: readonly Accepted[] = [
   },
 ];
 
-/** The rules that some difference was accepted by, since the start. */
+/** The rules that have matched at least one difference in this process. */
 export const met = new Set<Accepted>();
 
-/** The rule that accepts a difference; undefined when it is a failure. */
+/** Returns the rule that accepts a difference, or undefined if the difference is a failure. */
 export function acceptedBy(difference: Difference): Accepted | undefined {
   const rule = accepted.find(
     ({ api, path, naru, kafka, at }) =>

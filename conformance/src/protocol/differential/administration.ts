@@ -10,7 +10,7 @@ const TIMEOUT_MS = 10_000;
 const TOPIC = 2;
 const FIRST_DELETION_BY_ID = 6;
 
-/** Topics and configurations made, changed and deleted, with arguments right and wrong. */
+/** Creates, alters and deletes topics and configurations with valid and invalid arguments. */
 export const administration: Scenario = {
   name: "admin",
   async run(pair, dice, place) {
@@ -18,7 +18,7 @@ export const administration: Scenario = {
   },
 };
 
-/** Right and wrong values of some keys of topics. */
+/** Valid and invalid values for a sample of topic configuration keys. */
 const configValues: Readonly<Record<string, readonly (string | null)[]>> = {
   "retention.ms": ["1000", "-1", "-2", "abc", "", null, "99999999999999999999"],
   "segment.bytes": ["1048576", "100", "2147483648", "1.5"],
@@ -45,7 +45,7 @@ class Operator {
   readonly #pair: BrokerPair;
   readonly #dice: SeededRandom;
   readonly #prefix: string;
-  /** Topics that there may be. */
+  /** The valid topic names that the sequence uses. */
   readonly #names: readonly string[];
 
   constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
@@ -84,7 +84,7 @@ class Operator {
   async #createTopics(): Promise<void> {
     const dice = this.#dice;
     const version = dice.between(2, 7);
-    // The order of two names that collide depends on Kafka's hash table.
+    // Which of two colliding names Kafka creates depends on its hash table order.
     const names = this.#someNames().filter((name, _, all) => !isSecondOfPair(name, all));
     const topics = names.map((name) => this.#newTopic(name, version));
     this.#pair.step("create topics");
@@ -196,7 +196,7 @@ class Operator {
         configOperation: dice.pick([0, 0, 0, 1, 2, 3]),
       }));
       if (dice.chance(0.05)) configs.push(configs[0]!);
-      // A setting of the broker would change what all other sequences see.
+      // Changing a broker setting would affect all other sequences.
       return { resourceType, resourceName, configs: resourceType === 4 ? [] : configs };
     });
     this.#pair.step("alter configurations");
@@ -233,7 +233,9 @@ class Operator {
     });
   }
 
-  /** Topics have ids of their own at each broker, and get new ones when they are made again. */
+  /**
+   * Refreshes the topic ids, which differ between the brokers and change when a topic is recreated.
+   */
   async #learn(): Promise<void> {
     for (const side of this.#pair.sides) await side.learnTopics(this.#names);
   }
@@ -243,7 +245,7 @@ function isSecondOfPair(name: string, all: readonly string[]): boolean {
   return name.endsWith("c_d") && all.some((other) => other.endsWith("c.d"));
 }
 
-/** Of a resource that comes twice Kafka's hash table keeps one. */
+/** Removes duplicate resources, because Kafka's hash table keeps only one of them. */
 function withoutTwins<Resource extends { readonly resourceType: number; resourceName: string }>(
   resources: readonly Resource[],
 ): Resource[] {

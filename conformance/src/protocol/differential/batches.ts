@@ -7,7 +7,7 @@ import {
 import type { SeededRandom } from "@naru/harness/seeded-random";
 import { batchOf } from "@naru/harness/wire/topic";
 
-/** The contents of a batch, before it gets the producer id of one of the brokers. */
+/** The contents of a batch, before a broker-specific producer id is applied. */
 export interface BatchPlan {
   readonly records: readonly RecordToWrite[];
   readonly options: BatchOptions;
@@ -20,14 +20,14 @@ const textEncoder = new TextEncoder();
 
 export interface RecordChoices {
   readonly count: number;
-  /** About when. */
+  /** The centre of the range of timestamps. */
   readonly timeMs: number;
-  /** How far apart, in both directions. */
+  /** Maximum distance of a timestamp from `timeMs`. */
   readonly spreadMs?: number;
   readonly valueBytesMax?: number;
 }
 
-/** Records whose times go up and down. */
+/** Returns random records with unordered timestamps. */
 export function randomRecords(dice: SeededRandom, choices: RecordChoices): RecordToWrite[] {
   const { count, timeMs, spreadMs = 1_000, valueBytesMax = 60 } = choices;
   return Array.from({ length: count }, (_, index) => ({
@@ -46,7 +46,7 @@ export function build(plan: BatchPlan, options: BatchOptions = {}): Uint8Array {
   return batchOf(plan.records, { ...plan.options, ...options });
 }
 
-/** Puts the right CRC into a batch whose bytes were changed. */
+/** Recomputes the CRC of a batch whose bytes were modified. */
 export function withCrc(bytes: Uint8Array): Uint8Array {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   view.setUint32(CRC_AT, RecordBatch.at(bytes).computeCrc());

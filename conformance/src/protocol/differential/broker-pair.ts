@@ -6,7 +6,10 @@ import type { Call } from "@naru/harness/wire/connection";
 import { BrokerSide } from "./broker-side.ts";
 import { type Difference, differencesOf } from "./difference.ts";
 
-/** Kafka would divide a group in another thread, and answer before it has. */
+/**
+ * Without this setting, Kafka computes assignments on another thread and responds before they
+ * exist.
+ */
 const kafkaSettings = { "group.consumer.assignor.offload.enable": "false" };
 
 /** Kafka responds to these APIs before its broker has applied the change. */
@@ -18,7 +21,7 @@ const metadataWrites = new Set([
   "IncrementalAlterConfigs",
 ]);
 
-/** The fields of a request: the same for both brokers, or with each broker's own ids. */
+/** A request for both brokers, or a function that builds it with each broker's own ids. */
 export type DraftFor<Draft> = Draft | ((side: BrokerSide) => Draft);
 
 export interface BrokerPairOptions {
@@ -26,13 +29,13 @@ export interface BrokerPairOptions {
   readonly folders?: { readonly naru: string; readonly kafka: string };
 }
 
-/** Our broker and Apache Kafka, which get the same requests. */
+/** Sends the same requests to Naru and Apache Kafka, and collects the differences. */
 export class BrokerPair implements AsyncDisposable {
   readonly naru: BrokerSide;
   readonly kafka: BrokerSide;
   readonly differences: Difference[] = [];
   asked = 0;
-  /** Where the sequence stands, for the report. */
+  /** The current position in the sequence, for reporting differences. */
   #at = "";
   #step = "";
 
@@ -61,20 +64,20 @@ export class BrokerPair implements AsyncDisposable {
     return [this.naru, this.kafka];
   }
 
-  /** Names what comes next in the report of a difference. */
+  /** Sets the position that is reported with subsequent differences. */
   at(place: string): void {
     this.#at = place;
     this.#step = "";
   }
 
-  /** Notes a condition of the next requests, for the rules of accepted differences. */
+  /** Labels the next requests, so that rules for accepted differences can match them. */
   step(what: string): void {
     this.#step = `, ${what}`;
   }
 
   /**
-   * Sends a request to both, notes the differences, and returns both responses; undefined for a
-   * closed connection.
+   * Sends a request to both brokers, records the differences, and returns both responses. A
+   * response is undefined if the connection closed or the request timed out.
    */
   async ask<Draft, Response>(
     call: Call<Draft, Response>,
@@ -122,7 +125,7 @@ export class BrokerPair implements AsyncDisposable {
     for (const side of this.sides) await side.reconnect();
   }
 
-  /** Ends both processes; their folders stay. */
+  /** Stops or kills both brokers, and keeps their data directories. */
   async end(how: "stop" | "kill"): Promise<void> {
     await Promise.all(
       this.sides.map(async (side) => {

@@ -17,13 +17,13 @@ export interface ProducerIdentity {
   readonly epoch: number;
 }
 
-/** One of the two brokers, with the ids that it gave. */
+/** One broker of the pair, with the producer, session and topic ids that it has issued. */
 export class BrokerSide implements OwnNames {
   readonly name: "naru" | "kafka";
   broker: RunningBroker;
-  /** By order of their asking. */
+  /** Producer ids in the order of their creation. */
   producers: ProducerIdentity[] = [];
-  /** By the scenario's own names. */
+  /** Fetch session ids, keyed by the scenario's session names. */
   readonly sessions = new Map<string, number>();
   readonly #topicIds = new Map<string, string>();
   #connection: WireConnection;
@@ -76,7 +76,7 @@ export class BrokerSide implements OwnNames {
     this.#connection[Symbol.dispose]();
   }
 
-  /** Learns the ids of topics that exist now. */
+  /** Fetches and stores the ids of the topics that exist. */
   async learnTopics(names: readonly string[]): Promise<void> {
     const topics = names.map((name) => ({ name }));
     if (this.#connection.isClosed) await this.reconnect();
@@ -85,7 +85,7 @@ export class BrokerSide implements OwnNames {
       allowAutoTopicCreation: false,
     });
     for (const { name, topicId, errorCode } of response.topics) {
-      // The id of a topic that is gone is kept: it may be asked for.
+      // Keep the ids of deleted topics, because requests may still use them.
       if (name !== null && errorCode === 0) this.#topicIds.set(name, topicId);
     }
   }
@@ -102,7 +102,9 @@ export class BrokerSide implements OwnNames {
     await this.learnTopics([name]);
   }
 
-  /** Kafka's metadata names a leader a moment before it is one. */
+  /**
+   * Waits for ListOffsets to succeed, because Kafka's metadata lists a leader before it is ready.
+   */
   async #untilServed(name: string, partitions: number): Promise<void> {
     const asked = Array.from({ length: partitions }, (_, partitionIndex) => ({
       partitionIndex,
@@ -119,12 +121,12 @@ export class BrokerSide implements OwnNames {
     });
   }
 
-  /** The id of a topic; one that no topic has when the topic is not known. */
+  /** Returns the id of a topic, or an unused id if the topic is unknown. */
   topicId(name: string): string {
     return this.#topicIds.get(name) ?? "AAAAAAAAAAAAAAAAAAAAAg";
   }
 
-  /** Notes ids that the other broker gave, after both have changed their folders. */
+  /** Adopts the other broker's ids, after the brokers have swapped data directories. */
   takeOver(other: BrokerSide): void {
     this.producers = [...other.producers];
     for (const [name, id] of other.#topicIds) this.#topicIds.set(name, id);

@@ -13,7 +13,7 @@ const SYNC_VERSION = 5;
 const PROTOCOL_VERSION = 1;
 const WAIT_LIMIT_MS = 1_500;
 const GAP_MS = 15;
-/** Longer than a run. */
+/** A timeout that never expires during a run. */
 const LONG_MS = 300_000;
 const MEMBER_ID_REQUIRED = 79;
 const GONE = new Set([25, 82]);
@@ -43,8 +43,8 @@ export function joinRequest(
 }
 
 /**
- * All members of a classic group join at once and ask for what they get: each its share of the
- * first topic, by their order. The results of both brokers are compared.
+ * Rebalances a classic group on both brokers and compares the JoinGroup and SyncGroup results.
+ * Member n is assigned partition n of the first topic.
  */
 export async function rebalanceClassic(
   pair: BrokerPair,
@@ -56,7 +56,7 @@ export async function rebalanceClassic(
     const joining: Promise<Joined>[] = [];
     for (const member of members) {
       joining.push(join(member, side, topics));
-      // The first to come leads: one after the other.
+      // Stagger the joins, because the first member to join becomes the leader.
       await pause(GAP_MS);
     }
     const joins = await Promise.all(joining);

@@ -11,10 +11,10 @@ const STEPS = 40;
 const FIRST_METADATA_WITH_AUTO_CREATION = 4;
 const FIRST_METADATA_WITH_OPERATIONS = 8;
 const FIRST_METADATA_WITH_IDS = 10;
-/** Asking by id alone, KIP-516. */
+/** The first version that can look up topics by id alone (KIP-516). */
 const FIRST_METADATA_BY_ID = 12;
 
-/** Metadata about brokers, and about existing, missing and invalid topics. */
+/** Requests metadata about brokers, and about existing, missing and invalid topics. */
 export const cluster: Scenario = {
   name: "cluster",
   async run(pair, dice, place) {
@@ -46,7 +46,7 @@ async function metadata(
   { names, strange }: Topics,
 ): Promise<void> {
   const version = dice.between(0, 13);
-  // The oldest versions always create what is missing, and Kafka takes its time about it.
+  // Old versions always auto-create a missing topic, which Kafka does asynchronously.
   const others = version < FIRST_METADATA_WITH_AUTO_CREATION ? strange.slice(0, -1) : strange;
   const asked = [...dice.some(names, dice.below(3)), ...dice.some(others, dice.below(3))];
   if (asked.length > 0 && dice.chance(0.1)) asked.push(asked[0]!);
@@ -56,7 +56,7 @@ async function metadata(
     const ids = names.map((name) => ({ name: null, topicId: side.topicId(name) }));
     return [...ids, { name: null, topicId: ONE_UUID }];
   };
-  // No topics at all: both have topics of other sequences, so only versions that can ask for none.
+  // In version 0, an empty list means all topics, including those of other sequences.
   if (asked.length === 0 && version === 0) return;
   await pair.ask(calls.metadata, version, (side) => ({
     topics: topics(side),
@@ -97,7 +97,7 @@ async function describeCluster(pair: BrokerPair, dice: SeededRandom): Promise<vo
 }
 
 async function listConfigResources(pair: BrokerPair, dice: SeededRandom): Promise<void> {
-  // All topics would be those of all sequences, which both have.
+  // Type 2 lists the topics of all sequences, which exist on both brokers.
   const version = dice.between(0, 1);
   const resourceTypes = dice.some([4, 8, 16, 32, 2, 99], dice.between(1, 2));
   await pair.ask(adminCalls.listConfigResources, version, version === 0 ? {} : { resourceTypes });

@@ -10,7 +10,7 @@ export interface CommonTopic {
   readonly configs?: Readonly<Record<string, string>>;
 }
 
-/** A topic of both brokers; comes back when both lead it. */
+/** Creates a topic on both brokers, and waits until both lead its partitions. */
 export async function createCommonTopic(pair: BrokerPair, topic: CommonTopic): Promise<void> {
   const partitions = topic.partitions ?? 1;
   const configs = Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value }));

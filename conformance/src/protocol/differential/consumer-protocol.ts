@@ -12,13 +12,15 @@ import { GROUP, untilCoordinated } from "./transactional-ids.ts";
 
 const STEPS = 50;
 const MEMBERS_MAX = 4;
-/** Longer than a run: nobody times out. */
+/** A timeout that never expires during a run. */
 const LONG_MS = 300_000;
-/** Kafka looks patterns up in another thread. */
+/** Initial wait for Kafka, which resolves regular expressions on another thread. */
 const LOOKED_UP_MS = 60;
 const SETTLED_LIMIT_MS = 5_000;
 
-/** Groups of both protocols and their conversion, with valid and invalid requests. */
+/**
+ * Sends valid and invalid requests to groups of both protocols, which also triggers conversions.
+ */
 export const consumerProtocol: Scenario = {
   name: "consumer-protocol",
   async run(pair, dice, place) {
@@ -38,7 +40,7 @@ class GroupRun {
   readonly #topics: readonly string[];
   readonly #groups: readonly string[];
   #members: GroupMember[] = [];
-  /** Whether a member of a classic group waits for others, so that the result depends on timing. */
+  /** Whether a classic member is blocked on other members, which makes results timing-dependent. */
   isStuck = false;
 
   constructor(pair: BrokerPair, dice: SeededRandom, name: string) {
@@ -85,18 +87,19 @@ class GroupRun {
     await this.#look();
   }
 
-  /** A new member of either protocol. */
+  /** Adds a new member of either protocol. */
   async #arrive(): Promise<void> {
     const dice = this.#dice;
     const protocol = dice.chance(0.65) ? "consumer" : "classic";
-    // Classic members get their ids from the broker: only instance ids have an order in both.
+    // Classic members are static, because only instance ids sort the same way on both brokers.
     const isStatic = protocol === "classic" || dice.chance(0.3);
     const groupId = dice.pick(this.#groups);
     const ofGroup = this.#members.filter((each) => each.groupId === groupId);
     const taken = new Set(ofGroup.map((each) => protocol === "classic" && each.instanceId));
     const free = ["i0", "i1", "i2", "i3", "i4"].filter((each) => !taken.has(each));
     const instanceId = isStatic ? dice.pick(free) : null;
-    // Nobody changes its instance id: Kafka keeps the one before, and fails where it asks for it.
+    // Tie the member id to the instance id. If a member changed its instance id, Kafka would keep
+    // the old one and fail on a later lookup.
     const memberId = `${groupId}-${instanceId ?? "m"}${dice.below(3)}`;
     const member = new GroupMember({
       groupId,
@@ -163,7 +166,7 @@ class GroupRun {
     return this.#dice.some([...this.#topics, "nowhere"], this.#dice.between(1, 2));
   }
 
-  /** Other fields of a member. */
+  /** Returns random values for the optional heartbeat fields. */
   #wishes(): Partial<HeartbeatDraft> {
     const dice = this.#dice;
     const kind = dice.next();
@@ -185,7 +188,7 @@ class GroupRun {
         : { subscribedTopicRegex, subscribedTopicNames: null };
     }
     if (kind < 0.96) return { rebalanceTimeoutMs: dice.pick([-1, LONG_MS]) };
-    // Not none at all: Kafka then takes a new member for one that reads what the others do.
+    // Avoid an empty list, which Kafka treats as the group's common subscription for a new member.
     return { subscribedTopicNames: null };
   }
 
@@ -262,7 +265,9 @@ class GroupRun {
     );
   }
 
-  /** A group that is no consumer group may let a member wait. */
+  /**
+   * Returns whether this is a non-empty consumer group. In any other group, JoinGroup may block.
+   */
   async #stateOf(groupId: string): Promise<"consumer" | "other"> {
     const { connection } = this.#pair.kafka;
     const response = await connection.response(groupCalls.describeConsumer, 1, {
@@ -374,7 +379,7 @@ class GroupRun {
     });
   }
 
-  /** Requests that no client sends. */
+  /** Sends an invalid heartbeat that no real client would send. */
   async #strange(member: GroupMember): Promise<void> {
     const dice = this.#dice;
     const odd: Partial<HeartbeatDraft> = dice.pick<Partial<HeartbeatDraft>>([
@@ -415,7 +420,7 @@ class GroupRun {
     await this.#pair.ask(groupCalls.deleteOffsets, 0, { groupId, topics });
   }
 
-  /** Of all groups those of this run. */
+  /** Compares the ListGroups responses, restricted to the groups of this run. */
   async #list(): Promise<void> {
     const dice = this.#dice;
     const version = dice.between(4, 5);

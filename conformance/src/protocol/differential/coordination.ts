@@ -13,14 +13,12 @@ const PARTITIONS = 3;
 const STEPS = 80;
 const READY_LIMIT_MS = 20_000;
 const NEWEST_LEVEL = 2;
-/** Above `transaction.max.timeout.ms`. */
+/** Exceeds `transaction.max.timeout.ms`. */
 const TOO_LONG_MS = 900_001;
 const TIMEOUT_MS = 600_000;
 const NO_PRODUCER = { producerId: -1, producerEpoch: -1 };
 
-/**
- * Valid and invalid requests to the transaction coordinator, at every level of transaction.version.
- */
+/** Sends valid and invalid transaction coordinator requests at a random transaction.version. */
 export const coordination: Scenario = {
   name: "coordination",
   async run(pair, dice, place) {
@@ -36,11 +34,11 @@ export const coordination: Scenario = {
   },
 };
 
-/** A transactional id, and the producer that it has now: a place among each side's producers. */
+/** A transactional id and its current producer, as an index into each side's `producers`. */
 interface Owned {
   readonly transactionalId: string;
   producer: number;
-  /** Producers that it had before. */
+  /** Indexes of its previous producers. */
   readonly earlier: number[];
 }
 
@@ -53,7 +51,7 @@ class CoordinationRun {
   readonly #pair: BrokerPair;
   readonly #dice: SeededRandom;
   readonly #topic: string;
-  /** Of transaction.version. */
+  /** The finalized transaction.version. */
   readonly #level: number;
   readonly #ids: Owned[];
 
@@ -124,7 +122,7 @@ class CoordinationRun {
     this.#learn(transactionalId === id.transactionalId ? id : undefined, responses);
   }
 
-  /** The id and epoch in a request: none, the present ones, earlier ones, or invented ones. */
+  /** Picks the producer id and epoch for InitProducerId: absent, current, stale or invalid. */
   #claim(id: Owned): (side: BrokerSide) => Identity {
     const dice = this.#dice;
     const kind = dice.next();
@@ -136,7 +134,7 @@ class CoordinationRun {
     return (side) => identity(side, id, epochs);
   }
 
-  /** Somebody else's producer id, an earlier one of this id's, or one that nobody has. */
+  /** Picks a producer id of any transactional id, a previous one of this id, or an unknown one. */
   #stranger(id: Owned): (side: BrokerSide) => Identity {
     const dice = this.#dice;
     const others = [...id.earlier, ...this.#ids.map(({ producer }) => producer)];
@@ -148,7 +146,7 @@ class CoordinationRun {
     return (side) => identity(side, { producer: other }, epochs);
   }
 
-  /** Mostly the truth. */
+  /** Picks the producer id and epoch for a request, which are usually the correct ones. */
   #who(id: Owned): (side: BrokerSide) => Identity {
     const kind = this.#dice.next();
     if (kind < 0.12) return this.#stranger(id);
@@ -171,8 +169,8 @@ class CoordinationRun {
   }
 
   /**
-   * At level 0 Kafka fails where it would write down the version of the client, and from then on
-   * the transactional id is concurrent with itself until the broker starts again.
+   * Whether to avoid requests that record the client's transaction version. At level 0, Kafka fails
+   * to write that field, and then returns CONCURRENT_TRANSACTIONS for the id until it restarts.
    */
   get #cannotSayVersion(): boolean {
     return this.#level === 0;
@@ -195,7 +193,7 @@ class CoordinationRun {
     });
   }
 
-  /** As a broker asks for its clients. */
+  /** Sends the batched AddPartitionsToTxn request (versions 4 and 5) that brokers use. */
   async #addAsBroker(): Promise<void> {
     const dice = this.#dice;
     const version = dice.between(4, 5);
@@ -247,7 +245,9 @@ class CoordinationRun {
     await this.#lookAt(transactionalIds);
   }
 
-  /** Kafka tells of a transaction's partitions in an order of chance. */
+  /**
+   * Compares DescribeTransactions responses. Sorts partitions, because Kafka's order is arbitrary.
+   */
   async #lookAt(transactionalIds: readonly string[]): Promise<void> {
     const seen: unknown[] = [];
     for (const side of this.#pair.sides) {
@@ -262,7 +262,7 @@ class CoordinationRun {
     this.#pair.compare("DescribeTransactions", seen[0], seen[1]);
   }
 
-  /** Of all that are listed, those of this run: others may be on their way. */
+  /** Compares ListTransactions for this run's ids only, because others may still be changing. */
   async #list(): Promise<void> {
     const dice = this.#dice;
     const version = dice.between(0, 2);
@@ -311,12 +311,12 @@ class CoordinationRun {
     );
   }
 
-  /** Mostly the name of an id. */
+  /** Returns the transactional id, or occasionally an empty or unknown one. */
   #nameOf({ transactionalId }: Owned): string {
     return this.#dice.chance(0.05) ? this.#dice.pick(["", "nobody's"]) : transactionalId;
   }
 
-  /** Both may name a producer id and an epoch, by which the id goes on. */
+  /** Makes the producer id and epoch in the responses current, if both brokers returned one. */
   #learn(id: Owned | undefined, responses: readonly (Answered | undefined)[]): void {
     const [ours, theirs] = responses;
     if (ours === undefined || theirs === undefined) return;

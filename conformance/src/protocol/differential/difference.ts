@@ -1,6 +1,6 @@
 import type { Leaves } from "./normalize-response.ts";
 
-/** One value that differs in the responses of both brokers. */
+/** A value that differs between the responses of the two brokers. */
 export interface Difference extends LeafDifference {
   /** Scenario, seed and step. */
   readonly at: string;
@@ -11,14 +11,14 @@ export interface Difference extends LeafDifference {
 
 export interface LeafDifference {
   readonly path: string;
-  /** "missing" where one has no such value. */
+  /** The value in Naru's response. Either value is "missing" if the field is absent. */
   readonly naru: string;
   readonly kafka: string;
 }
 
 /**
- * The paths at which two responses differ. Beside a different error code, further differences are
- * left out.
+ * Returns the paths at which two responses differ. If an error code differs, other differences in
+ * the same structure are omitted.
  */
 export function differencesOf(naru: Leaves, kafka: Leaves): LeafDifference[] {
   const found = allDifferences(naru, kafka);
@@ -45,7 +45,7 @@ function allDifferences(naru: Leaves, kafka: Leaves): LeafDifference[] {
 
 const REQUEST_CHARACTERS_MAX = 700;
 
-/** A difference as text for a report. */
+/** Formats a difference for a report. */
 export function describe(difference: Difference): string {
   const { at, api, version, path, naru, kafka, request } = difference;
   const asked = requestText(request);

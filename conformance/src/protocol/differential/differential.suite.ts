@@ -10,7 +10,7 @@ import { RestartRun } from "./restart.ts";
 import { brokerSettings, runSeed, scenarios } from "./scenarios.ts";
 import { transactions } from "./transactions.ts";
 
-/** How many sequences of each kind: as many as take a few seconds. */
+/** Number of seeds per scenario, chosen so that each scenario takes a few seconds. */
 const seedCounts: Readonly<Record<string, number>> = {
   idempotence: 20,
   produce: 10,
@@ -26,7 +26,9 @@ const seedCounts: Readonly<Record<string, number>> = {
 };
 const FAILURES_SHOWN_MAX = 5;
 
-/** Seeded sequences of requests to our broker and to Apache Kafka: same responses, or a reason. */
+/**
+ * Sends seeded random request sequences to Naru and Apache Kafka. Fails on unlisted differences.
+ */
 export const differential: Suite = {
   name: "differential",
   about:
@@ -60,7 +62,10 @@ async function compareResponses({ check, note }: SuiteContext): Promise<void> {
   note(`${pair.asked} requests to each`);
 }
 
-/** Without verification, a producer can write in a transaction that no coordinator knows. */
+/**
+ * Disables verification, so producers can write to transactions that the coordinator does not
+ * track.
+ */
 async function compareUnverified({ check }: SuiteContext): Promise<void> {
   const settings = { ...brokerSettings, "transaction.partition.verification.enable": "false" };
   await using pair = await BrokerPair.start({ settings });
@@ -70,7 +75,7 @@ async function compareUnverified({ check }: SuiteContext): Promise<void> {
   });
 }
 
-/** Groups that may not be converted, or one way only. */
+/** Runs the group scenario with each migration policy that restricts conversion. */
 async function comparePolicies({ check }: SuiteContext): Promise<void> {
   for (const [first, policy] of [
     [100, "disabled"],

@@ -1,9 +1,9 @@
 /**
- * Runs many scenarios, to search for differences.
+ * Runs scenarios with many seeds to search for differences.
  *
  *   explore.ts [--scenario NAME] [--first SEED] [--count N] [--all] [--set KEY=VALUE]
  *
- * Prints each difference that is not accepted (with --all: also the accepted), each kind once.
+ * Prints one example of each kind of difference. Accepted differences appear only with --all.
  */
 import { parseArgs } from "node:util";
 import { endAllProcesses } from "@naru/harness/processes";

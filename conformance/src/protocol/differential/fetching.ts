@@ -16,7 +16,7 @@ const FIRST_VERSION_WITH_FETCHED_EPOCHS = 12;
 const FIRST_VERSION_WITH_IDS = 13;
 const SESSIONS = ["one", "two"] as const;
 
-/** Reads at all offsets, with all limits, in and out of sessions, while records come and go. */
+/** Fetches with random offsets, limits and sessions while records are appended and deleted. */
 export const fetching: Scenario = {
   name: "fetch",
   async run(pair, dice, place) {
@@ -24,7 +24,7 @@ export const fetching: Scenario = {
   },
 };
 
-/** A session as the generator believes it is. */
+/** The generator's model of a fetch session. */
 interface Session {
   epoch: number;
   version: number;
@@ -35,7 +35,7 @@ class Readers {
   readonly #dice: SeededRandom;
   readonly #topics: readonly string[];
   readonly #sessions = new Map<string, Session>();
-  /** About where each partition ends. */
+  /** The approximate end offset of each partition. */
   readonly #ends = new Map<string, number>();
 
   constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
@@ -129,7 +129,9 @@ class Readers {
     } else if (theirs.errorCode === 0) session.epoch += 1;
   }
 
-  /** The session's own epoch and version, or some that do not fit. */
+  /**
+   * Returns the session's epoch and version, or occasionally a wrong epoch, version or session id.
+   */
   #stray({ epoch, version }: Session): Session & { isForeign: boolean } {
     const dice = this.#dice;
     const what = dice.next();
@@ -160,8 +162,8 @@ class Readers {
   }
 
   /**
-   * Small limits are for one partition: which of several gets the bytes depends on the order, and
-   * on the parts of batches that Kafka sends and we do not.
+   * Picks fetch limits, and reduces the request to one partition if they are small. With several,
+   * the result would depend on their order and on the partial batches that only Kafka sends.
    */
   #limits(asked: AskedTopic[]): Limits {
     const dice = this.#dice;

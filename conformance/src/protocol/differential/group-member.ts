@@ -6,7 +6,7 @@ export interface OwnedTopic {
   readonly partitions: readonly number[];
 }
 
-/** What a member was told last by one of the brokers. */
+/** A member's state according to the latest response from one broker. */
 export interface Told {
   memberId: string;
   /** Member epoch or generation. */
@@ -14,7 +14,7 @@ export interface Told {
   owned: readonly OwnedTopic[];
 }
 
-/** A member of a group of both brokers, of either protocol. */
+/** A member of either protocol that exists on both brokers. */
 export class GroupMember {
   readonly groupId: string;
   readonly instanceId: string | null;
@@ -40,7 +40,7 @@ export class GroupMember {
     return this.#told.get(name)!;
   }
 
-  /** One of its own: a member of a classic group may wait long for a response. */
+  /** Returns a dedicated connection, because a classic member's requests can block. */
   async connection(side: BrokerSide): Promise<WireConnection> {
     let connection = this.#connections.get(side.name);
     if (connection === undefined || connection.isClosed) {

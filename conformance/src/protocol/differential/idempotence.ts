@@ -13,19 +13,19 @@ const TIMEOUT_MS = 10_000;
 const SEQUENCE_MAX = 0x7fff_ffff;
 const SEQUENCES = 0x8000_0000;
 
-/** A batch that was sent, to be sent again; `producer` is -1 for a plain one. */
+/** A sent batch that may be resent. `producer` is -1 if the batch is not idempotent. */
 interface Sent extends BatchPlan {
   readonly producer: number;
   readonly partition: number;
 }
 
-/** The state of a producer in one partition, as the generator expects it. */
+/** The generator's model of a producer's epoch and next sequence number in one partition. */
 interface Track {
   epoch: number;
   next: number;
 }
 
-/** Producers that number their batches, rightly and wrongly. */
+/** Sends idempotent batches with valid and invalid epochs and sequence numbers. */
 export const idempotence: Scenario = {
   name: "idempotence",
   async run(pair, dice, place) {
@@ -35,9 +35,9 @@ export const idempotence: Scenario = {
   },
 };
 
-/** A sequence of produced batches that can go on after the brokers were started again. */
+/** A sequence of produce requests that can continue after the brokers restart. */
 export class ProducerSequence {
-  /** Whom it goes on with; the sides must know the same producers and topics. */
+  /** The current brokers. A replacement pair must have the same producers and topics. */
   pair: BrokerPair;
   readonly #dice: SeededRandom;
   readonly #topic: string;
@@ -103,7 +103,9 @@ export class ProducerSequence {
     this.#sent.push(...usable);
   }
 
-  /** With acks=0 nothing comes back; a second request on the connection shows that it was done. */
+  /**
+   * Produces with acks=0. A second request on the same connection confirms that it was processed.
+   */
   async #withoutResponse(
     version: number,
     draft: (side: BrokerSide) => Parameters<typeof calls.produce.encode>[1],
@@ -139,7 +141,7 @@ export class ProducerSequence {
     return sent;
   }
 
-  /** The right epoch and sequence, or some that are off in one of several ways. */
+  /** Returns the expected epoch and sequence number, or one of several kinds of wrong ones. */
   #stray({ epoch, next }: Track, what: number): Track {
     const dice = this.#dice;
     if (what < 0.1) return { epoch, next: (next + dice.between(1, 3)) % SEQUENCES };
@@ -160,7 +162,7 @@ export class ProducerSequence {
   }
 }
 
-/** What the partitions of a topic remember of their producers. */
+/** Compares the producer state of a topic's partitions. */
 export async function describeProducers(pair: BrokerPair, topic: string): Promise<void> {
   const partitionIndexes = Array.from({ length: PARTITIONS }, (_, index) => index);
   await pair.ask(adminCalls.describeProducers, 0, { topics: [{ name: topic, partitionIndexes }] });

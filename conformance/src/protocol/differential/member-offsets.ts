@@ -14,11 +14,11 @@ const READY_LIMIT_MS = 20_000;
 const JOIN_VERSION = 9;
 const HEARTBEAT_VERSION = 1;
 const ADDS_SINCE_VERSION = 5;
-/** Longer than a run: members stay, and no transaction times out. */
+/** A timeout that neither members nor transactions reach during a run. */
 const LONG_MS = 300_000;
 const text = new TextEncoder();
 
-/** Offsets that members of groups commit in transactions, with what a member may get wrong. */
+/** Commits offsets in transactions, with valid and invalid group member metadata. */
 export const memberOffsets: Scenario = {
   name: "member-offsets",
   async run(pair, dice, place) {
@@ -28,7 +28,7 @@ export const memberOffsets: Scenario = {
   },
 };
 
-/** A member, of a group of either protocol; each broker gives ids of its own to classic ones. */
+/** A member of either protocol, with its id on each broker. Classic member ids differ by broker. */
 interface Member {
   readonly groupId: string;
   readonly ids: ReadonlyMap<string, string>;
@@ -153,7 +153,7 @@ class MemberRun {
     }));
   }
 
-  /** What a member says of itself. */
+  /** Picks the member id, generation and instance id for a request, which may be wrong. */
   #claim(member: Member): (side: BrokerSide) => {
     memberId: string;
     generationId: number;

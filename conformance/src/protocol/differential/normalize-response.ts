@@ -2,19 +2,19 @@ import { createHash } from "node:crypto";
 import { batchFrameAt, errorByCode, Reader, RecordBatch, ZERO_UUID } from "@naru/protocol";
 import { decodeConsumerProtocolAssignment } from "@naru/protocol/messages/consumer-protocol-assignment";
 
-/** The ids that one broker gave to things that both brokers have. */
+/** Maps one broker's ids to names that are comparable between brokers. */
 export interface OwnNames {
   topicNameOf(topicId: string): string;
-  /** The position of the producer id among those that were given. */
+  /** Names a producer id by the order in which the broker issued it. */
   producerNameOf(producerId: number): string;
 }
 
-/** A response as its leaves: path to value. */
+/** A flattened response, as a map from field path to value. */
 export type Leaves = Map<string, string>;
 
-/** Times, addresses and random ids, which no two brokers have in common. */
+/** Fields that are not compared, because their values are specific to a broker. */
 const LEFT_OUT = new Set(["throttleTimeMs", "clusterId", "host", "port", "controllerId", "logDir"]);
-/** A clock's: only whether there is one counts. */
+/** Fields with broker-specific values, of which only the sign is compared. */
 const BY_SIGN = new Set([
   "logAppendTimeMs",
   "totalBytes",
@@ -23,13 +23,13 @@ const BY_SIGN = new Set([
   "transactionStartTimeMs",
 ]);
 const TOPIC_IDS = new Set(["topicId"]);
-/** Ids of members that a broker makes, also within a text: UUIDs, whole or in 22 characters. */
+/** Matches broker-generated member ids, which are UUIDs in canonical or 22-character form. */
 const MADE_IDS = /(?<![\w-])[\w-]{22}(?![\w-])|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g;
-/** Of numbers or texts; of anything else the order stays. */
+/** Arrays that are sorted before comparison, if their items are numbers or strings. */
 const UNORDERED = new Set(["subscribedTopicNames", "partitions"]);
 const WITH_MEMBER_IDS = new Set(["memberId", "leader", "errorMessage"]);
 
-/** A response without ids and times that differ between any two brokers. */
+/** Flattens a response, and normalizes the ids and timestamps that differ between brokers. */
 export function leavesOf(response: unknown, names: OwnNames): Leaves {
   const leaves: Leaves = new Map();
   walk({ path: "", key: "", value: response }, names, leaves);
@@ -61,13 +61,13 @@ function walk(place: Place, names: OwnNames, leaves: Leaves): void {
   }
 }
 
-/** Records, or what members of a group tell each other. */
+/** Formats a bytes field, which holds either record batches or group protocol metadata. */
 function bytesLines(key: string, bytes: Uint8Array, names: OwnNames): string[] {
   if (key === "records") return batchLines(bytes, names);
   return [assignmentText(bytes) ?? Buffer.from(bytes).toString("hex")];
 }
 
-/** An assignment of the classic protocol: Kafka writes its topics in the order of a hash table. */
+/** Formats a classic assignment with sorted topics, because Kafka uses hash table order. */
 function assignmentText(bytes: Uint8Array): string | undefined {
   try {
     const reader = new Reader(bytes);
@@ -93,7 +93,7 @@ interface Found {
   readonly leaves: Leaves;
 }
 
-/** Items by what they are called, not by place: Kafka's order is often that of a hash table. */
+/** Keys array items by name instead of index, because Kafka often uses hash table order. */
 function walkItems(place: Place, items: readonly unknown[], { names, leaves }: Found): void {
   const { path, key } = place;
   const seen = new Map<string, number>();
@@ -101,7 +101,7 @@ function walkItems(place: Place, items: readonly unknown[], { names, leaves }: F
     const name = itemName(item, names) ?? String(index);
     const before = seen.get(name) ?? 0;
     seen.set(name, before + 1);
-    // A Fetch may speak of one topic in several places.
+    // A Fetch response may legitimately list the same topic more than once.
     const mark = before === 0 || isFetched(item) ? "" : `, ${before + 1}`;
     walk({ path: `${path}[${name}${mark}]`, key, value: item }, names, leaves);
   }
@@ -160,7 +160,7 @@ function signOf(value: number): string {
   return value > 0 ? "positive" : String(value);
 }
 
-/** Batches as lines of text. Kafka ends with a part of one, where that is cheaper; we never do. */
+/** Formats each whole batch as a line. Kafka may append a partial batch, which Naru never does. */
 function batchLines(bytes: Uint8Array, names: OwnNames): string[] {
   const lines: string[] = [];
   let position = 0;
@@ -172,13 +172,13 @@ function batchLines(bytes: Uint8Array, names: OwnNames): string[] {
   return lines;
 }
 
-/** A batch as text: its header, and a hash of its records, or of what they are when opened. */
+/** Formats a batch as its header fields and a hash of `records`, which may be decompressed. */
 export function batchLine(
   batch: RecordBatch,
   names: OwnNames,
   records: Uint8Array = batch.recordsBytes,
 ): string {
-  // A marker has the broker's time, too.
+  // The broker also sets the timestamp of a transaction marker.
   const isOwnTime = batch.timestampType === "LogAppendTime" || batch.isControl;
   const times = isOwnTime ? "append time" : `${batch.baseTimestamp}..${batch.maxTimestamp}`;
   const producer = batch.hasProducerId

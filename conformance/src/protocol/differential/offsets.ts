@@ -13,7 +13,7 @@ const FIRST_VERSION_WITH_EPOCHS = 4;
 const LATEST = -1;
 const SPECIAL = [LATEST, -2, -3, -4, -5, -6, -7, -100] as const;
 
-/** Offsets by time and by epoch, over segments and index entries that are small. */
+/** Looks up offsets by timestamp and leader epoch, with small segments and index intervals. */
 export const offsets: Scenario = {
   name: "offsets",
   async run(pair, dice, place) {

@@ -12,7 +12,7 @@ const TIMEOUT_MS = 10_000;
 const HEADER_BYTES = 61;
 const DAY_MS = 86_400_000;
 const PLAIN = 0;
-/** Partitions of no topic at all, and the settings of those that are. */
+/** The configuration of each topic in a run. */
 const topicConfigs: readonly Readonly<Record<string, string>>[] = [
   {},
   { "message.timestamp.type": "LogAppendTime" },
@@ -20,7 +20,7 @@ const topicConfigs: readonly Readonly<Record<string, string>>[] = [
   { "max.message.bytes": "400" },
 ];
 
-/** Batches with and without damage, into topics with different limits. */
+/** Produces valid and corrupted batches to topics with different limits. */
 export const plainProduce: Scenario = {
   name: "produce",
   async run(pair, dice, place) {
@@ -52,7 +52,7 @@ interface Piece {
 interface Run {
   readonly dice: SeededRandom;
   readonly names: readonly string[];
-  /** Topics into which one took a batch that the other did not: not compared any further. */
+  /** Topics whose logs have diverged because only one broker accepted a batch. They are skipped. */
   readonly parted: Set<string>;
 }
 
@@ -84,8 +84,8 @@ async function produceOnce(pair: BrokerPair, { dice, names, parted }: Run): Prom
 }
 
 /**
- * One or two topics. What makes Apache Kafka fail the whole request, whichever partition it is in,
- * is sent alone: magic, length and codec.
+ * Returns batches for one or two topics. A batch with a bad magic byte, length or codec is sent
+ * alone, because it makes Apache Kafka fail the whole request.
  */
 function piecesFor(dice: SeededRandom, names: readonly string[]): Piece[] {
   if (dice.chance(0.8)) return [pieceFor(dice, dice.pick(names))];
@@ -101,7 +101,9 @@ function pieceFor(dice: SeededRandom, name: string): Piece {
   return { topic, partition, ...recordsFor(dice) };
 }
 
-/** Null records are left out: Apache Kafka 4.3.1 never answers them. */
+/**
+ * Returns valid or corrupted records. They are never null, because Kafka 4.3.1 would not respond.
+ */
 function recordsFor(dice: SeededRandom): { records: Uint8Array; what: string } {
   if (dice.chance(0.03)) return { records: new Uint8Array(dice.pick([0, 5])), what: "nothing" };
   const plan = planFor(dice);
@@ -158,7 +160,7 @@ function planFor(dice: SeededRandom): BatchPlan {
   };
 }
 
-/** Fields of a batch's header: name, place, bytes. */
+/** The offset and size of each batch header field, with values to corrupt it with. */
 const fields = [
   { at: 0, bytes: 8, values: [1, -1, 2 ** 40] },
   { at: 8, bytes: 4, values: [0, 1, 13, 14, 48, 49, -1, 10_000_000] },
@@ -179,7 +181,7 @@ const ATTRIBUTES_AT = 21;
 function damaged(dice: SeededRandom, bytes: Uint8Array): { records: Uint8Array; what: string } {
   const records = bytes.slice();
   if (dice.chance(0.4) && !isCompressed(records)) {
-    // A byte of the records: lengths, deltas, keys ...
+    // Corrupt one byte of the records, such as a length, a delta or a key.
     const at = HEADER_BYTES + dice.below(records.length - HEADER_BYTES);
     const value = dice.pick([0, 1, 2, 0x7f, 0x80, 0xff, (records[at]! + 2) % 256]);
     const what = `byte ${at} ${records[at]} is ${value}`;

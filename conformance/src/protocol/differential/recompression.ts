@@ -30,7 +30,7 @@ interface Sent extends BatchPlan {
   readonly hasProducer: boolean;
 }
 
-/** Batches of every codec into topics that store them in one of their own. */
+/** Produces batches of every codec to topics whose `compression.type` forces recompression. */
 export const recompression: Scenario = {
   name: "recompression",
   async run(pair, dice, place) {
@@ -50,7 +50,7 @@ export const recompression: Scenario = {
 interface Run {
   readonly dice: SeededRandom;
   readonly topic: string;
-  /** Of the producers that both sides know. */
+  /** Index into each side's `producers`. */
   readonly producer: number;
   readonly words: string;
 }
@@ -90,7 +90,7 @@ function planFor(dice: SeededRandom, baseSequence: number): Sent {
   };
 }
 
-/** A marker behind the records: stored as it is, but for its time. */
+/** Appends a transaction marker, which must not be recompressed. */
 async function endTransaction(
   pair: BrokerPair,
   { topic, producer }: { readonly topic: string; readonly producer: number },

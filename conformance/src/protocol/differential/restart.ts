@@ -19,9 +19,9 @@ export interface Folders {
 }
 
 /**
- * One sequence of batches, told to both brokers; then both end and start again, on their own
- * folders and then on each other's. After each start their responses about earlier records must be
- * the same, and they must recognise duplicates of earlier batches.
+ * Sends one sequence of batches to both brokers, then restarts them on their own or on each other's
+ * data directories. After each restart, they must return the same responses for earlier records and
+ * detect duplicates of earlier batches.
  */
 export class RestartRun {
   readonly differences: Difference[] = [];
@@ -58,7 +58,7 @@ export class RestartRun {
     return run;
   }
 
-  /** Ends both and starts both again, on the folders that they had or on each other's. */
+  /** Restarts both brokers, on their own data directories or on each other's. */
   async again(end: "stop" | "kill", where: "own folders" | "each other's"): Promise<void> {
     const before = this.#pair;
     await before.end(end);
@@ -90,7 +90,7 @@ export class RestartRun {
     });
   }
 
-  /** All that both know of the topic. */
+  /** Compares the topic's producer state, offsets, leader epochs and batches. */
   async #compare(): Promise<void> {
     const pair = this.#pair;
     await describeProducers(pair, this.#topic);

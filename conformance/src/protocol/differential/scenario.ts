@@ -1,14 +1,14 @@
 import type { SeededRandom } from "@naru/harness/seeded-random";
 import type { BrokerPair } from "./broker-pair.ts";
 
-/** One kind of sequence of requests; a seed makes one of it. */
+/** A generator of request sequences. Each seed yields one sequence. */
 export interface Scenario {
   readonly name: string;
-  /** What a run of it costs, against others: more seeds for what is cheap. */
+  /** Generates one sequence from the random source, and sends it to both brokers. */
   run(pair: BrokerPair, dice: SeededRandom, place: Place): Promise<void>;
 }
 
-/** Where a sequence lives: its topics begin with this name, so that seeds do not meet. */
+/** The topic name prefix of a sequence, which isolates it from other seeds. */
 export interface Place {
   readonly topic: string;
 }

@@ -27,19 +27,19 @@ export const scenarios: readonly Scenario[] = [
   consumerProtocol,
 ];
 
-/** Both brokers run with these, so that what they answer can be compared. */
+/** Settings for both brokers that make their responses comparable. */
 export const brokerSettings = {
-  // The watermarks that readers see follow at once, as Kafka's do.
+  // Keep periodic retention checks from deleting records during a comparison.
   "log.retention.check.interval.ms": "3600000",
-  // Which partition a group has is seen in its transactions.
+  // A group's offsets partition is visible in the descriptions of its transactions.
   "offsets.topic.num.partitions": "3",
   "group.initial.rebalance.delay.ms": "0",
-  // The uniform assignor divides in the order of a hash table.
+  // The uniform assignor's result depends on hash table order.
   "group.consumer.assignors": "range",
   "group.consumer.assignment.interval.ms": "0",
 } as const;
 
-/** One sequence, told by its scenario and its seed. */
+/** Runs the sequence for one scenario and seed. */
 export async function runSeed(pair: BrokerPair, scenario: Scenario, seed: number): Promise<void> {
   pair.at(`${scenario.name} seed ${seed}`);
   await scenario.run(pair, new SeededRandom(seed), { topic: `${scenario.name}-${seed}` });

@@ -33,7 +33,7 @@ import {
   encodeWriteTxnMarkersRequest,
 } from "@naru/protocol/messages/write-txn-markers";
 
-/** The calls of transactional producers, and of those who look at them. */
+/** Codecs of the APIs that transactional producers and transaction tools use. */
 export const transactionCalls = {
   findCoordinator: {
     api: apis.FindCoordinator,

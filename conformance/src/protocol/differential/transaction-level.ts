@@ -20,7 +20,7 @@ const updateFeatures = {
   decode: decodeUpdateFeaturesResponse,
 };
 
-/** Brings transaction.version of both to a level; comes back when both go by it. */
+/** Sets transaction.version on both brokers, and waits until both report the new level. */
 export async function setTransactionLevel(pair: BrokerPair, level: number): Promise<void> {
   const before = await Promise.all(pair.sides.map(levelOf));
   if (before.every((each) => each === level)) return;

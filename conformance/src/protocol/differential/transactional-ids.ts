@@ -6,10 +6,10 @@ import { transactionCalls } from "./transaction-calls.ts";
 export const GROUP = 0;
 export const TRANSACTION = 1;
 const READY_LIMIT_MS = 20_000;
-/** Of a response while the coordinator is not there, or not ready. */
+/** COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE and NOT_COORDINATOR. */
 const UNREADY = new Set([14, 15, 16]);
 
-/** Comes back when both have written the markers; until then everything is concurrent. */
+/** Waits until both brokers have written the markers, to avoid CONCURRENT_TRANSACTIONS errors. */
 export async function untilSettled(pair: BrokerPair, transactionalId: string): Promise<void> {
   for (const side of pair.sides) {
     await until(`${transactionalId} has ended`, READY_LIMIT_MS, async () => {
@@ -21,7 +21,7 @@ export async function untilSettled(pair: BrokerPair, transactionalId: string): P
   }
 }
 
-/** The first who asks has the coordinator's topic made, and it is read. */
+/** Waits until the coordinator has loaded. The first FindCoordinator request creates its topic. */
 export async function untilCoordinated(
   side: BrokerSide,
   keyType: number,

@@ -19,22 +19,22 @@ const READY_LIMIT_MS = 20_000;
 const READ_COMMITTED = 1;
 const LATEST = -1;
 
-/** Transactional producers of new and old clients, with valid and invalid requests. */
+/** Simulates old and new transactional producers that send valid and invalid requests. */
 export const transactions: Scenario = {
   name: "transactions",
   async run(pair, dice, place) {
     const run = new TransactionRun(pair, dice, place.topic);
     await run.begin();
     for (let step = 0; step < STEPS; step += 1) await run.step();
-    // Last of all: what such markers have done, no coordinator can set right again.
+    // These steps come last, because the coordinator cannot recover from stray markers.
     for (let step = 0; step < MARKER_STEPS; step += 1) await run.strayMarkers();
   },
 };
 
-/** One transactional id: who it is now, by its place among each side's producers. */
+/** A transactional id and its current producer, as an index into each side's `producers`. */
 interface Writer {
   readonly transactionalId: string;
-  /** Leaves it to the broker to add partitions, and gets a new epoch with each end. */
+  /** Uses KIP-890, where the broker adds partitions and bumps the epoch after each transaction. */
   readonly isNew: boolean;
   producer: number;
   readonly sequences: Map<number, number>;
@@ -216,7 +216,7 @@ class TransactionRun {
       committed,
     }));
     await this.#settled(writer);
-    // Kafka names no producer where there was nothing to end.
+    // Kafka returns no producer id if there was no transaction to end.
     const isNamed = responses.every(
       (response) => response?.errorCode === 0 && response.producerId >= 0,
     );
@@ -228,7 +228,7 @@ class TransactionRun {
     }
   }
 
-  /** Writes markers, like an operator, or a coordinator with a bug. */
+  /** Sends WriteTxnMarkers directly, as an operator or a buggy coordinator would. */
   async #writeMarkers(writer: Writer): Promise<void> {
     const dice = this.#dice;
     const version = dice.between(1, 2);
@@ -262,7 +262,10 @@ class TransactionRun {
     }
   }
 
-  /** Kafka tells also of aborted transactions behind what it sends, up to the next index entry. */
+  /**
+   * Compares read_committed fetches. Ignores aborted transactions beyond the returned batches,
+   * which Kafka lists up to the next index entry.
+   */
   async #fetch(): Promise<void> {
     const partitions = [0, 1, 2].map((partition) => ({
       partition,
@@ -285,7 +288,7 @@ class TransactionRun {
     this.#pair.compare("Fetch", seen[0], seen[1]);
   }
 
-  /** Kafka writes the markers after it has answered. */
+  /** Waits for the markers, which Kafka writes after it responds. */
   async #settled({ transactionalId }: Writer): Promise<void> {
     await untilSettled(this.#pair, transactionalId);
   }

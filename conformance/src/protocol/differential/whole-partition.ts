@@ -9,9 +9,9 @@ const LATEST = -1;
 const EARLIEST = -2;
 
 /**
- * Compares all batches of a partition. One response would not do: Kafka's ends with the segment,
- * ours with what is in memory. With `opens` their records are compared as they were before
- * compression: two implementations of a codec need not write the same bytes.
+ * Compares all batches of a partition. This takes several fetches, because Kafka's response ends at
+ * a segment boundary and Naru's at the end of the data in memory. With `opens`, records are
+ * decompressed first, because codec implementations may produce different bytes.
  */
 export async function compareBatches(
   pair: BrokerPair,

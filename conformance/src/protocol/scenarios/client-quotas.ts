@@ -79,7 +79,7 @@ const quotaFilters: readonly (readonly [string, readonly ReturnType<typeof match
   ["no name", [match("user", EXACT)]],
 ];
 
-/** Quotas set, removed and looked for, rightly and wrongly. */
+/** Sets, removes and describes client quotas with valid and invalid requests. */
 export async function askQuotas(scenario: Scenario): Promise<void> {
   const alter = async (
     question: string,
@@ -108,7 +108,7 @@ export async function askQuotas(scenario: Scenario): Promise<void> {
   const once = { entity: [client("k"), user("k")], ops: [set(RATE, 3)] };
   await alter("an entity twice", 1, [once, once]);
   await alter("none", 0, []);
-  // Apache Kafka's broker learns of a change some time after its controller has answered.
+  // Apache Kafka's broker applies a change some time after its controller responds.
   await scenario.ask("DescribeClientQuotas 1: the last change", (connection) =>
     until("the last change of a quota", 10_000, async () => {
       const draft = { components: [match("user", EXACT, "k")], strict: false };
@@ -132,7 +132,7 @@ export async function askQuotas(scenario: Scenario): Promise<void> {
   }
 }
 
-/** Kafka gives them in the order of a hash table. */
+/** Formats a quota entry with sorted values, because Kafka returns them in hash table order. */
 function plainQuota(entry: {
   readonly entity: readonly Entity[];
   readonly values: readonly { readonly key: string; readonly value: number }[];

@@ -7,7 +7,7 @@ const TOPIC = 2;
 const BROKER = 4;
 const TIMEOUT_MS = 10_000;
 
-/** Topics made rightly and wrongly, their settings, metadata and producer ids. */
+/** Sends valid and invalid requests for topics, configurations, metadata and producer ids. */
 export async function askCluster(scenario: Scenario): Promise<void> {
   await askCreating(scenario);
   await askChanging(scenario);
@@ -103,7 +103,7 @@ const topics: readonly (readonly [string, Draft])[] = [
 async function askCreating(scenario: Scenario): Promise<void> {
   for (const validateOnly of [true, false]) {
     for (const [name, draft] of topics) {
-      // What was not made cannot be there once more.
+      // The duplicate case needs the topic, which `validateOnly` does not create.
       if (validateOnly && name === "once more") continue;
       await scenario.ask(
         `CreateTopics${validateOnly ? ", only validated" : ""}: ${name}`,

@@ -1,4 +1,4 @@
-/** Requests to which Naru responds differently on purpose, each with the reason. */
+/** Requests to which Naru deliberately responds differently, each with the reason. */
 export const knownDifferences: ReadonlyMap<string, string> = new Map([
   [
     "produce: null records",

@@ -41,7 +41,7 @@ const changes: readonly (readonly [string, string, readonly Change[]])[] = [
   ["a broker that is no number", "x", [["root", SET, "INFO"]]],
 ];
 
-/** The levels of the logger that both brokers have: `root`. */
+/** Changes and describes the level of `root`, the logger that both brokers have. */
 export async function askLoggers(scenario: Scenario): Promise<void> {
   const describe = async (question: string, resourceName: string): Promise<void> =>
     scenario.ask(`DescribeConfigs of loggers: ${question}`, async (connection) => {

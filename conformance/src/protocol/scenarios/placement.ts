@@ -2,7 +2,7 @@ import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
 import { createTopic, nameOf } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
-/** Leaders elected and replicas moved, in a cluster where there is but one place to be. */
+/** Sends leader election, reassignment and log directory requests to a single-broker cluster. */
 export async function askPlacement(scenario: Scenario): Promise<void> {
   await createTopic(scenario.connection, "placed", { partitions: 2 });
   await askElections(scenario);

@@ -17,7 +17,7 @@ import type { Scenario } from "./scenario.ts";
 const at = { topic: "judged", partition: 0 };
 const good = (): Buffer => Buffer.from(batchOf([textRecord("a", "one"), textRecord("b", "two")]));
 
-/** A batch with some bytes changed, its CRC made right again. */
+/** Modifies a batch in place and recomputes its CRC. */
 function changed(change: (bytes: Buffer) => void, batch: Buffer = good()): Buffer {
   change(batch);
   batch.writeUInt32BE(crc32c(batch.subarray(ATTRIBUTES_AT)), CRC_AT);
@@ -27,7 +27,7 @@ function changed(change: (bytes: Buffer) => void, batch: Buffer = good()): Buffe
 const attributes = (bits: number): Buffer =>
   changed((bytes) => bytes.writeInt16BE(bytes.readInt16BE(ATTRIBUTES_AT) | bits, ATTRIBUTES_AT));
 
-/** Name of what is wrong, and the bytes. */
+/** Invalid batches, each with a description of its defect. */
 const wrongBatches: readonly (readonly [string, Uint8Array | null])[] = [
   ["null records", null],
   ["empty records", new Uint8Array(0)],
@@ -81,7 +81,7 @@ function flipped(batch: Buffer, at: number): Buffer {
   return batch;
 }
 
-/** Responses to invalid batches, and to sequences that are out of order. */
+/** Produces invalid batches and out-of-order sequence numbers. */
 export async function askProduce(scenario: Scenario): Promise<void> {
   await createTopic(scenario.connection, at.topic, { partitions: wrongBatches.length });
   const codeOnly = async (
@@ -90,10 +90,10 @@ export async function askProduce(scenario: Scenario): Promise<void> {
     batch: Uint8Array | null,
   ): Promise<unknown> => {
     const appended = await produce(connection, { topic: at.topic, partition }, batch);
-    // The texts of Kafka's exceptions are its own; the code is the protocol.
+    // Compare the error code and not the message, which is not part of the protocol.
     return appended && { error: appended.error, baseOffset: appended.baseOffset };
   };
-  // Each has a partition of its own: what one broker takes does not move the offsets of the rest.
+  // Use one partition per case, so a batch that only one broker accepts shifts no other offsets.
   for (const [partition, [name, batch]] of wrongBatches.entries()) {
     await scenario.askApart(`produce: ${name}`, (connection) =>
       codeOnly(connection, partition, batch),

@@ -8,7 +8,7 @@ import type { Scenario } from "./scenario.ts";
 const topic = "read";
 const STRANGE_UUID = "AAAAAAAAAAAAAAAAAAAAFQ";
 
-/** ListOffsets, OffsetForLeaderEpoch and Fetch, asked rightly and wrongly. */
+/** Sends valid and invalid ListOffsets, OffsetForLeaderEpoch and Fetch requests. */
 export async function askReading(scenario: Scenario): Promise<void> {
   const { connection } = scenario;
   await createTopic(connection, topic, { partitions: 2 });
@@ -76,7 +76,7 @@ async function askEpochs(scenario: Scenario): Promise<void> {
   }
 }
 
-/** What a fetch returns, its records as base offsets and counts. */
+/** Summarizes a Fetch response, with each batch reduced to its base offset and record count. */
 function summary(response: FetchResponse | undefined): unknown {
   if (response === undefined) return undefined;
   const responses = response.responses.map((one) => ({
@@ -102,7 +102,7 @@ function draftOf(fetchOffset: number, more: Partial<FetchRequestDraft> = {}): Fe
   };
 }
 
-/** Name of what is asked, and where. */
+/** Named Fetch cases, each with the partitions that it requests. */
 const places: readonly (readonly [string, FetchRequestDraft["topics"]])[] = [
   [
     "no such topic",

@@ -3,10 +3,10 @@ import type { WireConnection } from "@naru/harness/wire/connection";
 
 const ANSWER_LIMIT_MS = 4_000;
 
-/** The responses of a scenario: a line of text for each request, in order. */
+/** The responses of a scenario as text, keyed by request description, in request order. */
 export type Responses = Map<string, string>;
 
-/** Sends requests and notes the responses, without values that differ between any two brokers. */
+/** Sends requests to one broker, and records the responses as comparable text. */
 export class Scenario {
   readonly responses: Responses = new Map();
   #connection: WireConnection;
@@ -17,7 +17,7 @@ export class Scenario {
     this.#open = open;
   }
 
-  /** A question on the common connection. */
+  /** Sends a request on the shared connection, and records the response. */
   async ask(
     question: string,
     response: (connection: WireConnection) => Promise<unknown>,
@@ -26,12 +26,12 @@ export class Scenario {
     await this.#record(question, this.#connection, response);
   }
 
-  /** The connection that questions have in common; a new one after the broker has closed it. */
+  /** The shared connection. `ask` reopens it after the broker has closed it. */
   get connection(): WireConnection {
     return this.#connection;
   }
 
-  /** A question on a connection of its own, for what may end the connection. */
+  /** Like `ask`, but on a separate connection, for requests that may make the broker close it. */
   async askApart(
     question: string,
     response: (connection: WireConnection) => Promise<unknown>,
@@ -56,7 +56,7 @@ export class Scenario {
   }
 }
 
-/** As JSON with sorted keys; bytes as hexadecimal. */
+/** Serializes a value as JSON with sorted keys, and with bytes in hexadecimal. */
 function textOf(value: unknown): string {
   return JSON.stringify(value, (_, part: unknown) => {
     if (part instanceof Uint8Array) return Buffer.from(part).toString("hex");

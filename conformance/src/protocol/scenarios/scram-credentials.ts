@@ -60,13 +60,13 @@ const credentialChanges: readonly (readonly [
   ["nothing", {}],
 ];
 
-/** Credentials set, deleted and described, rightly and wrongly. */
+/** Sets, deletes and describes SCRAM credentials with valid and invalid requests. */
 export async function askCredentials(scenario: Scenario): Promise<void> {
   const describe = async (question: string, users: string[] | null): Promise<void> =>
     scenario.ask(`DescribeUserScramCredentials: ${question}`, async (connection) => {
       const draft = { users: users?.map((name) => ({ name })) ?? null };
       const response = await connection.response(admin.describeUserScramCredentials, 0, draft);
-      // Kafka gives users and mechanisms in the order of a hash table.
+      // Kafka returns users and mechanisms in hash table order.
       const results = response.results
         .map(({ credentialInfos, ...result }) => ({
           ...result,

@@ -1,7 +1,7 @@
 import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
 import type { Scenario } from "./scenario.ts";
 
-/** Requests for ACLs and delegation tokens to a broker without authentication. */
+/** Sends ACL and delegation token requests to a broker that has authentication disabled. */
 export async function askSecurity(scenario: Scenario): Promise<void> {
   await askAcls(scenario);
   await askTokens(scenario);

@@ -9,15 +9,15 @@ import { runChecks } from "../own-checks.ts";
 
 const PATIENCE_MS = 150_000;
 
-/** A whole program of another project in a small scenario. `run` throws when that fails. */
+/** A small end-to-end scenario for a third-party application. `run` throws on failure. */
 export interface Program {
-  /** The program with its version, and what it does. */
+  /** The application's name and version, and the behaviour under test. */
   readonly name: string;
   readonly needs: readonly Need[];
   run(scene: Scene): Promise<void>;
 }
 
-/** A scenario that `npm run conformance` has, too. It starts its own brokers. */
+/** Wraps a conformance suite as a `Program`. The suite starts its own brokers. */
 export function programOf(name: string, suite: Suite): Program {
   return {
     name,
@@ -29,7 +29,7 @@ export function programOf(name: string, suite: Suite): Program {
   };
 }
 
-/** The brokers of a program, and our client for its input and output. */
+/** The brokers for an application, and a Naru client that writes its input and reads its output. */
 export class Scene implements AsyncDisposable {
   readonly brokers: ArrangedBrokers;
   readonly kafka: Kafka;
@@ -44,13 +44,13 @@ export class Scene implements AsyncDisposable {
     await this.kafka.admin().createTopics(topics);
   }
 
-  /** Takes over the program's process, and ends the one before by `kill -9`. */
+  /** Kills the previous process with SIGKILL, if there is one, and starts a new one. */
   async start(program: () => RunningProcess): Promise<void> {
     await this.#kill();
     this.#program = program();
   }
 
-  /** Waits for a value. The end of the program ends the waiting. */
+  /** Polls until a value is available. Fails immediately if the application exits. */
   async until<T>(what: string, look: () => Promise<T | undefined> | T | undefined): Promise<T> {
     try {
       return await until(what, PATIENCE_MS, () => {
@@ -62,7 +62,7 @@ export class Scene implements AsyncDisposable {
     }
   }
 
-  /** Waits until a topic has at least so many committed records, and returns them. */
+  /** Waits until a topic has at least `count` committed records, and returns them. */
   committed(topic: string, count: number): Promise<ConsumerRecord[]> {
     return this.until(`${count} records in ${topic}`, async () => {
       await using consumer = this.kafka.consumer({
@@ -87,7 +87,7 @@ export class Scene implements AsyncDisposable {
   }
 }
 
-/** `line 0` and so on. */
+/** Returns the strings `line N` for N in [from, to). */
 export function lines(from: number, to: number): string[] {
   return Array.from({ length: to - from }, (_, index) => `line ${from + index}`);
 }

@@ -91,7 +91,9 @@ interface Counter {
   readonly countIn: (value: Uint8Array) => number;
 }
 
-/** The second process has an empty folder, and must go on from the changelog of the first. */
+/**
+ * Kills the counter and restarts it with no local state, so that it restores from the changelog.
+ */
 async function countTwice(scene: Scene, { topics, start, countIn }: Counter): Promise<void> {
   const [input, output] = topics;
   await scene.createTopics(...topics.map((name) => ({ name, numPartitions: 3 })));

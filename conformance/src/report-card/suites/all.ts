@@ -10,7 +10,7 @@ import { sarama } from "./sarama.ts";
 import { confluentSchemaRegistry, registryClients } from "./schema-registry.ts";
 import { shareConsumers } from "./share-consumers.ts";
 
-/** Other projects' own tests, in the order of the page. */
+/** The third-party test suites, in the order that the page lists them. */
 export const foreignSuites: readonly ForeignSuite[] = [
   franzGo,
   franzGoOnThree,

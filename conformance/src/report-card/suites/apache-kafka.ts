@@ -14,7 +14,7 @@ const RECORD_COUNT = 10_000;
 interface Stage {
   readonly bootstrap: string;
   readonly brokerCount: number;
-  /** New, with three partitions and a replica on each broker. */
+  /** A new topic with three partitions and a replica on every broker. */
   readonly topic: string;
 }
 

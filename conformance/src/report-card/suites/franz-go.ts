@@ -24,7 +24,7 @@ const common = {
   listTests: async () => tests.list(),
 } satisfies Partial<ForeignSuite>;
 
-/** Its tests choose their own topics and groups, so several run at once. */
+/** franz-go's tests use unique topics and groups, so they can run concurrently. */
 export const franzGo: ForeignSuite = {
   ...common,
   name: "franz-go",
@@ -48,7 +48,7 @@ export const franzGo: ForeignSuite = {
   }),
 };
 
-/** Every connection has TLS, but for those of the tests of SCRAM. */
+/** Runs on three brokers, with TLS on all connections except those of the SCRAM tests. */
 export const franzGoOnThree: ForeignSuite = {
   ...common,
   name: "franz-go-on-three",

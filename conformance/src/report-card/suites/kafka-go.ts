@@ -11,7 +11,7 @@ const tests = new GoTests({
   reachesBroker: /:909[23]"|newLocalClient\w*\(|createTopic\(/,
 });
 
-/** Its tests have ports, users and passwords written in. */
+/** kafka-go's tests hard-code their ports, users and passwords. */
 export const kafkaGo: ForeignSuite = {
   name: "kafka-go",
   title: "kafka-go",
@@ -28,7 +28,7 @@ export const kafkaGo: ForeignSuite = {
       "SCRAM-SHA-512": { adminscram512: "admin-secret-512" },
     },
     hasAcls: true,
-    // Some tests create their topic while the first rebalance waits.
+    // Some tests create their topic during the initial rebalance delay.
     settings: { "message.max.bytes": 200_000_000, "group.initial.rebalance.delay.ms": 3_000 },
   },
   leftOut: [

@@ -34,7 +34,7 @@ export const kafkaPython: ForeignSuite = {
   },
   leftOut: ["One test is skipped because it targets brokers before 0.10.1."],
   inCi: /consumer|sasl|ssl/,
-  // A file at a time: pytest takes longer to start than most tests to run.
+  // Run whole files, because pytest takes longer to start than most tests take to run.
   listTests: async () =>
     fs.readdirSync(path.join(cwd, TESTS)).filter((name) => name.startsWith("test_")),
   open(brokers) {
@@ -62,7 +62,7 @@ export const kafkaPython: ForeignSuite = {
   },
 };
 
-/** Reads what `pytest -v` prints. An error in a fixture's end comes after the test's own line. */
+/** Parses `pytest -v` output. A teardown error follows the test's result line and overrides it. */
 function pytestCases(stdout: string): Record<string, Outcome> {
   const lines = stdout.matchAll(/^test\/integration\/(.+?) (PASSED|FAILED|ERROR|SKIPPED)\b/gm);
   return Object.fromEntries(

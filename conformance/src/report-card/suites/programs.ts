@@ -25,7 +25,7 @@ const all = [
   ),
 ];
 
-/** Whole programs, a small scenario each, and each on a new broker. */
+/** End-to-end scenarios for third-party applications, each on a new broker. */
 export const programs: ForeignSuite = {
   name: "programs",
   title: "Whole programs",

@@ -2,7 +2,7 @@ import { bugReports } from "../../protocol/bug-reports/bug-reports.suite.ts";
 import type { ForeignSuite } from "../foreign-suite.ts";
 import { runChecks } from "../own-checks.ts";
 
-/** The suite `bug-reports` of `npm run conformance`. Its checks are the cases of one test. */
+/** The `bug-reports` conformance suite. Its checks are the cases of one test. */
 export const reportedBugs: ForeignSuite = {
   name: "bug-reports",
   title: "Public bug reports",

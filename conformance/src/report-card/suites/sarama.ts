@@ -29,7 +29,9 @@ const nodeIds = [1, 2, 3, 4, 5];
 const proxyPort = (nodeId: number): number => 29_090 + nodeId;
 const PROXY_LIMIT_MS = 30_000;
 
-/** Its tests expect five brokers behind Toxiproxy, which they tell to delay and cut connections. */
+/**
+ * sarama's tests expect five brokers behind Toxiproxy, which they use to delay and cut connections.
+ */
 export const sarama: ForeignSuite = {
   name: "sarama",
   title: "sarama",
@@ -85,7 +87,7 @@ async function startToxiproxy(brokers: ArrangedBrokers) {
   return { child, url };
 }
 
-/** Some tests call `docker compose stop`, `start` or `logs` for a service `kafka-N`. */
+/** Installs a fake `docker` for tests that run `compose stop`, `start` or `logs` on `kafka-N`. */
 async function standInForDocker(brokers: ArrangedBrokers): Promise<http.Server> {
   const stopped = new Set<number>();
   const act = async (verb: string | undefined, nodeId: number): Promise<string> => {

@@ -6,7 +6,7 @@ import { failing } from "./failing.ts";
 import { groups } from "./groups.ts";
 import { producing } from "./producing.ts";
 
-/** The subjects of KafkaJS's documentation, and the faults that are mended here. */
+/** Programs that cover the KafkaJS documentation and the KafkaJS bugs that the drop-in fixes. */
 export const programs: Programs = {
   ...groups,
   ...failing,

@@ -3,7 +3,7 @@ import type { ConsumerRunConfig } from "@naru/kafkajs";
 import { letters, shape, type Notes, type Programs, type Stage } from "../program-context.ts";
 import { outcome, payloads } from "../../../../../packages/kafkajs/test/observations.ts";
 
-/** The commits of a consumer that reads one batch of five records. */
+/** Consumes one batch of five records, and returns the offset commits. */
 async function commitsOf(stage: Stage, config: ConsumerRunConfig): Promise<Notes> {
   await stage.send("abcde");
   const consumer = await stage.consumer();

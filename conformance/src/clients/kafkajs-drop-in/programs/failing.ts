@@ -1,7 +1,10 @@
 import { quickRetry, type Notes, type Programs, type Stage } from "../program-context.ts";
 import { payloads } from "../../../../../packages/kafkajs/test/observations.ts";
 
-/** Reads "abcd" until the end, or until the consumer has ended. `errorOf` may fail each call. */
+/**
+ * Consumes "abcd" until it is committed or the consumer crashes permanently, and returns the event
+ * sequence. The handler throws any error that `errorOf` returns.
+ */
 async function storyOf(
   stage: Stage,
   errorOf: (letter: string, attempt: number) => Error | false,

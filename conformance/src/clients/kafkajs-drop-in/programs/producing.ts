@@ -18,7 +18,7 @@ export const producing: Programs = {
       ],
     });
     const read = await stage.read(3);
-    // Without a producer id these two mean nothing: KafkaJS writes 0, Java and we write -1.
+    // These fields are unused without a producer id. KafkaJS writes 0, and Java and Naru write -1.
     for (const message of read)
       Object.assign(Reflect.get(message, "batchContext"), { producerEpoch: 0, firstSequence: 0 });
     return { sent, read };
