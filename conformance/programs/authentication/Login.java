@@ -16,12 +16,15 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Kafka's own client in the trials of src/security/reauthentication.ts: one a line, and its outcome. */
+/**
+ * Runs the trials of src/security/reauthentication.ts with Kafka's Java client. Reads one trial per
+ * line, and prints its outcome.
+ */
 public final class Login {
     private record Token(String value, Set<String> scope, long lifetimeMs, String principalName, Long startTimeMs)
         implements OAuthBearerToken {}
 
-    /** Hands on the token that stands as the password, unread. */
+    /** Supplies the configured password as the OAuth token, without parsing it. */
     public static final class GivenToken implements AuthenticateCallbackHandler {
         private String value;
 

@@ -1,4 +1,7 @@
-"""confluent-kafka in the trials of src/security/login-trial.ts: one a line, and its outcome."""
+"""Runs the trials of src/security/reauthentication.ts with confluent-kafka.
+
+Reads one trial per line, and prints its outcome.
+"""
 
 import sys
 import time

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Makes the partition folders in packages/broker/src/log/testdata/golden: written by a real Apache Kafka,
-# small, without Kafka's preallocated zeros (it is stopped cleanly).
+# Regenerates the partition directories in packages/broker/src/log/testdata/golden with Apache Kafka.
+# Kafka is stopped cleanly, so that it trims its preallocated index files.
 #
 #   KAFKA="command" conformance/programs/golden-logs/make.sh
 #
-# `command start DIR --set key=value ...` must run one KRaft node on a data folder in the foreground and
-# stop it cleanly on SIGTERM; `command tool NAME ...` one of Kafka's command-line tools.
+# `command start DIR --set key=value ...` must run one KRaft node on a data directory in the foreground,
+# and stop it cleanly on SIGTERM. `command tool NAME ...` must run one of Kafka's command-line tools.
 set -euo pipefail
 
 : "${KAFKA:?a command that runs Apache Kafka 4.3.1}"
@@ -27,13 +27,13 @@ for _ in $(seq 60); do
   sleep 1
 done
 
-# A record a second later than segment.ms closes the segment.
+# With segment.ms=1000, a record that arrives over a second after the first one rolls the segment.
 create() { tool kafka-topics $server --create --partitions 1 --topic "$@" >/dev/null; }
 create clicks --config segment.ms=1000 --config index.interval.bytes=256
 create prices --config segment.ms=1000 --config cleanup.policy=compact
 create paid --config segment.ms=1000
 
-# One producer, five rounds: codec by codec, several batches a round.
+# Produce five rounds of several batches, each round with a different codec.
 for round in 1 2 3 4 5; do
   codec=$(echo none gzip snappy lz4 zstd | cut -d' ' -f"$round")
   for topic in clicks prices; do
@@ -50,6 +50,6 @@ wait "$broker" || true
 rm -rf "$target"
 mkdir -p "$target"
 cp -r "$work"/data/{clicks,prices,paid}-0 "$target"
-# Transaction index files are made when needed; empty ones are not part of the format.
+# Transaction index files are created on demand, so empty ones are not part of the format.
 find "$target" -name '*.txnindex' -empty -delete
 du -sh "$target"

@@ -14,7 +14,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Members of a group by Kafka's own consumer; member-program.ts says what goes in and out. */
+/** Runs group members with Kafka's Java consumer. member-program.ts defines the input and output. */
 public final class Member implements Runnable, ConsumerRebalanceListener {
     private static final Duration POLL = Duration.ofMillis(100);
     private static volatile boolean isOver = false;

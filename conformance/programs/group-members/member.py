@@ -1,4 +1,4 @@
-"""Members of a group by confluent-kafka; member-program.ts says what goes in and out."""
+"""Runs group members with confluent-kafka. member-program.ts defines the input and output."""
 
 import json
 import sys
@@ -9,7 +9,7 @@ from confluent_kafka import Consumer, KafkaException, TopicPartition
 
 options = dict(word.split("=", 1) for word in sys.argv[1:])
 is_over = threading.Event()
-# A member's lines are whole: all threads write to one output.
+# Keeps the output lines of different threads from interleaving.
 output = threading.Lock()
 
 

@@ -1,6 +1,6 @@
-"""Places keys as librdkafka does, on a cluster that it makes up for itself: four partitions.
+"""Partitions keys with librdkafka, on its mock cluster, whose topics have four partitions.
 
-Reads one key a line as hex, and prints one partition a line, in the same order.
+Reads one hexadecimal key per line, and prints each key's partition in the same order.
 Usage: partitions.py <partitioner>
 """
 import sys

@@ -1,4 +1,4 @@
-// Objects and errors of the `@naru/*` packages work with `naru/*`, and the other way round.
+// Verifies that objects and errors from `@naru/*` work with `naru/*`, and vice versa.
 // The suite `install` type-checks this file and runs it.
 import assert from "node:assert/strict";
 import * as scopedClient from "@naru/client";
@@ -75,6 +75,6 @@ async function combine(
 }
 
 await combine("a", scopedClient, listener, scopedListener.Reject);
-// oxlint-disable-next-line typescript/no-unnecessary-type-assertion -- two copies once installed
+// oxlint-disable-next-line typescript/no-unnecessary-type-assertion -- the installed copies differ
 await combine("b", client, scopedListener as never, listener.Reject);
 await broker.close();

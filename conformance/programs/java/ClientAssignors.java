@@ -23,8 +23,8 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Asks the assignors of Kafka's consumer how they divide partitions. Reads one group a line as JSON
- * and answers each with one line of JSON.
+ * Runs the partition assignors of Kafka's Java consumer. Reads one group per line as JSON, and
+ * prints each assignment as a line of JSON.
  */
 public final class ClientAssignors {
     private static final ObjectMapper json = new ObjectMapper();
@@ -79,7 +79,7 @@ public final class ClientAssignors {
         return node.isNull() ? Optional.empty() : Optional.of(node.asText());
     }
 
-    /** One node a rack, and one without. */
+    /** Builds a cluster with one node per rack, and one node without a rack. */
     private static Cluster cluster(JsonNode topics) {
         Map<String, Node> nodes = new HashMap<>();
         nodes.put("", new Node(0, "host", 9092));

@@ -23,8 +23,8 @@ import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 
 /**
- * Asks Kafka's StandardAuthorizer and its mapping of certificates. Reads one step a line, with tabs
- * between its words, and answers each with a line. The other half is random-acls.ts.
+ * Runs Kafka's StandardAuthorizer and SslPrincipalMapper. Reads one tab-separated step per line, and
+ * prints one result line for each. random-acls.ts generates the ACL steps.
  */
 public final class Decisions {
     private record Caller(KafkaPrincipal principal, InetAddress clientAddress, String listenerName,

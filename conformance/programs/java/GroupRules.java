@@ -32,8 +32,8 @@ import org.apache.kafka.coordinator.group.modern.GroupSpecImpl;
 import org.apache.kafka.coordinator.group.modern.MemberSubscriptionAndAssignmentImpl;
 
 /**
- * Asks Kafka's own classes what a consumer group's rules say. Reads one question a line as JSON and
- * answers each with one line of JSON.
+ * Runs Kafka's server-side assignors, metadata hash and RE2/J patterns. Reads one query per line as
+ * JSON, and prints each result as a line of JSON.
  */
 public final class GroupRules {
     private static final ObjectMapper json = new ObjectMapper();
@@ -56,7 +56,7 @@ public final class GroupRules {
         answers.flush();
     }
 
-    /** Everything is handed over in the order of the question: where Kafka's loops show it. */
+    /** Preserves the query's order in the collections whose iteration order affects the result. */
     private static Object assign(JsonNode question) throws Exception {
         Map<Uuid, Integer> counts = new HashMap<>();
         question.get("topics").fields().forEachRemaining(topic ->
@@ -115,7 +115,7 @@ public final class GroupRules {
         };
     }
 
-    /** The order in which a hash set of these topic ids is walked. */
+    /** Returns the iteration order of a HashSet of these topic ids. */
     private static Object order(JsonNode question) {
         Set<Uuid> ids = new LinkedHashSet<>();
         question.get("ids").forEach(id -> ids.add(Uuid.fromString(id.asText())));

@@ -3,9 +3,9 @@ import java.util.HexFormat;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 
 /**
- * Places keys as Kafka's producer does, and prints a digest of their partitions for each number of
- * partitions: {@code Partitions <number of keys> <partitions> ...}. The other half, with the same keys,
- * is src/clients/naru/random-keys.ts.
+ * Partitions random keys as Kafka's producer does, and prints a digest of the results for each
+ * partition count: {@code Partitions <key count> <partition count> ...}.
+ * src/clients/naru/random-keys.ts generates the same keys.
  */
 public final class Partitions {
     private static int state = 1;

@@ -4,9 +4,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Sends numbered records of one size, some with keys:
- * {@code Spread <server> <topic> <partitioner.class> <batch.size> <records> <records a flush> <records a key>}.
- * The other half, which sends the same, is partition-distribution.ts.
+ * Sends numbered records of equal size, some with keys:
+ * {@code Spread <server> <topic> <partitioner.class> <batch.size> <records> <records per flush> <records per key>}.
+ * partition-distribution.ts sends the same records with Naru's client.
  */
 public final class Spread {
     public static void main(String[] words) {

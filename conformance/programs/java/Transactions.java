@@ -4,8 +4,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Writes transactions to a topic: server, topic, then words such as commit:5 or abort:3. What stands
- * at the end as open:2 is sent and left open.
+ * Writes transactions to a topic. The arguments are the server, the topic, and steps such as
+ * commit:5 or abort:3. A final step such as open:2 sends records and leaves the transaction open.
  */
 public final class Transactions {
     public static void main(String[] words) throws Exception {
@@ -26,7 +26,7 @@ public final class Transactions {
             }
             if (end.equals("commit")) producer.commitTransaction();
             if (end.equals("abort")) producer.abortTransaction();
-            // An open one is aborted by close(): end the process instead.
+            // Halt without closing the producer, so that the transaction stays open.
             if (end.equals("open")) Runtime.getRuntime().halt(0);
         }
         producer.close();

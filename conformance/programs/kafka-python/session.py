@@ -1,4 +1,4 @@
-"""What kafka-python is asked to do: session.py BOOTSTRAP STEP. A step that fails says why."""
+"""Runs one step of the kafka-python suite: session.py BOOTSTRAP STEP. Raises if the step fails."""
 
 import sys
 import time
@@ -15,7 +15,7 @@ FIRST_TIMESTAMP = 1_700_000_000_000
 
 
 def consumer(**settings):
-    # A consumer that finds nothing for this long stops iterating, and the step fails.
+    # Iteration stops after consumer_timeout_ms without a record, which fails the step.
     return KafkaConsumer(
         bootstrap_servers=bootstrap,
         auto_offset_reset="earliest",
@@ -82,7 +82,7 @@ def clean_up():
     admin = KafkaAdminClient(bootstrap_servers=bootstrap)
     admin.delete_groups([GROUP])
     admin.delete_topics([TOPIC])
-    # Of several brokers each learns of the deletion by itself.
+    # In a cluster, each broker applies the deletion asynchronously.
     end = time.monotonic() + 20
     while TOPIC in admin.list_topics():
         assert time.monotonic() < end, f"{TOPIC} is still listed"

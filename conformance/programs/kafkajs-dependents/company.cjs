@@ -1,5 +1,5 @@
-// Libraries that were written for KafkaJS, used as their READMEs say. Each gets a process, since
-// tracers must be loaded first. The process must end by itself.
+// Uses libraries that depend on KafkaJS as their READMEs describe. Each runs in its own process,
+// because tracers must be loaded first. The process must exit without being killed.
 //
 //   node company.cjs NAME BOOTSTRAP
 const assert = require("node:assert/strict");
@@ -18,7 +18,7 @@ function newKafka(config) {
   });
 }
 
-/** Sends one record, and resolves to what `read` makes of it inside the handler. */
+/** Sends and consumes one record. Resolves to the result of calling `read` in the handler. */
 async function roundTrip({
   value = "hello",
   compression,
@@ -39,7 +39,7 @@ async function roundTrip({
   return result;
 }
 
-/** An HTTP server on loopback that gives one response to all; resolves to its URL. */
+/** Starts a loopback HTTP server with a fixed response, and resolves to its URL. */
 async function serve(response, onBody = () => {}) {
   const server = http.createServer((request, reply) => {
     void request.toArray().then((chunks) => {

@@ -1,5 +1,5 @@
-// Three instances of each side of examples/nestjs-kafkajs, while one of each leaves and another
-// joins. It is a test of Jest where there is one, and else of node:test.
+// Runs three services and three clients of examples/nestjs-kafkajs, and replaces one of each during
+// the test. Uses Jest's `test` if it is defined, and node:test otherwise.
 const assert = require("node:assert/strict");
 const timers = require("node:timers/promises");
 const { Kafka, PartitionAssigners } = require("kafkajs");
@@ -37,7 +37,7 @@ void test("events, requests and failures, with a rebalance in between", async ()
       ),
     );
   const askPrices = async () => {
-    // NestJS loses replies whose partition moves, so each client must have its own first.
+    // NestJS loses replies if their partition moves, so wait until each client owns one.
     await until(
       () =>
         shops

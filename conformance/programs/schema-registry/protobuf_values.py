@@ -153,7 +153,7 @@ class Writing:
 
 
 class Reading:
-    """Parses a message, and notes data that falls under a listed difference."""
+    """Parses a message, and flags data that a documented difference applies to."""
 
     def __init__(self, message, data):
         self.result = {"value": None}

@@ -3,7 +3,7 @@ import java.util.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Runs KafkaShareConsumer by commands. share-clients.suite.ts describes them. */
+/** Drives KafkaShareConsumer with the stdin commands that share-clients.suite.ts describes. */
 public class ShareConsumers {
   static final Map<String, KafkaShareConsumer<String, String>> consumers = new HashMap<>();
   static final Map<String, ConsumerRecords<String, String>> polled = new HashMap<>();

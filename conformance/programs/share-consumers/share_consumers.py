@@ -1,4 +1,4 @@
-"""Runs confluent-kafka's ShareConsumer by commands. share-clients.suite.ts describes them."""
+"""Drives confluent-kafka's ShareConsumer with the stdin commands of share-clients.suite.ts."""
 
 import sys
 import time

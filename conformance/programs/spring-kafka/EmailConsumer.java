@@ -13,9 +13,9 @@ import org.springframework.retry.annotation.Backoff;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
- * The listener that ours shares its topics and groups with. An email says how many of its tries
- * fail: "17 2" succeeds at the third. Each line of the output is what became of it ("tried" or
- * "dead"), the email and the topic, parted by tabs. The arguments are settings of Spring Boot.
+ * A Spring listener that shares its topics and groups with a Naru listener. Each email specifies
+ * how many attempts fail, so "17 2" succeeds on the third. Each output line has three tab-separated
+ * fields: "tried" or "dead", the email and the topic. The arguments are Spring Boot properties.
  */
 public class EmailConsumer {
   @SpringBootConfiguration(proxyBeanMethods = false)

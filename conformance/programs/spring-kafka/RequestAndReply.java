@@ -16,8 +16,8 @@ import org.springframework.kafka.requestreply.ReplyingKafkaTemplate;
 import org.springframework.messaging.handler.annotation.SendTo;
 
 /**
- * Answers the requests of the topic to-spring, and asks the topic to-naru what it reads on standard
- * input. Each line of the output is an answer or an error. The first argument is the broker.
+ * Replies to requests on the topic to-spring, and sends each line of standard input as a request to
+ * the topic to-naru. Prints each reply or error. The first argument is the bootstrap server.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration

@@ -14,15 +14,15 @@ import org.springframework.kafka.retrytopic.SuffixingRetryTopicNamesProviderFact
 import org.springframework.kafka.retrytopic.TopicSuffixingStrategy;
 
 /**
- * Prints how Spring names the topics and groups of a chain. Each line of the input has attempts,
- * delay, multiplier, maxDelay, the suffixes of retry topics, dead letters and those of
- * IllegalStateException, and the three strategies, parted by tabs.
+ * Prints Spring's topic and group names for a retry chain. Each input line has these tab-separated
+ * fields: attempts, delay, multiplier, maxDelay, the retry topic suffix, the DLT suffix, the DLT
+ * suffix for IllegalStateException, and the three strategies.
  *
- * Back-off is of other classes in Spring Kafka 3 and 4: both are reached by name.
+ * Spring Kafka 3 and 4 use different backoff classes, so they are loaded by reflection.
  */
 public class RetryTopicNames {
   public static void main(String[] words) throws Exception {
-    // Loggers write to standard output, too.
+    // Redirect loggers, which would otherwise write to standard output.
     var output = System.out;
     System.setOut(System.err);
     var operations =
@@ -63,7 +63,7 @@ public class RetryTopicNames {
     }
   }
 
-  /** As the annotations make it. */
+  /** Creates the backoff policy as Spring's annotations do. */
   private static Object backOff(long delay, double multiplier, long maxDelay) throws Exception {
     try {
       String name = multiplier > 0 ? "ExponentialBackOffPolicy" : "FixedBackOffPolicy";

@@ -21,7 +21,7 @@ test("the KafkaJS drop-in timestamps records with the fake clock, and consumes t
   expect(timestamps).toEqual([String(Date.UTC(2021, 5, 1))]);
 });
 
-test("the other libraries load", () => {
+test("the streams, monitor and client/config entry points load", () => {
   for (const name of ["streams", "monitor", "client/config"])
     expect(Object.keys(require(`naru/${name}`))).not.toEqual([]);
 });

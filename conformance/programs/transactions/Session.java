@@ -8,7 +8,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The transactions of one transactional id with Kafka's own client: session.py says how. */
+/** Runs transactions with Kafka's Java producer. session.py describes the arguments. */
 public final class Session {
     public static void main(String[] words) {
         String topic = words[1];
@@ -18,7 +18,7 @@ public final class Session {
             "bootstrap.servers", words[0],
             "transactional.id", transactionalId,
             "transaction.timeout.ms", Integer.parseInt(words[4]),
-            // What is sent before a flush is one batch.
+            // All records sent before a flush form one batch.
             "linger.ms", 1_000);
         StringSerializer text = new StringSerializer();
         KafkaProducer<String, String> producer = new KafkaProducer<>(settings, text, text);
@@ -33,7 +33,7 @@ public final class Session {
                 offsets.add(10L + i);
             }
             producer.flush();
-            // A good end of the process would abort it.
+            // Halt without cleanup, so that the transaction stays open.
             if (end.equals("open")) Runtime.getRuntime().halt(0);
             if (end.equals("offsets")) {
                 for (long offset : offsets) {

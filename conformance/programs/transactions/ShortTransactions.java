@@ -4,8 +4,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Transactions of one record, one after another: server, topic, then words such as commit:500 or
- * abort:100. An abort does not wait for the record to be sent. Prints how many there were a second.
+ * Runs single-record transactions back to back, and prints their rate. The arguments are the server,
+ * the topic, and steps such as commit:500 or abort:100. An abort does not wait for the send.
  */
 public final class ShortTransactions {
     public static void main(String[] words) {

@@ -2,9 +2,9 @@
 
     copier.py SERVERS FROM TO GROUP TRANSACTIONAL_ID RECORDS TIMEOUT_MS SEED
 
-Each record goes to the partition that it had. A transaction holds up to RECORDS of them and their
-offsets; one in ten is aborted on purpose and its records are read again. Ends with 0 when all is
-copied that FROM held at the start; with 1 when only a new start can go on.
+Records keep their partition. A transaction holds up to RECORDS records and their offsets. One in
+ten is aborted deliberately, and its records are consumed again. Exits with code 0 after copying all
+records that FROM had at startup, and with code 1 after an error that requires a restart.
 """
 
 import random
@@ -16,8 +16,8 @@ from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 servers, source, target, group, transactional_id, size, timeout, seed = sys.argv[1:]
 dice = random.Random(int(seed))
 CALL_SECONDS = 30
-# librdkafka 2.16 may wait in send_offsets_to_transaction for ever, whatever its time limit, when
-# the broker goes away meanwhile: the alarm ends the program, and it is started again.
+# librdkafka 2.16 can ignore its timeout and hang in send_offsets_to_transaction if the broker stops.
+# An alarm then terminates the program, and the suite restarts it.
 LIFE_SECONDS = int(timeout) // 1000 + 10
 
 common = {"bootstrap.servers": servers, "log_level": 0, "reconnect.backoff.max.ms": 500}
@@ -41,7 +41,7 @@ consumer = Consumer(
 
 
 def again(call, *arguments):
-    """A call that may be made again until it gets through."""
+    """Calls a function, and retries it on retriable errors."""
     for attempt in range(100):
         try:
             return call(*arguments)
@@ -52,7 +52,7 @@ def again(call, *arguments):
 
 
 def committed():
-    """Where to go on: known only when no older transaction of this id is open any more."""
+    """Returns the committed offsets, which are stable only after earlier transactions have ended."""
     found = again(lambda: consumer.committed(partitions, timeout=CALL_SECONDS))
     return [TopicPartition(source, each.partition, max(each.offset, 0)) for each in found]
 

@@ -1,12 +1,12 @@
-"""Fills a broker with a little of everything, the same each time, with confluent-kafka.
+"""Populates a broker with deterministic sample data, using confluent-kafka.
 
     filler.py SERVERS TRANSACTION_TIMEOUT_MS [open]
 
 orders   2 partitions, 100 records: 20 of each codec, idempotent, with keys and headers
-prices   compacted, 60 records, tombstones among them
+prices   compacted, 60 records including tombstones
 paid     transactions of the transactional id till: commit 5, abort 3, commit 2, abort 1, and
-         commit 1 with the offsets of group billing (orders-0: 7, orders-1: 3); with the word open,
-         4 more are left in a transaction that nobody ends
+         commit 1 with the offsets of group billing (orders-0: 7, orders-1: 3). With the argument open,
+         4 more records are left in an open transaction
 """
 
 import os
@@ -18,7 +18,7 @@ from confluent_kafka.admin import AdminClient, NewTopic
 servers, transaction_timeout = sys.argv[1:3]
 leaves_open = sys.argv[3:] == ["open"]
 CALL_SECONDS = 30
-# A fixed time, a second apart: what is written is the same in every run.
+# Fixed timestamps make the records identical in every run.
 START_MS = 1_750_000_000_000
 kept = {"retention.ms": "-1"}
 common = {"bootstrap.servers": servers, "partitioner": "murmur2"}
@@ -57,7 +57,7 @@ def write_orders(codec):
 
 
 def read_orders():
-    """Joins the group, so that it has had a member, and reads everything."""
+    """Consumes all orders as a group member, so that the group has stored metadata."""
     consumer = Consumer(
         {
             "bootstrap.servers": servers,
@@ -82,7 +82,7 @@ def write_paid(till, end, count, offsets=None):
     for number in range(count):
         value = f"{end} {number} of {count}"
         till.produce("paid", key=end, value=value, timestamp=START_MS + number * 1_000)
-    # In the log before the end, also when they are aborted.
+    # Flush, so that the records reach the log even if the transaction is aborted.
     till.flush()
     if offsets is not None:
         till.send_offsets_to_transaction(*offsets, CALL_SECONDS)
@@ -107,5 +107,5 @@ consumer.close()
 if leaves_open:
     write_paid(till, "open", 4)
 print("filled", flush=True)
-# A good end would abort what is open.
+# Exit without cleanup, so that an open transaction stays open.
 os._exit(0)

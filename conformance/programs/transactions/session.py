@@ -1,9 +1,9 @@
-"""One transactional id and its transactions, one after another, with confluent-kafka.
+"""Runs a sequence of transactions for one transactional id, with confluent-kafka.
 
-    session.py SERVERS TOPIC GROUP TRANSACTIONAL_ID TIMEOUT_MS WORD...
+    session.py SERVERS TOPIC GROUP TRANSACTIONAL_ID TIMEOUT_MS STEP...
 
-A word is commit:2, abort:2, offsets:2 (commits, with two offsets of the group) or open:2 (the last
-one: the process ends and leaves it): a transaction of that many records, in one batch.
+Each step is a transaction with the given number of records in one batch: commit:2, abort:2,
+offsets:2 (also commits that many group offsets) or open:2 (exits and leaves the transaction open).
 """
 
 import os
@@ -30,7 +30,7 @@ for word in words:
         producer.produce(topic, partition=0, key=transactional_id, value=f"{end} {number}")
     producer.flush(CALL_SECONDS)
     if end == "open":
-        # A good end of the process would abort it.
+        # Exit without cleanup, so that the transaction stays open.
         os._exit(0)
     if end == "offsets":
         offsets = [TopicPartition(topic, 0, 10 + number) for number in range(int(count))]

@@ -9,7 +9,7 @@ export class Scales {
   @TypedKafkaListener({ topics: weights })
   right(_grams: number | null, _record: ListenerRecord<typeof weights>) {}
 
-  // @ts-expect-error -- the topic has numbers
+  // @ts-expect-error -- the topic's values are numbers
   @TypedKafkaListener({ topics: weights })
   wrong(_grams: string) {}
 
@@ -19,7 +19,7 @@ export class Scales {
 
 export async function dltHandler(_message: string, record: ListenerRecord) {
   const letter = await readDeadLetter(weights, record);
-  // @ts-expect-error -- it may be a poison pill
+  // @ts-expect-error -- deserialization may have failed
   void letter.value;
   if (letter.success) [letter.key, letter.value] satisfies [string | null, number | null];
   return letter;

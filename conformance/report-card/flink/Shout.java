@@ -1,6 +1,6 @@
-// A job of Flink that copies the topic `lines` to `shouted` in capitals, exactly once: its
-// transactions are committed by checkpoints. It fails once, at the line `line 500`, and goes on from
-// its last checkpoint.
+// A Flink job that copies the topic `lines` to `shouted` in upper case, exactly once. Checkpoints
+// commit its transactions. It fails once, at the record `line 500`, and resumes from its last
+// checkpoint.
 //
 //   Shout BOOTSTRAP
 import java.time.Duration;

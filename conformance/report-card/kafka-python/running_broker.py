@@ -1,14 +1,14 @@
-"""A plug-in for pytest that gives kafka-python's integration tests a broker that already runs.
+"""A pytest plugin that points kafka-python's integration tests at a running broker.
 
-The tests would start brokers from an archive of Apache Kafka, by a module that the source package
-does not hold. PORT_<protocol> names the port of each listener, and KEYS the folder of `ca-cert`.
+The tests normally start brokers from an Apache Kafka distribution, with a module that the source
+package omits. PORT_<protocol> is the port of each listener, and KEYS is the directory of `ca-cert`.
 """
 import os
 import sys
 import types
 from unittest import mock
 
-package = types.ModuleType("test")  # Python's own library has a package of that name.
+package = types.ModuleType("test")  # Shadows the standard library's package of that name.
 package.__path__ = [os.path.abspath("test")]
 sys.modules["test"] = package
 sys.modules["test.service"] = mock.MagicMock()
@@ -34,4 +34,4 @@ def topic_names(broker):
 
 
 KafkaFixture.instance = staticmethod(running_broker)
-KafkaFixture.get_topic_names = topic_names  # The original runs a script of the archive.
+KafkaFixture.get_topic_names = topic_names  # The original runs a script from Kafka's distribution.

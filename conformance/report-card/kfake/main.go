@@ -1,4 +1,4 @@
-// Three brokers of kfake, which run until the standard input ends. It prints their addresses.
+// Starts three kfake brokers, prints their addresses, and runs until standard input closes.
 package main
 
 import (

@@ -1,4 +1,4 @@
-"""librdkafka's mock broker, which runs until the standard input ends. It prints its address."""
+"""Starts librdkafka's mock broker, prints its address, and runs until standard input closes."""
 import sys
 
 from confluent_kafka import Producer

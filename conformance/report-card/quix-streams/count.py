@@ -1,4 +1,4 @@
-"""An application of Quix Streams that counts the records of each key of `clicks`, exactly once.
+"""A Quix Streams application that counts the records in `clicks` by key, exactly once.
 
 count.py BOOTSTRAP STATE_FOLDER
 """

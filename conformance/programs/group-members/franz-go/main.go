@@ -1,4 +1,4 @@
-// Members of a group by franz-go; member-program.ts says what goes in and out.
+// Runs group members with franz-go. member-program.ts defines the input and output.
 package main
 
 import (

@@ -28,7 +28,7 @@ class Answers {
   }
 }
 
-// oxlint-disable-next-line typescript/no-extraneous-class -- a module of NestJS is a class
+// oxlint-disable-next-line typescript/no-extraneous-class -- NestJS modules are classes
 class Application {}
 
 /** Starts a NestJS server for the topic to-nest, and a client for the topic to-naru. */

@@ -32,7 +32,7 @@ export function startPrometheus(
   return servePrometheus(folder, { scrape_configs: jobs });
 }
 
-/** Starts Prometheus with a configuration. */
+/** Starts Prometheus with the given configuration, and waits until it is ready. */
 export function servePrometheus(folder: string, config: object): Promise<Served> {
   const words = [
     configFlag(folder, "prometheus", config),

@@ -66,7 +66,7 @@ async function bill(kafka: Kafka): Promise<void> {
   }
 }
 
-/** @public Compiled, and not run here. */
+/** @public An example of Amazon MSK IAM authentication. It is compiled, not run. */
 export function withLogin(credentials: { accessKeyId: string; secretAccessKey: string }): Kafka {
   const token = mskIamToken({ region: "eu-west-1", credentials });
   return new Kafka({
@@ -76,7 +76,7 @@ export function withLogin(credentials: { accessKeyId: string; secretAccessKey: s
   });
 }
 
-/** @public Compiled, and not run here. */
+/** @public An example of reading a Spring configuration file. It is compiled, not run. */
 export async function asInJava(file: string): Promise<Kafka> {
   return new Kafka(
     fromSpring(await readFile(file, "utf8"), { env: process.env, profiles: ["prod"] }),
@@ -86,11 +86,11 @@ export async function asInJava(file: string): Promise<Kafka> {
 /** @public Compiled, and not run. The compiler must reject each call. */
 export async function refused(producer: Producer): Promise<void> {
   const orders = topic("orders", { key: serdes.string, value: serdes.json<Order>() });
-  // @ts-expect-error -- an Order has a total
+  // @ts-expect-error -- Order requires `total`
   await producer.send({ topic: orders, key: "100", value: { amount: 12 } });
-  // @ts-expect-error -- a topic without a serde takes text and bytes
+  // @ts-expect-error -- a topic without a serde accepts only strings and bytes
   await producer.send({ topic: "orders", value: 12 });
-  // @ts-expect-error -- the key is text
+  // @ts-expect-error -- the key must be a string
   await producer.send({ topic: orders, key: 100, value: { total: 12 } });
   // @ts-expect-error -- there is no such codec
   new Kafka().producer({ compressionType: "lzma" });

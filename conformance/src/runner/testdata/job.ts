@@ -1,4 +1,4 @@
-// A job whose suites fail with the id of their process; the suite "crash" ends the process.
+// A test job. Each suite fails with the process id, except "crash", which exits the process.
 import { serveAsJob } from "../jobs.ts";
 
 await serveAsJob(async (name) => {

@@ -1,4 +1,5 @@
-// franz-go in the trials of src/security/reauthentication.ts: one a line, and its outcome.
+// Runs the trials of src/security/reauthentication.ts with franz-go. Reads one trial per line, and
+// prints its outcome.
 package main
 
 import (
