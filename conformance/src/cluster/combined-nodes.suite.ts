@@ -56,20 +56,20 @@ async function survivesFailures({ note }: SuiteContext): Promise<void> {
   await untilHealthy(kafka);
   await machines.on(1).run(`topic create orders --partitions 3 --command-config ${ADMIN}`);
   using load = new JavaLoad(machines.bootstrap, "orders", ["consumer"], machines.file(1, ADMIN));
-  await load.goesOn();
+  await load.waitForProgress();
   for (const id of NODE_IDS) {
     await kill(machines.nodes.get(id)!);
     await eventually("a failover", async () =>
       assert.equal((await kafka.admin().describeCluster({ timeoutMs: 5_000 })).nodes.length, 2),
     );
-    await load.goesOn();
+    await load.waitForProgress();
     await machines.start(id);
     await untilHealthy(kafka);
   }
   note(`longest gap between acknowledgements during the kills: ${load.takeLongestGapMs()} ms`);
   await commitsNothingWithoutMajority(machines, kafka);
   await rejoinsAfterWipe(machines, kafka);
-  await load.goesOn();
+  await load.waitForProgress();
   // From here on, the quorum majority and min.insync.replicas depend on the wiped node.
   await interrupt(machines.nodes.get(2)!);
   await kafka.admin().createTopic({ name: "later", replicationFactor: 2 });

@@ -50,7 +50,7 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
   const node = await naru.start(alone);
   await naru.run(`topic create orders --partitions 3 ${at}`);
   using load = new JavaLoad(bootstrapServers, "orders", ["classic"]);
-  await load.goesOn();
+  await load.waitForProgress();
   assert.match(await naru.refused(move), /\.lock: locked by/);
   await interrupt(node);
   assert.match(await naru.refused(`${alone} ${controllers}`), /naru quorum start --from/);
@@ -58,7 +58,7 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
   assert.ok(fs.existsSync(path.join(naru.folder, "naru-quorum", METADATA)));
   assert.match(await naru.refused(alone), /naru start --controllers/);
   const first = await naru.start(`${alone} ${controllers}`);
-  await load.goesOn();
+  await load.waitForProgress();
   note(`longest gap of the move into the quorum: ${load.takeLongestGapMs()} ms`);
   assert.match(await naru.refused(`topic create early ${at}`), /replication factor of 3/);
   for (const id of [2, 3]) {
@@ -70,7 +70,7 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
     assert.equal((await naru.run(`broker list ${at}`)).match(/running/g)?.length, 3),
   );
   await naru.run(`topic alter --all --replication-factor 3 ${at}`);
-  await load.goesOn();
+  await load.waitForProgress();
   note(`longest gap while replicas were copied: ${load.takeLongestGapMs()} ms`);
   const { leaderId, voters } = await naru.quorum(`localhost:${port + 200}`);
   assert.deepEqual(voters, [100, 101, 102]);
@@ -169,14 +169,14 @@ async function fromOwnController({ note }: SuiteContext): Promise<void> {
   const cluster = await naru.start(three);
   await naru.run(`topic create orders --partitions 3 --bootstrap-server ${bootstrap}`);
   using load = new JavaLoad(bootstrap, "orders", ["consumer"]);
-  await load.goesOn();
+  await load.waitForProgress();
   load.takeLongestGapMs();
   process.kill(pidOf(cluster, "controller"), "SIGTERM");
   await eventually("the controller's end", () => assert.match(cluster.stderr, /controller exited/));
   await naru.start("quorum start --from ./cluster");
   assert.deepEqual((await naru.quorum(`localhost:${port}`)).voters, [100, 101, 102]);
   await naru.run(`topic create later --bootstrap-server ${bootstrap}`);
-  await load.goesOn();
+  await load.waitForProgress();
   note(`longest gap while the controller moved: ${load.takeLongestGapMs()} ms`);
   await interrupt(cluster);
   assert.match(await naru.refused(three), /--controllers/);

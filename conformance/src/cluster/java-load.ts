@@ -60,7 +60,7 @@ export class JavaLoad implements Disposable {
   }
 
   /** Waits until more records are acknowledged and every group has consumed them. */
-  async goesOn(): Promise<void> {
+  async waitForProgress(): Promise<void> {
     const count = this.#acknowledged.length + RECORDS_A_SECOND / 2;
     await eventually("more acknowledgements", () =>
       assert.ok(this.#acknowledged.length >= count, this.#producer.stderr),
@@ -77,7 +77,7 @@ export class JavaLoad implements Disposable {
 
   /** Stops the producer, and checks that each record was acknowledged, stored once and consumed. */
   async finish(): Promise<number> {
-    await this.goesOn();
+    await this.waitForProgress();
     this.#producer.signal("SIGTERM");
     await this.#producer.exited;
     assert.deepEqual(this.#failures, []);

@@ -76,14 +76,14 @@ function faultsOf(nodes: MixedNodes, note: (text: string) => void): Restartable 
     nodes.launch(leaderId);
   };
   const faults = [() => kill(2), () => pause(3), killLeader, () => pause(4), () => kill(1)];
-  const mortal = {
+  const restartable = {
     bootstrap: nodes.bootstrap,
     kills: 0,
     async killAndStart() {
       await untilInSync(nodes.admin);
       await eventually("preferred leaders", () => nodes.admin.electLeaders("preferred"));
-      await faults[mortal.kills++ % faults.length]!();
+      await faults[restartable.kills++ % faults.length]!();
     },
   };
-  return mortal;
+  return restartable;
 }

@@ -32,12 +32,12 @@ export class NetworkProxy implements Disposable {
   /** Isolates a node by pausing all traffic between it and the other nodes. */
   cut(nodeId: number): void {
     this.#cutOff = nodeId;
-    for (const link of this.#links) this.#steer(link);
+    for (const link of this.#links) this.#updateFlow(link);
   }
 
   heal(): void {
     this.#cutOff = undefined;
-    for (const link of this.#links) this.#steer(link);
+    for (const link of this.#links) this.#updateFlow(link);
   }
 
   [Symbol.dispose](): void {
@@ -62,10 +62,10 @@ export class NetworkProxy implements Disposable {
       });
     }
     this.#links.add(link);
-    this.#steer(link);
+    this.#updateFlow(link);
   }
 
-  #steer({ nodeIds, sockets }: Link): void {
+  #updateFlow({ nodeIds, sockets }: Link): void {
     const isCut = nodeIds.some((nodeId) => nodeId === this.#cutOff);
     for (const socket of sockets) socket[isCut ? "pause" : "resume"]();
   }

@@ -10,7 +10,7 @@ import {
 } from "@naru/harness/brokers/mixed-nodes";
 import type { Finished } from "@naru/harness/processes";
 import { newFolder } from "@naru/harness/temp-directories";
-import { inNoOrder, withoutNumbers } from "../kafka-tools/output/normalize-output.ts";
+import { sortLines, withoutNumbers } from "../kafka-tools/output/normalize-output.ts";
 
 export type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
 type Step = readonly [tool: ToolName, line: string, plain?: (text: string) => string];
@@ -33,7 +33,7 @@ const whileThrottled: readonly Step[] = [
   [REASSIGN, "--list"],
   [REASSIGN, "--list --throttle 1"],
   [REASSIGN, `--verify ${plan("away")}`],
-  ["kafka-configs", `--describe --topic ${TOPIC}`, inNoOrder],
+  ["kafka-configs", `--describe --topic ${TOPIC}`, sortLines],
   [REASSIGN, `--cancel ${plan("away")}`],
   [REASSIGN, `--verify ${plan("away")} --preserve-throttles`],
   [REASSIGN, `--execute ${plan("wider")}`],
@@ -49,7 +49,7 @@ const afterwards: readonly Step[] = [
   [
     "kafka-metadata-quorum",
     "describe --replication",
-    (text) => inNoOrder(withoutNumbers(text).replaceAll(/[ \t]+/g, " ")),
+    (text) => sortLines(withoutNumbers(text).replaceAll(/[ \t]+/g, " ")),
   ],
   ["kafka-metadata-quorum", "describe --status", withoutNumbers],
   ["kafka-metadata-quorum", "remove-controller -i 7 -d AAAAAAAAAAAAAAAAAAABAQ"],
@@ -61,7 +61,7 @@ const afterwards: readonly Step[] = [
     (text) => text.split("\n")[0]!,
   ],
   ["kafka-configs", "--alter --client-metrics basic --add-config interval.ms=9000,metrics=[a,b]"],
-  ["kafka-configs", "--describe --client-metrics basic --all", inNoOrder],
+  ["kafka-configs", "--describe --client-metrics basic --all", sortLines],
   ["kafka-configs", "--alter --client-metrics basic --delete-config interval.ms,metrics"],
   ["kafka-cluster", "unregister --id 7"],
 ];

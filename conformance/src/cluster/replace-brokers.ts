@@ -15,14 +15,14 @@ export async function replaceBrokers(
   load: JavaLoad,
   { ids, kind }: { readonly ids: readonly number[]; readonly kind: Kind },
 ): Promise<number> {
-  await load.goesOn();
+  await load.waitForProgress();
   load.takeLongestGapMs();
   for (const id of ids) {
     await nodes.end(id, "SIGTERM");
     await nodes.start(id, kind);
     await untilInSync(nodes.admin);
     await eventually("preferred leaders", () => nodes.admin.electLeaders("preferred"));
-    await load.goesOn();
+    await load.waitForProgress();
   }
   return load.takeLongestGapMs();
 }

@@ -78,12 +78,12 @@ export const sideBySide: Suite = {
       },
     );
     await check("a broker is cordoned, drained and removed under Kafka's controller", () =>
-      giveUp(nodes, 4),
+      decommission(nodes, 4),
     );
   },
 };
 
-async function giveUp(nodes: MixedNodes, id: number): Promise<void> {
+async function decommission(nodes: MixedNodes, id: number): Promise<void> {
   const naru = (line: string): Promise<string> =>
     output(naruCommand, `${line} --bootstrap-server ${nodes.address(1)}`.split(" "), {
       limitMs: PATIENCE_MS,

@@ -51,9 +51,9 @@ export const startBrokers: Suite = {
     await check(
       "the printed line starts it again, and an election brings its leaders home",
       async () => {
-        const [, line] = await said(cluster, /To start it again:\n\s+\S+ (.*)\n/);
+        const [, line] = await untilOutput(cluster, /To start it again:\n\s+\S+ (.*)\n/);
         const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
-        await said(again, /listens on/);
+        await untilOutput(again, /listens on/);
         await untilDescribed("--under-replicated-partitions", /^$/);
         await tool("kafka-leader-election.sh", "--election-type preferred --all-topic-partitions");
         await untilDescribed("--topic greetings", /Leader: 3\tReplicas: 3/);
@@ -99,10 +99,13 @@ async function repairThird(
   fs.writeFileSync(`${folder}/broker-3/meta.properties`, "damaged");
   const rest = new RunningProcess(naruCommand, words);
   assert.equal((await pidsOf(rest)).length, 3);
-  const [, line] = await said(rest, /broker-3 did not start.*\nTo start it again:\n\s+\S+ (.*)\n/);
+  const [, line] = await untilOutput(
+    rest,
+    /broker-3 did not start.*\nTo start it again:\n\s+\S+ (.*)\n/,
+  );
   fs.renameSync(`${folder}/broker-3`, `${folder}/damaged`);
   const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
-  await said(again, /listens on/);
+  await untilOutput(again, /listens on/);
   await untilInSync();
   await stop(again);
   await stop(rest);
@@ -116,7 +119,7 @@ async function restoreController(port: number, folder: string): Promise<void> {
   const from = [1, 2, 3].flatMap((id) => ["--restore-from", `${folder}/broker-${id}`]);
   const words = ["start", "--role", "controller", ...placeOf(port, `${folder}/controller`)];
   const restored = new RunningProcess(naruCommand, [...words, ...from]);
-  await said(restored, /listens on/);
+  await untilOutput(restored, /listens on/);
   await stop(restored);
 }
 
@@ -127,7 +130,7 @@ async function freePortsInARow(count: number): Promise<number> {
   return ports.at(-count)!;
 }
 
-function said(child: RunningProcess, pattern: RegExp): Promise<RegExpExecArray> {
+function untilOutput(child: RunningProcess, pattern: RegExp): Promise<RegExpExecArray> {
   return until(
     `${pattern}`,
     LIMIT_MS,
@@ -136,7 +139,7 @@ function said(child: RunningProcess, pattern: RegExp): Promise<RegExpExecArray> 
 }
 
 async function pidsOf(cluster: RunningProcess): Promise<number[]> {
-  await said(cluster, /Try in another/);
+  await untilOutput(cluster, /Try in another/);
   return Array.from(cluster.output.matchAll(/process (\d+)/g), ([, pid]) => Number(pid));
 }
 

@@ -13,7 +13,7 @@ import { bothTargets, type Suite } from "../runner/suite.ts";
 const PARTITIONS = 6;
 
 /** Pairs of a Naru client and a third-party client that share a group. */
-const companies: readonly (readonly [string, Client, Client])[] = [
+const clientPairs: readonly (readonly [string, Client, Client])[] = [
   ["java-range", naruClients.range, rangeClients.java],
   ["java-cooperative", naruClients.cooperative, movingClients.classic],
   ["java-consumer", naruClients.consumer, movingClients.consumer],
@@ -30,17 +30,17 @@ export const clientGroups: Suite = {
   checkLimitMs: 150_000,
   async run({ target, check }) {
     await using broker = await target.start({ settings: quickGroups });
-    for (const [name, ours, other] of companies) {
+    for (const [name, ours, other] of clientPairs) {
       await check(`${ours.name} beside ${other.name}: nothing is lost`, async () => {
         await needClients([ours, other]);
-        await meet(broker, { name, ours, other });
+        await runMixedGroup(broker, { name, ours, other });
       });
     }
   },
 };
 
 /** Joins and kills members so that each client is the group leader once and is killed once. */
-async function meet(
+async function runMixedGroup(
   broker: RunningBroker,
   { name, ours, other }: { readonly name: string; readonly ours: Client; readonly other: Client },
 ): Promise<void> {

@@ -23,15 +23,15 @@ export const consumerProtocol: Suite = {
   limitMs: 300_000,
   checkLimitMs: 120_000,
   async run(run) {
-    await compareScripts(run, groupScripts, { settings: oneByOne, heardFrom });
+    await compareScripts(run, groupScripts, { settings: oneByOne, transcriptOf });
   },
 };
 
-async function heardFrom(broker: RunningBroker, script: GroupScript): Promise<string[]> {
+async function transcriptOf(broker: RunningBroker, script: GroupScript): Promise<string[]> {
   using connection = await WireConnection.open(broker);
-  const talk = new ConsumerGroupSession(connection, script.name);
-  await talk.begin();
-  await script.run(talk);
-  await talk.records();
-  return talk.heard;
+  const session = new ConsumerGroupSession(connection, script.name);
+  await session.begin();
+  await script.run(session);
+  await session.records();
+  return session.transcript;
 }

@@ -4,7 +4,7 @@ import type { RunningBroker, Target } from "@naru/harness/brokers/target";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import { mixedScripts, twoLives, type MixedScript } from "./scripts/conversion-scripts.ts";
+import { mixedScripts, brokerHandover, type MixedScript } from "./scripts/conversion-scripts.ts";
 import { differences } from "./scripts/line-differences.ts";
 import { MixedProtocolSession } from "./scripts/mixed-protocol-session.ts";
 import { compareScripts } from "./scripts/compare-scripts.ts";
@@ -20,42 +20,42 @@ export const groupConversion: Suite = {
   limitMs: 300_000,
   checkLimitMs: 60_000,
   async run({ target, check }) {
-    await compareScripts({ target, check }, mixedScripts, { settings: onePartition, heardFrom });
+    await compareScripts({ target, check }, mixedScripts, { settings: onePartition, transcriptOf });
     await check("a folder that changes hands: the group goes on as it was", () => swap(target));
   },
 };
 
-async function heardFrom(broker: RunningBroker, script: MixedScript): Promise<string[]> {
+async function transcriptOf(broker: RunningBroker, script: MixedScript): Promise<string[]> {
   using connection = await WireConnection.open(broker);
-  using aside = await WireConnection.open(broker);
-  const talk = new MixedProtocolSession(script.name, connection, aside);
-  await talk.begin();
-  await script.run(talk);
-  await talk.records();
-  return talk.heard;
+  using blockingConnection = await WireConnection.open(broker);
+  const session = new MixedProtocolSession(script.name, connection, blockingConnection);
+  await session.begin();
+  await script.run(session);
+  await session.records();
+  return session.transcript;
 }
 
 /** Moves a mixed-protocol group's data directory between Naru and Kafka, in both directions. */
 async function swap(target: Target): Promise<void> {
   const [fromKafka, fromOurs] = await Promise.all([
-    heardFromTwo(kafkaTarget, target),
-    heardFromTwo(target, kafkaTarget),
+    transcriptAcrossBrokers(kafkaTarget, target),
+    transcriptAcrossBrokers(target, kafkaTarget),
   ]);
   assert.equal(differences(fromKafka, fromOurs), "");
 }
 
-async function heardFromTwo(first: Target, second: Target): Promise<string[]> {
-  const settings = { ...onePartition, ...twoLives.settings };
+async function transcriptAcrossBrokers(first: Target, second: Target): Promise<string[]> {
+  const settings = { ...onePartition, ...brokerHandover.settings };
   await using before = await first.start({ settings });
   using connection = await WireConnection.open(before);
-  const talk = new MixedProtocolSession(twoLives.name, connection, connection);
-  await talk.begin();
-  await twoLives.before(talk);
+  const session = new MixedProtocolSession(brokerHandover.name, connection, connection);
+  await session.begin();
+  await brokerHandover.before(session);
   await before.stop();
   await using after = await second.start({ settings, folder: before.folder });
   using next = await WireConnection.open(after);
-  await talk.moveTo(next);
-  await twoLives.after(talk);
-  await talk.records();
-  return talk.heard;
+  await session.moveTo(next);
+  await brokerHandover.after(session);
+  await session.records();
+  return session.transcript;
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { type Client, clients } from "./members/clients.ts";
-import { type Division, stickyAssignors } from "./members/assignment-checks.ts";
+import { type Assignment, stickyAssignors } from "./members/assignment-checks.ts";
 import { eachClient } from "./members/each-client.ts";
 import { GroupUnderLoad, quickGroups } from "./members/group-under-load.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
@@ -20,21 +20,27 @@ export const groupLife: Suite = {
   checkLimitMs: 180_000,
   async run(context) {
     await using broker = await context.target.start({ settings: quickGroups });
-    await eachClient(context, clients, AT_ONCE, (client, name) => live(broker, client, name));
+    await eachClient(context, clients, AT_ONCE, (client, name) =>
+      runMembershipChanges(broker, client, name),
+    );
   },
 };
 
-async function live(broker: RunningBroker, client: Client, name: string): Promise<void> {
+async function runMembershipChanges(
+  broker: RunningBroker,
+  client: Client,
+  name: string,
+): Promise<void> {
   const options = { name, partitions: PARTITIONS, assignor: client.assignor };
   await using trial = await GroupUnderLoad.open(broker, options);
   trial.join(client, "a", 1);
   const alone = await trial.stable("one member");
   const second = trial.join(client, "b", 1);
   const two = await trial.stable("two members");
-  checkSticks(client, alone, two);
+  checkStickiness(client, alone, two);
   const three = trial.join(client, "c", 3);
   const five = await trial.stable("five members");
-  checkSticks(client, two, five);
+  checkStickiness(client, two, five);
   await trial.leave(second);
   await trial.stable("one has left");
   await trial.kill(three);
@@ -43,13 +49,13 @@ async function live(broker: RunningBroker, client: Client, name: string): Promis
   await trial.stable("one has come");
   trial.pause(last);
   await trial.stable("one hangs");
-  trial.goOn(last);
+  trial.resume(last);
   await trial.stable("it is back");
   await trial.finish();
 }
 
 /** Asserts that, with a sticky assignor, existing members gain no partitions when members join. */
-function checkSticks(client: Client, before: Division, after: Division): void {
+function checkStickiness(client: Client, before: Assignment, after: Assignment): void {
   if (!stickyAssignors.has(client.assignor)) return;
   for (const [member, owned] of before) {
     const gained = (after.get(member) ?? []).filter((one) => !owned.includes(one));

@@ -62,7 +62,7 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
       const assignment = assignor.assign(group.group(order));
       questions.push(question(name, group.group()));
       ours.push(plain(assignment));
-      group.goOn(assignment);
+      group.advance(assignment);
     }
   }
   const theirs = await askKafka(questions);

@@ -43,7 +43,7 @@ export class RandomGroup {
   }
 
   /** Makes the assignment the members' target, then applies one to three random changes. */
-  goOn(assignment: ReadonlyMap<string, PartitionsByTopic>): void {
+  advance(assignment: ReadonlyMap<string, PartitionsByTopic>): void {
     for (const [memberId, member] of this.#members) {
       this.#members.set(memberId, { ...member, target: assignment.get(memberId) ?? new Map() });
     }

@@ -13,7 +13,7 @@ function oneFailed(sentence: string): readonly [number, string] {
 }
 
 /** Ordered kafka-features commands, with the exit code and output under Apache Kafka 4.3.1. */
-const told: readonly (readonly [string, readonly [number, string]])[] = [
+const commands: readonly (readonly [string, readonly [number, string]])[] = [
   [
     "upgrade --feature metadata.version=26 --dry-run",
     [0, "metadata.version can be upgraded to 26.\n"],
@@ -111,7 +111,7 @@ export async function checkFeatures(
   { tools, check }: { readonly tools: KafkaTools; readonly check: Check },
 ): Promise<void> {
   const server = ["--bootstrap-server", broker.bootstrap];
-  for (const [words, [code, stdout]] of told) {
+  for (const [words, [code, stdout]] of commands) {
     await check(`kafka-features ${words}`, async () => {
       const finished = await tools.run("kafka-features", [...server, ...words.split(" ")]);
       assert.deepEqual({ code: finished.code, stdout: finished.stdout }, { code, stdout });

@@ -11,7 +11,7 @@ import { naruCommand } from "@naru/harness/brokers/naru";
 import { output } from "@naru/harness/processes";
 import { withoutNewerApis } from "../newer-kafka/newer-apis.ts";
 
-interface Tooled {
+interface ToolContext {
   readonly check: Check;
   readonly tools: KafkaTools;
   readonly server: readonly string[];
@@ -30,16 +30,16 @@ export const kafkaAdminTools: Suite = {
     await createTopic(connection, "orders", { partitions: 2 });
     const batch = batchOf([textRecord("k", "v".repeat(1000))]);
     await produce(connection, { topic: "orders", partition: 0 }, batch);
-    const tooled = { check, tools, server: ["--bootstrap-server", broker.bootstrap] };
-    await checkTopicConfigs(tooled);
-    await checkBrokerConfigs(tooled);
-    await checkCluster(tooled, broker.folder);
-    await checkApiVersions(tooled);
+    const toolContext = { check, tools, server: ["--bootstrap-server", broker.bootstrap] };
+    await checkTopicConfigs(toolContext);
+    await checkBrokerConfigs(toolContext);
+    await checkCluster(toolContext, broker.folder);
+    await checkApiVersions(toolContext);
     await checkFeatures(broker, { tools, check });
   },
 };
 
-async function checkTopicConfigs({ check, tools, server }: Tooled): Promise<void> {
+async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise<void> {
   const topic = ["--entity-type", "topics", "--entity-name", "orders"];
   const configs = (...words: string[]): Promise<string> =>
     tools.output("kafka-configs", [...server, ...topic, ...words]);
@@ -107,7 +107,7 @@ async function checkTopicConfigs({ check, tools, server }: Tooled): Promise<void
   });
 }
 
-async function checkBrokerConfigs({ check, tools, server }: Tooled): Promise<void> {
+async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promise<void> {
   const configs = (...words: string[]): Promise<string> =>
     tools.output("kafka-configs", [...server, "--entity-type", "brokers", ...words]);
   await check("kafka-configs alters and describes the cluster default", async () => {
@@ -167,7 +167,7 @@ async function checkBrokerConfigs({ check, tools, server }: Tooled): Promise<voi
   });
 }
 
-async function checkCluster({ check, tools, server }: Tooled, folder: string): Promise<void> {
+async function checkCluster({ check, tools, server }: ToolContext, folder: string): Promise<void> {
   await check("kafka-log-dirs names the folder and the size of each partition", async () => {
     const text = await tools.output("kafka-log-dirs", [
       ...server,
@@ -232,7 +232,7 @@ async function checkCluster({ check, tools, server }: Tooled, folder: string): P
   });
 }
 
-async function checkApiVersions({ check, tools, server }: Tooled): Promise<void> {
+async function checkApiVersions({ check, tools, server }: ToolContext): Promise<void> {
   await check(
     "kafka-broker-api-versions lists the APIs, and Naru's tool prints the same",
     async () => {

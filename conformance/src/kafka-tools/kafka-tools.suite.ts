@@ -10,7 +10,7 @@ import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
 
 const codecs = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 
-interface Tooled {
+interface ToolContext {
   readonly check: Check;
   readonly tools: KafkaTools;
   readonly server: readonly string[];
@@ -27,17 +27,17 @@ export const kafkaTools: Suite = {
     await using broker = await target.start();
     using tools = new KafkaTools();
     const server = ["--bootstrap-server", broker.bootstrap];
-    const tooled = { check, tools, server, folder };
-    await checkTopics(tooled);
-    await checkRefusals(tooled);
-    await checkRecords(tooled, broker);
-    await checkProducers(tooled);
-    await checkOffsets(tooled);
-    await checkDeleting(tooled);
+    const toolContext = { check, tools, server, folder };
+    await checkTopics(toolContext);
+    await checkRefusals(toolContext);
+    await checkRecords(toolContext, broker);
+    await checkProducers(toolContext);
+    await checkOffsets(toolContext);
+    await checkDeleting(toolContext);
   },
 };
 
-async function checkTopics({ check, tools, server }: Tooled): Promise<void> {
+async function checkTopics({ check, tools, server }: ToolContext): Promise<void> {
   const topics = (...words: string[]): Promise<string> =>
     tools.output("kafka-topics", [...server, ...words]);
   await check("kafka-topics creates, lists and describes", async () => {
@@ -89,7 +89,7 @@ async function checkTopics({ check, tools, server }: Tooled): Promise<void> {
   });
 }
 
-async function checkRefusals({ check, tools, server }: Tooled): Promise<void> {
+async function checkRefusals({ check, tools, server }: ToolContext): Promise<void> {
   const topics = (...words: string[]): Promise<string> =>
     tools.output("kafka-topics", [...server, ...words]);
   await check("kafka-topics says what exists, and what is named or set wrongly", async () => {
@@ -122,8 +122,8 @@ async function checkRefusals({ check, tools, server }: Tooled): Promise<void> {
   });
 }
 
-async function checkRecords(tooled: Tooled, broker: RunningBroker): Promise<void> {
-  const { check, tools, server, folder } = tooled;
+async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Promise<void> {
+  const { check, tools, server, folder } = toolContext;
   using connection = await WireConnection.open(broker);
   await createTopic(connection, "headed");
   await check("kafka-console-producer and -consumer: keys, headers and nulls", async () => {
@@ -137,7 +137,7 @@ async function checkRecords(tooled: Tooled, broker: RunningBroker): Promise<void
       "print.offset=true",
       "print.partition=true",
     ];
-    const read = await consume(tooled, ["headed", "0", "earliest", "3"], shown);
+    const read = await consume(toolContext, ["headed", "0", "earliest", "3"], shown);
     assert.deepEqual(read, [
       "Partition:0\tOffset:0\twho:me,why:test\tk1\tfirst",
       "Partition:0\tOffset:1\twho:you\tk2\tnull",
@@ -167,13 +167,13 @@ async function checkRecords(tooled: Tooled, broker: RunningBroker): Promise<void
             .map(({ value, offset }) => `Offset:${offset}\t${value}`);
           if (expected.length === 0) continue;
           const at = [topic, String(partition), "earliest", String(expected.length)];
-          assert.deepEqual(await consume(tooled, at, ["print.offset=true"]), expected);
+          assert.deepEqual(await consume(toolContext, at, ["print.offset=true"]), expected);
         }
       },
     );
   }
   await check("kafka-console-consumer starts at an offset and at the end", async () => {
-    const third = await consume(tooled, ["headed", "0", "2", "1"], ["print.offset=true"]);
+    const third = await consume(toolContext, ["headed", "0", "2", "1"], ["print.offset=true"]);
     assert.deepEqual(third, ["Offset:2\tthird"]);
     const words = [
       "--topic",
@@ -195,7 +195,7 @@ async function checkRecords(tooled: Tooled, broker: RunningBroker): Promise<void
  * Returns the lines that kafka-console-consumer prints for a topic, partition, offset and count.
  */
 async function consume(
-  { tools, server }: Tooled,
+  { tools, server }: ToolContext,
   [topic, partition, offset, count]: readonly string[],
   shown: readonly string[],
 ): Promise<string[]> {
@@ -206,7 +206,7 @@ async function consume(
   return told.trimEnd().split("\n");
 }
 
-async function checkProducers({ check, tools, server }: Tooled): Promise<void> {
+async function checkProducers({ check, tools, server }: ToolContext): Promise<void> {
   await check("kafka-producer-perf-test sends all its records", async () => {
     await tools.output("kafka-topics", [
       ...server,
@@ -257,7 +257,7 @@ async function checkProducers({ check, tools, server }: Tooled): Promise<void> {
   });
 }
 
-async function checkOffsets({ check, tools, server }: Tooled): Promise<void> {
+async function checkOffsets({ check, tools, server }: ToolContext): Promise<void> {
   const offsets = (...words: string[]): Promise<string> =>
     tools.output("kafka-get-offsets", [...server, ...words]);
   await check("kafka-get-offsets by time and by range", async () => {
@@ -281,7 +281,7 @@ async function checkOffsets({ check, tools, server }: Tooled): Promise<void> {
   });
 }
 
-async function checkDeleting({ check, tools, server, folder }: Tooled): Promise<void> {
+async function checkDeleting({ check, tools, server, folder }: ToolContext): Promise<void> {
   await check("kafka-delete-records moves the start of the log", async () => {
     const file = path.join(folder, "offsets.json");
     const partitions = [{ topic: "timed", partition: 0, offset: 2 }];

@@ -15,7 +15,7 @@ import {
   makeGroups,
   resetQuestions,
 } from "./output/groups.ts";
-import { inNoOrder } from "./output/normalize-output.ts";
+import { sortLines } from "./output/normalize-output.ts";
 import {
   clusterQuestions,
   configQuestions,
@@ -37,7 +37,7 @@ const settings = {
 const groupTool = (words: string): Question => [
   "kafka-consumer-groups",
   words,
-  { plain: inNoOrder },
+  { plain: sortLines },
 ];
 
 /** The order matters, because later commands depend on the changes of earlier ones. */
@@ -71,9 +71,9 @@ export const sameOutput: Suite = {
       writeFiles(folder);
     });
     using ways = new OutputComparison(naru, kafka);
-    for (const [tool, words, asking] of questions) {
+    for (const [tool, words, options] of questions) {
       await check(`${tool} ${words}`, () =>
-        ways.ask(tool, split(words.replace("FOLDER", folder)), asking),
+        ways.ask(tool, split(words.replace("FOLDER", folder)), options),
       );
     }
     await checkDumps({ naru, kafka }, check);

@@ -76,7 +76,7 @@ export const packedKafkajs: Suite = {
       },
     );
     await checkTypes(context);
-    await checkCompany(context);
+    await checkDependentLibraries(context);
     await checkNest(context);
   },
 };
@@ -106,7 +106,7 @@ async function checkTypes({ check, note }: SuiteContext): Promise<void> {
   });
 }
 
-async function checkCompany({ check, target }: SuiteContext): Promise<void> {
+async function checkDependentLibraries({ check, target }: SuiteContext): Promise<void> {
   await using broker = await target.start({ settings });
   const run = async (
     name: string,

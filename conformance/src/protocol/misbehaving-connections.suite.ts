@@ -33,16 +33,17 @@ export const misbehavingConnections: Suite = {
     const writer = new NumberWriter({ topic: "numbers", partition: 0 }, () => broker);
     writer.start();
     await until("some load", 10_000, () => (writer.count > 500 ? true : undefined));
-    const company: WireConnection[] = [];
+    const openConnections: WireConnection[] = [];
     const startBytes = await residentBytes(broker.pid);
 
     await check(`${IDLE_CONNECTIONS} idle connections cost next to nothing`, async () => {
-      for (let i = 0; i < IDLE_CONNECTIONS; i += AT_ONCE) company.push(...(await openSome(broker)));
+      for (let i = 0; i < IDLE_CONNECTIONS; i += AT_ONCE)
+        openConnections.push(...(await openSome(broker)));
       await checkServed(broker, writer);
     });
     await check("half a frame, and then nothing: others are served", async () => {
       const half = await WireConnection.open(broker);
-      company.push(half);
+      openConnections.push(half);
       const frame = requestFrame(calls.metadata, 8, { topics: null }, 1);
       half.send(frame.subarray(0, frame.length - 3));
       await checkServed(broker, writer);
@@ -55,7 +56,7 @@ export const misbehavingConnections: Suite = {
         if (target.name !== "naru") return;
         for (let i = 0; i < 20; i += 1) {
           const liar = await WireConnection.open(broker);
-          company.push(liar);
+          openConnections.push(liar);
           const start = Buffer.alloc(1000);
           start.writeInt32BE(90 * 1024 * 1024, 0);
           start.writeInt16BE(0, 4);
@@ -69,10 +70,10 @@ export const misbehavingConnections: Suite = {
     );
     await checkNoise(check, broker, writer);
     await check("a client that asks and never reads holds up nobody", async () => {
-      await checkNeverReading(broker, writer, company);
+      await checkNeverReading(broker, writer, openConnections);
     });
     await check("memory is where it was", async () => {
-      for (const one of company) one[Symbol.dispose]();
+      for (const one of openConnections) one[Symbol.dispose]();
       await timers.setTimeout(500);
       const grownBytes = (await residentBytes(broker.pid)) - startBytes;
       note(`resident memory grew by ${Math.round(grownBytes / 1024 / 1024)} MB`);
@@ -157,7 +158,7 @@ async function checkServed(broker: RunningBroker, writer: NumberWriter): Promise
 async function checkNeverReading(
   broker: RunningBroker,
   writer: NumberWriter,
-  company: WireConnection[],
+  openConnections: WireConnection[],
 ): Promise<void> {
   {
     using connection = await WireConnection.open(broker);
@@ -169,7 +170,7 @@ async function checkNeverReading(
   }
   const beforeBytes = await residentBytes(broker.pid);
   const greedy = await WireConnection.open(broker);
-  company.push(greedy);
+  openConnections.push(greedy);
   greedy.socket.pause();
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 20_000_000 }];
   const draft = {

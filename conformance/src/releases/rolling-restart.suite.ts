@@ -50,14 +50,14 @@ async function upgrade({ folder, note }: SuiteContext): Promise<void> {
     await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
     await kafka.admin().createTopic({ name: "orders", numPartitions: 3 });
     using load = new JavaLoad(bootstrapServers, "orders", ["classic", "consumer"]);
-    await load.goesOn();
+    await load.waitForProgress();
     load.takeLongestGapMs();
     for (const sources of [repository, release.directory]) {
       for (const index of lines.keys()) {
         await interrupt(nodes[index]!);
         await start(index, sources);
         await untilHealthy(kafka);
-        await load.goesOn();
+        await load.waitForProgress();
       }
     }
     note(`${await load.finish()} records; longest gap: ${load.takeLongestGapMs()} ms`);

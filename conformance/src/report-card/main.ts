@@ -21,7 +21,7 @@ import { readResult, writeResult } from "./results.ts";
 import { runForeignSuite } from "./run-suite.ts";
 import { allSuites } from "./suites/all.ts";
 import { Tally } from "./tally.ts";
-import { losses, strictLosses, type Verdicts } from "./verdicts.ts";
+import { regressions, strictRegressions, type Verdicts } from "./verdicts.ts";
 
 const names = [...allSuites, ...otherBrokers].map(({ name }) => name);
 const USAGE = `Usage: npm run report-card -- [SUITE]... [options]
@@ -78,8 +78,10 @@ async function judgeAll({ values, positionals }: ReturnType<typeof parsed>): Pro
 
 /** Prints the summary, and returns the exit code. */
 function sumUp(): number {
-  for (const loss of tally.losses) console.log(`worse than before: ${loss}`);
-  console.log(`${tally.passed} passed, ${tally.losses.length} failed, ${tally.skipped} skipped`);
+  for (const regression of tally.regressions) console.log(`worse than before: ${regression}`);
+  console.log(
+    `${tally.passed} passed, ${tally.regressions.length} failed, ${tally.skipped} skipped`,
+  );
   return tally.exitCode;
 }
 
@@ -92,9 +94,9 @@ async function judgeSuite(suite: ForeignSuite, { only, resumes, isStrict }: Choi
   console.log(`  ${passed.length} passed on Naru, ${skipped.length} skipped themselves;`, others);
   tally.passed += passed.length + (isStrict ? 0 : now.wavering.length);
   const before = readResult<Verdicts>(suite.name);
-  const compare = isStrict ? strictLosses : losses;
+  const compare = isStrict ? strictRegressions : regressions;
   const worse = before === undefined ? [] : compare(before, now);
-  tally.losses.push(...worse.map((loss) => `${suite.name}: ${loss}`));
+  tally.regressions.push(...worse.map((regression) => `${suite.name}: ${regression}`));
   if (only === undefined && worse.length === 0) writeResult(suite.name, now);
 }
 
@@ -105,7 +107,9 @@ async function judgeClient(broker: OtherBroker): Promise<void> {
   tally.passed += now.passed;
   const known = before?.failed ?? now.failed;
   const worse = now.failed.filter((name) => !known.includes(name));
-  tally.losses.push(...worse.map((name) => `${broker.name}: '${name}' fails, and did not before.`));
+  tally.regressions.push(
+    ...worse.map((name) => `${broker.name}: '${name}' fails, and did not before.`),
+  );
   if (worse.length === 0) writeResult(broker.name, now);
 }
 

@@ -5,14 +5,14 @@ import { Tally } from "./tally.ts";
 test("a missing tool skips a suite outside CI", () => {
   const tally = new Tally();
   tally.skip("franz-go", "there is no go", {});
-  assert.deepEqual([tally.skipped, tally.losses, tally.exitCode], [1, [], 0]);
+  assert.deepEqual([tally.skipped, tally.regressions, tally.exitCode], [1, [], 0]);
 });
 
 test("a missing tool fails the command in CI, even if other suites pass", () => {
   const tally = new Tally();
   tally.passed += 10;
   tally.skip("franz-go", "there is no go", { CI: "true" });
-  assert.deepEqual(tally.losses, ["franz-go: cannot be skipped with CI=true: there is no go"]);
+  assert.deepEqual(tally.regressions, ["franz-go: cannot be skipped with CI=true: there is no go"]);
   assert.deepEqual([tally.skipped, tally.exitCode], [0, 1]);
 });
 

@@ -5,7 +5,7 @@ export class Tally {
   passed = 0;
   skipped = 0;
   /** One sentence for each result that fails the command. */
-  readonly losses: string[] = [];
+  readonly regressions: string[] = [];
 
   /**
    * Records a suite with a missing prerequisite. In CI, that is a failure unless the skip is
@@ -13,10 +13,10 @@ export class Tally {
    */
   skip(suite: string, reason: string, env: NodeJS.ProcessEnv = process.env): void {
     if (maySkip(reason, env)) this.skipped += 1;
-    else this.losses.push(`${suite}: cannot be skipped with CI=true: ${reason}`);
+    else this.regressions.push(`${suite}: cannot be skipped with CI=true: ${reason}`);
   }
 
   get exitCode(): number {
-    return this.losses.length === 0 && this.passed + this.skipped > 0 ? 0 : 1;
+    return this.regressions.length === 0 && this.passed + this.skipped > 0 ? 0 : 1;
   }
 }

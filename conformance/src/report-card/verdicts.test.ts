@@ -1,6 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isDue, losses, rounds, type Runs, strictLosses, verdictsOf } from "./verdicts.ts";
+import {
+  isDue,
+  regressions,
+  rounds,
+  type Runs,
+  strictRegressions,
+  verdictsOf,
+} from "./verdicts.ts";
 
 const dueRounds = (runs: Runs): string[] => rounds.filter((round) => isDue(round, runs));
 const nothing = verdictsOf([]);
@@ -45,7 +52,7 @@ test("a failed case that a crashed Apache Kafka run did not reach counts as fail
 test("new failures and new skips are regressions, but known failures and flaky tests are not", () => {
   const before = { ...nothing, passed: ["a", "b", "c"], failedOnNaruAlone: ["d"] };
   const now = { ...nothing, failedOnNaruAlone: ["a", "d"], skipped: ["b"], wavering: ["c"] };
-  assert.deepEqual(losses(before, now), [
+  assert.deepEqual(regressions(before, now), [
     "a fails on Naru alone, and did not before.",
     "b skips itself, and passed before.",
   ]);
@@ -59,7 +66,7 @@ test("in CI, a previously passing case that fails its first run is a regression 
     "naru-again": { ...naru, b: "passed" },
     "apache-kafka": { ...naru, a: "passed" },
   };
-  assert.deepEqual(strictLosses(before, verdictsOf([runs])), [
+  assert.deepEqual(strictRegressions(before, verdictsOf([runs])), [
     "a fails on Naru alone, and did not before.",
     "b failed on its first run and passed on its second.",
     "c fails on Naru and on Apache Kafka, and did not before.",
@@ -69,13 +76,13 @@ test("in CI, a previously passing case that fails its first run is a regression 
 test("in CI, a test that crashes before reporting its cases is a regression even if a rerun passes", () => {
   const before = { ...nothing, passed: ["file::a"] };
   const runs: Runs = { naru: { file: "failed" }, "naru-again": { "file::a": "passed" } };
-  assert.deepEqual(strictLosses(before, verdictsOf([runs])), [
+  assert.deepEqual(strictRegressions(before, verdictsOf([runs])), [
     "file failed on its first run and passed on its second.",
   ]);
 });
 
 test("in CI, failures that are in the committed result are not regressions", () => {
   const before = { ...nothing, wavering: ["a"], failedOnBoth: ["b"], failedOnNaruAlone: ["c"] };
-  assert.deepEqual(strictLosses(before, before), []);
-  assert.deepEqual(strictLosses(before, { ...nothing, wavering: ["b", "c"] }), []);
+  assert.deepEqual(strictRegressions(before, before), []);
+  assert.deepEqual(strictRegressions(before, { ...nothing, wavering: ["b", "c"] }), []);
 });

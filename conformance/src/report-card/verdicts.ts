@@ -48,7 +48,7 @@ export function verdictsOf(tests: readonly Runs[]): Verdicts {
 }
 
 /** Returns one sentence for each regression from the previous result. */
-export function losses(before: Verdicts, now: Verdicts): string[] {
+export function regressions(before: Verdicts, now: Verdicts): string[] {
   const known = new Set([...before.failedOnNaruAlone, ...before.failedOnBoth]);
   const passed = new Set(before.passed);
   return [
@@ -61,12 +61,12 @@ export function losses(before: Verdicts, now: Verdicts): string[] {
   ];
 }
 
-/** Like `losses`, but every new failure counts, whatever the outcome of its reruns. */
-export function strictLosses(before: Verdicts, now: Verdicts): string[] {
+/** Like `regressions`, but every new failure counts, whatever the outcome of its reruns. */
+export function strictRegressions(before: Verdicts, now: Verdicts): string[] {
   const known = new Set([...before.wavering, ...before.failedOnBoth, ...before.failedOnNaruAlone]);
   const isNew = (name: string): boolean => !known.has(name);
   return [
-    ...losses(before, now),
+    ...regressions(before, now),
     ...now.wavering
       .filter(isNew)
       .map((name) => `${name} failed on its first run and passed on its second.`),

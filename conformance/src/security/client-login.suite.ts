@@ -57,7 +57,7 @@ async function brokerCount(connection: BrokerConnection): Promise<number> {
   return response.brokers.length;
 }
 
-async function letIn(login: Login): Promise<void> {
+async function connectAndVerify(login: Login): Promise<void> {
   const connection = await connect(login);
   try {
     assert.equal(await brokerCount(connection), 1);
@@ -152,7 +152,7 @@ async function checkMechanisms(check: Check, kafka: SecuredKafka): Promise<void>
   });
   for (const mechanism of ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
     await check(`${mechanism}: the right password is let in`, () =>
-      letIn({ port, tls: { ca }, sasl: { mechanism, ...alice } }),
+      connectAndVerify({ port, tls: { ca }, sasl: { mechanism, ...alice } }),
     );
     await check(`${mechanism}: a wrong password fails at once and is shown nowhere`, async () => {
       const sasl = { mechanism, username: alice.username, password: "hunter2" };
@@ -167,7 +167,7 @@ async function checkMechanisms(check: Check, kafka: SecuredKafka): Promise<void>
     });
   }
   await check("OAUTHBEARER: a token is let in", () =>
-    letIn({ port, tls: { ca }, sasl: bearer(tokenOf("alice")) }),
+    connectAndVerify({ port, tls: { ca }, sasl: bearer(tokenOf("alice")) }),
   );
   await check("OAUTHBEARER: a token that is none fails at once", async () => {
     const error = await failureOf({ port, tls: { ca }, sasl: bearer("nonsense") });
@@ -179,7 +179,7 @@ async function checkMechanisms(check: Check, kafka: SecuredKafka): Promise<void>
 async function checkTls(check: Check, kafka: SecuredKafka): Promise<void> {
   const { ca, identity, saslSslPort, sslPort } = kafka;
   await check("a certificate is shown where the listener asks for one", () =>
-    letIn({ port: sslPort, tls: { ca, ...identity } }),
+    connectAndVerify({ port: sslPort, tls: { ca, ...identity } }),
   );
   const refusals: readonly (readonly [string, Login, RegExp])[] = [
     [
@@ -211,7 +211,7 @@ interface Failure extends Error {
 
 async function failureOf(login: Login): Promise<Failure> {
   try {
-    await letIn(login);
+    await connectAndVerify(login);
   } catch (error) {
     if (error instanceof Error) return error;
   }

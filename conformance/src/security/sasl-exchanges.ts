@@ -5,51 +5,51 @@ import { PASSWORD } from "@naru/harness/security/secured-broker";
 const USER = "viewer";
 const greeting = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
 
-type LoginTalk = (talk: RawSession) => Promise<unknown>;
+type SaslExchange = (session: RawSession) => Promise<unknown>;
 
-const saying =
-  (mechanism: string, ...messages: string[]): LoginTalk =>
-  async (talk) => {
-    const answers = [await talk.handshake(mechanism)];
-    for (const message of messages) answers.push(await talk.say(message));
+const exchangeOf =
+  (mechanism: string, ...messages: string[]): SaslExchange =>
+  async (session) => {
+    const answers = [await session.handshake(mechanism)];
+    for (const message of messages) answers.push(await session.say(message));
     return answers;
   };
 
 const scram =
-  (...words: Parameters<RawSession["scram"]>): LoginTalk =>
-  async (talk) =>
-    (await talk.scram(...words)).outcome;
+  (...words: Parameters<RawSession["scram"]>): SaslExchange =>
+  async (session) =>
+    (await session.scram(...words)).outcome;
 
 /**
  * SASL exchanges that each run on a new connection. PLAIN sessions expire, and SCRAM sessions do
  * not.
  */
-export const saslExchanges: Readonly<Record<string, LoginTalk>> = {
+export const saslExchanges: Readonly<Record<string, SaslExchange>> = {
   "no login": async () => "",
-  "ApiVersions twice": async (talk) => [
-    await talk.errorsOf("ApiVersions", greeting, 4),
-    await talk.errorsOf("ApiVersions", greeting, 4),
+  "ApiVersions twice": async (session) => [
+    await session.errorsOf("ApiVersions", greeting, 4),
+    await session.errorsOf("ApiVersions", greeting, 4),
   ],
-  "no handshake": (talk) => talk.say(`\0${USER}\0${PASSWORD}`),
-  "an unknown mechanism": async (talk) => {
-    const { errorCode, mechanisms } = await talk.ask<SaslHandshakeResponse>("SaslHandshake", {
+  "no handshake": (session) => session.say(`\0${USER}\0${PASSWORD}`),
+  "an unknown mechanism": async (session) => {
+    const { errorCode, mechanisms } = await session.ask<SaslHandshakeResponse>("SaslHandshake", {
       mechanism: "plain",
     });
     return [errorCode, mechanisms.toSorted()];
   },
-  "another request after the handshake": saying("PLAIN"),
-  PLAIN: async (talk) => [
-    await talk.handshake("PLAIN"),
-    await talk.ask("SaslAuthenticate", { authBytes: Buffer.from(`\0${USER}\0${PASSWORD}`) }),
+  "another request after the handshake": exchangeOf("PLAIN"),
+  PLAIN: async (session) => [
+    await session.handshake("PLAIN"),
+    await session.ask("SaslAuthenticate", { authBytes: Buffer.from(`\0${USER}\0${PASSWORD}`) }),
   ],
-  "PLAIN, wrong password": saying("PLAIN", `\0${USER}\0guess`),
-  "PLAIN, unknown user": saying("PLAIN", "\0mallory\0guess"),
-  "PLAIN, no password": saying("PLAIN", `\0${USER}\0`),
-  "PLAIN, no name": saying("PLAIN", "\0\0guess"),
-  "PLAIN, two parts": saying("PLAIN", "a\0b"),
-  "PLAIN, own authorization id": saying("PLAIN", `${USER}\0${USER}\0${PASSWORD}`),
-  "PLAIN, another authorization id": saying("PLAIN", `root\0${USER}\0${PASSWORD}`),
-  "PLAIN, a huge message": saying("PLAIN", "x".repeat(524_289)),
+  "PLAIN, wrong password": exchangeOf("PLAIN", `\0${USER}\0guess`),
+  "PLAIN, unknown user": exchangeOf("PLAIN", "\0mallory\0guess"),
+  "PLAIN, no password": exchangeOf("PLAIN", `\0${USER}\0`),
+  "PLAIN, no name": exchangeOf("PLAIN", "\0\0guess"),
+  "PLAIN, two parts": exchangeOf("PLAIN", "a\0b"),
+  "PLAIN, own authorization id": exchangeOf("PLAIN", `${USER}\0${USER}\0${PASSWORD}`),
+  "PLAIN, another authorization id": exchangeOf("PLAIN", `root\0${USER}\0${PASSWORD}`),
+  "PLAIN, a huge message": exchangeOf("PLAIN", "x".repeat(524_289)),
   SCRAM: scram(USER, PASSWORD),
   "SCRAM, wrong password": scram(USER, "guess"),
   "SCRAM, unknown user": scram("mallory", "guess"),
@@ -67,27 +67,30 @@ export const saslExchanges: Readonly<Record<string, LoginTalk>> = {
   "SCRAM, the nonce of old librdkafka": scram(USER, PASSWORD, {
     nonceOf: (whole) => `client${whole}`,
   }),
-  "OAUTHBEARER, no token": saying("OAUTHBEARER", "n,,"),
-  "OAUTHBEARER, a wrong token": saying(
+  "OAUTHBEARER, no token": exchangeOf("OAUTHBEARER", "n,,"),
+  "OAUTHBEARER, a wrong token": exchangeOf(
     "OAUTHBEARER",
     "n,,\u0001auth=Bearer nonsense\u0001\u0001",
     "\u0001",
   ),
-  "again, in a session without an end": async (talk) => [
-    await scram(USER, PASSWORD)(talk),
-    await saying("SCRAM-SHA-256", "x")(talk),
+  "again, in a session without an end": async (session) => [
+    await scram(USER, PASSWORD)(session),
+    await exchangeOf("SCRAM-SHA-256", "x")(session),
   ],
-  again: async (talk) => [await talk.plain(USER, PASSWORD), await talk.plain(USER, PASSWORD)],
-  "again, with a wrong password": async (talk) => [
-    await talk.plain(USER, PASSWORD),
-    await talk.plain(USER, "guess"),
+  again: async (session) => [
+    await session.plain(USER, PASSWORD),
+    await session.plain(USER, PASSWORD),
   ],
-  "again, as another user": async (talk) => [
-    await talk.plain(USER, PASSWORD),
-    await talk.plain("nobody", PASSWORD),
+  "again, with a wrong password": async (session) => [
+    await session.plain(USER, PASSWORD),
+    await session.plain(USER, "guess"),
   ],
-  "again, by another mechanism": async (talk) => [
-    await talk.plain(USER, PASSWORD),
-    await talk.handshake("SCRAM-SHA-256"),
+  "again, as another user": async (session) => [
+    await session.plain(USER, PASSWORD),
+    await session.plain("nobody", PASSWORD),
+  ],
+  "again, by another mechanism": async (session) => [
+    await session.plain(USER, PASSWORD),
+    await session.handshake("SCRAM-SHA-256"),
   ],
 };

@@ -86,7 +86,7 @@ export const securityAnswers: Suite = {
 };
 
 /** Creates the ACLs, topics, groups with offsets, and an open transaction. */
-async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
+async function createResources(secured: SecuredBroker): Promise<SampleTopic[]> {
   const admin = secured.kafka.admin();
   const names = ["orders-a", "secret"];
   await admin.createAcls(acls);
@@ -95,17 +95,17 @@ async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
     GROUP,
     names.map((topic) => ({ topic, partition: 0, offset: 0 })),
   );
-  using talk = await RawSession.open(network, secured.broker.bootstrap);
+  using session = await RawSession.open(network, secured.broker.bootstrap);
   const id = { transactionalId: TRANSACTIONAL_ID, transactionTimeoutMs: 900_000 };
   await until("an open transaction", 60_000, async () => {
-    await talk.ask("FindCoordinator", { keyType: 1, coordinatorKeys: [TRANSACTIONAL_ID] });
+    await session.ask("FindCoordinator", { keyType: 1, coordinatorKeys: [TRANSACTIONAL_ID] });
     const transaction = {
       ...id,
-      ...(await talk.ask("InitProducerId", id)),
+      ...(await session.ask("InitProducerId", id)),
       topics: names.map((name) => ({ name, partitions: [0] })),
     };
     return (
-      (await talk.errorsOf("AddPartitionsToTxn", { transactions: [transaction] })) === "NONE" ||
+      (await session.errorsOf("AddPartitionsToTxn", { transactions: [transaction] })) === "NONE" ||
       undefined
     );
   });
@@ -125,7 +125,7 @@ async function furnish(secured: SecuredBroker): Promise<SampleTopic[]> {
 }
 
 async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Answers> {
-  const topics = await furnish(secured);
+  const topics = await createResources(secured);
   const names = {
     topicNameOf: (id: string) => `id of ${topics.find(({ topicId }) => topicId === id)?.name}`,
     producerNameOf: (id: number) => (id < 0 ? "none" : "one"),
@@ -142,11 +142,15 @@ async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Ans
   });
   const answers: Answers = new Map();
   for (const user of users) {
-    using talk = await RawSession.open(network, secured.addresses.SASL_PLAINTEXT);
-    assert.equal(await talk.plain(user, PASSWORD), "");
+    using session = await RawSession.open(network, secured.addresses.SASL_PLAINTEXT);
+    assert.equal(await session.plain(user, PASSWORD), "");
     for (const [index, question] of asked.entries()) {
       const { api, request, version } = question;
-      const response = await within(`${api} ${version}`, 40_000, talk.ask(api, request, version));
+      const response = await within(
+        `${api} ${version}`,
+        40_000,
+        session.ask(api, request, version),
+      );
       answers.set(`security as ${user}, request ${index}`, {
         ...question,
         leaves: leavesOf(response, names),
@@ -159,8 +163,12 @@ async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Ans
 async function logIn({ addresses }: SecuredBroker): Promise<Answers> {
   const answers: Answers = new Map();
   for (const [name, converse] of Object.entries(saslExchanges)) {
-    using talk = await RawSession.open(network, addresses.SASL_PLAINTEXT);
-    const said = JSON.stringify([await converse(talk), await talk.probe(), await talk.probe()]);
+    using session = await RawSession.open(network, addresses.SASL_PLAINTEXT);
+    const said = JSON.stringify([
+      await converse(session),
+      await session.probe(),
+      await session.probe(),
+    ]);
     answers.set(`security, ${name}`, {
       api: "Login",
       version: 0,

@@ -78,8 +78,11 @@ export async function checkSameTools(
   });
   if (!isLong) return;
   await check("kafka-storage prints the same, but for the keys of a credential", async () => {
-    const withoutKeys = (await storageLife(theirs)).replace(/salt=.*?, iterations/, "iterations");
-    assert.equal(await storageLife(ours), withoutKeys);
+    const withoutKeys = (await formatAndStart(theirs)).replace(
+      /salt=.*?, iterations/,
+      "iterations",
+    );
+    assert.equal(await formatAndStart(ours), withoutKeys);
   });
   await check("kafka-storage formats several folders, and names initial controllers", async () =>
     assert.deepEqual(await quorumFolders(ours), await quorumFolders(theirs)),
@@ -111,7 +114,7 @@ const FORMAT = "format -t MkU3OEVBNTcwNTJENDM2Qk";
 /**
  * Formats a directory and returns the tool's output. Checks that its user can authenticate on Naru.
  */
-async function storageLife(runTool: RunTool): Promise<string> {
+async function formatAndStart(runTool: RunTool): Promise<string> {
   const folder = newFolder("storage");
   const said = await runStorage(runTool, { folder, names: ["data"] }, [
     "info",
@@ -122,8 +125,8 @@ async function storageLife(runTool: RunTool): Promise<string> {
     `${FORMAT} -s -g`,
   ]);
   await using broker = await startBroker({ dataDir: path.join(folder, "data"), security: {} });
-  using talk = await RawSession.open(nodeRuntime().network, broker.bootstrapServers);
-  assert.equal((await talk.scram("first", "pw")).outcome, "in");
+  using session = await RawSession.open(nodeRuntime().network, broker.bootstrapServers);
+  assert.equal((await session.scram("first", "pw")).outcome, "in");
   return said.replace(/directory\.id=[\w-]+/, "");
 }
 

@@ -10,8 +10,8 @@ import { bothTargets, type Suite } from "../runner/suite.ts";
 const RETENTION_MS = 2000;
 const CHECK_INTERVAL_MS = 1000;
 /** Tolerance for observing a file's deletion on a busy machine. */
-const SIGHT_MS = 250;
-const LOOK_MS = 50;
+const OBSERVATION_TOLERANCE_MS = 250;
+const POLL_MS = 50;
 const FULL_MS = 3000;
 const HALF_MS = 15_000;
 const BATCH_RECORDS = 100;
@@ -56,7 +56,10 @@ export const retention: Suite = {
       const late = segmentWatch.latestMs([...full.ends, ...half.ends]);
       note(`${segmentWatch.goneCount} segments went; the last to go was ${late} ms over its time.`);
       assert.ok(segmentWatch.goneCount > 5, "segments went");
-      assert.ok(late <= 2 * CHECK_INTERVAL_MS + SIGHT_MS, `${late} ms after its retention`);
+      assert.ok(
+        late <= 2 * CHECK_INTERVAL_MS + OBSERVATION_TOLERANCE_MS,
+        `${late} ms after its retention`,
+      );
     });
     await check("the cleaner had work all the while, and did it", () => {
       const file = path.join(broker.folder, "cleaner-offset-checkpoint");
@@ -91,7 +94,7 @@ async function write(
         continue;
       }
       count += 1;
-      if (Date.now() - timestamp > LOOK_MS) {
+      if (Date.now() - timestamp > POLL_MS) {
         timestamp = Date.now();
         batch = someRecords(timestamp);
       }
@@ -144,7 +147,7 @@ class SegmentWatch {
         this.#closed.set(base, { end: bases[index + 1]!, seenAt });
       }
       this.#present = new Set(bases.slice(0, -1));
-      await timers.setTimeout(LOOK_MS);
+      await timers.setTimeout(POLL_MS);
     }
   }
 

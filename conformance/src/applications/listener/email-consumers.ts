@@ -4,9 +4,9 @@ import { RunningProcess } from "@naru/harness/processes";
 import { librariesOf, springKafkaFolder, type SpringBootVersion } from "./spring-kafka.ts";
 
 /** A delivery attempt for an email, or its arrival in the dead-letter topic. */
-export interface EmailFate {
+export interface EmailEvent {
   readonly side: string;
-  readonly fate: "tried" | "dead";
+  readonly event: "tried" | "dead";
   readonly email: string;
   readonly topic: string;
 }
@@ -24,9 +24,9 @@ export function startEmailConsumer(options: {
   readonly folder: string;
   /** Additional Spring properties, as `--key=value`. */
   readonly settings: readonly string[];
-  readonly heard: (fate: EmailFate) => void;
+  readonly onEvent: (event: EmailEvent) => void;
 }): RunningProcess {
-  const { version, bootstrap, folder, settings, heard } = options;
+  const { version, bootstrap, folder, settings, onEvent } = options;
   let source = fs.readFileSync(path.join(springKafkaFolder, "EmailConsumer.java"), "utf8");
   if (version === 4) for (const [old, name] of NEW_NAMES) source = source.replace(old, name);
   const program = path.join(folder, `boot-${version}`, "EmailConsumer.java");
@@ -38,9 +38,9 @@ export function startEmailConsumer(options: {
     [...java, `--spring.kafka.bootstrap-servers=${bootstrap}`, ...settings],
     {
       onLine: (line) => {
-        const [fate, email, topic] = line.split("\t");
-        if ((fate !== "tried" && fate !== "dead") || !email || !topic) return;
-        heard({ side: `Spring Boot ${version}`, fate, email, topic });
+        const [event, email, topic] = line.split("\t");
+        if ((event !== "tried" && event !== "dead") || !email || !topic) return;
+        onEvent({ side: `Spring Boot ${version}`, event, email, topic });
       },
     },
   );

@@ -3,7 +3,7 @@ import { Kafka } from "@naru/client";
 import { deadLetters, KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { until } from "@naru/harness/waiting";
-import { startEmailConsumer, type EmailFate } from "./email-consumers.ts";
+import { startEmailConsumer, type EmailEvent } from "./email-consumers.ts";
 
 const EMAIL_COUNT = 600;
 const ATTEMPTS = 5;
@@ -33,7 +33,7 @@ const ourName = `consumer-${group}-retry-3`;
  */
 export class SharedEmails implements AsyncDisposable {
   readonly kafka: Kafka;
-  readonly #fates: EmailFate[] = [];
+  readonly #events: EmailEvent[] = [];
   readonly #listeners: KafkaListeners;
   readonly #springs: readonly ReturnType<typeof startEmailConsumer>[];
 
@@ -44,13 +44,13 @@ export class SharedEmails implements AsyncDisposable {
       logger: silentLogger,
     });
     this.#listeners = new KafkaListeners(this.kafka);
-    const heard = (fate: EmailFate): void => void this.#fates.push(fate);
+    const onEvent = (event: EmailEvent): void => void this.#events.push(event);
     // A partition that was paused for a retry is not fetched until the in-flight fetch completes.
     const settings = ["--spring.kafka.consumer.fetch-max-wait=20ms"];
     const named = [...settings, `--spring.kafka.consumer.client-id=${springBoot4Name}`];
     this.#springs = [
-      startEmailConsumer({ version: 3, bootstrap, folder, settings, heard }),
-      startEmailConsumer({ version: 4, bootstrap, folder, settings: named, heard }),
+      startEmailConsumer({ version: 3, bootstrap, folder, settings, onEvent }),
+      startEmailConsumer({ version: 4, bootstrap, folder, settings: named, onEvent }),
     ];
   }
 
@@ -66,8 +66,8 @@ export class SharedEmails implements AsyncDisposable {
   }
 
   async #listen(): Promise<void> {
-    const say = (fate: EmailFate["fate"], email: string, topic: string): void => {
-      this.#fates.push({ side: "ours", fate, email, topic });
+    const record = (event: EmailEvent["event"], email: string, topic: string): void => {
+      this.#events.push({ side: "ours", event, email, topic });
     };
     this.#listeners.listen(
       "email.send",
@@ -78,10 +78,10 @@ export class SharedEmails implements AsyncDisposable {
           backoff: { delay: 100, multiplier: 2 },
           dltTopicSuffix: ".dlt",
         },
-        dltHandler: (email, { topic }) => say("dead", email, topic),
+        dltHandler: (email, { topic }) => record("dead", email, topic),
       },
       (email, { topic, attempt }) => {
-        say("tried", email, topic);
+        record("tried", email, topic);
         if (attempt <= failuresOf(email)) throw new Error("not yet");
       },
     );
@@ -113,11 +113,11 @@ export class SharedEmails implements AsyncDisposable {
   /** Returns the applications that retried an email after it failed in another application. */
   takenOver(): Set<string> {
     const taken = new Set<string>();
-    const last = new Map<string, EmailFate>();
-    for (const fate of this.#tried.toSorted((a, b) => place(a) - place(b))) {
-      const before = last.get(fate.email);
-      if (before !== undefined && before.side !== fate.side) taken.add(fate.side);
-      last.set(fate.email, fate);
+    const last = new Map<string, EmailEvent>();
+    for (const event of this.#tried.toSorted((a, b) => place(a) - place(b))) {
+      const before = last.get(event.email);
+      if (before !== undefined && before.side !== event.side) taken.add(event.side);
+      last.set(event.email, event);
     }
     return taken;
   }
@@ -129,8 +129,8 @@ export class SharedEmails implements AsyncDisposable {
     await Promise.all(this.#springs.map(({ exited }) => exited));
   }
 
-  get #tried(): EmailFate[] {
-    return this.#fates.filter(({ fate }) => fate === "tried");
+  get #tried(): EmailEvent[] {
+    return this.#events.filter(({ event }) => event === "tried");
   }
 
   /** Waits until all emails are processed, and checks the number of attempts for each. */
@@ -143,10 +143,10 @@ export class SharedEmails implements AsyncDisposable {
       }),
     );
     const total = [...expected.values()].reduce((sum, each) => sum + each.tries + each.deaths, 0);
-    await until("every email is done", LIMIT_MS, () => this.#fates.length >= total || undefined);
+    await until("every email is done", LIMIT_MS, () => this.#events.length >= total || undefined);
     const seen = new Map(emails.map((email) => [email, { tries: 0, deaths: 0 }]));
-    for (const { fate, email } of this.#fates)
-      seen.get(email)![fate === "dead" ? "deaths" : "tries"] += 1;
+    for (const { event, email } of this.#events)
+      seen.get(email)![event === "dead" ? "deaths" : "tries"] += 1;
     assert.deepEqual(seen, expected);
   }
 }
@@ -155,6 +155,6 @@ function failuresOf(email: string): number {
   return Number(email.split(" ")[1]);
 }
 
-function place({ topic }: EmailFate): number {
+function place({ topic }: EmailEvent): number {
   return chain.indexOf(topic.slice("email.send".length));
 }

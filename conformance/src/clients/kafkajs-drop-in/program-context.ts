@@ -107,19 +107,19 @@ export class Stage {
       .map(({ offset }) => offset);
   }
 
-  async until(isSo: () => unknown): Promise<void> {
-    await until(String(isSo), LIMIT_MS, async () => (await isSo()) || undefined);
+  async until(condition: () => unknown): Promise<void> {
+    await until(String(condition), LIMIT_MS, async () => (await condition()) || undefined);
   }
 
   /**
    * Returns whether a condition becomes true in time. Waits only briefly with KafkaJS, where it
    * never does.
    */
-  happens(isSo: () => unknown): Promise<boolean> {
+  happens(condition: () => unknown): Promise<boolean> {
     return until(
       "it",
       this.#side === "ours" ? LIMIT_MS : NEVER_MS,
-      () => Boolean(isSo()) || undefined,
+      () => Boolean(condition()) || undefined,
     ).catch(() => false);
   }
 

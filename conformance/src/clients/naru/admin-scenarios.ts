@@ -332,7 +332,7 @@ const ATTEMPTS = 500;
 /**
  * Polls a condition, because brokers apply a metadata change after the controller acknowledges it.
  */
-async function until(isSo: () => Promise<boolean>): Promise<void> {
-  for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) if (await isSo()) return;
+async function until(condition: () => Promise<boolean>): Promise<void> {
+  for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) if (await condition()) return;
   assert.fail(`it is not so after ${ATTEMPTS} questions`);
 }

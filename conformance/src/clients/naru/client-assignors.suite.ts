@@ -45,7 +45,7 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
   const dice = new SeededRandom(seed);
   const questions: object[] = [];
   const groups: GroupToAssign[] = [];
-  const ours: Shares[] = [];
+  const ours: PartitionsByMember[] = [];
   for (let count = GROUP_COUNT; count > 0; count -= 1) {
     const random = new RandomClientGroup(dice, assignor);
     for (let turn = 0; turn < TURN_COUNT; turn += 1) {
@@ -54,28 +54,31 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
       groups.push(group);
       questions.push(question(name, group));
       ours.push(plain(group, assignment));
-      random.goOn(assignment);
+      random.advance(assignment);
     }
   }
-  const theirs = (await askKafka(questions, clientAssignorsFile)) as Shares[];
+  const theirs = (await askKafka(questions, clientAssignorsFile)) as PartitionsByMember[];
   let invalidCount = 0;
   for (const [index, answer] of theirs.entries()) {
-    if (givesUnread(groups[index]!, answer)) invalidCount += 1;
+    if (assignsUnsubscribedTopic(groups[index]!, answer)) invalidCount += 1;
     else assert.deepEqual(ours[index], answer, JSON.stringify(questions[index]));
-    assert.ok(!givesUnread(groups[index]!, ours[index]!), JSON.stringify(questions[index]));
+    assert.ok(
+      !assignsUnsubscribedTopic(groups[index]!, ours[index]!),
+      JSON.stringify(questions[index]),
+    );
   }
   assert.ok(invalidCount <= theirs.length / 100, `${invalidCount} of Kafka's are invalid`);
 }
 
 /** Assigned topic partitions by member id. */
-type Shares = Readonly<Record<string, readonly string[]>>;
+type PartitionsByMember = Readonly<Record<string, readonly string[]>>;
 
 /**
  * Returns whether a member is assigned a topic that it does not subscribe to. Kafka's
  * StickyAssignor occasionally does this if a member missed a generation and changed its
  * subscription.
  */
-function givesUnread({ members }: GroupToAssign, shares: Shares): boolean {
+function assignsUnsubscribedTopic({ members }: GroupToAssign, shares: PartitionsByMember): boolean {
   return members.some(({ memberId, topics }) =>
     (shares[memberId] ?? []).some((name) => !topics.includes(name.replace(/-\d+$/, ""))),
   );
@@ -93,7 +96,7 @@ function question(assignor: string, { members, topics }: GroupToAssign): object 
   };
 }
 
-function plain({ members }: GroupToAssign, assignment: GroupAssignment): Shares {
+function plain({ members }: GroupToAssign, assignment: GroupAssignment): PartitionsByMember {
   return Object.fromEntries(
     members.map(({ memberId }) => {
       const partitions = assignment.get(memberId) ?? [];

@@ -67,7 +67,7 @@ export class RandomClientGroup {
   }
 
   /** Applies the assignment, which some members miss, then makes up to two random changes. */
-  goOn(assignment: GroupAssignment): void {
+  advance(assignment: GroupAssignment): void {
     this.#generationId += 1;
     for (const member of this.#members) {
       if (this.#dice.chance(0.1)) continue;

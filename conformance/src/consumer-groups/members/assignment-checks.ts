@@ -1,5 +1,5 @@
 /** The assigned partitions of each member, keyed by member name. */
-export type Division = ReadonlyMap<string, readonly number[]>;
+export type Assignment = ReadonlyMap<string, readonly number[]>;
 
 /** The assignment strategy for a single topic that all members subscribe to. */
 export type Assignor = "range" | "roundrobin" | "uniform" | "cooperative-sticky";
@@ -11,23 +11,23 @@ export const stickyAssignors: ReadonlySet<Assignor> = new Set(["uniform", "coope
  * Describes how an assignment violates the assignor's guarantees. Returns undefined if it is valid.
  */
 export function assignmentViolation(
-  division: Division,
+  assignment: Assignment,
   assignor: Assignor,
   partitions: number,
 ): string | undefined {
   const owners = Array.from({ length: partitions }, () => [] as string[]);
-  for (const [member, owned] of division) for (const one of owned) owners[one]?.push(member);
+  for (const [member, owned] of assignment) for (const one of owned) owners[one]?.push(member);
   const wrong = owners.findIndex((members) => members.length !== 1);
   if (wrong >= 0) return `partition ${wrong} is owned by [${owners[wrong]!.join(", ")}]`;
-  const sizes = [...division.values()].map(({ length }) => length);
+  const sizes = [...assignment.values()].map(({ length }) => length);
   if (Math.max(...sizes) - Math.min(...sizes) > 1) return `uneven: ${sizes.join(", ")}`;
-  if (assignor === "range") return rangeFault(owners.flat());
-  if (assignor === "roundrobin") return roundRobinFault(owners.flat(), division.size);
+  if (assignor === "range") return rangeViolation(owners.flat());
+  if (assignor === "roundrobin") return roundRobinViolation(owners.flat(), assignment.size);
   return undefined;
 }
 
 /** Checks that each member has one contiguous range, and that longer ranges come first. */
-function rangeFault(owners: readonly string[]): string | undefined {
+function rangeViolation(owners: readonly string[]): string | undefined {
   const runs: { owner: string; length: number }[] = [];
   for (const owner of owners) {
     const last = runs.at(-1);
@@ -44,7 +44,7 @@ function rangeFault(owners: readonly string[]): string | undefined {
 }
 
 /** Checks that consecutive partitions cycle through the members. */
-function roundRobinFault(owners: readonly string[], members: number): string | undefined {
+function roundRobinViolation(owners: readonly string[], members: number): string | undefined {
   const wrong = owners.findIndex((owner, index) => owner !== owners[index % members]);
   if (wrong < 0) return undefined;
   return `partition ${wrong} is not of the member of ${wrong % members}: ${owners.join(", ")}`;

@@ -29,11 +29,11 @@ export interface Client {
    * After a rebalance, the client still delivers and commits buffered records, then fetches them
    * again. This also happens with Apache Kafka. Only at-least-once delivery is checked.
    */
-  readonly readsAgain?: true;
+  readonly redelivers?: true;
   readonly program: (options: MemberOptions) => readonly string[];
 }
 
-type Program = Pick<Client, "need" | "program" | "isKcat" | "readsAgain">;
+type Program = Pick<Client, "need" | "program" | "isKcat" | "redelivers">;
 
 function nodeProgram(file: string): Program {
   const program = path.join(import.meta.dirname, file);
@@ -44,7 +44,7 @@ function nodeProgram(file: string): Program {
 }
 
 const kafkaJs = nodeProgram("kafkajs-member.ts");
-const platformatic: Program = { ...nodeProgram("platformatic-member.ts"), readsAgain: true };
+const platformatic: Program = { ...nodeProgram("platformatic-member.ts"), redelivers: true };
 
 const naru: Program = {
   need: { missing: async () => undefined },

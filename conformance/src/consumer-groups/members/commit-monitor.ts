@@ -11,13 +11,13 @@ const OFFSET_FETCH_VERSION = 7;
 /** Polls a group's committed offsets and checks that they never decrease. */
 export class CommitMonitor {
   /** Offset regressions, and any error that stopped the polling. */
-  readonly faults: string[] = [];
+  readonly violations: string[] = [];
   readonly committed: number[];
   readonly #connection: WireConnection;
   readonly #group: string;
   readonly #topic: string;
   readonly #onCommit: (partition: number, offset: number) => void;
-  #isOver = false;
+  #isStopped = false;
   #running: Promise<unknown> | undefined;
 
   private constructor(connection: WireConnection, options: WatchOptions) {
@@ -35,24 +35,24 @@ export class CommitMonitor {
       return found.errorCode === 0 ? found : undefined;
     });
     const watch = new CommitMonitor(await WireConnection.open(coordinator), options);
-    watch.#running = watch.#run().catch((error: unknown) => watch.faults.push(String(error)));
+    watch.#running = watch.#run().catch((error: unknown) => watch.violations.push(String(error)));
     return watch;
   }
 
   async stop(): Promise<void> {
-    this.#isOver = true;
+    this.#isStopped = true;
     await this.#running;
     this.#connection[Symbol.dispose]();
   }
 
   async #run(): Promise<void> {
-    while (!this.#isOver) {
-      await this.#look();
+    while (!this.#isStopped) {
+      await this.#poll();
       await timers.setTimeout(PAUSE_MS);
     }
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const partitionIndexes = [...this.committed.keys()];
     const { topics } = await this.#connection.response(calls.offsetFetch, OFFSET_FETCH_VERSION, {
       groupId: this.#group,
@@ -63,7 +63,7 @@ export class CommitMonitor {
       if (errorCode !== 0 || committedOffset < 0) continue;
       const before = this.committed[partitionIndex]!;
       if (committedOffset < before) {
-        this.faults.push(`partition ${partitionIndex}: ${before}, then ${committedOffset}`);
+        this.violations.push(`partition ${partitionIndex}: ${before}, then ${committedOffset}`);
       }
       if (committedOffset > before) this.#onCommit(partitionIndex, committedOffset);
       this.committed[partitionIndex] = committedOffset;

@@ -4,7 +4,7 @@ import { until } from "@naru/harness/waiting";
 import type { Client } from "./clients.ts";
 import { CommitMonitor } from "./commit-monitor.ts";
 import { MemberProcesses } from "./member-processes.ts";
-import { type Assignor, type Division, assignmentViolation } from "./assignment-checks.ts";
+import { type Assignor, type Assignment, assignmentViolation } from "./assignment-checks.ts";
 import { GroupLedger } from "./ledger.ts";
 import { TopicWriter } from "./writer.ts";
 
@@ -41,7 +41,7 @@ export class GroupUnderLoad implements AsyncDisposable {
   readonly #ledger: GroupLedger;
   readonly #writer: TopicWriter;
   readonly #watch: CommitMonitor;
-  readonly #crews = new Set<MemberProcesses>();
+  readonly #allProcesses = new Set<MemberProcesses>();
   readonly #present = new Set<MemberProcesses>();
 
   private constructor(
@@ -71,7 +71,7 @@ export class GroupUnderLoad implements AsyncDisposable {
 
   /** Starts `members` members that join the group. */
   join(client: Client, name: string, members: number): MemberProcesses {
-    const crew = new MemberProcesses(
+    const processes = new MemberProcesses(
       client,
       {
         bootstrap: this.#broker.bootstrap,
@@ -86,63 +86,63 @@ export class GroupUnderLoad implements AsyncDisposable {
       },
       this.#ledger,
     );
-    this.#crews.add(crew);
-    this.#present.add(crew);
-    return crew;
+    this.#allProcesses.add(processes);
+    this.#present.add(processes);
+    return processes;
   }
 
-  async leave(crew: MemberProcesses): Promise<void> {
-    if (crew.client.isKcat === true) {
+  async leave(processes: MemberProcesses): Promise<void> {
+    if (processes.client.isKcat === true) {
       await this.#writer.pause();
       await this.#allRead();
     }
-    this.#present.delete(crew);
-    await crew.leave();
-    this.#writer.goOn();
+    this.#present.delete(processes);
+    await processes.leave();
+    this.#writer.resume();
   }
 
-  async kill(crew: MemberProcesses): Promise<void> {
-    this.#present.delete(crew);
-    await crew.kill();
+  async kill(processes: MemberProcesses): Promise<void> {
+    this.#present.delete(processes);
+    await processes.kill();
   }
 
   /** Suspends the members with SIGSTOP, so that the broker must expire them. */
-  pause(crew: MemberProcesses): void {
-    this.#present.delete(crew);
-    crew.pause();
+  pause(processes: MemberProcesses): void {
+    this.#present.delete(processes);
+    processes.pause();
   }
 
-  goOn(crew: MemberProcesses): void {
-    crew.goOn();
-    this.#present.add(crew);
+  resume(processes: MemberProcesses): void {
+    processes.resume();
+    this.#present.add(processes);
   }
 
   /**
    * Waits until the active members have a valid assignment, and checks that new records are
    * consumed exactly once. Returns the assignment.
    */
-  async stable(when: string, assignor = this.#options.assignor): Promise<Division> {
+  async stable(when: string, assignor = this.#options.assignor): Promise<Assignment> {
     const { partitions } = this.#options;
-    const members = [...this.#present].flatMap((crew) => crew.members);
-    const { division, from, to } = await until(when, STABLE_MS, async () => {
-      const found = this.#ledger.division(members);
-      const fault = assignmentViolation(found, assignor, partitions);
-      if (fault !== undefined) throw new Error(`${fault}\n${this.#said()}`);
+    const members = [...this.#present].flatMap((processes) => processes.members);
+    const { assignment, from, to } = await until(when, STABLE_MS, async () => {
+      const found = this.#ledger.assignment(members);
+      const violation = assignmentViolation(found, assignor, partitions);
+      if (violation !== undefined) throw new Error(`${violation}\n${this.#recentErrors()}`);
       const { changes } = this.#ledger;
       const start = [...this.#writer.ends];
-      await this.#growth(start);
+      await this.#waitForNewRecords(start);
       const end = [...this.#writer.ends];
       await until("what was written is read", READ_MS, () =>
         this.#ledger.notRead(0, start, end).length === 0 ? true : undefined,
       );
       if (changes !== this.#ledger.changes) throw new Error("the group changed again");
-      return { division: found, from: start, to: end };
+      return { assignment: found, from: start, to: end };
     });
-    if (!this.#readsAgain) {
+    if (!this.#redelivers) {
       const wrong = this.#ledger.notRead(1, from, to);
       assert.deepEqual(wrong, [], `${when}: what a stable group reads, it reads once`);
     }
-    return division;
+    return assignment;
   }
 
   /** Stops the load, and checks that all records were consumed and committed with no violation. */
@@ -155,15 +155,15 @@ export class GroupUnderLoad implements AsyncDisposable {
       if (committed.every((offset, partition) => offset === ends[partition])) return true;
       throw new Error(`committed are ${committed.join(", ")}, expected ${ends.join(", ")}`);
     });
-    for (const crew of this.#present) await this.leave(crew);
-    if (!this.#readsAgain) {
-      assert.deepEqual(this.#watch.faults, [], "committed offsets must not go back");
+    for (const processes of this.#present) await this.leave(processes);
+    if (!this.#redelivers) {
+      assert.deepEqual(this.#watch.violations, [], "committed offsets must not go back");
     }
-    this.#ledger.check({ readsAgain: this.#readsAgain });
+    this.#ledger.check({ redelivers: this.#redelivers });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    for (const crew of this.#crews) await crew.kill();
+    for (const processes of this.#allProcesses) await processes.kill();
     await Promise.all([this.#writer.stop(), this.#watch.stop()]);
   }
 
@@ -174,15 +174,15 @@ export class GroupUnderLoad implements AsyncDisposable {
       const unread = this.#ledger.notRead(0, start, ends);
       if (unread.length === 0) return true;
       const some = unread.slice(0, 20).join(", ");
-      throw new Error(`${unread.length} are not: ${some}\n${this.#said()}`);
+      throw new Error(`${unread.length} are not: ${some}\n${this.#recentErrors()}`);
     });
   }
 
-  get #readsAgain(): boolean {
-    return [...this.#crews].some(({ client }) => client.readsAgain === true);
+  get #redelivers(): boolean {
+    return [...this.#allProcesses].some(({ client }) => client.redelivers === true);
   }
 
-  async #growth(start: readonly number[]): Promise<void> {
+  async #waitForNewRecords(start: readonly number[]): Promise<void> {
     await until("records are written", READ_MS, () =>
       this.#writer.ends.every((end, index) => end >= start[index]! + ROUND_RECORDS)
         ? true
@@ -190,7 +190,7 @@ export class GroupUnderLoad implements AsyncDisposable {
     );
   }
 
-  #said(): string {
-    return [...this.#crews].map(({ lastWords }) => lastWords).join("\n");
+  #recentErrors(): string {
+    return [...this.#allProcesses].map(({ recentErrors }) => recentErrors).join("\n");
   }
 }

@@ -1,6 +1,6 @@
 /** Runs group members with KafkaJS. `member-program.ts` defines the input and output. */
 import kafkaJs, { type Consumer } from "kafkajs";
-import { inputEnded, optionsOf, Voice } from "./member-program.ts";
+import { inputEnded, optionsOf, EventPrinter } from "./member-program.ts";
 
 const options = optionsOf(process.argv.slice(2));
 const { topic } = options;
@@ -11,18 +11,18 @@ const kafka = new kafkaJs.Kafka({
   retry: { initialRetryTime: 100, retries: 50 },
 });
 
-async function startMember(voice: Voice): Promise<Consumer> {
+async function startMember(printer: EventPrinter): Promise<Consumer> {
   const consumer = kafka.consumer({
     groupId: options.group,
     sessionTimeout: options.sessionMs,
     heartbeatInterval: options.heartbeatMs,
     maxWaitTimeInMs: 200,
   });
-  consumer.on("consumer.rebalancing", () => voice.has([]));
+  consumer.on("consumer.rebalancing", () => printer.setAssignment([]));
   consumer.on("consumer.group_join", ({ payload }) => {
     // An eager rebalance revokes all partitions and resumes from the committed offsets.
-    voice.has([]);
-    voice.has(payload.memberAssignment[topic] ?? []);
+    printer.setAssignment([]);
+    printer.setAssignment(payload.memberAssignment[topic] ?? []);
   });
   await consumer.connect();
   await consumer.subscribe({ topic, fromBeginning: true });
@@ -31,12 +31,12 @@ async function startMember(voice: Voice): Promise<Consumer> {
     eachBatch: async ({ batch: { partition, messages } }) => {
       const offsets = messages.map(({ offset }) => Number(offset));
       const offset = offsets.at(-1)! + 1;
-      voice.say({ event: "records", partition, offsets });
+      printer.print({ event: "records", partition, offsets });
       try {
         await consumer.commitOffsets([{ topic, partition, offset: String(offset) }]);
-        voice.say({ event: "committed", partition, offset });
+        printer.print({ event: "committed", partition, offset });
       } catch (error) {
-        voice.refused(error);
+        printer.refused(error);
       }
     },
   });
@@ -44,7 +44,7 @@ async function startMember(voice: Voice): Promise<Consumer> {
 }
 
 const members = Array.from({ length: options.members }, (_, index) =>
-  startMember(new Voice(`${options.name}-${index}`)),
+  startMember(new EventPrinter(`${options.name}-${index}`)),
 );
 await inputEnded();
 for (const member of await Promise.all(members)) await member.disconnect();

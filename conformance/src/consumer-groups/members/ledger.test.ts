@@ -52,5 +52,5 @@ test("reports unread and duplicate records, and the current assignment", () => {
   assert.deepEqual(ledger.notRead(0, [0], [5]), ["0-3: 0", "0-4: 0"]);
   assert.deepEqual(ledger.notRead(1, [0], [3]), ["0-2: 2"]);
   assert.equal(ledger.timesRead(0, 2), 2);
-  assert.deepEqual([...ledger.division(["a", "b", "c"]).values()], [[0], [0], []]);
+  assert.deepEqual([...ledger.assignment(["a", "b", "c"]).values()], [[0], [0], []]);
 });

@@ -10,7 +10,7 @@
  * record is logged before its commit, so delayed output cannot cause a false failure.
  */
 import assert from "node:assert/strict";
-import type { Division } from "./assignment-checks.ts";
+import type { Assignment } from "./assignment-checks.ts";
 import type { MemberEvent } from "./member-program.ts";
 
 /** Records the events of one group's members. */
@@ -46,7 +46,7 @@ export class GroupLedger {
   }
 
   /** Returns the current assignment of these members, according to their events. */
-  division(members: readonly string[]): Division {
+  assignment(members: readonly string[]): Assignment {
     return new Map(
       members.map((member) => [
         member,
@@ -76,10 +76,10 @@ export class GroupLedger {
     return found;
   }
 
-  /** Verifies the events in time order. With `readsAgain`, members may rewind but not skip. */
-  check({ readsAgain }: { readonly readsAgain: boolean } = { readsAgain: false }): void {
+  /** Verifies the events in time order. With `redelivers`, members may rewind but not skip. */
+  check({ redelivers }: { readonly redelivers: boolean } = { redelivers: false }): void {
     const checks = this.#times.map(
-      (_, partition) => new PartitionCheck(`partition ${partition}`, readsAgain),
+      (_, partition) => new PartitionCheck(`partition ${partition}`, redelivers),
     );
     for (const event of this.#events.toSorted((a, b) => a.at - b.at)) {
       if (event.event === "records") {
@@ -102,14 +102,14 @@ interface Reading {
 
 class PartitionCheck {
   readonly #name: string;
-  readonly #readsAgain: boolean;
+  readonly #redelivers: boolean;
   readonly #readings = new Map<string, Reading>();
   readonly #commits: { readonly at: number; readonly offset: number }[] = [];
   #highestRead = -1;
 
-  constructor(name: string, readsAgain: boolean) {
+  constructor(name: string, redelivers: boolean) {
     this.#name = name;
-    this.#readsAgain = readsAgain;
+    this.#redelivers = redelivers;
   }
 
   assigned({ member, at }: MemberEvent): void {
@@ -139,12 +139,12 @@ class PartitionCheck {
       const before = this.#commits.filter(({ at }) => at < reading.assignedAt);
       const committed = Math.max(0, ...before.map(({ offset }) => offset));
       assert.ok(
-        this.#readsAgain || first >= committed,
+        this.#redelivers || first >= committed,
         `${who} begins at ${first}, committed was ${committed}`,
       );
       const end = this.#highestRead + 1;
       assert.ok(first <= end, `${who} begins at ${first}, nobody has read beyond ${end}`);
-    } else if (!this.#readsAgain || first > reading.next) {
+    } else if (!this.#redelivers || first > reading.next) {
       assert.equal(first, reading.next, `${who} goes on at ${first}, after ${reading.next - 1}`);
     }
     const expected = offsets.map((_, index) => first + index);

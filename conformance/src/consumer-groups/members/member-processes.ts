@@ -33,7 +33,7 @@ export class MemberProcesses {
   }
 
   /** Recent errors and standard error output, for failure messages. */
-  get lastWords(): string {
+  get recentErrors(): string {
     const said = this.#processes.map(({ stderr }) => stderr.slice(-500)).join("");
     return `${this.members[0]}...: ${[...new Set(this.#refused.slice(-20))].join("; ")} ${said}`;
   }
@@ -56,7 +56,7 @@ export class MemberProcesses {
     for (const one of this.#processes) one.signal("SIGSTOP");
   }
 
-  goOn(): void {
+  resume(): void {
     for (const one of this.#processes) one.signal("SIGCONT");
   }
 

@@ -32,7 +32,7 @@ export type MemberEvent = {
   | { readonly event: "refused"; readonly message: string }
 );
 
-type Said = MemberEvent extends infer Event
+type EventBody = MemberEvent extends infer Event
   ? Event extends MemberEvent
     ? Omit<Event, "at" | "member">
     : never
@@ -61,7 +61,7 @@ export function optionsOf(words: readonly string[]): MemberOptions {
 }
 
 /** Prints a member's events. Tracks the assignment, so that only changes are printed. */
-export class Voice {
+export class EventPrinter {
   readonly member: string;
   #owned: readonly number[] = [];
 
@@ -69,22 +69,25 @@ export class Voice {
     this.member = member;
   }
 
-  say(said: Said): void {
+  print(said: EventBody): void {
     const at = performance.timeOrigin + performance.now();
     process.stdout.write(`${JSON.stringify({ at, member: this.member, ...said })}\n`);
   }
 
   /** Sets the full assignment, and prints the revoked and newly assigned partitions. */
-  has(partitions: readonly number[]): void {
+  setAssignment(partitions: readonly number[]): void {
     const revoked = this.#owned.filter((one) => !partitions.includes(one));
     const assigned = partitions.filter((one) => !this.#owned.includes(one));
-    if (revoked.length > 0) this.say({ event: "revoked", partitions: revoked });
-    if (assigned.length > 0) this.say({ event: "assigned", partitions: assigned });
+    if (revoked.length > 0) this.print({ event: "revoked", partitions: revoked });
+    if (assigned.length > 0) this.print({ event: "assigned", partitions: assigned });
     this.#owned = partitions;
   }
 
   refused(error: unknown): void {
-    this.say({ event: "refused", message: error instanceof Error ? error.message : String(error) });
+    this.print({
+      event: "refused",
+      message: error instanceof Error ? error.message : String(error),
+    });
   }
 }
 

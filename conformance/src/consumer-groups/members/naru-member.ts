@@ -1,6 +1,6 @@
 /** Runs group members with @naru/client. `member-program.ts` defines the input and output. */
 import { Kafka, type Consumer, type PartitionAssignor } from "@naru/client";
-import { inputEnded, optionsOf, Voice } from "./member-program.ts";
+import { inputEnded, optionsOf, EventPrinter } from "./member-program.ts";
 
 const options = optionsOf(process.argv.slice(2));
 const { topic } = options;
@@ -22,7 +22,7 @@ const asKafkaJs: PartitionAssignor = {
   },
 };
 
-function newConsumer(voice: Voice): Consumer {
+function newConsumer(printer: EventPrinter): Consumer {
   const owned = new Set<number>();
   const { assignor, sessionMs, heartbeatMs } = options;
   const classic = {
@@ -32,11 +32,11 @@ function newConsumer(voice: Voice): Consumer {
   };
   const given = (partitions: readonly { readonly partition: number }[]): void => {
     for (const { partition } of partitions) owned.add(partition);
-    voice.has([...owned]);
+    printer.setAssignment([...owned]);
   };
   const gone = (partitions: readonly { readonly partition: number }[]): void => {
     for (const { partition } of partitions) owned.delete(partition);
-    voice.has([...owned]);
+    printer.setAssignment([...owned]);
   };
   return kafka.consumer({
     groupId: options.group,
@@ -53,24 +53,24 @@ function newConsumer(voice: Voice): Consumer {
   });
 }
 
-async function read(consumer: Consumer, voice: Voice): Promise<void> {
+async function read(consumer: Consumer, printer: EventPrinter): Promise<void> {
   for await (const batch of consumer.batches()) {
     const { partition } = batch;
     const offsets = batch.records.map(({ offset }) => offset);
-    voice.say({ event: "records", partition, offsets });
+    printer.print({ event: "records", partition, offsets });
     try {
       await consumer.commit(batch);
-      voice.say({ event: "committed", partition, offset: offsets.at(-1)! + 1 });
+      printer.print({ event: "committed", partition, offset: offsets.at(-1)! + 1 });
     } catch (error) {
-      voice.refused(error);
+      printer.refused(error);
     }
   }
 }
 
 const members = Array.from({ length: options.members }, (_, index) => {
-  const voice = new Voice(`${options.name}-${index}`);
-  const consumer = newConsumer(voice);
-  return { consumer, reading: read(consumer, voice) };
+  const printer = new EventPrinter(`${options.name}-${index}`);
+  const consumer = newConsumer(printer);
+  return { consumer, reading: read(consumer, printer) };
 });
 await inputEnded();
 await Promise.all(members.map(({ consumer }) => consumer.close()));

@@ -2,62 +2,62 @@
  * Runs group members with @platformatic/kafka. `member-program.ts` defines the input and output.
  */
 import { Consumer } from "@platformatic/kafka";
-import { inputEnded, optionsOf, Voice } from "./member-program.ts";
+import { inputEnded, optionsOf, EventPrinter } from "./member-program.ts";
 
 const options = optionsOf(process.argv.slice(2));
-const LOOK_MS = 20;
-const AGAIN_MS = 200;
+const POLL_MS = 20;
+const RETRY_MS = 200;
 
 /** A group member that replaces its consumer after a fatal error. */
 class Member {
-  readonly #voice: Voice;
+  readonly #printer: EventPrinter;
   #consumer: Consumer | undefined;
   /** Ends the stream if the consumer has lost its member ID. */
   #checkMembership = (): void => {};
-  #isOver = false;
+  #isStopped = false;
   #isRebalancing = false;
 
-  constructor(voice: Voice) {
-    this.#voice = voice;
-    setInterval(() => this.#look(), LOOK_MS);
+  constructor(printer: EventPrinter) {
+    this.#printer = printer;
+    setInterval(() => this.#poll(), POLL_MS);
   }
 
   async run(): Promise<void> {
-    while (!this.#isOver) {
+    while (!this.#isStopped) {
       const consumer = newConsumer();
       this.#consumer = consumer;
       try {
         await this.#consume(consumer);
       } catch (error) {
-        this.#voice.refused(error);
+        this.#printer.refused(error);
       }
       // A failed consumer keeps its old assignments.
       this.#consumer = undefined;
-      this.#voice.has([]);
+      this.#printer.setAssignment([]);
       await consumer.close(true).catch(() => undefined);
-      if (!this.#isOver) await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
+      if (!this.#isStopped) await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   }
 
   async stop(): Promise<void> {
-    this.#isOver = true;
+    this.#isStopped = true;
     await this.#consumer?.close(true);
     this.#consumer = undefined;
-    this.#voice.has([]);
+    this.#printer.setAssignment([]);
   }
 
   /** Polls the assignment, because the library emits no event for it with the consumer protocol. */
-  #look(): void {
+  #poll(): void {
     this.#checkMembership();
     if (this.#isRebalancing || this.#consumer === undefined) return;
-    this.#voice.has(this.#consumer.assignments?.[0]?.partitions ?? []);
+    this.#printer.setAssignment(this.#consumer.assignments?.[0]?.partitions ?? []);
   }
 
   async #consume(consumer: Consumer): Promise<void> {
     if (options.protocol === "classic") {
       consumer.on("consumer:group:rebalance", () => {
         this.#isRebalancing = true;
-        this.#voice.has([]);
+        this.#printer.setAssignment([]);
       });
       consumer.on("consumer:group:join", () => {
         this.#isRebalancing = false;
@@ -85,14 +85,14 @@ class Member {
     };
     consumer.on("error", (error: Error) => stream.destroy(error));
     for await (const message of stream) {
-      this.#look();
+      this.#poll();
       if (stream.destroyed) break;
       const { partition } = message;
       const offset = Number(message.offset) + 1;
-      this.#voice.say({ event: "records", partition, offsets: [offset - 1] });
+      this.#printer.print({ event: "records", partition, offsets: [offset - 1] });
       void Promise.resolve(message.commit()).then(
-        () => this.#voice.say({ event: "committed", partition, offset }),
-        (error: unknown) => this.#voice.refused(error),
+        () => this.#printer.print({ event: "committed", partition, offset }),
+        (error: unknown) => this.#printer.refused(error),
       );
     }
   }
@@ -119,7 +119,7 @@ function newConsumer(): Consumer {
 
 const members = Array.from(
   { length: options.members },
-  (_, index) => new Member(new Voice(`${options.name}-${index}`)),
+  (_, index) => new Member(new EventPrinter(`${options.name}-${index}`)),
 );
 for (const member of members) void member.run();
 await inputEnded();

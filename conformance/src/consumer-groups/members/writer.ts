@@ -14,9 +14,9 @@ export class TopicWriter {
   readonly #kafka: Kafka;
   readonly #producer: Producer;
   readonly #topic: string;
-  #isOver = false;
+  #isStopped = false;
   #isPaused = false;
-  #fault: unknown;
+  #error: unknown;
   #round: Promise<void> | undefined;
   #running: Promise<unknown> | undefined;
 
@@ -32,7 +32,7 @@ export class TopicWriter {
     using connection = await WireConnection.open(address);
     await createTopic(connection, topic, { partitions });
     const writer = new TopicWriter(address, topic, partitions);
-    writer.#running = writer.#run().catch((error: unknown) => (writer.#fault = error));
+    writer.#running = writer.#run().catch((error: unknown) => (writer.#error = error));
     return writer;
   }
 
@@ -42,20 +42,20 @@ export class TopicWriter {
     await this.#round;
   }
 
-  goOn(): void {
+  resume(): void {
     this.#isPaused = false;
   }
 
   /** Stops the writer. Throws if a write failed. */
   async stop(): Promise<void> {
-    this.#isOver = true;
+    this.#isStopped = true;
     await this.#running;
     await this.#kafka.close();
-    if (this.#fault !== undefined) throw this.#fault;
+    if (this.#error !== undefined) throw this.#error;
   }
 
   async #run(): Promise<void> {
-    while (!this.#isOver) {
+    while (!this.#isStopped) {
       if (!this.#isPaused) {
         this.#round = this.#writeAll();
         await this.#round;

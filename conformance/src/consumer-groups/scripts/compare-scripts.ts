@@ -17,7 +17,7 @@ export async function compareScripts<S extends Script>(
   scripts: readonly S[],
   how: {
     readonly settings: Readonly<Record<string, string>>;
-    heardFrom(broker: RunningBroker, script: S): Promise<string[]>;
+    transcriptOf(broker: RunningBroker, script: S): Promise<string[]>;
   },
 ): Promise<void> {
   const bySettings = Map.groupBy(scripts, ({ settings }) => JSON.stringify(settings));
@@ -27,11 +27,11 @@ export async function compareScripts<S extends Script>(
     await using theirs = await kafkaTarget.start({ settings });
     for (const script of alike) {
       await check(script.name, async () => {
-        const [heard, expected] = await Promise.all([
-          how.heardFrom(ours, script),
-          how.heardFrom(theirs, script),
+        const [transcript, expected] = await Promise.all([
+          how.transcriptOf(ours, script),
+          how.transcriptOf(theirs, script),
         ]);
-        assert.equal(differences(heard, expected), "");
+        assert.equal(differences(transcript, expected), "");
       });
     }
   }

@@ -13,7 +13,7 @@ const HEARTBEAT_VERSION = 1;
 const COMMIT_VERSION = 9;
 
 /** The fields that a member sends in its first heartbeat, and again when they change. */
-export interface Wishes {
+export interface HeartbeatOptions {
   readonly topics?: readonly string[];
   readonly pattern?: string;
   readonly assignor?: string;
@@ -22,7 +22,7 @@ export interface Wishes {
 }
 
 interface Member {
-  readonly wishes: Wishes;
+  readonly options: HeartbeatOptions;
   epoch: number;
   owned: readonly { topicId: string; partitions: readonly number[] }[];
 }
@@ -31,7 +31,7 @@ interface Member {
  * Sends requests to one group's coordinator and records the responses without ids and timestamps.
  */
 export class ConsumerGroupSession {
-  readonly heard: string[] = [];
+  readonly transcript: string[] = [];
   readonly groupId: string;
   #connection: WireConnection;
   readonly #members = new Map<string, Member>();
@@ -139,42 +139,46 @@ export class ConsumerGroupSession {
     });
   }
 
-  join(name: string, wishes: Wishes): Promise<void> {
-    this.#members.set(name, { wishes, epoch: 0, owned: [] });
-    return this.say(name, {
+  join(name: string, options: HeartbeatOptions): Promise<void> {
+    this.#members.set(name, { options, epoch: 0, owned: [] });
+    return this.sendHeartbeat(name, {
       memberEpoch: 0,
       topicPartitions: [],
-      ...this.#said(wishes),
-      rebalanceTimeoutMs: wishes.rebalanceTimeoutMs ?? 30_000,
+      ...this.#heartbeatFields(options),
+      rebalanceTimeoutMs: options.rebalanceTimeoutMs ?? 30_000,
     });
   }
 
   /** Sends a regular heartbeat with the member epoch and, by default, the owned partitions. */
   beat(name: string, how: { says?: "owned" | "nothing"; epoch?: number } = {}): Promise<void> {
     const member = this.#members.get(name);
-    return this.say(name, {
+    return this.sendHeartbeat(name, {
       memberEpoch: how.epoch ?? member?.epoch ?? -7,
-      instanceId: member?.wishes.instanceId ?? null,
+      instanceId: member?.options.instanceId ?? null,
       topicPartitions: how.says === "nothing" ? null : (member?.owned ?? []),
     });
   }
 
-  change(name: string, wishes: Wishes): Promise<void> {
+  change(name: string, options: HeartbeatOptions): Promise<void> {
     const member = this.#members.get(name)!;
-    return this.say(name, {
+    return this.sendHeartbeat(name, {
       memberEpoch: member.epoch,
       topicPartitions: member.owned,
-      ...this.#said({ instanceId: member.wishes.instanceId ?? "", ...wishes }),
+      ...this.#heartbeatFields({ instanceId: member.options.instanceId ?? "", ...options }),
     });
   }
 
   leave(name: string, epoch = -1): Promise<void> {
-    const instanceId = this.#members.get(name)?.wishes.instanceId ?? null;
-    return this.say(name, { memberEpoch: epoch, instanceId });
+    const instanceId = this.#members.get(name)?.options.instanceId ?? null;
+    return this.sendHeartbeat(name, { memberEpoch: epoch, instanceId });
   }
 
   /** Sends an arbitrary, possibly invalid heartbeat, and records the response. */
-  async say(name: string, draft: Partial<Heartbeat>, version = HEARTBEAT_VERSION): Promise<void> {
+  async sendHeartbeat(
+    name: string,
+    draft: Partial<Heartbeat>,
+    version = HEARTBEAT_VERSION,
+  ): Promise<void> {
     const response = await this.#connection.response(groupCalls.heartbeat, version, {
       groupId: this.groupId,
       memberId: name,
@@ -186,11 +190,14 @@ export class ConsumerGroupSession {
       member.epoch = response.memberEpoch;
       if (response.assignment !== null) member.owned = response.assignment.topicPartitions;
     }
-    const assigned = response.assignment === null ? "" : ` ${this.#shown(response.assignment)}`;
+    const assigned =
+      response.assignment === null ? "" : ` ${this.#formatAssignment(response.assignment)}`;
     const message = response.errorMessage === null ? "" : ` ${response.errorMessage}`;
     const epoch = response.errorCode === 0 ? ` epoch ${response.memberEpoch}` : "";
     const interval = ` every ${response.heartbeatIntervalMs}`;
-    this.#hear(`${name} <- ${nameOf(response.errorCode)}${message}${epoch}${assigned}${interval}`);
+    this.#record(
+      `${name} <- ${nameOf(response.errorCode)}${message}${epoch}${assigned}${interval}`,
+    );
   }
 
   async commit(
@@ -217,7 +224,7 @@ export class ConsumerGroupSession {
       },
     );
     const codes = response.topics.flatMap(({ partitions }) => partitions.map((p) => p.errorCode));
-    this.#hear(`${name} commits <- ${codes.map(nameOf).join()}`);
+    this.#record(`${name} commits <- ${codes.map(nameOf).join()}`);
   }
 
   async fetch(name: string | null, epoch: number): Promise<void> {
@@ -229,7 +236,7 @@ export class ConsumerGroupSession {
     const offsets = topics.flatMap((topic) =>
       topic.partitions.map((p) => `${topic.name}-${p.partitionIndex}:${p.committedOffset}`),
     );
-    this.#hear(`${name} fetches <- ${nameOf(errorCode)} ${offsets.toSorted().join()}`);
+    this.#record(`${name} fetches <- ${nameOf(errorCode)} ${offsets.toSorted().join()}`);
   }
 
   async describe(): Promise<void> {
@@ -239,30 +246,32 @@ export class ConsumerGroupSession {
     });
     for (const group of response.groups) {
       const { members, errorCode, ...state } = group;
-      this.#hear(`${nameOf(errorCode)} ${JSON.stringify(state)}`);
+      this.#record(`${nameOf(errorCode)} ${JSON.stringify(state)}`);
       for (const member of members.toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1))) {
         const { assignment, targetAssignment, subscribedTopicNames, ...rest } = member;
         const facts = { ...rest, subscribedTopicNames: subscribedTopicNames.toSorted() };
-        const has = this.#shown(assignment);
-        this.#hear(`  ${JSON.stringify(facts)} has ${has} of ${this.#shown(targetAssignment)}`);
+        const has = this.#formatAssignment(assignment);
+        this.#record(
+          `  ${JSON.stringify(facts)} has ${has} of ${this.#formatAssignment(targetAssignment)}`,
+        );
       }
     }
   }
 
   /** Records how DescribeGroups and ListGroups report the group. */
-  async lookAround(): Promise<void> {
+  async describeAndList(): Promise<void> {
     for (const version of [5, 6]) {
       const groups = [this.groupId];
       const response = await this.#connection.response(groupCalls.describeClassic, version, {
         groups,
         includeAuthorizedOperations: false,
       });
-      this.#hear(`described as classic, version ${version}: ${JSON.stringify(response.groups)}`);
+      this.#record(`described as classic, version ${version}: ${JSON.stringify(response.groups)}`);
     }
     const filters = { statesFilter: [], typesFilter: ["Consumer"] };
     const { groups } = await this.#connection.response(groupCalls.list, 5, filters);
     const listed = groups.filter(({ groupId }) => groupId === this.groupId);
-    this.#hear(`listed as consumer: ${JSON.stringify(listed)}`);
+    this.#record(`listed as consumer: ${JSON.stringify(listed)}`);
   }
 
   async deleteOffset(topic: string, partitionIndex: number): Promise<void> {
@@ -270,13 +279,13 @@ export class ConsumerGroupSession {
     const draft = { groupId: this.groupId, topics };
     const response = await this.#connection.response(groupCalls.deleteOffsets, 0, draft);
     const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;
-    this.#hear(`offset of ${topic}-${partitionIndex} deleted <- ${nameOf(code)}`);
+    this.#record(`offset of ${topic}-${partitionIndex} deleted <- ${nameOf(code)}`);
   }
 
   async delete(): Promise<void> {
     const groupsNames = [this.groupId];
     const response = await this.#connection.response(groupCalls.delete, 2, { groupsNames });
-    this.#hear(`deleted <- ${response.results.map((r) => nameOf(r.errorCode)).join()}`);
+    this.#record(`deleted <- ${response.results.map((r) => nameOf(r.errorCode)).join()}`);
   }
 
   /** Sends the first JoinGroup request of a classic member, which has no member id. */
@@ -289,7 +298,7 @@ export class ConsumerGroupSession {
       protocolType: "consumer",
       protocols: [{ name: "range", metadata: new Uint8Array(0) }],
     });
-    this.#hear(`classic member <- ${nameOf(response.errorCode)}`);
+    this.#record(`classic member <- ${nameOf(response.errorCode)}`);
   }
 
   async leaveClassic(
@@ -298,7 +307,7 @@ export class ConsumerGroupSession {
     const draft = { groupId: this.groupId, members };
     const response = await this.#connection.response(groupCalls.leave, 5, draft);
     const codes = response.members.map(({ errorCode }) => nameOf(errorCode));
-    this.#hear(`taken out <- ${nameOf(response.errorCode)} ${codes.join()}`);
+    this.#record(`taken out <- ${nameOf(response.errorCode)} ${codes.join()}`);
   }
 
   /** Appends the group's `__consumer_offsets` records to the transcript, batch by batch. */
@@ -306,22 +315,22 @@ export class ConsumerGroupSession {
     const batches = await groupRecords(this.#connection, this.groupId);
     for (const batch of batches) {
       // The order of the members' records within a batch is unspecified.
-      const lines = batch.map((record) => this.plainly(JSON.stringify(this.#sorted(record))));
-      this.heard.push(`  batch: ${lines.toSorted().join("\n         ")}`);
+      const lines = batch.map((record) => this.normalize(JSON.stringify(this.#sorted(record))));
+      this.transcript.push(`  batch: ${lines.toSorted().join("\n         ")}`);
     }
   }
 
-  #said(wishes: Wishes): Partial<Heartbeat> {
-    const { topics, pattern, instanceId } = wishes;
+  #heartbeatFields(options: HeartbeatOptions): Partial<Heartbeat> {
+    const { topics, pattern, instanceId } = options;
     return {
       subscribedTopicNames: topics?.map((name) => this.topic(name)) ?? null,
       subscribedTopicRegex: pattern ?? null,
-      serverAssignor: wishes.assignor ?? null,
+      serverAssignor: options.assignor ?? null,
       instanceId: instanceId === undefined || instanceId === "" ? null : instanceId,
     };
   }
 
-  #shown({
+  #formatAssignment({
     topicPartitions,
   }: {
     readonly topicPartitions: readonly { topicId: string; partitions: readonly number[] }[];
@@ -347,12 +356,12 @@ export class ConsumerGroupSession {
     );
   }
 
-  #hear(line: string): void {
-    this.heard.push(this.plainly(line));
+  #record(line: string): void {
+    this.transcript.push(this.normalize(line));
   }
 
   /** Replaces ids and addresses with stable placeholders. */
-  protected plainly(text: string): string {
+  protected normalize(text: string): string {
     let plain = text;
     for (const [id, name] of this.#topicNames) plain = plain.replaceAll(id, name);
     // Any remaining 22-character id is a member id that the broker generated.

@@ -4,205 +4,205 @@ import type { MixedProtocolSession } from "./mixed-protocol-session.ts";
 export interface MixedScript {
   readonly name: string;
   readonly settings: Readonly<Record<string, string>>;
-  run(talk: MixedProtocolSession): Promise<void>;
+  run(session: MixedProtocolSession): Promise<void>;
 }
 
-const atOnce = {
+const immediateAssignment = {
   "group.consumer.assignment.interval.ms": "0",
   "group.initial.rebalance.delay.ms": "0",
 };
 const policy = (value: string): Record<string, string> => ({
-  ...atOnce,
+  ...immediateAssignment,
   "group.consumer.migration.policy": value,
 });
 
 /** Creates a classic group whose only member owns all partitions. */
-async function classicGroup(talk: MixedProtocolSession): Promise<void> {
-  await talk.create("orders", 3);
-  await talk.joinClassicAs("a");
-  await talk.sync("a", { a: "orders:0,1,2" });
+async function classicGroup(session: MixedProtocolSession): Promise<void> {
+  await session.create("orders", 3);
+  await session.joinClassicAs("a");
+  await session.sync("a", { a: "orders:0,1,2" });
 }
 
 const upAndDown: MixedScript = {
   name: "up-and-down",
-  settings: atOnce,
-  async run(talk) {
-    await classicGroup(talk);
-    await talk.commitAs("a", 5);
-    await talk.join("x", { topics: ["orders"] });
-    await talk.commitAs("a", 6);
-    await talk.commitAs("a", 7, 9);
-    await talk.describe();
-    await talk.lookAround();
-    await talk.heartbeat("a");
-    await talk.heartbeat("a", 7);
-    await talk.sync("a");
-    await talk.beat("x");
-    await talk.joinClassicAs("a", { owned: "orders:0,1,2" });
-    await talk.sync("a", {}, "roundrobin");
-    await talk.sync("a");
-    await talk.heartbeat("a");
-    await talk.joinClassicAs("a", { owned: "orders:0,1" });
-    await talk.sync("a");
-    await talk.heartbeat("a");
-    await talk.beat("x");
-    await talk.describe();
-    await talk.leave("x");
-    await talk.describe();
-    await talk.heartbeat("a");
-    await talk.joinClassicAs("a", { owned: "orders:0,1" });
-    await talk.sync("a", { a: "orders:0,1,2" });
-    await talk.heartbeat("a");
-    await talk.join("y", { topics: ["orders"] });
-    await talk.leaveAs("a");
-    await talk.beat("y");
-    await talk.leave("y");
-    await talk.describe();
+  settings: immediateAssignment,
+  async run(session) {
+    await classicGroup(session);
+    await session.commitAs("a", 5);
+    await session.join("x", { topics: ["orders"] });
+    await session.commitAs("a", 6);
+    await session.commitAs("a", 7, 9);
+    await session.describe();
+    await session.describeAndList();
+    await session.heartbeat("a");
+    await session.heartbeat("a", 7);
+    await session.sync("a");
+    await session.beat("x");
+    await session.joinClassicAs("a", { owned: "orders:0,1,2" });
+    await session.sync("a", {}, "roundrobin");
+    await session.sync("a");
+    await session.heartbeat("a");
+    await session.joinClassicAs("a", { owned: "orders:0,1" });
+    await session.sync("a");
+    await session.heartbeat("a");
+    await session.beat("x");
+    await session.describe();
+    await session.leave("x");
+    await session.describe();
+    await session.heartbeat("a");
+    await session.joinClassicAs("a", { owned: "orders:0,1" });
+    await session.sync("a", { a: "orders:0,1,2" });
+    await session.heartbeat("a");
+    await session.join("y", { topics: ["orders"] });
+    await session.leaveAs("a");
+    await session.beat("y");
+    await session.leave("y");
+    await session.describe();
   },
 };
 
 const secondClassic: MixedScript = {
   name: "second-classic",
-  settings: atOnce,
-  async run(talk) {
-    await talk.create("orders", 3);
-    await talk.join("x", { topics: ["orders"] });
-    await talk.joinClassicAs("a", { protocols: ["range", "cooperative-sticky"] });
-    await talk.joinClassicAs("b", { protocols: ["roundrobin"] });
-    await talk.joinClassicAs("b", { protocols: ["cooperative-sticky"], version: 3 });
-    await talk.sync("a");
-    await talk.beat("x");
-    await talk.beat("x");
-    await talk.heartbeat("a");
-    await talk.joinClassicAs("a", { protocols: ["range", "cooperative-sticky"] });
-    await talk.sync("a");
-    await talk.heartbeat("b");
-    await talk.joinClassicAs("b", { protocols: ["cooperative-sticky"] });
-    await talk.sync("b", {}, "cooperative-sticky");
-    await talk.heartbeat("nobody");
-    await talk.leaveAs("nobody");
-    await talk.leaveAs("b");
+  settings: immediateAssignment,
+  async run(session) {
+    await session.create("orders", 3);
+    await session.join("x", { topics: ["orders"] });
+    await session.joinClassicAs("a", { protocols: ["range", "cooperative-sticky"] });
+    await session.joinClassicAs("b", { protocols: ["roundrobin"] });
+    await session.joinClassicAs("b", { protocols: ["cooperative-sticky"], version: 3 });
+    await session.sync("a");
+    await session.beat("x");
+    await session.beat("x");
+    await session.heartbeat("a");
+    await session.joinClassicAs("a", { protocols: ["range", "cooperative-sticky"] });
+    await session.sync("a");
+    await session.heartbeat("b");
+    await session.joinClassicAs("b", { protocols: ["cooperative-sticky"] });
+    await session.sync("b", {}, "cooperative-sticky");
+    await session.heartbeat("nobody");
+    await session.leaveAs("nobody");
+    await session.leaveAs("b");
     // The new owner of b's partitions would be random, so leave only one member.
-    await talk.leaveAs("a");
-    await talk.beat("x");
-    await talk.describe();
-    await talk.leave("x");
+    await session.leaveAs("a");
+    await session.beat("x");
+    await session.describe();
+    await session.leave("x");
   },
 };
 
 const whileRebalancing: MixedScript = {
   name: "while-rebalancing",
-  settings: atOnce,
-  async run(talk) {
+  settings: immediateAssignment,
+  async run(session) {
     // With more partitions, their distribution between the two new members would be random.
-    await talk.create("orders", 1);
-    await talk.joinClassicAs("a");
-    await talk.sync("a", { a: "orders:0" });
-    const waiting = talk.joinClassicAs("b", { waits: true });
-    await talk.untilListedAs("PreparingRebalance");
-    await talk.heartbeat("a");
-    await talk.join("x", { topics: ["orders"] });
+    await session.create("orders", 1);
+    await session.joinClassicAs("a");
+    await session.sync("a", { a: "orders:0" });
+    const waiting = session.joinClassicAs("b", { waits: true });
+    await session.untilListedAs("PreparingRebalance");
+    await session.heartbeat("a");
+    await session.join("x", { topics: ["orders"] });
     await waiting;
     // The two responses arrive on different connections, in either order.
-    talk.heard.push(...talk.heard.splice(-2).toSorted());
-    await talk.joinClassicAs("a", { owned: "orders:0" });
-    await talk.sync("a");
-    await talk.joinClassicAs("b");
-    await talk.sync("b");
-    await talk.beat("x");
-    await talk.describe();
+    session.transcript.push(...session.transcript.splice(-2).toSorted());
+    await session.joinClassicAs("a", { owned: "orders:0" });
+    await session.sync("a");
+    await session.joinClassicAs("b");
+    await session.sync("b");
+    await session.beat("x");
+    await session.describe();
   },
 };
 
 const staticMembers: MixedScript = {
   name: "static-conversion",
-  settings: atOnce,
-  async run(talk) {
-    await talk.create("orders", 2);
-    await talk.join("x", { topics: ["orders"], instanceId: "i" });
-    await talk.joinClassicAs("a", { instanceId: "j" });
-    await talk.beat("x");
-    await talk.beat("x");
-    await talk.heartbeat("a");
-    await talk.joinClassicAs("a", { instanceId: "j" });
-    await talk.sync("a");
-    await talk.describe();
+  settings: immediateAssignment,
+  async run(session) {
+    await session.create("orders", 2);
+    await session.join("x", { topics: ["orders"], instanceId: "i" });
+    await session.joinClassicAs("a", { instanceId: "j" });
+    await session.beat("x");
+    await session.beat("x");
+    await session.heartbeat("a");
+    await session.joinClassicAs("a", { instanceId: "j" });
+    await session.sync("a");
+    await session.describe();
     // Replace the last consumer-protocol member with a classic member of the same instance id.
-    await talk.joinClassicAs("y", { instanceId: "i" });
-    await talk.describe();
-    await talk.heartbeat("a");
-    await talk.heartbeat("y");
+    await session.joinClassicAs("y", { instanceId: "i" });
+    await session.describe();
+    await session.heartbeat("a");
+    await session.heartbeat("y");
     // Replace both classic members with consumer-protocol members, one at a time.
-    await talk.join("z", { topics: ["orders"], instanceId: "i" });
-    await talk.describe();
-    await talk.heartbeat("y");
-    await talk.join("w", { topics: ["orders"], instanceId: "j" });
-    await talk.describe();
+    await session.join("z", { topics: ["orders"], instanceId: "i" });
+    await session.describe();
+    await session.heartbeat("y");
+    await session.join("w", { topics: ["orders"], instanceId: "j" });
+    await session.describe();
   },
 };
 
 const stayingAway: MixedScript = {
   name: "staying-away",
-  settings: atOnce,
-  async run(talk) {
-    await talk.create("orders", 2);
-    await talk.join("x", { topics: ["orders"] });
-    await talk.joinClassicAs("a", { rebalanceTimeoutMs: 1_000 });
-    await talk.untilMemberCount(1);
-    await talk.heartbeat("a");
-    await talk.joinClassicAs("b", { rebalanceTimeoutMs: 3_000 });
-    await talk.sync("b");
-    await talk.join("y", { topics: ["orders"] });
-    await talk.heartbeat("b");
-    await talk.pause(2_000);
-    await talk.heartbeat("b");
+  settings: immediateAssignment,
+  async run(session) {
+    await session.create("orders", 2);
+    await session.join("x", { topics: ["orders"] });
+    await session.joinClassicAs("a", { rebalanceTimeoutMs: 1_000 });
+    await session.untilMemberCount(1);
+    await session.heartbeat("a");
+    await session.joinClassicAs("b", { rebalanceTimeoutMs: 3_000 });
+    await session.sync("b");
+    await session.join("y", { topics: ["orders"] });
+    await session.heartbeat("b");
+    await session.pause(2_000);
+    await session.heartbeat("b");
     // Past the first deadline, but before the one that the second heartbeat would have set.
-    await talk.pause(2_000);
-    await talk.heartbeat("b");
-    await talk.describe();
+    await session.pause(2_000);
+    await session.heartbeat("b");
+    await session.describe();
   },
 };
 
 const sessions: MixedScript = {
   name: "sessions",
   settings: {
-    ...atOnce,
+    ...immediateAssignment,
     "group.min.session.timeout.ms": "500",
     "group.consumer.min.heartbeat.interval.ms": "100",
     "group.consumer.heartbeat.interval.ms": "500",
     "group.consumer.min.session.timeout.ms": "1000",
     "group.consumer.session.timeout.ms": "4000",
   },
-  async run(talk) {
-    await talk.create("orders", 2);
-    await talk.join("x", { topics: ["orders"] });
-    await talk.joinClassicAs("a", { sessionTimeoutMs: 1_500 });
-    await talk.sync("a");
-    await talk.untilMemberCount(1);
-    await talk.heartbeat("a");
-    await talk.beat("x");
-    await talk.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
-    await talk.sync("b");
+  async run(session) {
+    await session.create("orders", 2);
+    await session.join("x", { topics: ["orders"] });
+    await session.joinClassicAs("a", { sessionTimeoutMs: 1_500 });
+    await session.sync("a");
+    await session.untilMemberCount(1);
+    await session.heartbeat("a");
+    await session.beat("x");
+    await session.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
+    await session.sync("b");
     // The last consumer-protocol member expires, which downgrades the group to classic.
-    await talk.untilListedAs("classic");
-    await talk.heartbeat("b");
-    await talk.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
-    await talk.sync("b", { b: "orders:0,1" });
-    await talk.describe();
-    await talk.lookAround();
+    await session.untilListedAs("classic");
+    await session.heartbeat("b");
+    await session.joinClassicAs("b", { sessionTimeoutMs: 6_000 });
+    await session.sync("b", { b: "orders:0,1" });
+    await session.describe();
+    await session.describeAndList();
   },
 };
 
 const unconvertible: MixedScript = {
   name: "unconvertible",
-  settings: atOnce,
-  async run(talk) {
-    await talk.create("orders", 3);
-    await talk.joinClassicAs("a");
-    await talk.sync("a", { a: "orders:0,1,2+mine" });
-    await talk.join("x", { topics: ["orders"] });
-    await talk.heartbeat("a");
-    await talk.describe();
+  settings: immediateAssignment,
+  async run(session) {
+    await session.create("orders", 3);
+    await session.joinClassicAs("a");
+    await session.sync("a", { a: "orders:0,1,2+mine" });
+    await session.join("x", { topics: ["orders"] });
+    await session.heartbeat("a");
+    await session.describe();
   },
 };
 
@@ -210,44 +210,44 @@ function forbidden(value: string): MixedScript {
   return {
     name: `policy-${value}`,
     settings: policy(value),
-    async run(talk) {
-      await classicGroup(talk);
-      await talk.join("x", { topics: ["orders"] });
-      await talk.leaveAs("a");
-      await talk.join("x", { topics: ["orders"] });
-      await talk.joinClassicAs("b");
-      await talk.sync("b");
-      await talk.leave("x");
-      await talk.heartbeat("b");
-      await talk.describe();
+    async run(session) {
+      await classicGroup(session);
+      await session.join("x", { topics: ["orders"] });
+      await session.leaveAs("a");
+      await session.join("x", { topics: ["orders"] });
+      await session.joinClassicAs("b");
+      await session.sync("b");
+      await session.leave("x");
+      await session.heartbeat("b");
+      await session.describe();
     },
   };
 }
 
 /** A script whose second half runs on another broker, with the same data directory. */
-export const twoLives = {
+export const brokerHandover = {
   name: "two-lives",
-  settings: atOnce,
-  async before(talk: MixedProtocolSession): Promise<void> {
-    await classicGroup(talk);
-    await talk.join("x", { topics: ["orders"] });
-    await talk.heartbeat("a");
-    await talk.joinClassicAs("a", { owned: "orders:0,1,2" });
-    await talk.sync("a");
-    await talk.describe();
+  settings: immediateAssignment,
+  async before(session: MixedProtocolSession): Promise<void> {
+    await classicGroup(session);
+    await session.join("x", { topics: ["orders"] });
+    await session.heartbeat("a");
+    await session.joinClassicAs("a", { owned: "orders:0,1,2" });
+    await session.sync("a");
+    await session.describe();
   },
-  async after(talk: MixedProtocolSession): Promise<void> {
-    await talk.describe();
-    await talk.heartbeat("a");
-    await talk.beat("x");
-    await talk.joinClassicAs("a", { owned: "orders:0,1" });
-    await talk.sync("a");
-    await talk.commitAs("a", 3);
-    await talk.beat("x");
-    await talk.describe();
-    await talk.leave("x");
-    await talk.joinClassicAs("a", { owned: "orders:0,1" });
-    await talk.sync("a", { a: "orders:0,1,2" });
+  async after(session: MixedProtocolSession): Promise<void> {
+    await session.describe();
+    await session.heartbeat("a");
+    await session.beat("x");
+    await session.joinClassicAs("a", { owned: "orders:0,1" });
+    await session.sync("a");
+    await session.commitAs("a", 3);
+    await session.beat("x");
+    await session.describe();
+    await session.leave("x");
+    await session.joinClassicAs("a", { owned: "orders:0,1" });
+    await session.sync("a", { a: "orders:0,1,2" });
   },
 } as const;
 

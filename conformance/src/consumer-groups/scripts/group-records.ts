@@ -4,7 +4,7 @@ import type { WireConnection } from "@naru/harness/wire/connection";
 import { fetchBytes } from "@naru/harness/wire/topic";
 
 /** Normalizers for the record fields that vary between runs. */
-const veiled: Readonly<Record<string, (value: unknown) => unknown>> = {
+const normalizers: Readonly<Record<string, (value: unknown) => unknown>> = {
   metadataHash: (value) => (value === 0n ? 0 : "some"),
   assignmentTimestamp: (value) => (value === 0 ? 0 : "then"),
   commitTimestamp: () => "then",
@@ -52,7 +52,7 @@ function plain(value: object | null): unknown {
   return Object.fromEntries(
     Object.entries(value).map(([name, field]: [string, unknown]) => [
       name,
-      veiled[name]?.(field) ?? field,
+      normalizers[name]?.(field) ?? field,
     ]),
   );
 }

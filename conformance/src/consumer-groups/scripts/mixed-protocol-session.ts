@@ -25,7 +25,7 @@ const syncCall = call(apis.SyncGroup, encodeSyncGroupRequest, decodeSyncGroupRes
 const heartbeatCall = call(apis.Heartbeat, encodeHeartbeatRequest, decodeHeartbeatResponse);
 
 /** The JoinGroup parameters of a classic member. */
-export interface ClassicWishes {
+export interface ClassicJoinOptions {
   readonly topics?: readonly string[];
   /** Owned partitions, such as `orders:0,1`. */
   readonly owned?: string;
@@ -38,28 +38,28 @@ export interface ClassicWishes {
   readonly waits?: boolean;
 }
 
-const usualWishes = {
+const defaultJoinOptions = {
   topics: ["orders"],
   protocols: ["range"],
   owned: "",
   version: 9,
   sessionTimeoutMs: 10_000,
   rebalanceTimeoutMs: 10_000,
-} as const satisfies ClassicWishes;
+} as const satisfies ClassicJoinOptions;
 
 /** A session that also has classic members, whose ids the broker generates. */
 export class MixedProtocolSession extends ConsumerGroupSession {
   #connection: WireConnection;
   /** A second connection, for a request that blocks while other requests are sent. */
-  readonly #aside: WireConnection;
+  readonly #blockingConnection: WireConnection;
   readonly #ids = new Map<string, string>();
   readonly #generations = new Map<string, number>();
   readonly #instances = new Map<string, string>();
 
-  constructor(groupId: string, connection: WireConnection, aside: WireConnection) {
+  constructor(groupId: string, connection: WireConnection, blockingConnection: WireConnection) {
     super(connection, groupId);
     this.#connection = connection;
-    this.#aside = aside;
+    this.#blockingConnection = blockingConnection;
   }
 
   override async moveTo(connection: WireConnection): Promise<void> {
@@ -68,12 +68,12 @@ export class MixedProtocolSession extends ConsumerGroupSession {
   }
 
   /** Sends JoinGroup, and repeats it with the new member id after MEMBER_ID_REQUIRED. */
-  async joinClassicAs(name: string, wishes: ClassicWishes = {}): Promise<void> {
-    const { topics, protocols, owned, version, ...times } = { ...usualWishes, ...wishes };
+  async joinClassicAs(name: string, options: ClassicJoinOptions = {}): Promise<void> {
+    const { topics, protocols, owned, version, ...times } = { ...defaultJoinOptions, ...options };
     const named = topics.map((topic) => this.topic(topic));
     const metadata = subscriptionBytes(named, this.#named(owned));
-    if (wishes.instanceId !== undefined) this.#instances.set(name, wishes.instanceId);
-    const connection = wishes.waits === true ? this.#aside : this.#connection;
+    if (options.instanceId !== undefined) this.#instances.set(name, options.instanceId);
+    const connection = options.waits === true ? this.#blockingConnection : this.#connection;
     const { groupId, memberId, groupInstanceId } = this.#who(name);
     const response = await connection.response(groupCalls.join, version, {
       groupId,
@@ -85,19 +85,20 @@ export class MixedProtocolSession extends ConsumerGroupSession {
       protocols: protocols.map((protocol) => ({ name: protocol, metadata })),
     });
     if (response.memberId !== "") this.#ids.set(name, response.memberId);
-    this.#heardOfJoin(name, response);
-    if (nameOf(response.errorCode) === "MEMBER_ID_REQUIRED") await this.joinClassicAs(name, wishes);
+    this.#recordJoin(name, response);
+    if (nameOf(response.errorCode) === "MEMBER_ID_REQUIRED")
+      await this.joinClassicAs(name, options);
   }
 
-  #heardOfJoin(name: string, response: JoinGroupResponse): void {
+  #recordJoin(name: string, response: JoinGroupResponse): void {
     const error = nameOf(response.errorCode);
     if (error !== "NONE") {
-      this.heard.push(`${name} joins <- ${error}`);
+      this.transcript.push(`${name} joins <- ${error}`);
       return;
     }
     const { generationId, protocolName, leader, members, skipAssignment } = response;
     this.#generations.set(name, generationId);
-    this.heard.push(
+    this.transcript.push(
       `${name} joins <- generation ${generationId} ${protocolName} leader '${leader}' ` +
         `of ${members.length}${skipAssignment ? ", nothing to assign" : ""}`,
     );
@@ -124,7 +125,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     });
     const error = nameOf(response.errorCode);
     const what = error === "NONE" ? assignmentText(response.assignment) : "";
-    this.heard.push(`${name} syncs <- ${error} ${response.protocolName} ${what}`);
+    this.transcript.push(`${name} syncs <- ${error} ${response.protocolName} ${what}`);
   }
 
   async heartbeat(name: string, generationId?: number): Promise<void> {
@@ -133,7 +134,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
       ...who,
       generationId: generationId ?? who.generationId,
     });
-    this.heard.push(`${name} beats <- ${nameOf(response.errorCode)}`);
+    this.transcript.push(`${name} beats <- ${nameOf(response.errorCode)}`);
   }
 
   async leaveAs(name: string): Promise<void> {
@@ -143,7 +144,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
       members,
     });
     const codes = response.members.map(({ errorCode }) => nameOf(errorCode));
-    this.heard.push(`${name} leaves <- ${nameOf(response.errorCode)} ${codes.join()}`);
+    this.transcript.push(`${name} leaves <- ${nameOf(response.errorCode)} ${codes.join()}`);
   }
 
   async commitAs(name: string, offset: number, generationId?: number): Promise<void> {
@@ -157,29 +158,33 @@ export class MixedProtocolSession extends ConsumerGroupSession {
       topics: [{ name: this.topic("orders"), partitions }],
     });
     const codes = response.topics.flatMap((topic) => topic.partitions.map((p) => p.errorCode));
-    this.heard.push(`${name} commits <- ${codes.map(nameOf).join()}`);
+    this.transcript.push(`${name} commits <- ${codes.map(nameOf).join()}`);
   }
 
   override async describe(): Promise<void> {
-    const from = this.heard.length;
+    const from = this.transcript.length;
     await super.describe();
-    const [group = "", ...members] = this.heard.splice(from);
-    this.heard.push(group, ...members.toSorted());
+    const [group = "", ...members] = this.transcript.splice(from);
+    this.transcript.push(group, ...members.toSorted());
   }
 
   /** Appends the group's records to the transcript, and replaces member ids with names. */
   override async records(): Promise<void> {
     for (const batch of await groupRecords(this.#connection, this.groupId)) {
-      const lines = batch.map((record) => this.plainly(JSON.stringify(inNoOrder(record))));
-      this.heard.push(`  batch: ${lines.toSorted().join("\n         ")}`);
+      const lines = batch.map((record) => this.normalize(JSON.stringify(sortLines(record))));
+      this.transcript.push(`  batch: ${lines.toSorted().join("\n         ")}`);
     }
-    this.heard.splice(0, this.heard.length, ...this.heard.map((line) => this.plainly(line)));
+    this.transcript.splice(
+      0,
+      this.transcript.length,
+      ...this.transcript.map((line) => this.normalize(line)),
+    );
   }
 
-  protected override plainly(text: string): string {
+  protected override normalize(text: string): string {
     let plain = text;
     for (const [name, id] of this.#ids) plain = plain.replaceAll(id, name);
-    return super.plainly(plain);
+    return super.normalize(plain);
   }
 
   #who(name: string) {
@@ -200,7 +205,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
 }
 
 /** Normalizes the member order and the leader, which are arbitrary after a downgrade to classic. */
-function inNoOrder(record: unknown): unknown {
+function sortLines(record: unknown): unknown {
   const { type, value } = record as { type: string; value: StoredGroup | null };
   if (type !== "GroupMetadata" || value === null || value.members.length < 2) return record;
   const members = value.members.toSorted((a, b) =>

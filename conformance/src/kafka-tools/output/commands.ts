@@ -1,10 +1,10 @@
 import type { ToolName } from "@naru/harness/apache-kafka/tools";
 import { questions as transactionQuestions } from "../parity/transactions.ts";
-import type { Asking } from "./compare-output.ts";
-import { inNoOrder, withoutIds, withoutNumbers } from "./normalize-output.ts";
+import type { CommandOptions } from "./compare-output.ts";
+import { sortLines, withoutIds, withoutNumbers } from "./normalize-output.ts";
 import { withoutNewerApis } from "../../newer-kafka/newer-apis.ts";
 
-export type Question = readonly [tool: ToolName, words: string, asking?: Asking];
+export type Question = readonly [tool: ToolName, words: string, options?: CommandOptions];
 
 const lines = { input: "one\ntwo\nthree\n" };
 const ids = { plain: withoutIds };
@@ -12,7 +12,7 @@ const numbers = { plain: (text: string): string => withoutNumbers(withoutIds(tex
 const status = {
   plain: (text: string): string => numbers.plain(text.replace(/CONTROLLER:[^"]*/, "<endpoint>")),
 };
-const part = { isPart: true, isTheirsAlone: true } as const;
+const part = { isSubset: true, isKafkaToolOnly: true } as const;
 
 export const topicQuestions: readonly Question[] = [
   ["kafka-topics", "--create --topic %-first --partitions 3 --config retention.ms=90000"],
@@ -50,12 +50,12 @@ export const recordQuestions: readonly Question[] = [
   [
     "kafka-console-consumer",
     "--topic %-second --group %-new-reader --command-property group.protocol=consumer --from-beginning --max-messages 3",
-    { isTheirsAlone: true },
+    { isKafkaToolOnly: true },
   ],
   ...["classic", "consumer"].map((protocol): Question => [
     "kafka-verifiable-consumer",
     `--topic %-second --group-id %-verified-${protocol} --group-protocol ${protocol} --reset-policy earliest --max-messages 3`,
-    { isTheirsAlone: true, endsProcess: true },
+    { isKafkaToolOnly: true, endsProcess: true },
   ]),
   ["kafka-delete-records", "--offset-json-file FOLDER/delete.json"],
   ["kafka-console-consumer", "--topic %-second --partition 0 --offset 1 --max-messages 1"],
@@ -112,12 +112,12 @@ export const configQuestions: readonly Question[] = [
   `--alter ${group} --delete-config consumer.session.timeout.ms`,
   `--describe ${group}`,
   "--describe --entity-type groups",
-].map((words) => ["kafka-configs", words, words.includes("--all") ? part : { plain: inNoOrder }]);
+].map((words) => ["kafka-configs", words, words.includes("--all") ? part : { plain: sortLines }]);
 
 export const transactionQuestionsOfBoth: readonly Question[] = transactionQuestions.map((words) => [
   "kafka-transactions",
   words,
-  { plain: inNoOrder, isTheirsAlone: true },
+  { plain: sortLines, isKafkaToolOnly: true },
 ]);
 
 export const clusterQuestions: readonly Question[] = [
@@ -133,11 +133,11 @@ export const clusterQuestions: readonly Question[] = [
   ["kafka-log-dirs", "--describe --topic-list k-second", { plain: withoutFolder }],
   ["kafka-log-dirs", "--describe --broker-list 7 --topic-list k-second", { plain: withoutFolder }],
   // Without an authorizer, Kafka's tool prints a stack trace and Naru's prints only the error.
-  ["kafka-acls", "--list", { isTheirsAlone: true }],
+  ["kafka-acls", "--list", { isKafkaToolOnly: true }],
   [
     "kafka-acls",
     "--add --allow-principal User:a --operation Read --topic k-second",
-    { isTheirsAlone: true },
+    { isKafkaToolOnly: true },
   ],
   ["kafka-delegation-tokens", "--describe --command-config /dev/null"],
   ["kafka-leader-election", "--election-type preferred --all-topic-partitions"],
@@ -157,7 +157,7 @@ export const listedGroups: readonly Question[] = [
   "--list --share",
   "--list --streams",
   "--list --consumer --share",
-].map((words) => ["kafka-groups", words, { plain: inNoOrder }]);
+].map((words) => ["kafka-groups", words, { plain: sortLines }]);
 
 function withoutFolder(text: string): string {
   return text.replaceAll(/"logDir":"[^"]*"/g, '"logDir":"<folder>"');
@@ -190,8 +190,8 @@ export const endingQuestions: readonly Question[] = [
   "kafka-transactions",
   words,
   {
-    plain: (text) => inNoOrder(text.replace(/^(.*\t0 *\t)[\d<>a-z]*( *\t\t)$/m, "$1$2")),
-    isTheirsAlone: true,
+    plain: (text) => sortLines(text.replace(/^(.*\t0 *\t)[\d<>a-z]*( *\t\t)$/m, "$1$2")),
+    isKafkaToolOnly: true,
   },
 ]);
 

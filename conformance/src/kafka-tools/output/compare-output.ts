@@ -6,24 +6,24 @@ import { repository } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import type { Finished } from "@naru/harness/processes";
 import { BothTools } from "../parity/both-tools.ts";
-import { plainly } from "./normalize-output.ts";
+import { maskVariableText } from "./normalize-output.ts";
 
 /** The standard input of a command, and how its output is compared. */
-export interface Asking {
+export interface CommandOptions {
   readonly input?: string;
   /** Normalizes output that varies between runs. */
   readonly plain?: (text: string) => string;
   /**
    * Accepts a subset of Kafka's output lines, because Naru has fewer APIs and configuration keys.
    */
-  readonly isPart?: boolean;
+  readonly isSubset?: boolean;
   /** Runs only Kafka's tool. If Naru has an equivalent, another suite tests it. */
-  readonly isTheirsAlone?: boolean;
+  readonly isKafkaToolOnly?: boolean;
   /** Runs Kafka's tool in a separate JVM, because it exits the process. */
   readonly endsProcess?: boolean;
 }
 
-interface Told {
+interface ToolOutput {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -43,29 +43,33 @@ export class OutputComparison implements Disposable {
     this.#kafka = new BothTools(kafka);
   }
 
-  async ask(tool: ToolName, words: readonly string[], asking: Asking = {}): Promise<void> {
-    const input = asking.input ?? "";
+  async ask(tool: ToolName, words: readonly string[], options: CommandOptions = {}): Promise<void> {
+    const input = options.input ?? "";
     const theirWords = words.map((word) => word.replaceAll("%", "k"));
     const [expected, theirs] = await Promise.all(
       [this.#kafka, this.#naru].map((both) =>
-        asking.endsProcess === true
+        options.endsProcess === true
           ? both.theirsAlone(tool, theirWords)
           : both.theirs(tool, theirWords, input),
       ),
     );
-    const told = toldOf(expected!, asking);
-    const heard = toldOf(theirs!, asking);
-    if (asking.isPart === true) assertPart(heard, told);
-    else assert.deepEqual(heard, told, `Kafka's ${tool}: Naru (actual), Kafka (expected)`);
+    const fromKafka = normalizeResult(expected!, options);
+    const fromNaru = normalizeResult(theirs!, options);
+    if (options.isSubset === true) assertSubset(fromNaru, fromKafka);
+    else assert.deepEqual(fromNaru, fromKafka, `Kafka's ${tool}: Naru (actual), Kafka (expected)`);
     const script = path.join(repository, "bin", `${tool}.sh`);
-    if (asking.isTheirsAlone === true || !existsSync(script)) return;
+    if (options.isKafkaToolOnly === true || !existsSync(script)) return;
     const ourWords = words.map((word) => word.replaceAll("%", "n"));
     const [againstKafka, againstNaru] = await Promise.all([
       this.#kafka.ours(tool, ourWords, input),
       this.#naru.ours(tool, ourWords, input),
     ]);
-    assert.deepEqual(toldOf(againstKafka, asking), told, `our ${tool} against Kafka`);
-    assert.deepEqual(toldOf(againstNaru, asking), heard, `our ${tool} against Naru`);
+    assert.deepEqual(
+      normalizeResult(againstKafka, options),
+      fromKafka,
+      `our ${tool} against Kafka`,
+    );
+    assert.deepEqual(normalizeResult(againstNaru, options), fromNaru, `our ${tool} against Naru`);
   }
 
   [Symbol.dispose](): void {
@@ -74,21 +78,28 @@ export class OutputComparison implements Disposable {
   }
 }
 
-function toldOf({ code, stdout, stderr }: Finished, { plain = (text) => text }: Asking): Told {
+function normalizeResult(
+  { code, stdout, stderr }: Finished,
+  { plain = (text) => text }: CommandOptions,
+): ToolOutput {
   // The driver intercepts exits by throwing an exception, which some tools catch and report.
   const said = stdout.replace("\nError: Executing consumer group command failed due to null\n", "");
-  return { code, stdout: plain(plainly(said)), stderr: plainly(withoutNoise(stderr)) };
+  return {
+    code,
+    stdout: plain(maskVariableText(said)),
+    stderr: maskVariableText(withoutNoise(stderr)),
+  };
 }
 
 /** Asserts that every output line from Naru also appears in the output from Kafka. */
-function assertPart(heard: Told, told: Told): void {
-  assert.deepEqual([heard.code, heard.stderr], [told.code, told.stderr]);
-  const known = new Set(told.stdout.split("\n"));
+function assertSubset(fromNaru: ToolOutput, fromKafka: ToolOutput): void {
+  assert.deepEqual([fromNaru.code, fromNaru.stderr], [fromKafka.code, fromKafka.stderr]);
+  const known = new Set(fromKafka.stdout.split("\n"));
   assert.deepEqual(
-    heard.stdout.split("\n").filter((line) => !known.has(line)),
+    fromNaru.stdout.split("\n").filter((line) => !known.has(line)),
     [],
   );
-  assert.ok(heard.stdout.split("\n").length > 5, heard.stdout);
+  assert.ok(fromNaru.stdout.split("\n").length > 5, fromNaru.stdout);
 }
 
 /** Matches stack traces, and warnings, which the driver suppresses for Kafka's tools. */

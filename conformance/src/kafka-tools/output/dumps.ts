@@ -4,7 +4,7 @@ import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import type { Check } from "../../runner/suite.ts";
 import { groups } from "./groups.ts";
-import { plainly, withoutIds } from "./normalize-output.ts";
+import { maskVariableText, withoutIds } from "./normalize-output.ts";
 
 /** The coordinator partitions to dump, their decoders, and the ids whose records are compared. */
 const dumps = [
@@ -47,7 +47,7 @@ function recordsOf(name: string, dumped: string): string[] {
   return dumped
     .split("\n")
     .filter((line) => line.startsWith("|") && line.includes(`"${name}"`))
-    .map((line) => withoutIds(plainly(line.slice(line.indexOf("key:")))))
+    .map((line) => withoutIds(maskVariableText(line.slice(line.indexOf("key:")))))
     .map((line) => line.replace(/"metadataHash":-?\d+/, '"metadataHash":<hash>'))
     .map((line) => line.replaceAll(/\[[\d,]+\]/g, inOrder))
     .toSorted();

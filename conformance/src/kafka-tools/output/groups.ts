@@ -20,62 +20,62 @@ export const groupSettings: Readonly<Record<string, string>> = {
 const committed = { "orders-0": 1, "orders-1": 2, "orders-2": 4 };
 
 /** The script that sets up each group, by name. Each group has its own `orders` topic. */
-export const groups: Readonly<Record<string, (talk: MixedProtocolSession) => Promise<void>>> = {
-  simple: (talk) => talk.commit("", committed),
-  "classic-empty": async (talk) => {
-    await aloneInClassic(talk);
-    await talk.commitAs("a", 3);
-    await talk.leaveAs("a");
+export const groups: Readonly<Record<string, (session: MixedProtocolSession) => Promise<void>>> = {
+  simple: (session) => session.commit("", committed),
+  "classic-empty": async (session) => {
+    await aloneInClassic(session);
+    await session.commitAs("a", 3);
+    await session.leaveAs("a");
   },
-  "classic-live": async (talk) => {
-    await aloneInClassic(talk);
-    await talk.commitAs("a", 3);
+  "classic-live": async (session) => {
+    await aloneInClassic(session);
+    await session.commitAs("a", 3);
   },
-  "classic-static": (talk) => aloneInClassic(talk, "till-a"),
+  "classic-static": (session) => aloneInClassic(session, "till-a"),
   // No member has sent SyncGroup yet.
-  "classic-joined": (talk) => talk.joinClassicAs("a", classic),
-  "classic-waiting": async (talk) => {
-    await aloneInClassic(talk);
+  "classic-joined": (session) => session.joinClassicAs("a", classic),
+  "classic-waiting": async (session) => {
+    await aloneInClassic(session);
     // This JoinGroup never completes, because the other member does not rejoin.
-    talk.joinClassicAs("b", { ...classic, waits: true }).catch(() => undefined);
-    await talk.untilListedAs("PreparingRebalance");
+    session.joinClassicAs("b", { ...classic, waits: true }).catch(() => undefined);
+    await session.untilListedAs("PreparingRebalance");
   },
-  "new-empty": async (talk) => {
-    await talk.join("x", consumer);
-    await talk.commit("x", committed);
-    await talk.leave("x");
+  "new-empty": async (session) => {
+    await session.join("x", consumer);
+    await session.commit("x", committed);
+    await session.leave("x");
   },
-  "new-nothing": async (talk) => {
-    await talk.join("x", consumer);
-    await talk.leave("x");
+  "new-nothing": async (session) => {
+    await session.join("x", consumer);
+    await session.leave("x");
   },
-  "new-live": async (talk) => {
-    await talk.join("x", consumer);
-    await talk.commit("x", committed);
-    await talk.join("y", consumer);
-    for (const name of ["x", "y", "x", "y"]) await talk.beat(name);
+  "new-live": async (session) => {
+    await session.join("x", consumer);
+    await session.commit("x", committed);
+    await session.join("y", consumer);
+    for (const name of ["x", "y", "x", "y"]) await session.beat(name);
   },
-  "new-static": async (talk) => {
-    await talk.join("x", { ...consumer, instanceId: "till-x", assignor: "range" });
-    await talk.beat("x");
+  "new-static": async (session) => {
+    await session.join("x", { ...consumer, instanceId: "till-x", assignor: "range" });
+    await session.beat("x");
   },
   // Member x has not yet revoked the partitions that are moving to y.
-  "new-moving": async (talk) => {
-    await talk.join("x", consumer);
-    await talk.join("y", consumer);
-    await talk.beat("x", { says: "nothing" });
+  "new-moving": async (session) => {
+    await session.join("x", consumer);
+    await session.join("y", consumer);
+    await session.beat("x", { says: "nothing" });
   },
-  mixed: async (talk) => {
-    await aloneInClassic(talk);
-    await talk.join("x", consumer);
-    await talk.joinClassicAs("a", { ...classic, owned: "orders:0,1,2" });
-    await talk.sync("a");
-    await talk.beat("x");
-    await talk.joinClassicAs("a", { ...classic, owned: "orders:0,1" });
-    await talk.sync("a");
-    await talk.beat("x");
+  mixed: async (session) => {
+    await aloneInClassic(session);
+    await session.join("x", consumer);
+    await session.joinClassicAs("a", { ...classic, owned: "orders:0,1,2" });
+    await session.sync("a");
+    await session.beat("x");
+    await session.joinClassicAs("a", { ...classic, owned: "orders:0,1" });
+    await session.sync("a");
+    await session.beat("x");
   },
-  "of-a-rather-long-name-for-widths": (talk) => talk.commit("", { "orders-1": 5 }),
+  "of-a-rather-long-name-for-widths": (session) => session.commit("", { "orders-1": 5 }),
 };
 
 /** Creates two copies of every group, one for Kafka's tools to modify and one for Naru's. */
@@ -85,24 +85,24 @@ export async function makeGroups(broker: RunningBroker): Promise<Disposable> {
   await Promise.all(
     names.map(async (groupId) => {
       const connection = open.use(await WireConnection.open(broker));
-      const aside = open.use(await WireConnection.open(broker));
-      const talk = new MixedProtocolSession(groupId, connection, aside);
-      await talk.begin();
-      await talk.create("orders", 3);
-      const topic = talk.topic("orders");
+      const blockingConnection = open.use(await WireConnection.open(broker));
+      const session = new MixedProtocolSession(groupId, connection, blockingConnection);
+      await session.begin();
+      await session.create("orders", 3);
+      const topic = session.topic("orders");
       const records = Array.from({ length: 6 }, (_, i) => textRecord(null, String(i), i + 1));
       await produce(connection, { topic, partition: 1 }, batchOf(records));
       await produce(connection, { topic, partition: 2 }, batchOf(records));
-      await groups[groupId.slice(2)]!(talk);
+      await groups[groupId.slice(2)]!(session);
     }),
   );
   return open;
 }
 
-async function aloneInClassic(talk: MixedProtocolSession, instanceId?: string): Promise<void> {
-  const wishes = instanceId === undefined ? classic : { ...classic, instanceId };
-  await talk.joinClassicAs("a", wishes);
-  await talk.sync("a", { a: "orders:0,1,2" });
+async function aloneInClassic(session: MixedProtocolSession, instanceId?: string): Promise<void> {
+  const options = instanceId === undefined ? classic : { ...classic, instanceId };
+  await session.joinClassicAs("a", options);
+  await session.sync("a", { a: "orders:0,1,2" });
 }
 
 /** Arguments that select all groups. The tool prints a separate table for each. */

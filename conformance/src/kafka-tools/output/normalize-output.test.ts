@@ -1,19 +1,25 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { plainly, withoutIds } from "./normalize-output.ts";
+import { maskVariableText, withoutIds } from "./normalize-output.ts";
 
 test("an ID is masked even if it contains text that looks like a name prefix or a time", () => {
   for (const part of ["-k-", "-n-", "-1700000000000-"]) {
     for (let position = 0; position + part.length <= 23; position += 1) {
       const id = `${"A".repeat(position)}${part}`.slice(1).padEnd(22, "A");
-      assert.equal(withoutIds(plainly(`k-first\tTopicId: ${id}`)), "%-first\tTopicId: <id>", id);
+      assert.equal(
+        withoutIds(maskVariableText(`k-first\tTopicId: ${id}`)),
+        "%-first\tTopicId: <id>",
+        id,
+      );
     }
   }
 });
 
 test("a word with the length of an ID is preserved, and masks apply inside longer words", () => {
   assert.equal(
-    plainly("UnknownServerException consumer-n-busy-1-0b1e6a52-7c1d-4f0e-9a3b-5d2c8e4f6a71"),
+    maskVariableText(
+      "UnknownServerException consumer-n-busy-1-0b1e6a52-7c1d-4f0e-9a3b-5d2c8e4f6a71",
+    ),
     "UnknownServerException consumer-%-busy-1-<uuid>",
   );
 });

@@ -11,7 +11,7 @@ const masks: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Masks the parts of a tool's output that vary between runs. */
-export function plainly(text: string): string {
+export function maskVariableText(text: string): string {
   // Splitting on a capture group puts the IDs at the odd indexes.
   return text
     .split(ID)
@@ -24,7 +24,7 @@ function masked(text: string): string {
 }
 
 /** Sorts the lines of output that is in hash table order. */
-export function inNoOrder(text: string): string {
+export function sortLines(text: string): string {
   return text.split("\n").toSorted().join("\n");
 }
 

@@ -105,7 +105,7 @@ export async function checkConfigs(
     await check(`kafka-configs ${question}`, async () => {
       const words = question.split(" ");
       const theirs = await tools.run("kafka-configs", [...server, ...words]);
-      assert.deepEqual(told(await ours(words)), told(theirs));
+      assert.deepEqual(comparable(await ours(words)), comparable(theirs));
     });
   }
   await check("kafka-configs takes properties from a file and leaves out the server", async () => {
@@ -113,7 +113,7 @@ export async function checkConfigs(
     fs.writeFileSync(file, "# two\nflush.ms : 8\nretention.ms=7777\n");
     const altered = await ours(["--alter", "--topic", "second", "--add-config-file", file]);
     fs.rmSync(path.dirname(file), { recursive: true });
-    assert.deepEqual(told(altered).code, 0, altered.stderr);
+    assert.deepEqual(comparable(altered).code, 0, altered.stderr);
     const described = await tools.output("kafka-configs", [
       ...server,
       "--describe",
@@ -123,12 +123,12 @@ export async function checkConfigs(
     assert.match(described, /\n {2}flush\.ms=8 .*\n {2}retention\.ms=7777 /);
     const serverless = ["--describe", "--topic", "second"];
     const mine = await run(script, serverless, { limitMs: 20_000 });
-    assert.deepEqual(told(mine), told(await tools.run("kafka-configs", serverless)));
+    assert.deepEqual(comparable(mine), comparable(await tools.run("kafka-configs", serverless)));
   });
 }
 
 /** Returns the comparable part of a result, without stack traces or the option list. */
-function told({ code, stdout, stderr }: Finished): {
+function comparable({ code, stdout, stderr }: Finished): {
   code: number | null;
   stdout: string;
   stderr: readonly string[];

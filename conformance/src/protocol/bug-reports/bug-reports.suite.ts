@@ -1,11 +1,11 @@
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { WireConnection } from "@naru/harness/wire/connection";
-import { cleaningStories } from "./cleaning.ts";
-import { limitStories } from "./limits.ts";
-import { unusualRequestStories } from "./unusual-requests.ts";
-import { restartStories } from "./restarts.ts";
-import type { RestartStory, Stage, Story } from "./reproduction.ts";
-import { timeStories } from "./timestamps.ts";
+import { cleaningReproductions } from "./cleaning.ts";
+import { limitReproductions } from "./limits.ts";
+import { unusualRequestReproductions } from "./unusual-requests.ts";
+import { restartReproductions } from "./restarts.ts";
+import type { RestartReproduction, Stage, Reproduction } from "./reproduction.ts";
+import { timestampReproductions } from "./timestamps.ts";
 import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
 const settings = {
@@ -30,13 +30,13 @@ export const bugReports: Suite = {
   limitMs: 400_000,
   async run(context) {
     await using first = await context.target.start({ settings });
-    for (const story of [
-      ...timeStories,
-      ...limitStories,
-      ...unusualRequestStories,
-      ...cleaningStories,
+    for (const reproduction of [
+      ...timestampReproductions,
+      ...limitReproductions,
+      ...unusualRequestReproductions,
+      ...cleaningReproductions,
     ]) {
-      await context.check(nameOf(story), () => onStage(first, story.run));
+      await context.check(nameOf(reproduction), () => onStage(first, reproduction.run));
     }
     await using second = await acrossRestart(context, first, "stop");
     await using _third = await acrossRestart(context, second, "kill");
@@ -47,15 +47,18 @@ export const bugReports: Suite = {
 async function acrossRestart(
   { target, check }: SuiteContext,
   broker: RunningBroker,
-  ending: RestartStory["ending"],
+  ending: RestartReproduction["ending"],
 ): Promise<RunningBroker> {
-  const stories = restartStories.filter((story) => story.ending === ending);
-  for (const story of stories) await onStage(broker, story.before);
+  const reproductions = restartReproductions.filter(
+    (reproduction) => reproduction.ending === ending,
+  );
+  for (const reproduction of reproductions) await onStage(broker, reproduction.before);
   await broker[ending]();
   const { folder, port } = broker;
-  for (const story of stories) story.meanwhile?.(folder);
+  for (const reproduction of reproductions) reproduction.meanwhile?.(folder);
   const restarted = await target.start({ folder, port, settings: restartSettings });
-  for (const story of stories) await check(nameOf(story), () => onStage(restarted, story.after));
+  for (const reproduction of reproductions)
+    await check(nameOf(reproduction), () => onStage(restarted, reproduction.after));
   return restarted;
 }
 
@@ -64,6 +67,6 @@ async function onStage(broker: RunningBroker, act: (stage: Stage) => Promise<voi
   await act({ broker, connection });
 }
 
-function nameOf({ behaviour, report }: Story | RestartStory): string {
+function nameOf({ behaviour, report }: Reproduction | RestartReproduction): string {
   return `${behaviour} (${report})`;
 }

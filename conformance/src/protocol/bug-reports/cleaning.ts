@@ -3,7 +3,7 @@ import { RecordBatch } from "@naru/protocol";
 import { until } from "@naru/harness/waiting";
 import { batchOf, produce, readAll, textRecord } from "@naru/harness/wire/topic";
 import { configValue, everyBroker, setConfig, topicResource } from "./config-steps.ts";
-import { LIMIT_MS, type Story } from "./reproduction.ts";
+import { LIMIT_MS, type Reproduction } from "./reproduction.ts";
 import { append, batchAt, newPartition, offsetsIn, untilOffsets } from "./topic-steps.ts";
 
 const HOUR_MS = 3_600_000;
@@ -19,7 +19,7 @@ export const eagerlyCompacted = {
 };
 
 /** Bug reports about retention, compaction and their configuration. */
-export const cleaningStories: readonly Story[] = [
+export const cleaningReproductions: readonly Reproduction[] = [
   {
     behaviour:
       "retention goes by the records' time when their batch leaves its largest timestamp unset",

@@ -6,14 +6,14 @@ import { transactionalProducer } from "@naru/harness/wire/transactions";
 import { transactionCalls } from "../differential/transaction-calls.ts";
 import { alterConfig, configValue, setConfig, topicResource } from "./config-steps.ts";
 import { committedOffset, join, sync } from "./group-steps.ts";
-import { LIMIT_MS, type Story } from "./reproduction.ts";
+import { LIMIT_MS, type Reproduction } from "./reproduction.ts";
 import { append, batchAt, deleteTopic, newPartition, offsetsIn } from "./topic-steps.ts";
 import { topicNames } from "./topic-steps.ts";
 
 const INT32_MAX = 2 ** 31 - 1;
 
 /** Bug reports about size limits and extreme values. */
-export const limitStories: readonly Story[] = [
+export const limitReproductions: readonly Reproduction[] = [
   {
     behaviour: "a topic with a name of 249 characters can be deleted, and a longer one is refused",
     report: "confluentinc/librdkafka#529",

@@ -15,12 +15,12 @@ interface Reported {
 }
 
 /** A bug reproduction that runs against a running broker. */
-export interface Story extends Reported {
+export interface Reproduction extends Reported {
   readonly run: (stage: Stage) => Promise<void>;
 }
 
 /** A bug reproduction that needs a restart. Those with the same `ending` share one restart. */
-export interface RestartStory extends Reported {
+export interface RestartReproduction extends Reported {
   readonly ending: "stop" | "kill";
   readonly before: (stage: Stage) => Promise<void>;
   /** Modifies the data directory while the broker is stopped. */

@@ -6,12 +6,12 @@ import { nameOf, offsetAt, readAll, type PartitionName } from "@naru/harness/wir
 import { eagerlyCompacted } from "./cleaning.ts";
 import { everyBroker, setConfig } from "./config-steps.ts";
 import { commit, committedOffset, join, sync } from "./group-steps.ts";
-import type { RestartStory } from "./reproduction.ts";
+import type { RestartReproduction } from "./reproduction.ts";
 import { append, batchAt, deleteRecords, deleteTopic, EARLIEST, LATEST } from "./topic-steps.ts";
 import { newPartition, offsetsIn, topicNames, untilOffsets } from "./topic-steps.ts";
 
 /** Bug reports about recovery from the data directory after a restart. */
-export const restartStories: readonly RestartStory[] = [
+export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "indexes that a kill left full of zeros are built again",
     report: "bitnami/bitnami-docker-kafka#34",

@@ -4,7 +4,7 @@ import { calls } from "@naru/harness/wire/calls";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { nameOf, offsetAt, type PartitionName } from "@naru/harness/wire/topic";
 import { TransactionalWriter } from "../../transactions/transactional-writer.ts";
-import type { Story } from "./reproduction.ts";
+import type { Reproduction } from "./reproduction.ts";
 import { append, batchAt, deleteRecords, MAX_TIMESTAMP, newPartition } from "./topic-steps.ts";
 
 const codecs: readonly CompressionType[] = ["none", "gzip", "snappy", "lz4", "zstd"];
@@ -12,7 +12,7 @@ const NOT_FOUND = -1;
 const READ_COMMITTED = 1;
 
 /** Bug reports about looking up offsets by timestamp. */
-export const timeStories: readonly Story[] = [
+export const timestampReproductions: readonly Reproduction[] = [
   {
     behaviour: "a search by time finds the very record inside a compressed batch",
     report: "redpanda-data/redpanda#25769",

@@ -3,11 +3,11 @@ import { Reader, Writer } from "@naru/protocol";
 import { groupCalls } from "@naru/harness/wire/group-calls";
 import { nameOf } from "@naru/harness/wire/topic";
 import { commit, committedOffset, joinRequest } from "./group-steps.ts";
-import type { Story } from "./reproduction.ts";
+import type { Reproduction } from "./reproduction.ts";
 import { newPartition } from "./topic-steps.ts";
 
 /** Bug reports about requests that are valid but that few clients send. */
-export const unusualRequestStories: readonly Story[] = [
+export const unusualRequestReproductions: readonly Reproduction[] = [
   {
     behaviour: "a group with an empty id commits, fetches and is described",
     report: "apache/kafka#4851",

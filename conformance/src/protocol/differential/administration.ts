@@ -189,7 +189,7 @@ class Operator {
   async #incrementalAlterConfigs(): Promise<void> {
     const dice = this.#dice;
     const wanted = [this.#resource(), ...(dice.chance(0.3) ? [this.#resource()] : [])];
-    const resources = withoutTwins(wanted).map(({ resourceType, resourceName }) => {
+    const resources = withoutDuplicates(wanted).map(({ resourceType, resourceName }) => {
       const configs = this.#settings(1).map(({ name, value }) => ({
         name,
         value,
@@ -246,9 +246,9 @@ function isSecondOfPair(name: string, all: readonly string[]): boolean {
 }
 
 /** Removes duplicate resources, because Kafka's hash table keeps only one of them. */
-function withoutTwins<Resource extends { readonly resourceType: number; resourceName: string }>(
-  resources: readonly Resource[],
-): Resource[] {
+function withoutDuplicates<
+  Resource extends { readonly resourceType: number; resourceName: string },
+>(resources: readonly Resource[]): Resource[] {
   return resources.filter(
     (one, index) =>
       resources.findIndex(

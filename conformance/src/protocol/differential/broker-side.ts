@@ -58,7 +58,7 @@ export class BrokerSide implements OwnNames {
   }
 
   /** Sends a request that has no response. */
-  async tell<Draft, Response>(
+  async sendWithoutResponse<Draft, Response>(
     call: Call<Draft, Response>,
     version: number,
     draft: Draft,

@@ -33,7 +33,7 @@ export function joinRequest(
 ): Parameters<typeof groupCalls.join.encode>[1] {
   return {
     groupId: member.groupId,
-    memberId: member.told(side).memberId,
+    memberId: member.state(side).memberId,
     groupInstanceId: member.instanceId,
     sessionTimeoutMs: 60_000,
     rebalanceTimeoutMs: LONG_MS,
@@ -87,7 +87,7 @@ async function join(
   topics: readonly string[],
 ): Promise<Joined> {
   const connection = await member.connection(side);
-  const told = member.told(side);
+  const state = member.state(side);
   for (;;) {
     const request = joinRequest(member, side, topics);
     let response;
@@ -101,15 +101,15 @@ async function join(
     if (response === undefined) return { error: "closed", text: "closed" };
     const { errorCode, memberId, generationId, protocolName, leader } = response;
     if (errorCode === MEMBER_ID_REQUIRED) {
-      told.memberId = memberId;
+      state.memberId = memberId;
       continue;
     }
-    if (GONE.has(errorCode) && told.memberId !== "") {
-      told.memberId = "";
+    if (GONE.has(errorCode) && state.memberId !== "") {
+      state.memberId = "";
       continue;
     }
     const error = errorByCode(errorCode);
-    if (errorCode === 0) Object.assign(told, { memberId, epoch: generationId });
+    if (errorCode === 0) Object.assign(state, { memberId, epoch: generationId });
     const who = leader === "" ? "no leader" : leader === memberId ? "leads" : "follows";
     return { error, text: `${error} ${generationId} ${protocolName} ${who}` };
   }
@@ -121,7 +121,7 @@ async function sync(
   { members, topics }: { members: readonly GroupMember[]; topics: readonly string[] },
 ): Promise<string> {
   const connection = await member.connection(side);
-  const { memberId, epoch } = member.told(side);
+  const { memberId, epoch } = member.state(side);
   const request = {
     groupId: member.groupId,
     generationId: epoch,
@@ -130,7 +130,7 @@ async function sync(
     protocolType: "consumer",
     protocolName: "range",
     assignments: members.map((each, index) => ({
-      memberId: each.told(side).memberId,
+      memberId: each.state(side).memberId,
       assignment: assignmentBytes(topics[0]!, index),
     })),
   };

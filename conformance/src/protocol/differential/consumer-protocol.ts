@@ -68,7 +68,7 @@ class GroupRun {
     const member = this.#members.length === 0 ? undefined : dice.pick(this.#members);
     const what = dice.next();
     if (member === undefined || (what < 0.16 && this.#members.length < MEMBERS_MAX)) {
-      await this.#arrive();
+      await this.#addMember();
     } else if (what < 0.5) {
       await this.#act(member);
     } else if (what < 0.6) {
@@ -78,17 +78,17 @@ class GroupRun {
     } else if (what < 0.84) {
       await this.#fetch(member);
     } else if (what < 0.9) {
-      await this.#strange(member);
+      await this.#sendInvalidHeartbeat(member);
     } else if (what < 0.96) {
       await this.#delete();
     } else {
       await this.#list();
     }
-    await this.#look();
+    await this.#compareState();
   }
 
   /** Adds a new member of either protocol. */
-  async #arrive(): Promise<void> {
+  async #addMember(): Promise<void> {
     const dice = this.#dice;
     const protocol = dice.chance(0.65) ? "consumer" : "classic";
     // Classic members are static, because only instance ids sort the same way on both brokers.
@@ -119,14 +119,14 @@ class GroupRun {
   }
 
   async #join(member: GroupMember): Promise<void> {
-    const wishes = this.#wishes();
+    const optionalFields = this.#optionalFields();
     const subscribedTopicNames = this.#someTopics();
     await this.#heartbeat(member, "join", () => ({
       memberEpoch: 0,
       rebalanceTimeoutMs: LONG_MS,
       subscribedTopicNames,
       topicPartitions: [],
-      ...wishes,
+      ...optionalFields,
     }));
   }
 
@@ -136,22 +136,22 @@ class GroupRun {
     const kind = dice.next();
     const isFull = dice.chance(0.1);
     const changes = dice.chance(0.15) ? { subscribedTopicNames: this.#someTopics() } : {};
-    const wishes = dice.chance(0.15) ? this.#wishes() : {};
+    const optionalFields = dice.chance(0.15) ? this.#optionalFields() : {};
     await this.#heartbeat(member, "beat", (side) => {
-      const { epoch, owned } = member.told(side);
+      const { epoch, owned } = member.state(side);
       return {
         memberEpoch: epoch + off,
-        topicPartitions: kind < 0.7 ? owned : this.#lies(side, kind, owned),
+        topicPartitions: kind < 0.7 ? owned : this.#wrongOwnedPartitions(side, kind, owned),
         ...(isFull
           ? { rebalanceTimeoutMs: LONG_MS, subscribedTopicNames: [...this.#topics].toReversed() }
           : {}),
         ...changes,
-        ...wishes,
+        ...optionalFields,
       };
     });
   }
 
-  #lies(
+  #wrongOwnedPartitions(
     side: BrokerSide,
     kind: number,
     owned: readonly OwnedTopic[],
@@ -167,7 +167,7 @@ class GroupRun {
   }
 
   /** Returns random values for the optional heartbeat fields. */
-  #wishes(): Partial<HeartbeatDraft> {
+  #optionalFields(): Partial<HeartbeatDraft> {
     const dice = this.#dice;
     const kind = dice.next();
     if (kind < 0.5) return {};
@@ -212,23 +212,23 @@ class GroupRun {
     const { groupId, instanceId } = member;
     const drafts = this.#pair.sides.map((side) => ({
       groupId,
-      memberId: member.told(side).memberId,
+      memberId: member.state(side).memberId,
       instanceId,
       ...draftOf(side),
     }));
     if (version === 0) for (const draft of drafts) delete draft.subscribedTopicRegex;
-    this.#pair.step(`${what} of ${member.told(this.#pair.kafka).memberId} ${instanceId}`);
+    this.#pair.step(`${what} of ${member.state(this.#pair.kafka).memberId} ${instanceId}`);
     const responses = await this.#pair.ask(groupCalls.heartbeat, version, (side) => {
       return drafts[this.#pair.sides.indexOf(side)]! as HeartbeatDraft;
     });
     for (const [index, side] of this.#pair.sides.entries()) {
       const response = responses[index];
       if (response === undefined || response.errorCode !== 0) continue;
-      const told = member.told(side);
-      told.epoch = Math.max(response.memberEpoch, 0);
-      if (response.memberId !== null) told.memberId = response.memberId;
-      if (response.memberEpoch < 0) told.owned = [];
-      if (response.assignment !== null) told.owned = response.assignment.topicPartitions;
+      const state = member.state(side);
+      state.epoch = Math.max(response.memberEpoch, 0);
+      if (response.memberId !== null) state.memberId = response.memberId;
+      if (response.memberEpoch < 0) state.owned = [];
+      if (response.assignment !== null) state.owned = response.assignment.topicPartitions;
     }
     if (drafts[0]!.subscribedTopicRegex !== undefined) await this.#untilLookedUp(groupId);
   }
@@ -286,7 +286,7 @@ class GroupRun {
     for (const [index, side] of this.#pair.sides.entries()) {
       const response = responses[index];
       if (response?.errorCode !== 0) continue;
-      Object.assign(member.told(side), {
+      Object.assign(member.state(side), {
         memberId: response.memberId,
         epoch: response.generationId,
       });
@@ -299,7 +299,7 @@ class GroupRun {
     const what = dice.next();
     const { groupId, instanceId: groupInstanceId } = member;
     const who = (side: BrokerSide): ClassicDraft => {
-      const { memberId, epoch } = member.told(side);
+      const { memberId, epoch } = member.state(side);
       return { groupId, groupInstanceId, memberId, generationId: epoch + off };
     };
     if (what < 0.4) {
@@ -326,7 +326,7 @@ class GroupRun {
     await this.#pair.ask(groupCalls.leave, 5, (side) => ({
       groupId,
       members: [
-        { memberId: isByInstance ? "" : member.told(side).memberId, groupInstanceId },
+        { memberId: isByInstance ? "" : member.state(side).memberId, groupInstanceId },
         ...(isByInstance ? [{ memberId: "nobody", groupInstanceId: null }] : []),
       ],
     }));
@@ -347,9 +347,9 @@ class GroupRun {
       committedMetadata: dice.pick(["", null, "m"]),
     }));
     const isStatic = version >= 7 && dice.chance(0.7);
-    this.#pair.step(`commit of ${member.told(this.#pair.kafka).memberId} ${member.instanceId}`);
+    this.#pair.step(`commit of ${member.state(this.#pair.kafka).memberId} ${member.instanceId}`);
     await this.#pair.ask(groupCalls.commit, version, (side) => {
-      const { memberId, epoch } = member.told(side);
+      const { memberId, epoch } = member.state(side);
       const topic = version >= 10 ? { topicId: side.topicId(name) } : { name };
       return {
         groupId: member.groupId,
@@ -372,7 +372,7 @@ class GroupRun {
     this.#pair.step(`fetch of ${groupId}`);
     await this.#pair.ask(groupCalls.fetchOffsets, version, (side) => {
       if (version < 8) return { groupId, topics: [{ name, partitionIndexes }] };
-      const { memberId, epoch } = member.told(side);
+      const { memberId, epoch } = member.state(side);
       const who = isMember ? { memberId, memberEpoch: epoch + off } : {};
       const topic = version >= 10 ? { topicId: side.topicId(name) } : { name };
       return { groups: [{ groupId, ...who, topics: [{ ...topic, partitionIndexes }] }] };
@@ -380,7 +380,7 @@ class GroupRun {
   }
 
   /** Sends an invalid heartbeat that no real client would send. */
-  async #strange(member: GroupMember): Promise<void> {
+  async #sendInvalidHeartbeat(member: GroupMember): Promise<void> {
     const dice = this.#dice;
     const odd: Partial<HeartbeatDraft> = dice.pick<Partial<HeartbeatDraft>>([
       { groupId: "" },
@@ -403,7 +403,7 @@ class GroupRun {
     const { groupId, instanceId } = member;
     this.#pair.step(`strange ${JSON.stringify(odd)}`);
     await this.#pair.ask(groupCalls.heartbeat, version, (side) => {
-      const { memberId, epoch } = member.told(side);
+      const { memberId, epoch } = member.state(side);
       return { groupId, instanceId, memberId, memberEpoch: epoch, ...odd };
     });
   }
@@ -441,7 +441,7 @@ class GroupRun {
     this.#pair.compare("ListGroups", seen[0], seen[1]);
   }
 
-  async #look(): Promise<void> {
+  async #compareState(): Promise<void> {
     const groupIds = [...this.#groups];
     const version = this.#dice.below(2);
     await this.#pair.ask(groupCalls.describeConsumer, version, {

@@ -100,7 +100,7 @@ class CoordinationRun {
     else if (what < 0.96) await this.#list();
     else await this.#find();
     for (const { transactionalId } of this.#ids) await untilSettled(this.#pair, transactionalId);
-    await this.#lookAt(this.#ids.map(({ transactionalId }) => transactionalId));
+    await this.#compareDescriptions(this.#ids.map(({ transactionalId }) => transactionalId));
   }
 
   async #init(id: Owned): Promise<void> {
@@ -129,13 +129,13 @@ class CoordinationRun {
     if (kind < 0.3) return () => NO_PRODUCER;
     if (kind < 0.35) return (side) => ({ ...identity(side, id), producerEpoch: -1 });
     if (kind < 0.4) return () => ({ producerId: -1, producerEpoch: 3 });
-    if (kind < 0.5) return this.#stranger(id);
+    if (kind < 0.5) return this.#foreignIdentity(id);
     const epochs = dice.pick([0, 0, 0, -1, -1, 1]);
     return (side) => identity(side, id, epochs);
   }
 
   /** Picks a producer id of any transactional id, a previous one of this id, or an unknown one. */
-  #stranger(id: Owned): (side: BrokerSide) => Identity {
+  #foreignIdentity(id: Owned): (side: BrokerSide) => Identity {
     const dice = this.#dice;
     const others = [...id.earlier, ...this.#ids.map(({ producer }) => producer)];
     const other = dice.pick(others);
@@ -149,7 +149,7 @@ class CoordinationRun {
   /** Picks the producer id and epoch for a request, which are usually the correct ones. */
   #who(id: Owned): (side: BrokerSide) => Identity {
     const kind = this.#dice.next();
-    if (kind < 0.12) return this.#stranger(id);
+    if (kind < 0.12) return this.#foreignIdentity(id);
     const epochs = kind < 0.3 ? this.#dice.pick([-1, -1, 1, 2]) : 0;
     return (side) => identity(side, id, epochs);
   }
@@ -172,7 +172,7 @@ class CoordinationRun {
    * Whether to avoid requests that record the client's transaction version. At level 0, Kafka fails
    * to write that field, and then returns CONCURRENT_TRANSACTIONS for the id until it restarts.
    */
-  get #cannotSayVersion(): boolean {
+  get #avoidsVersionField(): boolean {
     return this.#level === 0;
   }
 
@@ -200,7 +200,7 @@ class CoordinationRun {
     const ids = dice.some(this.#ids, dice.between(1, 2));
     const asked = ids.map((id) => ({
       transactionalId: this.#nameOf(id),
-      verifyOnly: this.#cannotSayVersion || dice.chance(0.5),
+      verifyOnly: this.#avoidsVersionField || dice.chance(0.5),
       topics: this.#topics(),
       who: this.#who(id),
     }));
@@ -225,7 +225,7 @@ class CoordinationRun {
 
   async #end(id: Owned): Promise<void> {
     const dice = this.#dice;
-    const version = dice.chance(0.5) && !this.#cannotSayVersion ? 5 : dice.between(0, 4);
+    const version = dice.chance(0.5) && !this.#avoidsVersionField ? 5 : dice.between(0, 4);
     const committed = dice.chance(0.5);
     const who = this.#who(id);
     const transactionalId = this.#nameOf(id);
@@ -242,13 +242,13 @@ class CoordinationRun {
     const dice = this.#dice;
     const known = this.#ids.map(({ transactionalId }) => transactionalId);
     const transactionalIds = dice.some([...known, known[0]!, "", "nobody's"], dice.below(5));
-    await this.#lookAt(transactionalIds);
+    await this.#compareDescriptions(transactionalIds);
   }
 
   /**
    * Compares DescribeTransactions responses. Sorts partitions, because Kafka's order is arbitrary.
    */
-  async #lookAt(transactionalIds: readonly string[]): Promise<void> {
+  async #compareDescriptions(transactionalIds: readonly string[]): Promise<void> {
     const seen: unknown[] = [];
     for (const side of this.#pair.sides) {
       const response = await side.connection.response(transactionCalls.describe, 0, {

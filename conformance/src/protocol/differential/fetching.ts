@@ -110,12 +110,12 @@ class Readers {
     const name = dice.pick(SESSIONS);
     const session = this.#sessions.get(name);
     if (session === undefined || dice.chance(0.1)) return this.#beginSession(name);
-    const { epoch, version, isForeign } = this.#stray(session);
+    const { epoch, version, isForeign } = this.#perturb(session);
     const topics = dice.chance(0.5) ? [] : dice.some(this.#topics, 1);
     const asked = this.#partitions(topics, version);
     const forgotten = dice.chance(0.25) ? [dice.pick(this.#topics)] : [];
     const gone = forgotten.map((topic) => ({ topic, partitions: dice.some([0, 1, 2], 2) }));
-    const limits = this.#generous();
+    const limits = this.#largeLimits();
     this.#pair.step(`session ${name} epoch ${epoch} of ${session.epoch} (version ${version})`);
     const [, theirs] = await this.#pair.ask(calls.fetch, version, (side) => ({
       ...limits,
@@ -132,7 +132,7 @@ class Readers {
   /**
    * Returns the session's epoch and version, or occasionally a wrong epoch, version or session id.
    */
-  #stray({ epoch, version }: Session): Session & { isForeign: boolean } {
+  #perturb({ epoch, version }: Session): Session & { isForeign: boolean } {
     const dice = this.#dice;
     const what = dice.next();
     if (what < 0.05) return { epoch: epoch + dice.pick([1, -1, 5]), version, isForeign: false };
@@ -148,7 +148,7 @@ class Readers {
     const dice = this.#dice;
     const version = dice.between(FIRST_VERSION_WITH_SESSIONS, 18);
     const asked = this.#partitions(this.#topics, version);
-    const limits = this.#generous();
+    const limits = this.#largeLimits();
     this.#pair.step(`begin session ${name} (version ${version})`);
     const [ours, theirs] = await this.#pair.ask(calls.fetch, version, (side) => ({
       ...limits,
@@ -168,13 +168,13 @@ class Readers {
   #limits(asked: AskedTopic[]): Limits {
     const dice = this.#dice;
     const first = asked[0]!.partitions[0]!;
-    if (dice.chance(0.5)) return this.#generous();
+    if (dice.chance(0.5)) return this.#largeLimits();
     asked.splice(0, asked.length, { ...asked[0]!, partitions: [first] });
     first.partitionMaxBytes = dice.pick([0, 1, 100, 300, 1_000, MEBIBYTE]);
-    return { ...this.#generous(), maxBytes: dice.pick([0, 1, 100, 500, 2_000, MEBIBYTE]) };
+    return { ...this.#largeLimits(), maxBytes: dice.pick([0, 1, 100, 500, 2_000, MEBIBYTE]) };
   }
 
-  #generous(): Limits {
+  #largeLimits(): Limits {
     const dice = this.#dice;
     return {
       maxWaitMs: dice.pick([0, 0, 5, 20]),

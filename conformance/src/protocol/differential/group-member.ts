@@ -7,7 +7,7 @@ export interface OwnedTopic {
 }
 
 /** A member's state according to the latest response from one broker. */
-export interface Told {
+export interface MemberState {
   memberId: string;
   /** Member epoch or generation. */
   epoch: number;
@@ -19,7 +19,7 @@ export class GroupMember {
   readonly groupId: string;
   readonly instanceId: string | null;
   protocol: "consumer" | "classic";
-  readonly #told = new Map<BrokerSide["name"], Told>();
+  readonly #states = new Map<BrokerSide["name"], MemberState>();
   readonly #connections = new Map<BrokerSide["name"], WireConnection>();
 
   constructor(what: {
@@ -32,12 +32,12 @@ export class GroupMember {
     this.instanceId = what.instanceId;
     this.protocol = what.protocol;
     for (const name of ["naru", "kafka"] as const) {
-      this.#told.set(name, { memberId: what.memberId, epoch: 0, owned: [] });
+      this.#states.set(name, { memberId: what.memberId, epoch: 0, owned: [] });
     }
   }
 
-  told({ name }: Pick<BrokerSide, "name">): Told {
-    return this.#told.get(name)!;
+  state({ name }: Pick<BrokerSide, "name">): MemberState {
+    return this.#states.get(name)!;
   }
 
   /** Returns a dedicated connection, because a classic member's requests can block. */

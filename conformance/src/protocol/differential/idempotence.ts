@@ -31,7 +31,7 @@ export const idempotence: Scenario = {
   async run(pair, dice, place) {
     const sequence = new ProducerSequence(pair, dice, place);
     await sequence.begin();
-    await sequence.goOn(STEPS);
+    await sequence.runSteps(STEPS);
   },
 };
 
@@ -65,7 +65,7 @@ export class ProducerSequence {
     }
   }
 
-  async goOn(steps: number): Promise<void> {
+  async runSteps(steps: number): Promise<void> {
     for (let step = 0; step < steps; step += 1) {
       if (this.#dice.chance(0.05)) await this.pair.reconnect();
       await this.#produce();
@@ -110,7 +110,8 @@ export class ProducerSequence {
     version: number,
     draft: (side: BrokerSide) => Parameters<typeof calls.produce.encode>[1],
   ): Promise<void> {
-    for (const side of this.pair.sides) await side.tell(calls.produce, version, draft(side));
+    for (const side of this.pair.sides)
+      await side.sendWithoutResponse(calls.produce, version, draft(side));
     await describeProducers(this.pair, this.#topic);
   }
 
@@ -132,7 +133,7 @@ export class ProducerSequence {
     this.#tracks.set(key, track);
     if (isFirst && dice.chance(0.3)) track.next = dice.pick([7, SEQUENCE_MAX - 2, SEQUENCE_MAX, 1]);
     const what = dice.next();
-    const { epoch, next } = this.#stray(track, what);
+    const { epoch, next } = this.#perturb(track, what);
     const sent = this.#fresh(partition, producer, { producerEpoch: epoch, baseSequence: next });
     if (next === track.next || what >= 0.2) {
       track.epoch = epoch;
@@ -142,7 +143,7 @@ export class ProducerSequence {
   }
 
   /** Returns the expected epoch and sequence number, or one of several kinds of wrong ones. */
-  #stray({ epoch, next }: Track, what: number): Track {
+  #perturb({ epoch, next }: Track, what: number): Track {
     const dice = this.#dice;
     if (what < 0.1) return { epoch, next: (next + dice.between(1, 3)) % SEQUENCES };
     if (what < 0.15) return { epoch, next: Math.max(0, next - dice.between(1, 3)) };

@@ -70,7 +70,7 @@ class MemberRun {
     else if (what < 0.85) await this.#commitOutside(dice.pick(this.#members));
     else if (what < 0.9) await this.#deleteOffsets(dice.pick(this.#members));
     else await this.#init();
-    await this.#look();
+    await this.#compareState();
   }
 
   async #joinClassic(groupId: string): Promise<Member> {
@@ -217,7 +217,7 @@ class MemberRun {
     }
   }
 
-  async #look(): Promise<void> {
+  async #compareState(): Promise<void> {
     for (const { groupId } of this.#members) {
       for (const requireStable of [false, true]) {
         const topics = [{ name: this.#topic, partitionIndexes: [0, 1] }];

@@ -31,13 +31,13 @@ export const plainProduce: Scenario = {
         configs: { "retention.ms": "-1", ...topicConfigs[index] },
       });
     }
-    const parted = new Set<string>();
+    const diverged = new Set<string>();
     for (let step = 0; step < STEPS; step += 1) {
-      const together = names.filter((name) => !parted.has(name));
-      if (together.length > 0) await produceOnce(pair, { dice, names: together, parted });
+      const together = names.filter((name) => !diverged.has(name));
+      if (together.length > 0) await produceOnce(pair, { dice, names: together, diverged });
     }
     for (const name of names) {
-      if (!parted.has(name)) await compareBatches(pair, { topic: name, partition: 0 });
+      if (!diverged.has(name)) await compareBatches(pair, { topic: name, partition: 0 });
     }
   },
 };
@@ -53,10 +53,10 @@ interface Run {
   readonly dice: SeededRandom;
   readonly names: readonly string[];
   /** Topics whose logs have diverged because only one broker accepted a batch. They are skipped. */
-  readonly parted: Set<string>;
+  readonly diverged: Set<string>;
 }
 
-async function produceOnce(pair: BrokerPair, { dice, names, parted }: Run): Promise<void> {
+async function produceOnce(pair: BrokerPair, { dice, names, diverged }: Run): Promise<void> {
   const version = dice.between(3, 13);
   const pieces = piecesFor(dice, names);
   pair.step(pieces.map(({ topic, what }) => `${topic} ${what}`).join(", "));
@@ -79,7 +79,7 @@ async function produceOnce(pair: BrokerPair, { dice, names, parted }: Run): Prom
           partitionResponses[0]?.errorCode === 0,
       );
     });
-    if (here !== there) parted.add(topic);
+    if (here !== there) diverged.add(topic);
   }
 }
 
@@ -114,9 +114,9 @@ function recordsFor(dice: SeededRandom): { records: Uint8Array; what: string } {
   if (kind < 0.35) return { records, what: name };
   if (kind < 0.75) {
     const bad = damaged(dice, records);
-    const isMended = dice.chance(0.7);
-    if (isMended) withCrc(bad.records);
-    return { ...bad, what: `${name}: ${bad.what}${isMended ? ", CRC right" : ""}` };
+    const hasValidCrc = dice.chance(0.7);
+    if (hasValidCrc) withCrc(bad.records);
+    return { ...bad, what: `${name}: ${bad.what}${hasValidCrc ? ", CRC right" : ""}` };
   }
   if (kind < 0.82) {
     const bytes = dice.below(records.length);

@@ -42,7 +42,7 @@ export const recompression: Scenario = {
       await createCommonTopic(pair, { name: topic, configs: { "retention.ms": "-1", ...given } });
       await produceSome(pair, { dice, topic, producer, words: words.join(" ") });
       await endTransaction(pair, { topic, producer });
-      await compareBatches(pair, { topic, partition: 0 }, { opens: true });
+      await compareBatches(pair, { topic, partition: 0 }, { decompresses: true });
     }
   },
 };

@@ -51,7 +51,7 @@ export class RestartRun {
     });
     pair.at(`restart seed ${seed}, before`);
     await run.#sequence.begin();
-    await run.#sequence.goOn(STEPS);
+    await run.#sequence.runSteps(STEPS);
     // A killed Kafka forgets deletions since its last checkpoint. Naru makes them durable.
     if (end === "stop") await run.#deleteRecords();
     await run.#compare();
@@ -74,7 +74,7 @@ export class RestartRun {
     this.#sequence.pair = pair;
     for (const side of pair.sides) await side.untilLed(this.#topic, LED_PARTITIONS);
     await this.#compare();
-    await this.#sequence.goOn(STEPS);
+    await this.#sequence.runSteps(STEPS);
     await this.#compare();
   }
 

@@ -85,12 +85,12 @@ class TransactionRun {
     else if (what < 0.64 && !writer.isNew) await this.#addOffsets(writer);
     else if (what < 0.82) await this.#end(writer);
     else if (what < 0.88) await this.#init(writer);
-    await this.#look();
+    await this.#compareState();
   }
 
   async strayMarkers(): Promise<void> {
     await this.#writeMarkers(this.#dice.pick(this.#writers));
-    await this.#look();
+    await this.#compareState();
   }
 
   async #init(writer: Writer): Promise<void> {
@@ -245,7 +245,7 @@ class TransactionRun {
     }));
   }
 
-  async #look(): Promise<void> {
+  async #compareState(): Promise<void> {
     const name = this.#topic;
     await describeProducers(this.#pair, name);
     const asked = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, timestamp: LATEST }));

@@ -10,16 +10,16 @@ const EARLIEST = -2;
 
 /**
  * Compares all batches of a partition. This takes several fetches, because Kafka's response ends at
- * a segment boundary and Naru's at the end of the data in memory. With `opens`, records are
+ * a segment boundary and Naru's at the end of the data in memory. With `decompresses`, records are
  * decompressed first, because codec implementations may produce different bytes.
  */
 export async function compareBatches(
   pair: BrokerPair,
   at: PartitionName,
-  { opens = false }: { readonly opens?: boolean } = {},
+  { decompresses = false }: { readonly decompresses?: boolean } = {},
 ): Promise<void> {
   const lineOf = (batch: RecordBatch, side: BrokerSide): string =>
-    batchLine(batch, side, opens ? openRecords(batch) : batch.recordsBytes);
+    batchLine(batch, side, decompresses ? openRecords(batch) : batch.recordsBytes);
   const ours = await batchesOf(pair.naru, at, lineOf);
   const theirs = await batchesOf(pair.kafka, at, lineOf);
   const count = Math.max(ours.length, theirs.length);
