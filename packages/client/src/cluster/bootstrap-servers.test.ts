@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
 
-test("addresses come by comma or as a list, an IPv6 host in brackets", () => {
+test("parses a comma-separated string or an array, with IPv6 hosts in brackets", () => {
   const expected = [
     { host: "localhost", port: 9092 },
     { host: "::1", port: 1 },
@@ -13,7 +13,7 @@ test("addresses come by comma or as a list, an IPv6 host in brackets", () => {
 });
 
 for (const wrong of ["", "localhost", "localhost:0", "localhost:65536", "localhost:x"]) {
-  test(`'${wrong}' is refused by the name of its key`, () => {
+  test(`'${wrong}' is rejected with an error that names bootstrap.servers`, () => {
     assert.throws(() => parseBootstrapServers(wrong), {
       code: "INVALID_CONFIG",
       message: /bootstrap\.servers is '.*', expected host:port/,

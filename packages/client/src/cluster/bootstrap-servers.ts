@@ -4,7 +4,10 @@ import { ConfigError, wrongValue } from "@naru/config";
 /** Quotes, and separators other than the comma. */
 const NOT_IN_HOST = /[\s"';/，]/;
 
-/** Reads `host:port` addresses, by comma or as a list; an IPv6 host stands in brackets. */
+/**
+ * Parses `host:port` addresses from a comma-separated string or an array. An IPv6 host is written
+ * in brackets.
+ */
 export function parseBootstrapServers(servers: string | readonly string[]): BrokerAddress[] {
   const words = (typeof servers === "string" ? servers.split(",") : servers)
     .map((word) => word.trim())
@@ -14,7 +17,7 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
     // As in Java, a listener prefix such as PLAINTEXT:// is dropped and selects no protocol.
     const address = word.replace(/^[\w%.-]*:\/\//, "");
     const colon = address.lastIndexOf(":");
-    // As in Java, ":9092" is this machine.
+    // As in Java, ":9092" means localhost.
     const host = address.slice(0, colon).replace(/^\[(.*)\]$/, "$1") || "localhost";
     const port = Number(address.slice(colon + 1));
     if (

@@ -29,7 +29,7 @@ export interface TopicView {
   readonly order: readonly number[];
 }
 
-/** The cluster as one broker described it. */
+/** A snapshot of the cluster metadata from one broker's response. */
 export interface ClusterView {
   readonly clusterId: string | null;
   readonly controllerId: number;
@@ -37,7 +37,7 @@ export interface ClusterView {
   readonly topics: ReadonlyMap<string, TopicView>;
 }
 
-/** Turns a Metadata response into a view. */
+/** Converts a Metadata response to a `ClusterView`. */
 export function clusterViewOf(response: MetadataResponse): ClusterView {
   return {
     clusterId: response.clusterId,
@@ -68,14 +68,17 @@ export function clusterViewOf(response: MetadataResponse): ClusterView {
   };
 }
 
-/** Whether a topic's answer is worth another try: it exists soon, or its leader is on its way. */
+/**
+ * Returns whether to retry the metadata request: the topic is missing, has a retriable error, or
+ * has a leaderless partition.
+ */
 export function isUnsettled(topic: TopicView | undefined): boolean {
   if (topic === undefined) return true;
   if (topic.error !== "NONE") return isRetriable(topic.error);
   return topic.partitions.some(({ leaderId }) => leaderId === -1);
 }
 
-/** The partitions of a topic by the broker that leads them. */
+/** Groups the partitions of a topic by leader id. */
 export function byLeader(topic: TopicView): Map<number, PartitionView[]> {
   const leaders = new Map<number, PartitionView[]>();
   for (const partition of topic.partitions) {

@@ -4,7 +4,7 @@ import { apis } from "@naru/protocol";
 import { decodeMetadataRequest, encodeMetadataResponse } from "@naru/protocol/messages/metadata";
 import { script, ScriptedCluster } from "../scripted-broker.test.ts";
 
-test("a broker with older versions is spoken to in its own", async () => {
+test("the client uses the highest version that an older broker supports", async () => {
   const cluster = await ScriptedCluster.start();
   cluster.topics.set("t", { leaders: [1] });
   cluster.versions.set(apis.Metadata.key, { min: 0, max: 4 });
@@ -19,7 +19,7 @@ test("a broker with older versions is spoken to in its own", async () => {
   assert.deepEqual(seen, [4]);
 });
 
-test("an API that the broker does not serve is refused here, with both ranges", async () => {
+test("a request without a common API version fails locally, and the error has both ranges", async () => {
   const cluster = await ScriptedCluster.start();
   cluster.versions.set(apis.Metadata.key, { min: 90, max: 95 });
   await assert.rejects(cluster.run(cluster.client().refresh(null)), {
@@ -29,7 +29,7 @@ test("an API that the broker does not serve is refused here, with both ranges", 
   });
 });
 
-test("a request that is not answered in time gives up the connection, and the next one is a new one", async () => {
+test("a request timeout closes the connection, and the next request reconnects", async () => {
   const cluster = await ScriptedCluster.start();
   let silences = 1;
   const answer = cluster.scripts.get(apis.Metadata.key)!;
@@ -42,7 +42,7 @@ test("a request that is not answered in time gives up the connection, and the ne
   assert.equal((await cluster.run(client.refresh(null))).clusterId, "scripted");
 });
 
-test("when no broker is there the error names all that were tried", async () => {
+test("the error lists all bootstrap servers when none is reachable", async () => {
   const cluster = await ScriptedCluster.start();
   const client = cluster.client({ bootstrapServers: "nobody:1,broker1:9093" });
   await assert.rejects(cluster.run(client.refresh(null)), {
@@ -51,7 +51,7 @@ test("when no broker is there the error names all that were tried", async () => 
   });
 });
 
-test("requests are answered in their order, whatever order their callers wait in", async () => {
+test("concurrent requests receive their responses in the order sent", async () => {
   const cluster = await ScriptedCluster.start();
   let count = 0;
   cluster.on(

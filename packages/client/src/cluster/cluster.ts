@@ -54,7 +54,7 @@ export interface ClusterOptions extends Pick<
   readonly rebootstrap?: (() => Promise<readonly string[]>) | undefined;
 }
 
-/** Kafka's defaults; its keys are in the table of client configurations. */
+/** Defaults for direct use of `Cluster`. The same keys are in the client configuration table. */
 const defaults = {
   clientId: "naru",
   connectTimeoutMs: 10_000,
@@ -67,11 +67,11 @@ const METADATA_MAX_AGE_MS = 300_000;
 
 export interface NodeRequestOptions {
   readonly timeoutMs?: number;
-  /** A Produce with acks=0. */
+  /** True if the request has no response, such as Produce with acks=0. */
   readonly isUnanswered?: boolean;
   /**
-   * A connection of its own for requests that wait at the broker: what is sent on the shared one
-   * would wait behind them, for a broker answers each connection in order.
+   * Name of a dedicated connection, for requests that block at the broker. A broker processes each
+   * connection in order, so such a request would delay others on the shared one.
    */
   readonly lane?: string;
 }
@@ -98,11 +98,13 @@ export class Cluster {
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #isOfControllers: boolean;
   readonly #connections: Connections;
-  /** Brokers that were reached and did not answer in time, as `host:port`. */
+  /** Brokers whose last request timed out, as `host:port`. */
   readonly #silent = new Set<string>();
   /** Addresses that were slow to connect and have not responded since, as `host:port`. */
   readonly #slow = new Set<string>();
-  /** A call in progress may have chosen a shared connection that still looks idle. */
+  /**
+   * Calls in progress on the shared lane. One may have chosen a connection that still appears idle.
+   */
   #sharedCallCount = 0;
 
   constructor(options: ClusterOptions) {
@@ -175,7 +177,7 @@ export class Cluster {
     if (this.#rebootstrap !== undefined) {
       this.#bootstrap = parseBootstrapServers(await this.#rebootstrap());
     }
-    // The broker was reached, so the last error says more than the general one below.
+    // A broker was reached, so the last error is more specific than the generic one below.
     const wasReached =
       isErrorNamed(last, "ConnectionError") && !isErrorNamed(last.cause, "NetworkError");
     if (wasReached || isErrorNamed(last, "TimeoutError")) throw last;
@@ -186,7 +188,7 @@ export class Cluster {
     );
   }
 
-  /** Sends to one broker by its node id. */
+  /** Sends a request to the broker with this node id. */
   requestNode<RequestDraft, Response>(
     nodeId: number,
     call: ApiCall<RequestDraft, Response>,
@@ -207,7 +209,7 @@ export class Cluster {
   }
 
   /**
-   * Gives a lane the idle shared connection to a broker, which saves it the TCP, TLS and SASL
+   * Moves the idle shared connection to a broker into a lane, which saves the TCP, TLS and SASL
    * handshakes. The shared lane reconnects when it is next used.
    */
   adoptConnection(nodeId: number, lane: string): void {
@@ -314,7 +316,7 @@ export class Cluster {
   /** Returns the known brokers, and then the bootstrap servers. */
   #addresses(): BrokerAddress[] {
     const { brokers, controllerId } = this.metadata;
-    // Among controllers, only the active one answers most requests.
+    // Only the active controller can handle most requests, so it comes first.
     const active = this.#isOfControllers ? brokers.get(controllerId) : undefined;
     if (active !== undefined) this.#slow.delete(nameOf(active));
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
@@ -323,7 +325,8 @@ export class Cluster {
 
   /** Moves slow addresses behind the others, and those that have just failed to the end. */
   #inOrder(addresses: readonly BrokerAddress[]): BrokerAddress[] {
-    // A broker that has lost power ends no connection: each lane would find that out by itself.
+    // A broker that loses power does not close its connections. Sharing timeouts across lanes saves
+    // each lane from waiting for its own.
     const silent = new Set([...this.#silent, ...this.#connections.timedOut()]);
     const hasFailed = (address: BrokerAddress): boolean =>
       silent.has(nameOf(address)) || this.#connections.isResting(address);
@@ -347,5 +350,5 @@ function nameOf({ host, port }: BrokerAddress): string {
   return `${host}:${port}`;
 }
 
-/** A topic that was just created may be unknown to the broker asked for a moment. */
+/** A broker's metadata can briefly lag behind the creation of a topic. */
 const UNKNOWN_TOPIC_ATTEMPTS = 3;

@@ -10,7 +10,7 @@ async function timeRefresh(brokers: ScriptedCluster, client: Cluster): Promise<n
   return Math.floor((brokers.sim.clock.monotonicMs() - startMs) / 100);
 }
 
-test("each bootstrap host without power delays the first request by half a second", async () => {
+test("each unresponsive bootstrap host delays the first request by half a second", async () => {
   const brokers = await ScriptedCluster.start();
   for (const host of ["dead1", "dead2"]) brokers.sim.links.unplug(host);
   const client = brokers.client({ bootstrapServers: "dead1:9092,dead2:9092,broker1:9092" });

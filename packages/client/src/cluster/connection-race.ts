@@ -1,7 +1,10 @@
 import type { BrokerAddress, BrokerConnection } from "@naru/connection";
 import type { Clock, Timer } from "@naru/runtime";
 
-/** A host without power drops connection attempts, which otherwise costs the whole timeout. */
+/**
+ * Delay before trying the next address. A dead host drops connection attempts, which would
+ * otherwise cost the whole connection timeout.
+ */
 const NEXT_ATTEMPT_DELAY_MS = 500;
 
 interface RaceOptions {
@@ -11,15 +14,15 @@ interface RaceOptions {
   onSlow(address: BrokerAddress): void;
 }
 
-/** The first attempt that ended. The others continue, and can be joined by another race. */
+/** The first attempt to succeed or fail. The others continue, and a later race can reuse them. */
 export type RaceResult = { readonly address: BrokerAddress } & (
   | { readonly connection: BrokerConnection }
   | { readonly error: unknown }
 );
 
 /**
- * Connects to the first of at least one address. While no attempt has ended, another one starts
- * after each delay, as in Happy Eyeballs (RFC 8305).
+ * Connects to the first of `addresses`, which must not be empty. While all attempts are pending,
+ * the next address is tried after each delay, as in Happy Eyeballs (RFC 8305).
  */
 export function raceConnections(
   addresses: readonly BrokerAddress[],

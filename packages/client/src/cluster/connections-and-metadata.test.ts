@@ -24,7 +24,7 @@ function asksOf(cluster: ScriptedCluster, api: string): string[] {
 }
 
 describe("metadata updates", () => {
-  test("ask once for all topics that are wanted while a request is under way", async () => {
+  test("combine the topics requested during an in-flight request into one request", async () => {
     const brokers = await ScriptedCluster.start();
     for (const name of ["a", "b", "c"]) brokers.topics.set(name, { leaders: [1] });
     const client = brokers.client();
@@ -40,7 +40,7 @@ describe("metadata updates", () => {
     client.close();
   });
 
-  test("come again after metadata.max.age.ms for what somebody follows", async () => {
+  test("refresh followed topics after metadata.max.age.ms", async () => {
     const brokers = await ScriptedCluster.start();
     brokers.topics.set("a", { leaders: [1] });
     const client = brokers.client({ metadataMaxAgeMs: 5_000 });
@@ -58,7 +58,7 @@ describe("metadata updates", () => {
     [["awaited"], ["new", "awaited"]],
     ["all", ["new", "all"]],
   ] as const) {
-    test(`let a broker create what was named, while somebody follows ${String(followedTopics)}`, async () => {
+    test(`request an auto-creatable topic separately while a follower uses ${String(followedTopics)}`, async () => {
       const brokers = await ScriptedCluster.start();
       const requests: string[] = [];
       const missing = { errorCode: codeOf("UNKNOWN_TOPIC_OR_PARTITION"), topicId: TOPIC_ID };
@@ -79,7 +79,7 @@ describe("metadata updates", () => {
     });
   }
 
-  test("create no topic that was found while their request waited for its turn", async () => {
+  test("disable auto-creation for a topic that became known while the request was queued", async () => {
     const brokers = await ScriptedCluster.start();
     const mayCreate: boolean[] = [];
     const answer = ({ allowAutoTopicCreation }: MetadataRequest): MetadataResponseDraft => {
@@ -96,7 +96,7 @@ describe("metadata updates", () => {
     client.close();
   });
 
-  test("warn once when no broker answers, and say that one does again", async () => {
+  test("log one warning when no broker responds, and another on recovery", async () => {
     const brokers = await ScriptedCluster.start();
     const warnings: string[] = [];
     const warn = (message: string): void => void warnings.push(message);
@@ -113,7 +113,7 @@ describe("metadata updates", () => {
     client.close();
   });
 
-  test("forget a deleted topic when all topics are asked for", async () => {
+  test("drop a deleted topic when all topics are requested", async () => {
     const brokers = await ScriptedCluster.start();
     for (const name of ["a", "b"]) brokers.topics.set(name, { leaders: [1] });
     const client = brokers.client();
@@ -125,7 +125,7 @@ describe("metadata updates", () => {
     client.close();
   });
 
-  test("do not hammer a broker that answers the same again", async () => {
+  test("back off between repeated requests for a known topic", async () => {
     const brokers = await ScriptedCluster.start();
     brokers.topics.set("a", { leaders: [1] });
     const client = brokers.client();
@@ -136,7 +136,7 @@ describe("metadata updates", () => {
     client.close();
   });
 
-  test("do not hammer a broker that hangs up, as one does that asks for a login", async () => {
+  test("back off when the broker closes the connection, as one that requires SASL does", async () => {
     const brokers = await ScriptedCluster.start();
     brokers.on(apis.Metadata, () => Promise.resolve("hang-up"));
     const client = brokers.client();
@@ -146,7 +146,7 @@ describe("metadata updates", () => {
     client.close();
   });
 
-  test("end with the client, also for whoever waits for one", async () => {
+  test("resolve pending calls when the client closes", async () => {
     const brokers = await ScriptedCluster.start();
     const client = brokers.client();
     const update = client.updates.update(["a"]);
@@ -157,7 +157,7 @@ describe("metadata updates", () => {
 });
 
 describe("connections", () => {
-  test("that are idle for connections.max.idle.ms are closed, and opened again", async () => {
+  test("are closed after connections.max.idle.ms, and reopened on demand", async () => {
     const brokers = await ScriptedCluster.start();
     const client = brokers.client({ connectionsMaxIdleMs: 1_000 });
     await brokers.run(client.refresh([]));
@@ -169,7 +169,7 @@ describe("connections", () => {
     client.close();
   });
 
-  test("to a broker that is gone are tried ever less often, and others answer meanwhile", async () => {
+  test("skip an unreachable bootstrap server, and use the other brokers", async () => {
     const brokers = await ScriptedCluster.start({ brokerCount: 2 });
     const client = brokers.client({ bootstrapServers: "nobody:9092,broker2:9092" });
     await brokers.run(client.refresh([]));
@@ -178,7 +178,7 @@ describe("connections", () => {
     client.close();
   });
 
-  test("to a broker that hangs do not keep the others from answering, and it is asked last", async () => {
+  test("fail over from an unresponsive broker, which is then tried last", async () => {
     const brokers = await ScriptedCluster.start({ brokerCount: 2 });
     const metadata = brokers.scripts.get(apis.Metadata.key)!;
     brokers.on(apis.Metadata, (...request) =>
@@ -196,7 +196,7 @@ for (const [what, isMute] of [
   ["cannot be reached", false],
   ["accepts connections and never responds", true],
 ] as const) {
-  test(`a client that is closed lets go of a broker that ${what}, at once`, async () => {
+  test(`closing the client immediately aborts a connection to a broker that ${what}`, async () => {
     const { sim } = await ScriptedCluster.start();
     const silent = { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
     await sim.run(sim.node("mute").network.listen({ host: "mute", port: 9092 }, () => silent));
@@ -227,7 +227,7 @@ function nameCoordinator(brokers: ScriptedCluster, nodeIdNow: () => number): voi
   );
 }
 
-test("a coordinator is remembered until it says that it is none", async () => {
+test("a coordinator is cached until it returns NOT_COORDINATOR", async () => {
   const brokers = await ScriptedCluster.start({ brokerCount: 2 });
   let nodeId = 1;
   nameCoordinator(brokers, () => nodeId);
@@ -247,7 +247,7 @@ test("a coordinator is remembered until it says that it is none", async () => {
   client.close();
 });
 
-test("a coordinator is reached where FindCoordinator says, not where it was before", async () => {
+test("the address from FindCoordinator replaces a stale address in the metadata", async () => {
   const brokers = await ScriptedCluster.start({ brokerCount: 2 });
   nameCoordinator(brokers, () => 2);
   const client = brokers.client();

@@ -8,24 +8,26 @@ import { exponentialBackoffMs, type Timer } from "@naru/runtime";
 import { ClosedError } from "@naru/protocol";
 
 export interface ConnectionsOptions extends ConnectionOptions {
-  /** `reconnect.backoff.ms` and `.max.ms`: how long an address is left alone after a failure. */
+  /** `reconnect.backoff.ms` and `reconnect.backoff.max.ms`: the delay after a failed attempt. */
   readonly reconnectBackoffMs: number;
   readonly reconnectBackoffMaxMs: number;
-  /** `connections.max.idle.ms`: -1 keeps them for ever. */
+  /** `connections.max.idle.ms`. -1 keeps idle connections open. */
   readonly connectionsMaxIdleMs: number;
 }
 
-/** The lane of requests that nobody has to wait behind. */
+/** The default lane, for requests that do not block at the broker. */
 const SHARED_LANE = "shared";
 
-/** One connection of one lane: being opened, open, or to be opened again. */
+/** The connection of one lane to one address. It is opening, open or closed. */
 interface Slot {
   readonly address: BrokerAddress;
   readonly lane: string;
   opening: Promise<BrokerConnection> | undefined;
   connection: BrokerConnection | undefined;
   usedMs: number;
-  /** Ends an attempt to open it: a client that is closed keeps no process alive. */
+  /**
+   * Aborts a pending connection attempt, so that a closed client does not keep the process alive.
+   */
   readonly ending: AbortController;
 }
 
@@ -35,8 +37,8 @@ interface Failures {
 }
 
 /**
- * The connections to brokers, by address and lane. A broker answers each connection in order, so
- * whoever sends requests that wait (a fetch, a join) takes a lane of its own.
+ * The connection pool, keyed by broker address and lane. A broker processes each connection in
+ * order, so a caller with blocking requests (Fetch, JoinGroup) uses a dedicated lane.
  */
 export class Connections {
   readonly #options: ConnectionsOptions;
@@ -49,19 +51,22 @@ export class Connections {
     this.#options = { ...options, onRequestTimeout: (address) => this.#closeIdle(address) };
   }
 
-  /** Whether the last attempts to reach this address failed, and it is left alone for now. */
+  /** Returns whether this address is in its reconnect backoff after a failed attempt. */
   isResting({ host, port }: BrokerAddress): boolean {
     const failures = this.#failures.get(`${host}:${port}`);
     return (failures?.notBeforeMs ?? 0) > this.#options.runtime.clock.monotonicMs();
   }
 
-  /** The addresses whose last connection in some lane has timed out, as `host:port`. */
+  /** Returns the addresses whose latest connection in any lane has timed out, as `host:port`. */
   timedOut(): string[] {
     const slots = [...this.#slots.values()].filter(({ connection }) => connection?.hasTimedOut);
     return slots.map(({ address }) => `${address.host}:${address.port}`);
   }
 
-  /** An open connection at once, or a promise of one; it waits until an address has rested. */
+  /**
+   * Returns the open connection synchronously, or a promise of a new one. A new attempt first waits
+   * for the reconnect backoff.
+   */
   to(
     address: BrokerAddress,
     lane: string = SHARED_LANE,
@@ -86,7 +91,7 @@ export class Connections {
     shared.connection = undefined;
   }
 
-  /** Ends the connections of one lane; what still waits there for an answer fails. */
+  /** Closes the connections of one lane. Their in-flight requests fail. */
   closeLane(lane: string): void {
     for (const [key, slot] of this.#slots) {
       if (slot.lane === lane) this.#remove(key, slot);
@@ -149,7 +154,7 @@ export class Connections {
     const count = (this.#failures.get(name)?.count ?? 0) + 1;
     const backoff = { initialMs: reconnectBackoffMs, maxMs: reconnectBackoffMaxMs };
     const ceilingMs = exponentialBackoffMs(count - 1, backoff);
-    // Within a fifth: clients that lost a broker together must not come back together.
+    // Jitter of 20% keeps clients that lost the same broker from reconnecting at the same time.
     const restMs = ceilingMs * (0.8 + 0.4 * runtime.random.next());
     this.#failures.set(name, { count, notBeforeMs: runtime.clock.monotonicMs() + restMs });
   }

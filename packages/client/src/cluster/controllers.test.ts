@@ -25,7 +25,7 @@ async function controllers(isController: boolean): Promise<[ScriptedCluster, Clu
   return [scripted, scripted.client({ endpoints: "controllers" })];
 }
 
-test("controllers are found without Metadata, and know no topics", async () => {
+test("controllers are discovered with DescribeCluster, and topic metadata is unsupported", async () => {
   const [scripted, client] = await controllers(true);
   const view = await scripted.run(client.refresh([]));
   assert.deepEqual([...view.brokers.keys()], [3]);
@@ -34,7 +34,7 @@ test("controllers are found without Metadata, and know no topics", async () => {
   await assert.rejects(scripted.run(client.refresh(null)), { code: "UNSUPPORTED_ENDPOINT_TYPE" });
 });
 
-test("a broker is not taken for a controller", async () => {
+test("a broker given as a bootstrap controller fails with MISMATCHED_ENDPOINT_TYPE", async () => {
   const [scripted, client] = await controllers(false);
   await assert.rejects(scripted.run(client.refresh([])), {
     code: "MISMATCHED_ENDPOINT_TYPE",

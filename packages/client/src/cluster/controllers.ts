@@ -8,14 +8,14 @@ import {
 } from "@naru/protocol/messages/describe-cluster";
 import type { ClusterView } from "./cluster-view.ts";
 
-/** Controllers do not answer Metadata: this is what is asked instead (KIP-919). */
+/** Controllers do not support Metadata, so clients use DescribeCluster instead (KIP-919). */
 export const controllersCall = apiCall(
   apis.DescribeCluster,
   encodeDescribeClusterRequest,
   decodeDescribeClusterResponse,
 );
 
-/** DescribeCluster's number for controllers. */
+/** The DescribeCluster endpoint type for controllers. */
 const CONTROLLERS = 2;
 
 export const controllersRequest: DescribeClusterRequestDraft = {
@@ -23,7 +23,7 @@ export const controllersRequest: DescribeClusterRequestDraft = {
   endpointType: CONTROLLERS,
 };
 
-/** The controllers as one of them described them; there are no topics. */
+/** Converts a DescribeCluster response to a view of the controllers, without topics. */
 export function controllersViewOf(response: DescribeClusterResponse): ClusterView {
   const error = errorByCode(response.errorCode);
   if (error !== "NONE") throw new ProtocolError(error, response.errorMessage);
@@ -37,7 +37,7 @@ export function controllersViewOf(response: DescribeClusterResponse): ClusterVie
   };
 }
 
-/** What a controller cannot be asked, in the words of Kafka's clients. */
+/** Returns the error for a call that controllers do not support, with the Java client's message. */
 export function notForControllers(): ProtocolError {
   return new ProtocolError(
     "UNSUPPORTED_ENDPOINT_TYPE",

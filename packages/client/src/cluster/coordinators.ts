@@ -11,16 +11,16 @@ export interface Coordinator {
   readonly port: number;
 }
 
-/** The numbers of the two on the wire. */
+/** The FindCoordinator key types. */
 const keyTypes = { group: 0, "transactional id": 1 } as const;
 
-/** What is looked after. */
+/** The group id or transactional id whose coordinator is needed. */
 export interface CoordinatorKey {
   readonly type: keyof typeof keyTypes;
   readonly id: string;
 }
 
-/** What a `Cluster` does here. */
+/** The part of `Cluster` that coordinator lookups use. */
 interface Brokers {
   readonly metadata: Pick<Metadata, "brokers" | "learnBrokers">;
   requestAny<RequestDraft, Response>(
@@ -35,7 +35,7 @@ interface AttemptOptions {
   readonly timeoutMs?: number;
 }
 
-/** Finds coordinators, and remembers each until it has moved or cannot be reached. */
+/** Finds coordinators, and caches each one until it moves or becomes unreachable. */
 export class Coordinators {
   readonly #cluster: Brokers;
   readonly #found = new Map<string, Promise<Coordinator>>();
@@ -44,7 +44,7 @@ export class Coordinators {
     this.#cluster = cluster;
   }
 
-  /** The coordinator as it is remembered, or as any broker names it. */
+  /** Returns the cached coordinator, or sends FindCoordinator to any broker. */
   find(key: CoordinatorKey): Promise<Coordinator> {
     const name = nameOf(key);
     const found = this.#found.get(name) ?? this.#ask(key);
@@ -58,8 +58,8 @@ export class Coordinators {
   }
 
   /**
-   * Runs `attempt` with the coordinator, and again with the next one when it moves. An attempt says
-   * what the coordinator answered by throwing a ProtocolError.
+   * Runs `attempt` with the coordinator, and retries with the new one if it moves. An attempt
+   * reports the coordinator's error code by throwing a ProtocolError.
    */
   async with<T>(
     key: CoordinatorKey,
@@ -70,7 +70,7 @@ export class Coordinators {
       try {
         return await attempt(await this.find(key));
       } catch (error) {
-        // Whatever may pass by itself may also mean that another broker is the coordinator now.
+        // Any retriable error may mean that the coordinator has moved.
         if (isRetriable(error)) this.forget(key);
         throw error;
       }
@@ -87,7 +87,7 @@ export class Coordinators {
     const { nodeId, host, port, errorCode, errorMessage } = found ?? ABSENT;
     const error = errorByCode(errorCode);
     if (error === "NONE") {
-      // It may have moved to another host since the last Metadata response.
+      // The broker may have changed its address since the last Metadata response.
       const known = metadata.brokers.get(nodeId);
       if (known !== undefined) metadata.learnBrokers([{ ...known, host, port }]);
       return { nodeId, host, port };
@@ -104,7 +104,7 @@ function nameOf({ type, id }: CoordinatorKey): string {
   return `${type} ${id}`;
 }
 
-/** A response that leaves out what was asked for. */
+/** Substituted when a response omits the requested key. */
 const ABSENT = {
   nodeId: -1,
   host: "",

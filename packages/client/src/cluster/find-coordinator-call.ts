@@ -8,7 +8,7 @@ import {
 /** Requests have a list of keys from this version on (KIP-699, Kafka 3.0). */
 const BATCHED_VERSION = 4;
 
-/** FindCoordinator for one key, in the form of either kind of version. */
+/** FindCoordinator for one key, in both the single-key and the batched request format. */
 export const findCoordinatorCall = apiCall(
   { ...apis.FindCoordinator, minVersion: 1 },
   (writer, { keyType, key }: { readonly keyType: number; readonly key: string }, version) => {

@@ -3,11 +3,11 @@ import { ErrorReporter } from "../error-reporter.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { Metadata } from "./metadata.ts";
 
-/** A producer or consumer that uses topics: they are asked for anew as long as it follows them. */
+/** A producer or consumer whose topics are included in every metadata refresh. */
 export interface MetadataFollower {
-  /** The topics that it uses now; "all" for a subscription by pattern. */
+  /** The topics that it currently uses, or "all" for a pattern subscription. */
   readonly followedTopics: Iterable<string> | "all";
-  /** Called after each response that was merged. */
+  /** Called after each update, whether it succeeded or failed. */
   metadataChanged?(): void;
 }
 
@@ -15,18 +15,18 @@ export interface MetadataUpdatesOptions {
   readonly metadata: Metadata;
   readonly clock: Clock;
   readonly logger: Logger;
-  /** `metadata.max.age.ms`: followed topics are asked for anew after this. */
+  /** `metadata.max.age.ms`: the interval at which followed topics are refreshed. */
   readonly metadataMaxAgeMs: number;
-  /** `retry.backoff.ms`: the least time between two requests for topics that are known. */
+  /** `retry.backoff.ms`: the minimum time between two requests for known topics. */
   readonly retryBackoffMs: number;
-  /** Sends one Metadata request; null asks for all topics. */
+  /** Sends one Metadata request. Null requests all topics. */
   ask(
     topics: readonly string[] | null,
     options: { readonly allowAutoTopicCreation: boolean },
   ): Promise<ClusterView>;
 }
 
-/** What the next request asks for. */
+/** The topics of the next metadata update, and the promise that its callers await. */
 class Round {
   readonly names = new Set<string>();
   /** The topics that their callers allow the broker to create. */
@@ -42,14 +42,14 @@ class Round {
 }
 
 /**
- * Keeps metadata fresh. One request is on its way at a time, and the next one asks for all that
- * anybody wanted meanwhile: hundreds of sends to new topics cost two requests.
+ * Keeps the metadata fresh. Only one update is in flight at a time, and the next one covers all
+ * topics requested in the meantime. Hundreds of sends to new topics therefore cost two requests.
  */
 export class MetadataUpdates {
   readonly #options: MetadataUpdatesOptions;
   readonly #followers = new Set<MetadataFollower>();
   readonly #errorReporter: ErrorReporter;
-  /** Why the cluster let nobody in the last time: a wrong password, an unknown authority. */
+  /** The TLS or SASL error of a failed update, such as a wrong password. Cleared on success. */
   refusal: Error | undefined;
   #next: Round | undefined;
   #isAsking = false;
@@ -72,8 +72,8 @@ export class MetadataUpdates {
   }
 
   /**
-   * Asks for all followed topics, and for `topics` besides. Resolves when a request that began
-   * after this call has ended, however it ended: what is known then is in the metadata.
+   * Refreshes `topics` and all followed topics. Resolves when a request that started after this
+   * call has completed or failed. Callers then read the result from `Metadata`.
    */
   update(
     topics: Iterable<string> = [],
@@ -96,7 +96,7 @@ export class MetadataUpdates {
     this.#next = undefined;
   }
 
-  /** Starts the next request, now or when the back-off is over. */
+  /** Starts the next request, immediately or after the backoff. */
   #begin(): void {
     if (this.#isAsking || this.#next === undefined || this.#isClosed) return;
     const { clock, metadata, retryBackoffMs } = this.#options;
@@ -110,7 +110,7 @@ export class MetadataUpdates {
     else void this.#ask(this.#next);
   }
 
-  /** Somebody waits. While no broker can be reached, no socket keeps the process alive for them. */
+  /** Also keeps the process alive for the waiting caller, because there may be no open socket. */
   #backOff(waitMs: number): Timer {
     const { clock } = this.#options;
     const timers = [clock.keepAlive(), clock.schedule(waitMs, () => this.#begin())];
@@ -167,7 +167,7 @@ export class MetadataUpdates {
   }
 }
 
-/** What keeps a client out until somebody changes its settings. */
+/** Errors that persist until the client's security settings change. */
 const refusals = new Set<unknown>([
   "TLS_FAILED",
   "SASL_AUTHENTICATION_FAILED",

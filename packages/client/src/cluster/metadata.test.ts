@@ -42,7 +42,7 @@ function metadata(...topics: readonly Said[]): Metadata {
 }
 
 describe("merged metadata", () => {
-  test("keeps topics that a response does not name", () => {
+  test("keeps topics that a response omits", () => {
     const known = metadata({ leaders: [[1, 3]] });
     known.merge(response({ name: "payments", topicId: "id-2", leaders: [[2, 1]] }));
     assert.equal(known.leaderOf("orders", 0), 1);
@@ -50,7 +50,7 @@ describe("merged metadata", () => {
     assert.equal(known.nameOf("id-1"), "orders");
   });
 
-  test("never returns to an older leader epoch", () => {
+  test("ignores a leader with an older leader epoch", () => {
     const known = metadata({
       leaders: [
         [1, 3],
@@ -69,7 +69,7 @@ describe("merged metadata", () => {
     assert.equal(known.leaderOf("orders", 1), 2);
   });
 
-  test("forgets the epochs of a topic that was deleted and created again", () => {
+  test("resets the leader epochs of a deleted and recreated topic", () => {
     const known = metadata({ leaders: [[1, 30]] });
     known.merge(response({ topicId: "id-9", leaders: [[2, 0]] }));
     assert.equal(known.leaderOf("orders", 0), 2);
@@ -77,7 +77,7 @@ describe("merged metadata", () => {
     assert.equal(known.nameOf("id-9"), "orders");
   });
 
-  test("forgets a deleted topic, and keeps one whose error may pass", () => {
+  test("drops a deleted topic, but keeps one with a transient error", () => {
     const known = metadata({ leaders: [[1, 3]] });
     known.merge(response({ error: "LEADER_NOT_AVAILABLE" }));
     assert.equal(known.leaderOf("orders", 0), 1);
@@ -87,7 +87,7 @@ describe("merged metadata", () => {
     assert.equal(known.errorOf("orders"), "UNKNOWN_TOPIC_OR_PARTITION");
   });
 
-  test("takes a leader from an error response only when its epoch is newer", () => {
+  test("accepts a leader from an error response only if its epoch is newer", () => {
     const known = metadata({ leaders: [[1, 3]] });
     const where = { topic: "orders", partition: 0 };
     assert.equal(known.learnLeader(where, { leaderId: 2, leaderEpoch: 3 }), false);
@@ -95,7 +95,7 @@ describe("merged metadata", () => {
     assert.equal(known.leaderOf("orders", 0), 2);
   });
 
-  test("starts anew with another cluster behind the same addresses", () => {
+  test("is cleared when the cluster id changes", () => {
     const known = metadata({ leaders: [[1, 3]] });
     known.merge({ ...response(), clusterId: "another" });
     assert.equal(known.topic("orders"), undefined);

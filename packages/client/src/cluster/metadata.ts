@@ -2,13 +2,13 @@ import type { ErrorName, ErrorPlace } from "@naru/protocol";
 import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluster-view.ts";
 
 /**
- * What a client knows of its cluster: one copy for its producers, consumers and admin calls.
+ * The cached cluster metadata, shared by a client's producers, consumers and admin calls.
  *
- * A response says something of the topics that it names, and nothing of the others, which stay.
- * Any broker may answer, also one that lags behind, so per partition:
+ * A response updates only the topics that it contains. It may come from a broker that lags behind,
+ * so each partition is merged by these rules:
  *
- *   same topicId and known leaderEpoch > new leaderEpoch   the known partition stays (KIP-320)
- *   another topicId                                        the topic was made anew: all is replaced
+ *   same topicId, cached leaderEpoch > new leaderEpoch   keep the cached partition (KIP-320)
+ *   different topicId                                    the topic was recreated, so replace it
  */
 export class Metadata {
   #view: Omit<ClusterView, "topics"> = { clusterId: null, controllerId: -1, brokers: new Map() };
@@ -20,12 +20,12 @@ export class Metadata {
     return this.#view.clusterId;
   }
 
-  /** -1 while there is none. */
+  /** The controller's node id, or -1 if it is unknown. */
   get controllerId(): number {
     return this.#view.controllerId;
   }
 
-  /** By node id; empty before the first response. */
+  /** The brokers by node id. Empty before the first response. */
   get brokers(): ReadonlyMap<number, BrokerView> {
     return this.#view.brokers;
   }
@@ -39,28 +39,31 @@ export class Metadata {
     return this.#topics.get(name);
   }
 
-  /** What the cluster last said against a topic, such as UNKNOWN_TOPIC_OR_PARTITION. */
+  /** Returns the latest error for a topic, such as UNKNOWN_TOPIC_OR_PARTITION. */
   errorOf(name: string): ErrorName | undefined {
     return this.#errors.get(name);
   }
 
-  /** The name of a topic by its id, as newer requests and responses call it. */
+  /** Returns the name for a topic id. Newer API versions identify topics only by id. */
   nameOf(topicId: string): string | undefined {
     return this.#names.get(topicId);
   }
 
-  /** undefined for a partition that is not known. */
+  /** Returns a partition, or undefined if it is unknown. */
   partition(topic: string, partition: number): PartitionView | undefined {
     return this.#topics.get(topic)?.partitions[partition];
   }
 
-  /** The broker that leads a partition; undefined while none is known. */
+  /** Returns the node id of a partition's leader, or undefined if no leader is known. */
   leaderOf(topic: string, partition: number): number | undefined {
     const leaderId = this.partition(topic, partition)?.leaderId ?? -1;
     return leaderId < 0 ? undefined : leaderId;
   }
 
-  /** For an error: a partition, and the broker that was asked, by default its leader. */
+  /**
+   * Returns the topic, partition and broker address for an error. The broker defaults to the
+   * partition's leader.
+   */
   placeOf(
     { topic, partition }: { readonly topic: string; readonly partition: number },
     nodeId = this.leaderOf(topic, partition) ?? -1,
@@ -73,7 +76,7 @@ export class Metadata {
     };
   }
 
-  /** Takes over what a response says. */
+  /** Merges a Metadata response into the cache. */
   merge(view: ClusterView): void {
     if (this.#view.clusterId !== null && this.#view.clusterId !== view.clusterId) this.#clear();
     this.#view = view;
@@ -83,7 +86,7 @@ export class Metadata {
     }
   }
 
-  /** Takes over a response to a request for all topics: one that it leaves out was deleted. */
+  /** Merges the response to a request for all topics. Topics that it omits have been deleted. */
   mergeAll(view: ClusterView): void {
     this.merge(view);
     for (const name of this.#topics.keys()) {
@@ -92,8 +95,8 @@ export class Metadata {
   }
 
   /**
-   * Takes over a leader that an error response named (KIP-951), unless a newer one is known;
-   * returns whether it is news.
+   * Applies the leader from an error response (KIP-951) if its epoch is newer than the cached one.
+   * Returns whether it was applied.
    */
   learnLeader(
     where: { readonly topic: string; readonly partition: number },
@@ -108,7 +111,7 @@ export class Metadata {
     return true;
   }
 
-  /** Takes over the addresses of brokers that an error response named. */
+  /** Adds or updates broker addresses that arrived outside a Metadata response. */
   learnBrokers(brokers: readonly BrokerView[]): void {
     if (brokers.length === 0) return;
     const all = new Map(this.#view.brokers);
@@ -141,7 +144,7 @@ export class Metadata {
     this.#topics.set(topic.name, { ...topic, partitions });
   }
 
-  /** A topic whose error may pass keeps what is known of it. */
+  /** Records a topic's error. The cached topic is dropped unless the error is transient. */
   #refuse({ name, error }: Pick<TopicView, "name" | "error">): void {
     if (!PASSING.has(error)) this.forget(name);
     this.#errors.set(name, error);
@@ -154,5 +157,5 @@ export class Metadata {
   }
 }
 
-/** Errors of a topic in a Metadata response that say nothing against what was known before. */
+/** Topic errors in a Metadata response that do not invalidate the cached topic. */
 const PASSING: ReadonlySet<ErrorName> = new Set(["LEADER_NOT_AVAILABLE", "REQUEST_TIMED_OUT"]);

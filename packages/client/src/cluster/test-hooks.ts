@@ -2,16 +2,19 @@ import type { BrokerAddress } from "@naru/connection";
 import type { Clock, Timer } from "@naru/runtime";
 import { diagnosticsChannel } from "@naru/runtime/node";
 
-/** Lets a handler that is about to finish do so. */
+/** Grace period for a handler that is about to finish. */
 const CLOSE_GRACE_MS = 20;
 
-/** Announces a client when it is created and when it requests metadata, across copies of Naru. */
+/**
+ * Publishes a client's hooks when it is created and when it requests metadata. A diagnostics
+ * channel also works across multiple copies of Naru.
+ */
 export const testHooksChannel = diagnosticsChannel<{
   readonly addresses: readonly BrokerAddress[];
   readonly hooks: TestHooks;
 }>("naru:internal:test-hooks");
 
-/** The controls that a test broker in this process has over its clients. Nothing else uses them. */
+/** Hooks through which an in-process test broker controls its clients. Used only in tests. */
 export class TestHooks {
   /** Each callback commits the offsets of processed records ahead of its commit interval. */
   readonly committers = new Set<() => void>();

@@ -2,7 +2,9 @@ import { securityConfigs } from "@naru/connection";
 import type { ConfigTable } from "@naru/config";
 import { clientConfigs } from "./client-configs.ts";
 
-/** Keys of a client's connections, those included that a file may have and that do nothing here. */
+/**
+ * The connection keys, including those that a properties file may contain but that have no effect.
+ */
 export const connectionConfigs = {
   ...clientConfigs,
   "bootstrap.controllers": {

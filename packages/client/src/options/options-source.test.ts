@@ -13,8 +13,8 @@ import type { producerConfigs } from "./producer-configs.ts";
 
 type Same<One, Other> = [One, Other] extends [Other, One] ? true : false;
 
-test("the written options are those that follow from the tables", () => {
-  // The compiler is the judge: a difference makes one of these false.
+test("the generated option interfaces match the types derived from the config tables", () => {
+  // This is a compile-time check: a mismatch makes one of these types `false`.
   const same: [
     Same<ClientKeyOptions, ConfigOptions<typeof clientConfigs>>,
     Same<ProducerOptions, ConfigOptions<typeof producerConfigs>>,

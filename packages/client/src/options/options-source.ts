@@ -5,8 +5,8 @@ import { producerConfigs } from "./producer-configs.ts";
 import { shareConsumerConfigs } from "./share-consumer-configs.ts";
 
 /**
- * `src/generated/options.ts`: the options as interfaces. Types that are derived from the tables say
- * the same, but an editor shows no comment with them.
+ * Returns the source of `src/generated/options.ts`, which declares the options as interfaces. Types
+ * derived from the tables are equivalent, but editors show no doc comments for them.
  */
 export function optionsSource(): string {
   return [

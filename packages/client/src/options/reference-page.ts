@@ -9,7 +9,7 @@ const fromFiles =
   "Naru also [reads Java client configuration " +
   "files](../guides/coming-from-java.md#your-configuration).";
 
-/** `docs/reference/configs-client.md`. */
+/** Returns the contents of `docs/reference/configs-client.md`. */
 export function clientConfigsPage(): string {
   return page([
     "# Client configuration",
@@ -36,7 +36,7 @@ export function clientConfigsPage(): string {
   ]);
 }
 
-/** `docs/reference/configs-producer.md`. */
+/** Returns the contents of `docs/reference/configs-producer.md`. */
 export function producerConfigsPage(): string {
   return page([
     "# Producer configuration",
@@ -51,7 +51,7 @@ export function producerConfigsPage(): string {
   ]);
 }
 
-/** `docs/reference/configs-consumer.md`. */
+/** Returns the contents of `docs/reference/configs-consumer.md`. */
 export function consumerConfigsPage(): string {
   return page([
     "# Consumer configuration",

@@ -8,7 +8,10 @@ import type { SendCall } from "./producer-batch.ts";
 
 const sends = diagnostics["naru:client:send"];
 
-/** Tells tracers of a record, takes their headers, and lets them hear what becomes of it. */
+/**
+ * Publishes a record on the send diagnostics channel. Returns a context with the headers that
+ * tracers added, and a call that reports the outcome to them.
+ */
 export function announce(
   record: ProducerRecord<string | Topic>,
   context: SendContext,

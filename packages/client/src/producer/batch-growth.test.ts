@@ -63,7 +63,7 @@ for (const options of [{}, { acks: 1 }, { acks: 1, retries: 0 }] as ProducerOpti
     leaders.delayMs = 10;
     const producer = new Producer(cluster.client(), options);
     await cluster.run(producer.send({ topic: "t", value: "first" }));
-    // The last batch is small enough to be accepted at once.
+    // The last batch is small enough to be accepted on its first attempt.
     const all = values(530);
     const records = all.map((value) => ({ topic: "t", value }));
     await cluster.run(producer.send(records));

@@ -1,6 +1,6 @@
 /** Five batches of this size in flight carry 30 MB/s over a 40 ms round trip. */
 const GROWN_BYTES_MAX = 262_144;
-/** Room for five batches in flight, and for the batches that fill meanwhile. */
+/** The buffer must hold five in-flight batches, plus those that are being filled. */
 const BATCHES_PER_BUFFER = 8;
 
 /** A share consumer may acquire whole batches. This is its default `max.poll.records`. */
@@ -20,7 +20,7 @@ export function grownBatchBytes({ acks, maxRequestSize, bufferMemory }: GrowthSe
 }
 
 /**
- * How large the batches of one topic may grow. Metadata does not include `max.message.bytes`, and
+ * Limits the growth of one topic's batches. Metadata does not include `max.message.bytes`, and
  * reading it needs another ACL, so the producer infers it from produce responses.
  */
 export class BatchGrowth {
@@ -42,7 +42,10 @@ export class BatchGrowth {
     this.#acceptedBytes = Math.max(this.#acceptedBytes, wireBytes);
   }
 
-  /** Records that a batch was too large. Its size is given before compression. */
+  /**
+   * Lowers the limit after a batch was rejected as too large. `plainBytes` is its uncompressed
+   * size.
+   */
   rejected(plainBytes: number): void {
     this.bytesMax = Math.min(this.bytesMax, plainBytes >> 1);
     this.#acceptedBytes = 0;

@@ -30,24 +30,27 @@ export interface BatchOutcomesOptions {
   readonly onRoom: () => void;
 }
 
-/** What becomes of batches that were sent: written, sent again, split, given up. */
+/** Handles produce responses and timeouts: completes, retries, splits or fails each batch. */
 export class BatchOutcomes {
   readonly #options: BatchOutcomesOptions;
   /** The batches of each request in flight. */
   readonly #inFlight: (readonly ProducerBatch[])[] = [];
-  /** Partitions whose numbering begins anew under the next identity. */
+  /** Partitions whose sequence numbers must restart under the next producer epoch. */
   readonly #renumbered = new Set<PartitionQueue>();
-  /** Partitions with batches that were given up while they may be written. */
+  /** Partitions with a failed batch that the broker may still have written. */
   readonly #unresolved = new Set<PartitionQueue>();
   #lastError: unknown;
-  /** No batch gets another attempt. */
+  /** When true, no batch is retried. */
   hasGivenUp = false;
 
   constructor(options: BatchOutcomesOptions) {
     this.#options = options;
   }
 
-  /** Under which identity batches are numbered now; undefined while there is none yet. */
+  /**
+   * Returns the producer id and epoch for new batches, after resetting the sequences of partitions
+   * with a gap. Returns "none" without idempotence, and undefined while the id is pending.
+   */
   identity(): ProducerIdentity | "none" | undefined {
     const { identity, settings } = this.#options;
     if (!settings.enableIdempotence) return "none";
@@ -71,7 +74,7 @@ export class BatchOutcomes {
     this.#inFlight.push(batches);
   }
 
-  /** With acks=0 nobody says what became of a batch: it is done when it is sent. */
+  /** Completes batches that were sent with acks=0, for which there is no response. */
   unanswered(batches: readonly ProducerBatch[]): void {
     this.#landed(batches);
     for (const batch of batches) {
@@ -100,7 +103,7 @@ export class BatchOutcomes {
     if (isMetadataOld) void updates.update();
   }
 
-  /** The request had no response: each batch may be written or not. */
+  /** Handles a request that failed without a response. Its batches may or may not be written. */
   failed(batches: readonly ProducerBatch[], error: unknown): void {
     const isPassing = isRetriable(error);
     if (isPassing) this.unreachable(error);
@@ -114,7 +117,7 @@ export class BatchOutcomes {
     void this.#options.cluster.updates.update();
   }
 
-  /** A broker cannot be reached: what waits for it waits on. */
+  /** Records and logs a connection error. The queued batches stay queued. */
   unreachable(error: unknown): void {
     this.#lastError = error;
     this.#options.trouble.failed(error);
@@ -130,12 +133,12 @@ export class BatchOutcomes {
     }
   }
 
-  /** Fails one batch, if it still waits. */
+  /** Fails a batch if it is still queued. */
   failOne(batch: ProducerBatch, error: Error): void {
     if (this.#options.accumulator.remove(batch)) this.#giveUp(batch, error);
   }
 
-  /** Fails what waits: the producer has ended, or its transaction has failed. */
+  /** Fails all queued batches, because the producer is closed or its transaction has failed. */
   failWaiting(error: Error): void {
     const { accumulator } = this.#options;
     for (const { batch } of accumulator.takeExpired(() => true)) {
@@ -143,10 +146,11 @@ export class BatchOutcomes {
     }
   }
 
-  /** Gives up batches older than `delivery.timeout.ms`; returns when the next one is. */
+  /** Expires batches older than `delivery.timeout.ms`, and returns the time of the next expiry. */
   expire(nowMs: number): number {
     const { accumulator, settings } = this.#options;
-    // The same sum as the time of the timer: a difference may be a rounding error short of it.
+    // Uses the same sum as the timer's deadline. A subtraction could fall short of it by a rounding
+    // error.
     const isOver = (batch: ProducerBatch): boolean =>
       batch.createdMs + settings.deliveryTimeoutMs <= nowMs;
     for (const { batch } of accumulator.takeExpired(isOver)) {
@@ -156,7 +160,7 @@ export class BatchOutcomes {
     for (const batches of this.#inFlight) {
       for (const batch of batches) {
         if (batch.isSettled) continue;
-        // Its memory stays taken until the request has ended.
+        // The batch's memory stays reserved until its request completes.
         if (isOver(batch)) this.#abandon(batch, this.#tooLate(batch));
         else oldestMs = Math.min(oldestMs, batch.createdMs);
       }
@@ -209,7 +213,10 @@ export class BatchOutcomes {
     }
   }
 
-  /** A batch whose attempts are used up may still be written; one that was refused is not. */
+  /**
+   * Fails a batch after an error response. If it only ran out of retries, an attempt may still have
+   * been written. A definite rejection was not written.
+   */
   #refused(batch: ProducerBatch, said: PartitionResponse, isDefinite: boolean): void {
     const error = produceError(this.#placeOf(batch), said);
     if (!isDefinite) {
@@ -245,14 +252,14 @@ export class BatchOutcomes {
     const ceilingMs = exponentialBackoffMs(batch.attempts, backoff);
     batch.attempts += 1;
     this.#options.counts.retried(batch);
-    // Within a fifth: producers that failed together must not come back together.
+    // Jitter of 20% keeps producers that failed together from retrying at the same time.
     const waitMs =
       settings.backoffMsAfter?.(batch.attempts - 1) ??
       ceilingMs * (0.8 + 0.4 * cluster.runtime.random.next());
     batch.retryAtMs = cluster.runtime.clock.monotonicMs() + waitMs;
   }
 
-  /** Ends a batch of which nobody knows whether it is written. */
+  /** Fails and releases a batch that may or may not have been written. */
   #giveUp(batch: ProducerBatch, error: Error): void {
     this.#abandon(batch, error);
     this.#done(batch, () => {});
@@ -269,7 +276,7 @@ export class BatchOutcomes {
     this.#tell(batch, -1, error);
   }
 
-  /** Tells tracers that listen what became of a batch. */
+  /** Publishes the outcome of a batch on the diagnostics channel. */
   #tell(batch: ProducerBatch, baseOffset: number, error?: Error): void {
     if (!ends.hasSubscribers) return;
     const { topic, partition } = batch.queue;
@@ -320,7 +327,7 @@ export class BatchOutcomes {
   }
 }
 
-/** Errors after which another broker may lead the partition. */
+/** Errors that suggest that the partition's leader has changed. */
 const MOVED: ReadonlySet<number> = new Set(
   (
     [

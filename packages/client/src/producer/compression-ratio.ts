@@ -1,15 +1,15 @@
 import type { CompressionType } from "@naru/protocol";
 
-/** An estimate is never trusted to be better than this: a batch has at most eight `batch.size`. */
+/** Lower bound of the estimate. It limits an uncompressed batch to eight times `batch.size`. */
 const RATIO_MIN = 1 / 8;
-/** Room for records that compress less well than those before. */
+/** Safety margin for records that compress worse than earlier ones. */
 const MARGIN = 1.05;
 const STEP_DOWN = 0.005;
 const STEP_UP = 0.05;
 
 /**
- * How small records become, as far as batches before tell, so that a full batch has `batch.size`
- * after compression. It believes bad news quickly and good news slowly, as Kafka's producer does.
+ * Estimates the compression ratio from earlier batches, so that a full batch compresses to about
+ * `batch.size`. As in Kafka's producer, the estimate rises quickly and falls slowly.
  */
 export class CompressionRatio {
   readonly #isCompressed: boolean;

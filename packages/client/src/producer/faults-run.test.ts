@@ -1,5 +1,7 @@
-// Goal: whatever connections and leaders do, an acknowledged record stands once, and in its order.
-// Method: seeds draw faults, partitions and pauses; leaders check numbers as Kafka's do.
+// Goal: each acknowledged record is written exactly once and in order, despite connection failures
+// and leader changes.
+// Method: a seed chooses faults, partitions and pauses. The scripted leaders validate sequence
+// numbers as Kafka does.
 import assert from "node:assert/strict";
 import type { Random } from "@naru/runtime";
 import { Producer } from "./producer.ts";

@@ -1,17 +1,17 @@
 import { murmur2 } from "@naru/protocol";
 
-/** Keys of text are hashed from here, so that hashing makes no object. */
+/** Reusable buffer for encoding string keys, so that hashing does not allocate. */
 const scratch = Buffer.allocUnsafeSlow(1_024);
 
-/** murmur2 of a key as it goes out, as Kafka's clients place it: 0 to 2^31 - 1. */
+/** Returns the positive murmur2 hash of a serialized key (0 to 2^31 - 1), as in Kafka's clients. */
 export function keyHash(key: Uint8Array | string): number {
   if (typeof key !== "string") return murmur2(key) & 0x7fff_ffff;
-  // At most three bytes a character.
+  // A UTF-16 code unit encodes to at most three bytes.
   if (key.length * 3 > scratch.length) return murmur2(Buffer.from(key)) & 0x7fff_ffff;
   return murmur2(scratch, writeText(key)) & 0x7fff_ffff;
 }
 
-/** Writes short text by hand where it is ASCII: faster than asking Node. */
+/** Encodes text into `scratch`. A loop is faster than `Buffer.write` for short ASCII strings. */
 function writeText(text: string): number {
   const length = text.length;
   if (length > 32) return scratch.write(text);

@@ -1,17 +1,17 @@
 /**
- * Which leaders take nothing although batches are ready for them: they cannot be reached, or do not
- * answer (KIP-794). Times are of the monotonic clock.
+ * Tracks leaders that accept no batches although batches are ready, because they are unreachable or
+ * unresponsive (KIP-794). Times are from the monotonic clock.
  */
 export class LeaderAvailability {
   readonly #timeoutMs: number;
   readonly #leaders = new Map<number, { readyMs: number; tookMs: number }>();
 
-  /** `timeoutMs` is `partitioner.availability.timeout.ms`; 0 takes every leader for available. */
+  /** `timeoutMs` is `partitioner.availability.timeout.ms`. 0 disables the check. */
   constructor(timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
   }
 
-  /** Batches are ready for a leader, and it can take some now or cannot. */
+  /** Records that batches are ready for a leader, and whether it can accept a request now. */
   seen(leaderId: number, nowMs: number, isTaking: boolean): void {
     if (this.#timeoutMs === 0) return;
     const leader = this.#leaders.get(leaderId) ?? { readyMs: nowMs, tookMs: nowMs };

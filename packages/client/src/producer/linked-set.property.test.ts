@@ -7,7 +7,7 @@ interface Item extends Linked<Item> {
   readonly id: number;
 }
 
-test("it behaves as a Set, and a removed item keeps no links", () => {
+test("LinkedSet behaves like a Set, and a removed item keeps no links", () => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(4)), { size: "medium" });
   const property = fc.property(steps, (all) => {
     const items = [0, 1, 2, 3, 4].map((id): Item => ({ id, previous: undefined, next: undefined }));

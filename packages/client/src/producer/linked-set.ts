@@ -16,7 +16,7 @@ export class LinkedSet<Item extends Linked<Item>> {
     return this.#first === undefined;
   }
 
-  /** Adds an item at the end, unless the set has it already. */
+  /** Adds an item at the end, unless it is already in the set. */
   add(item: Item): void {
     if (this.#has(item)) return;
     item.previous = this.#last;
@@ -25,7 +25,7 @@ export class LinkedSet<Item extends Linked<Item>> {
     this.#last = item;
   }
 
-  /** Returns false if the set does not have the item. */
+  /** Removes an item. Returns false if it is not in the set. */
   delete(item: Item): boolean {
     if (!this.#has(item)) return false;
     const { previous, next } = item;

@@ -5,7 +5,7 @@ import { topic } from "../serdes/topic.ts";
 import { Producer } from "./producer.ts";
 import { startLeaders } from "./scripted-leaders.test.ts";
 
-/** What a program without types may send, and the error that it gets. */
+/** Invalid records that untyped code might send, with the expected errors. */
 const refused: readonly (readonly [record: object, message: RegExp])[] = [
   [{ value: "x" }, /^a record has no topic: found undefined/],
   [{ topic: "t" }, /^topic t: a record has no value/],
@@ -17,7 +17,7 @@ const refused: readonly (readonly [record: object, message: RegExp])[] = [
   [{ topic: "t", value: "x", headers: { a: ["b"] } }, /^header a: its value is of type object/],
 ];
 
-test("a record with a part of a wrong type is refused at once, and the others are sent", async () => {
+test("a record with a field of the wrong type fails immediately, and the other records are sent", async () => {
   const [cluster, leaders] = await startLeaders();
   const producer = new Producer(cluster.client());
   for (const [record, message] of refused) {
@@ -33,7 +33,7 @@ test("a record with a part of a wrong type is refused at once, and the others ar
   assert.deepEqual(leaders.written.get(0), good);
 });
 
-test("a topic with too long a name does not hold up the others", async () => {
+test("a topic name that is too long does not block sends to other topics", async () => {
   const [cluster] = await startLeaders();
   const producer = new Producer(cluster.client());
   const long = producer.send({ topic: "x".repeat(40_000), value: "x" });
@@ -42,7 +42,7 @@ test("a topic with too long a name does not hold up the others", async () => {
   await refusal;
 });
 
-test("a serde that returns nothing makes no tombstone", async () => {
+test("a serde that returns undefined fails the record instead of sending a tombstone", async () => {
   const [cluster] = await startLeaders();
   const producer = new Producer(cluster.client());
   const forgetful = { serialize: () => undefined, deserialize: () => undefined };
@@ -53,7 +53,7 @@ test("a serde that returns nothing makes no tombstone", async () => {
   }
 });
 
-test("a key whose serde fails after that of the value is no unhandled rejection", async () => {
+test("a key serde that rejects after the value serde throws causes no unhandled rejection", async () => {
   const [cluster] = await startLeaders();
   const producer = new Producer(cluster.client());
   const serde = (serialize: () => Promise<Uint8Array>) => ({ serialize, deserialize: () => "" });
@@ -64,6 +64,6 @@ test("a key whose serde fails after that of the value is no unhandled rejection"
     }),
   });
   await assert.rejects(producer.send({ topic: orders, key: "k", value: "v" }), /no number/);
-  // The test fails here if nobody took the rejection.
+  // An unhandled rejection would fail the test here.
   await cluster.run(producer.send({ topic: "t", value: "x" }));
 });

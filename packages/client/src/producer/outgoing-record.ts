@@ -8,28 +8,28 @@ import type { Serde, SerdeContext } from "../serdes/serde.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { OutgoingRecord, SendCall } from "./producer-batch.ts";
 
-/** A record that a serde has not finished yet: it holds its place, and its topic waits for it. */
+/** A record with an asynchronous serde in progress. Later records of its topic wait behind it. */
 export interface PendingRecord {
   readonly record: OutgoingRecord;
-  /** Resolves when key and value are there; rejects with what the serde threw. */
+  /** Resolves when the key and value are serialized. Rejects with the serde's error. */
   readonly ready: Promise<void>;
-  /** Serializes again, after a serde has asked for a retry. */
+  /** Runs the serdes again after a retriable error. */
   readonly serializeAgain?: (() => Promise<void>) | undefined;
 }
 
-/** For one `send`: what waits, which record of it this is, and the time of the call. */
+/** The `send` call that a record belongs to, its index in that call, and the time of the call. */
 export interface SendContext {
   readonly call: SendCall;
   readonly index: number;
   readonly nowMs: number;
-  /** Those of tracers. */
+  /** Headers added by tracers. */
   readonly headers?: SendMessage["headers"];
 }
 
-/** Kafka's own limit. A longer name might fit in no request, which asks for other topics, too. */
+/** Kafka's limit. A longer name could break a Metadata request that also covers other topics. */
 const TOPIC_NAME_CHARACTERS_MAX = 249;
 
-/** The name of the topic that a record is for. */
+/** Returns a record's topic name. Throws if it is missing or too long. */
 export function topicNameOf({ topic }: ProducerRecord<string | Topic>): string {
   const name: unknown = typeof topic === "string" ? topic : (topic as Topic | undefined)?.name;
   if (typeof name === "string" && name !== "") {
@@ -45,7 +45,7 @@ export function topicNameOf({ topic }: ProducerRecord<string | Topic>): string {
   );
 }
 
-/** A record as it goes into a batch. Throws where a part of it is of a wrong type. */
+/** Converts a record to its serialized form. Throws if a field has the wrong type. */
 export function outgoingRecord(
   given: ProducerRecord<string | Topic>,
   { call, index, nowMs, headers: added }: SendContext,
@@ -105,7 +105,7 @@ function serialized(
 ): unknown {
   if (plain === null || plain === undefined) return null;
   const payload = serde.serialize(plain, context);
-  // When the value's serde throws at once, nobody waits for the key any more.
+  // If the value's serde throws synchronously, the key's promise is never awaited.
   if (payload instanceof Promise) payload.catch(() => {});
   return payload;
 }
@@ -131,12 +131,12 @@ function checked(topic: string, part: string, payload: unknown): Payload | null 
 
 function isPayload(value: unknown): value is Payload {
   if (typeof value === "string") return true;
-  // Not instanceof: the value may come from another realm, as in Jest. Elements of more than a byte
-  // would be cut off.
+  // `instanceof` fails for a value from another realm, as in Jest. Typed arrays with wider elements
+  // are rejected because their values would be truncated.
   return ArrayBuffer.isView(value) && (value as Uint8Array).BYTES_PER_ELEMENT === 1;
 }
 
-/** undefined where it is left out. */
+/** Returns the record's partition or timestamp, or undefined if unset. Throws for a non-integer. */
 function whole(
   given: ProducerRecord<string | Topic>,
   part: "partition" | "timestamp",
@@ -149,7 +149,7 @@ function whole(
   );
 }
 
-/** The record's own headers, and those of tracers. */
+/** Returns the record's own headers, followed by those added by tracers. */
 function headersOf(
   given: ProducerRecord<string | Topic>,
   added: SendContext["headers"],

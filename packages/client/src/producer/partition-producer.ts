@@ -12,37 +12,37 @@ import { producerSettings, type ProducerSettings } from "./producer-options.ts";
 import { RecordAccumulator } from "./record-accumulator.ts";
 import { Sender } from "./sender.ts";
 
-/** Settings in place of Kafka's defaults. They are taken as they are, unchecked. */
+/** Overrides of the default producer settings. They are not validated. */
 export interface PartitionProducerOptions extends Partial<ProducerSettings> {
-  /** Whether a topic that was deleted may be created again for the writes that wait. */
+  /** Whether the broker may auto-create a deleted topic that has queued writes. */
   readonly allowAutoTopicCreation: boolean;
   /** How long writes wait for a partition that no longer exists. Default: as `retries` allows. */
   readonly missingPartitionTimeoutMs?: number | undefined;
 }
 
-/** The place of a write in its log. Numbers that the broker did not tell are -1. */
+/** The log position of a write. A field is -1 if the broker did not report it. */
 export interface Written extends TopicPartition {
   readonly baseOffset: number;
   readonly logAppendTimeMs: number;
   readonly logStartOffset: number;
 }
 
-/** Is called once for each write. */
+/** Receives the result of a write. Exactly one method is called, once. */
 export interface WriteOutcome {
   written(written: Written): void;
   failed(error: Error): void;
 }
 
-/** Gives each producer connections of its own. */
+/** Makes lane names unique, so that each producer has dedicated connections. */
 let producerCount = 0;
 
 /**
  * A producer for callers that choose partitions themselves. The records of one write stay in one
- * batch, so they are appended together or not at all. Writes on the same terms share batches. It
- * has no `buffer.memory`: callers limit their writes by awaiting them.
+ * batch, so they are appended atomically. Writes with the same `WriteTerms` share batches. There is
+ * no `buffer.memory` limit, so callers apply backpressure by awaiting their writes.
  */
 export class PartitionProducer implements MetadataFollower {
-  /** Begins and ends transactions; undefined without a `transactionalId`. */
+  /** Begins and ends transactions. Undefined without a `transactionalId`. */
   readonly transactions: TransactionalIdentity | undefined;
   readonly #cluster: Cluster;
   readonly #identity: IdentitySource;
@@ -51,7 +51,7 @@ export class PartitionProducer implements MetadataFollower {
   readonly #lane: string;
   readonly #mayCreateTopics: boolean;
   readonly #missingTimeoutMs: number;
-  /** Since when the partitions with waiting writes have been absent from the metadata. */
+  /** The time at which each partition with queued writes disappeared from the metadata. */
   #missingSinceMs = new Map<PartitionQueue, number>();
   readonly #queues = new Map<string, PartitionQueue[]>();
   readonly #identified = deferred<void>();
@@ -92,7 +92,7 @@ export class PartitionProducer implements MetadataFollower {
       onFirstSend: () => {},
     });
     cluster.updates.follow(this);
-    // The first update starts those by `metadata.max.age.ms`.
+    // The first update starts the periodic refresh (`metadata.max.age.ms`).
     void cluster.updates.update();
   }
 
@@ -110,7 +110,7 @@ export class PartitionProducer implements MetadataFollower {
     this.#sender.wake();
   }
 
-  /** Asks for the id of an idempotent producer now; rejects when the cluster refuses one. */
+  /** Requests the producer id now if idempotence is enabled. Rejects on a non-retriable error. */
   async identify(): Promise<void> {
     if (!(this.#identity instanceof IdempotentIdentity)) return;
     this.#identity.acquire();
@@ -118,7 +118,10 @@ export class PartitionProducer implements MetadataFollower {
     if (this.#identity.error !== undefined) throw this.#identity.error;
   }
 
-  /** Sends one record or more. Terms are compared by identity: use one object for equal ones. */
+  /**
+   * Sends one or more records. `terms` is compared by reference, so reuse one object for equal
+   * values.
+   */
   write(
     { topic, partition }: TopicPartition,
     records: readonly RecordToWrite[],
@@ -133,13 +136,18 @@ export class PartitionProducer implements MetadataFollower {
     this.#sender.wake();
   }
 
-  /** Fails the writes that wait, and retries none. Resolves when those in flight have ended. */
+  /**
+   * Fails the queued writes and disables retries. Resolves when the in-flight writes have
+   * completed.
+   */
   async giveUp(reason: Error): Promise<void> {
     this.#sender.giveUp(reason);
     await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.settled()));
   }
 
-  /** Fails all open writes with `error`. Resolves when brokers have read those with acks=0. */
+  /**
+   * Fails all pending writes with `error`. Resolves when the brokers have read all acks=0 writes.
+   */
   async close(error: Error): Promise<void> {
     for (const batch of this.#accumulator.incomplete) batch.fail(error);
     this.transactions?.close();
@@ -172,7 +180,7 @@ export class PartitionProducer implements MetadataFollower {
   }
 }
 
-/** The first record of a write speaks for all of them. */
+/** Reports the outcome of a write once, using the result of its first record. */
 class WriteCall implements SendCall {
   readonly #queue: PartitionQueue;
   readonly #outcome: WriteOutcome;

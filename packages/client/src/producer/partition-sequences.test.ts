@@ -8,13 +8,13 @@ function batch(): NumberedBatch {
   return { count: 1, identity: undefined, baseSequence: -1, isRenumbered: false, ordinal: 0 };
 }
 
-// A leader knows a repeated batch among a producer's last five. Were a sixth sent, it would refuse
-// the oldest, which may be written, as out of order until the delivery time is over.
-test("a new batch waits while the leader would forget the oldest without a response", () => {
+// A leader detects duplicates only among a producer's last five batches. After a sixth, a retry of
+// the oldest, which may already be written, would be rejected as out of order until it expires.
+test("a new batch waits if it would push the oldest unacknowledged one out of the duplicate window", () => {
   const sequences = new PartitionSequences();
   const first = batch();
   sequences.number(first, identity);
-  assert.equal(sequences.mayLeave(batch(), identity), false, "the very first batch travels alone");
+  assert.equal(sequences.mayLeave(batch(), identity), false, "the first batch is sent alone");
   sequences.acknowledged(first);
   const [oldest, ...others] = Array.from({ length: 5 }, batch);
   for (const each of [oldest!, ...others]) {

@@ -1,48 +1,48 @@
 /**
- * The numbers by which a leader recognizes repeated and missing batches of one partition
- * (idempotence, KIP-98), as the producer gives them.
+ * Assigns the sequence numbers of one partition. The leader uses them to detect duplicate and
+ * missing batches (idempotence, KIP-98).
  *
- *   acknowledged        on their way (at most five)      waiting, without numbers
+ *   acknowledged        in flight (at most five)           queued, no sequence yet
  *   ... [ 40..49 ]      [ 50..59 ] [ 60..64 ] [ 65..79 ]      [ ? ] [ ? ]
  *             ^ lastAcked                            ^ next = 80
  *
  * Invariants:
- *   - a batch gets its number when it leaves for the first time, and keeps it through retries
- *   - numbers follow each other without gaps, and begin at 0 for each identity
- *   - batches on their way are in the order of their numbers
+ *   - a batch gets its sequence when it is first sent, and keeps it across retries
+ *   - sequences have no gaps, and start at 0 for each producer id and epoch
+ *   - in-flight batches are ordered by sequence
  */
 import type { ProducerId } from "@naru/protocol";
 import { addToSequence } from "@naru/protocol";
 
-/** The producer id and epoch under which batches are numbered. */
+/** The producer id and epoch that sequence numbers belong to. */
 export interface ProducerIdentity {
   readonly producerId: ProducerId;
   readonly producerEpoch: number;
 }
 
-/** A batch as its numbering sees it. */
+/** The fields of a batch that sequence tracking uses. */
 export interface NumberedBatch {
   readonly count: number;
-  /** undefined before it leaves for the first time. */
+  /** Undefined until the batch is first sent. */
   identity: ProducerIdentity | undefined;
   baseSequence: number;
-  /** Its number changed after it had left: an error under the old number says nothing. */
+  /** Whether its sequence was reassigned after it was sent. An error may refer to the old one. */
   isRenumbered: boolean;
-  /** How many batches of its partition were numbered before it. */
+  /** Number of earlier batches in this partition that were assigned a sequence. */
   ordinal: number;
 }
 
-/** Batches of a producer by which a leader recognizes one that is repeated. */
+/** Number of recent batches per producer in which a leader detects duplicates. */
 const REMEMBERED_COUNT = 5;
 
 export class PartitionSequences {
   #identity: ProducerIdentity | undefined;
   #next = 0;
-  /** The sequence of the last record that is written for certain. */
+  /** The sequence of the last acknowledged record. */
   #lastAcked = -1;
-  /** A batch was given up without a response: nobody knows yet whether its records are written. */
+  /** Whether a batch was abandoned and it is still unknown whether it was written. */
   #isUnresolved = false;
-  /** The sequence after the last batch that was given up. */
+  /** The sequence that follows the last abandoned batch. */
   #afterGivenUp = -1;
   readonly #onTheirWay: NumberedBatch[] = [];
   #numberedCount = 0;
@@ -56,24 +56,27 @@ export class PartitionSequences {
   }
 
   /**
-   * Whether the partition's first waiting batch may leave. One that is sent again must be the
-   * oldest without a response; a new one waits while numbers of another identity, or of unknown
-   * fate, are open, and when the leader would forget the oldest for it: that one may be written
-   * already, its response lost.
+   * Returns whether the partition's first queued batch may be sent. A retry must be the oldest
+   * unacknowledged batch. A new batch waits in these cases:
+   *
+   * - the outcome of an abandoned batch is unknown
+   * - batches of an earlier producer id or epoch are in flight
+   * - it would push the oldest unacknowledged batch out of the leader's duplicate window. That
+   *   batch may already be written, with its response lost.
    */
   mayLeave(batch: NumberedBatch, identity: ProducerIdentity): boolean {
     const oldest = this.#onTheirWay[0];
     if (batch.identity !== undefined) return oldest === undefined || oldest === batch;
     if (this.#isUnresolved) return false;
     if (oldest === undefined) return true;
-    // A leader takes any sequence from a producer that it does not know. If it refused the first
-    // batch and took the second, the first could never be written.
+    // A leader accepts any sequence from an unknown producer. If it rejected the first batch and
+    // accepted the second, the first could never be written.
     if (this.#lastAcked === -1) return false;
     const numberedSince = this.#numberedCount - oldest.ordinal;
     return this.#identity === identity && numberedSince < REMEMBERED_COUNT;
   }
 
-  /** Numbers a batch that leaves for the first time. */
+  /** Assigns the next sequence to a batch that is sent for the first time. */
   number(batch: NumberedBatch, identity: ProducerIdentity): void {
     if (this.#identity !== identity) this.#restart(identity);
     batch.identity = identity;
@@ -83,7 +86,7 @@ export class PartitionSequences {
     this.#count(batch);
   }
 
-  /** The batch is written. */
+  /** Records that the leader has written the batch. */
   acknowledged(batch: NumberedBatch): void {
     this.remove(batch);
     if (batch.identity !== this.#identity) return;
@@ -91,19 +94,22 @@ export class PartitionSequences {
     if (this.#isAfter(last, this.#lastAcked)) this.#lastAcked = last;
   }
 
-  /** Whether the batch follows the last one that is written, or that was given up since. */
+  /**
+   * Returns whether the batch directly follows the last acknowledged batch, or an unresolved
+   * abandoned one.
+   */
   isNext({ baseSequence }: NumberedBatch): boolean {
     if (this.#isUnresolved && baseSequence === this.#afterGivenUp) return true;
     return baseSequence === this.#afterLastAcked();
   }
 
-  /** Forgets a batch that has failed or is replaced. */
+  /** Stops tracking a batch as in flight. */
   remove(batch: NumberedBatch): void {
     const index = this.#onTheirWay.indexOf(batch);
     if (index >= 0) this.#onTheirWay.splice(index, 1);
   }
 
-  /** Forgets a batch that was given up while it may still be written. */
+  /** Stops tracking a failed batch that the leader may still have written. */
   giveUp(batch: NumberedBatch): void {
     this.remove(batch);
     this.#isUnresolved = true;
@@ -111,8 +117,8 @@ export class PartitionSequences {
   }
 
   /**
-   * What became of batches that were given up, once none is on its way: "gap" when some number is
-   * missing at the leader, and the numbering must begin anew.
+   * Resolves abandoned batches once no batch is in flight, and returns "open" until then. "gap"
+   * means that the leader may be missing a sequence, so the sequences must restart.
    */
   resolve(): "open" | "resolved" | "gap" {
     if (this.#onTheirWay.length > 0) return "open";
@@ -120,7 +126,7 @@ export class PartitionSequences {
     return this.#next === this.#afterLastAcked() ? "resolved" : "gap";
   }
 
-  /** Begins at 0 under a new identity; batches on their way get new numbers in their order. */
+  /** Restarts at sequence 0 under a new identity, and reassigns the in-flight batches in order. */
   renumber(identity: ProducerIdentity): void {
     this.#restart(identity);
     this.#isUnresolved = false;
@@ -133,7 +139,7 @@ export class PartitionSequences {
     }
   }
 
-  /** Puts the parts of a split batch in its place; they share its numbers. */
+  /** Replaces a split batch with its parts, which cover the same sequence range. */
   replace(batch: NumberedBatch, parts: readonly NumberedBatch[]): void {
     const index = this.#onTheirWay.indexOf(batch);
     let sequence = batch.baseSequence;
@@ -163,7 +169,7 @@ export class PartitionSequences {
     return this.#lastAcked === -1 ? 0 : addToSequence(this.#lastAcked, 1);
   }
 
-  /** Numbers go round after 2^31 - 1; those that are compared are never far apart. */
+  /** Sequences wrap after 2^31 - 1. The two values are assumed to be close to each other. */
   #isAfter(sequence: number, other: number): boolean {
     const ahead = (sequence - other) & 0x7fff_ffff;
     return other === -1 || (ahead > 0 && ahead < 0x4000_0000);

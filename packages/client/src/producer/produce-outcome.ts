@@ -1,12 +1,12 @@
 /**
- * What a response to Produce means for one batch. Kafka's producer decides the same way.
+ * The action to take for one batch after a Produce response. The rules match Kafka's producer.
  *
- *   written          delivered, also when the leader had it already (DUPLICATE_SEQUENCE_NUMBER)
- *   split            more than one record, and too large for the topic: sent again in halves
- *   retry            sent again after a back-off
- *   renumber         the leader misses numbers or has forgotten the producer: its partition begins
- *                    at 0 under the next epoch, and the batch is sent again
- *   failed           for good
+ *   written    complete the batch, also if it was a duplicate (DUPLICATE_SEQUENCE_NUMBER)
+ *   split      resend it in halves, because it is too large or has an invalid record
+ *   retry      resend it after a backoff
+ *   renumber   the leader has a sequence gap or has lost the producer's state: restart the
+ *              partition at sequence 0 under the next epoch, and resend the batch
+ *   failed     fail it permanently
  */
 import { isRetriable, type ErrorName } from "@naru/protocol";
 import type { PartitionSequences } from "./partition-sequences.ts";
@@ -16,7 +16,7 @@ export type ProduceOutcome = "written" | "split" | "retry" | "renumber" | "faile
 
 export interface ProduceVerdict {
   readonly error: ErrorName;
-  /** Of the partition, as the response says; -1 when it does not. */
+  /** The partition's log start offset from the response, or -1 if it has none. */
   readonly logStartOffset: number;
   /** Whether `retries` and `delivery.timeout.ms` allow another attempt. */
   readonly mayRetry: boolean;
@@ -45,30 +45,33 @@ export function outcomeOf(
 
 function helpsToSplit({ terms }: ProducerBatch, verdict: ProduceVerdict): boolean {
   const { error, splitRejectedBatches } = verdict;
-  // An invalid record must not fail another write that only shares its batch.
+  // An invalid record must not fail other writes that share its batch.
   const isolates = terms !== undefined || splitRejectedBatches === true;
   const isInvalid = error === "INVALID_RECORD" || error === "INVALID_TIMESTAMP";
   return isTooLarge(error) || (isolates && isInvalid);
 }
 
-/** The leader knows nothing of this producer: retention took its last records, or worse. */
+/**
+ * Handles UNKNOWN_PRODUCER_ID: the leader has no state for this producer, usually because retention
+ * deleted its last records.
+ */
 function ofForgottenProducer(
   batch: ProducerBatch,
   { logStartOffset, isTransactional }: ProduceVerdict,
 ): ProduceOutcome {
-  // The partition moved while the response was made, or the batch had its old number.
+  // The partition moved while the response was built, or the error is for the batch's old sequence.
   if (logStartOffset === -1 || batch.isRenumbered) return "retry";
   return isTransactional ? "failed" : "renumber";
 }
 
-/** The leader expected another number. */
+/** Handles OUT_OF_ORDER_SEQUENCE_NUMBER. */
 function ofGap(
   batch: ProducerBatch,
   sequences: PartitionSequences,
   { isTransactional }: ProduceVerdict,
 ): ProduceOutcome {
   const isNext = sequences.isNext(batch);
-  // An earlier batch has failed, and this one comes too early or had its old number.
+  // An earlier batch has failed, so this one arrived too early or with its old sequence.
   if (!sequences.isUnresolved && (batch.isRenumbered || !isNext)) return "retry";
   if (isTransactional) return "failed";
   return !sequences.isUnresolved || isNext ? "renumber" : "retry";

@@ -12,7 +12,10 @@ import type { ProducerBatch } from "./producer-batch.ts";
 
 export const produceCall = apiCall(apis.Produce, encodeProduceRequest, decodeProduceResponse);
 
-/** From version 12 on a broker adds the partitions to the transaction by itself (KIP-890). */
+/**
+ * Produce up to version 11. From version 12, the broker implicitly adds partitions to the
+ * transaction (KIP-890).
+ */
 export const olderProduceCall = apiCall(
   { ...apis.Produce, maxStableVersion: 11 },
   encodeProduceRequest,
@@ -25,7 +28,7 @@ export interface ProduceOptions {
   readonly transactionalId: string | null;
 }
 
-/** One request with batches of many partitions, each at most once. */
+/** Builds a Produce request from batches, with at most one batch per partition. */
 export function produceRequest(
   batches: readonly ProducerBatch[],
   metadata: Metadata,
@@ -44,7 +47,7 @@ export function produceRequest(
     ...options,
     topicData: Array.from(topics, ([name, partitionData]) => ({
       name,
-      // Version 13 names a topic by its id.
+      // Version 13 identifies topics by id.
       topicId: metadata.topic(name)?.topicId,
       partitionData,
     })),
@@ -69,7 +72,7 @@ export function partitionResponses(
   return topics;
 }
 
-/** What the broker said against a batch, in its own words where it gave some. */
+/** Returns the error for a rejected batch, with the broker's message if it sent one. */
 export function produceError(
   place: ErrorPlace,
   { errorCode, errorMessage }: PartitionResponse,
@@ -79,7 +82,7 @@ export function produceError(
   return new ProtocolError(error, `${place.topic}-${place.partition}: ${said}`, place);
 }
 
-/** The error of one record, where the broker named the records at fault (KIP-467). */
+/** Returns a lookup of each record's error, if the broker identified invalid records (KIP-467). */
 export function recordErrorOf(
   place: ErrorPlace,
   { errorCode, recordErrors }: PartitionResponse,
@@ -94,7 +97,7 @@ export function recordErrorOf(
     const reason = said.get(index) ?? "the broker rejected this record as invalid.";
     return new ProtocolError(code, `${name}: ${reason}`, place);
   };
-  // The cause tells a valid record from an invalid one.
+  // Only the errors of valid records have a `cause`, so callers can distinguish them.
   const cause = ownError(recordErrors[0]!.batchIndex);
   const message = `${name}: not written, because another record in its batch was invalid.`;
   return (index) =>

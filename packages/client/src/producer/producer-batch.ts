@@ -11,75 +11,83 @@ import type { BatchGrowth } from "./batch-growth.ts";
 import type { Linked } from "./linked-set.ts";
 import type { NumberedBatch, PartitionSequences, ProducerIdentity } from "./partition-sequences.ts";
 
-/** What waits for records: one `send`, of one record or of many. */
+/** Receives the outcome of each record of one `send` call. */
 export interface SendCall {
-  /** `logAppendTimeMs` is -1 unless the topic has log append time; `offset`, when nobody told. */
+  /** `logAppendTimeMs` is -1 unless the topic uses LogAppendTime. `offset` is -1 if unknown. */
   delivered(index: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void;
   failed(index: number, error: Error): void;
 }
 
-/** How a write of a `PartitionProducer` travels, in place of the producer's settings. */
+/** Per-write settings of a `PartitionProducer`, which override the producer's settings. */
 export interface WriteTerms {
   readonly acks: -1 | 0 | 1;
-  /** How long the leader waits for its followers. */
+  /** How long the leader waits for replication. */
   readonly timeoutMs: number;
   readonly compression: CompressionType;
   /** Used in place of the built-in codec. */
   readonly compress?: ((records: Uint8Array) => Promise<Uint8Array>) | undefined;
 }
 
-/** A record on its way into a batch. */
+/** A serialized record that has not been appended to a batch yet. */
 export interface OutgoingRecord extends RecordToWrite {
   readonly call: SendCall;
-  /** Which record of the call it is. */
+  /** The record's index in its `send` call. */
   readonly index: number;
-  /** Chosen once; -1 before. */
+  /** The target partition, or -1 until the partitioner has chosen one. */
   partition: number;
-  /** The partitioner chose its partition, and wants to know how many bytes went there. */
+  /** Whether the partitioner chose the partition. If so, the appended bytes are reported to it. */
   isPlaced: boolean;
 }
 
 /**
- * Why nothing more was put into a batch: it was full; its time was over; no request was on its way
- * to the leader; of a flush, a close or a commit; or others waited for memory.
+ * The reason that a batch stopped accepting records.
+ *
+ * - `full`: it reached its size limit.
+ * - `linger`: `linger.ms` elapsed.
+ * - `idle`: `linger.ms` is unset, and the leader was idle or the default wait elapsed.
+ * - `flush`: a flush, close or commit was in progress.
+ * - `memory`: other records were waiting for `buffer.memory`.
  */
 export type ClosedBy = "full" | "linger" | "idle" | "flush" | "memory";
 
-/** The batches of one partition that wait, and the numbers of those on their way. */
+/** The queued batches of one partition, and the sequence state of its in-flight batches. */
 export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
-  /** In the order in which they are sent: those that are sent again come first. */
+  /** In send order. Retried batches come first. */
   readonly batches: ProducerBatch[];
   readonly sequences: PartitionSequences;
   /** Shared by the partitions of a topic. */
   readonly growth: BatchGrowth;
   /** Whether the newest batch has grown beyond `batch.size`, so that the next one probably will. */
   isGrowing: boolean;
-  /** Batches that wait for a response. */
+  /** Number of batches that await a response. */
   inFlightCount: number;
   /** The grown batch in flight that is larger than any that the topic has accepted. */
   probe: ProducerBatch | undefined;
-  /** As the last response with a written batch told it. */
+  /** The log start offset from the last successful response. */
   logStartOffset?: number;
 }
 
-/** What a batch says that nobody numbers. */
+/** The producer id and epoch of a non-idempotent batch. */
 const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 
-/** Records of one partition on their way: filled, closed, then sent until they arrive or fail. */
+/**
+ * A batch of records for one partition. It is filled, closed, and then sent until it succeeds or
+ * fails.
+ */
 export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   readonly queue: PartitionQueue;
   readonly createdMs: number;
   readonly terms: WriteTerms | undefined;
-  /** How far `terms.compress` is. A batch leaves when it is "done". */
+  /** The progress of `terms.compress`. The batch can be sent only when this is "done". */
   compressing: "due" | "running" | "done";
-  /** What was taken from `buffer.memory`, given back when the batch is done. */
+  /** Bytes reserved from `buffer.memory` until the batch is released. */
   reservedBytes: number;
   closedBy: ClosedBy | undefined;
-  /** Sends that have failed. */
+  /** Number of failed attempts. */
   attempts = 0;
-  /** Not sent again before this, unless another broker leads the partition by then. */
+  /** Earliest time of the next retry. A leader change skips the backoff. */
   retryAtMs = 0;
-  /** The broker that it was last sent to; -1 before. */
+  /** The node id of the broker that it was last sent to, or -1. */
   sentTo = -1;
   identity: ProducerIdentity | undefined;
   baseSequence = -1;
@@ -87,20 +95,25 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   ordinal = 0;
   previous: ProducerBatch | undefined;
   next: ProducerBatch | undefined;
-  /** It comes from a split, and may be split again. */
+  /** Whether it is the result of a split. It may have to be split again. */
   isHalf = false;
   /** Whether it accepted records beyond `batch.size`, or was split from such a batch. */
   hasGrown = false;
-  /** A request that carried it had no response: a socket may still read its bytes. */
+  /**
+   * Whether a request with this batch got no response. A socket may still be reading its buffer.
+   */
   isUnanswered = false;
   #isSettled = false;
   #settled: { readonly promise: Promise<void>; readonly resolve: () => void } | undefined;
   readonly #builder: RecordBatchBuilder;
-  /** Emptied when the batch is settled: a promoted batch would keep every call's promise alive. */
+  /**
+   * Emptied when the batch is settled. Otherwise, a batch in V8's old generation would keep every
+   * call's promise alive.
+   */
   readonly #calls: SendCall[] = [];
   readonly #indexes: number[] = [];
   #bytes: Uint8Array | undefined;
-  /** Under which number the bytes are. */
+  /** The identity and sequence that are encoded in `#bytes`. */
   #builtAs:
     | { readonly identity: ProducerIdentity | undefined; readonly baseSequence: number }
     | undefined;
@@ -122,7 +135,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     this.reservedBytes = reservedBytes;
   }
 
-  /** Its calls know their outcome; a late response is of interest to the numbering alone. */
+  /** Whether its records have completed or failed. A late response only updates sequences. */
   get isSettled(): boolean {
     return this.#isSettled;
   }
@@ -142,12 +155,12 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     return this.#builder;
   }
 
-  /** Bytes as they go out, once built; before compression while it is filled. */
+  /** The size on the wire once the batch is built, and the uncompressed size before that. */
   get sizeBytes(): number {
     return this.#bytes?.length ?? this.#builder.sizeBytes;
   }
 
-  /** Adds a record if there is room for it; the first one always has. */
+  /** Appends a record if it fits within `limitBytes`. The first record is always accepted. */
   tryAppend(record: OutgoingRecord, limitBytes: number): boolean {
     const limit = this.count === 0 ? Number.POSITIVE_INFINITY : limitBytes;
     if (!this.#builder.tryAppend(record, limit)) return false;
@@ -156,7 +169,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     return true;
   }
 
-  /** Adds the records of one write, however large the batch becomes. */
+  /** Appends all records of one write, without a size limit. */
   appendAll(records: readonly RecordToWrite[], call: SendCall): void {
     for (let index = 0; index < records.length; index += 1) {
       this.#builder.append(records[index]!);
@@ -165,7 +178,10 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     }
   }
 
-  /** The first record of its second half; 0 when it cannot be split. A write is never split. */
+  /**
+   * The index at which to split the batch, or 0 if it cannot be split. The records of one
+   * `PartitionProducer` write stay together.
+   */
   get splitIndex(): number {
     const middle = this.count >> 1;
     if (this.terms === undefined) return middle;
@@ -173,7 +189,10 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     return after === -1 ? this.#indexes.lastIndexOf(0) : after;
   }
 
-  /** What goes out: built once, and changed only where its number has changed since. */
+  /**
+   * Returns the encoded batch. It is built once, and its header is patched if the producer id,
+   * epoch or sequence has changed.
+   */
   bytes(isTransactional: boolean): Uint8Array {
     const { identity, baseSequence } = this;
     const { producerId, producerEpoch } = identity ?? NO_IDENTITY;
@@ -190,7 +209,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     return this.#bytes;
   }
 
-  /** `baseOffset` -1: the broker did not say. */
+  /** Completes every record. `baseOffset` is -1 if the broker did not report it. */
   complete(baseOffset: number, logAppendTimeMs: number): void {
     if (this.#isSettled) return;
     this.#isSettled = true;
@@ -202,7 +221,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     this.#settled?.resolve();
   }
 
-  /** Fails every record; one that the broker found at fault has an error of its own. */
+  /** Fails every record with `error`, unless `errorOf` returns a specific error for it. */
   fail(error: Error, errorOf: (index: number) => Error | undefined = () => undefined): void {
     if (this.#isSettled) return;
     this.#isSettled = true;
@@ -213,7 +232,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     this.#settled?.resolve();
   }
 
-  /** The batch as two, for a broker that found it too large. */
+  /** Splits a batch that the broker rejected into two batches. */
   split(builders: () => RecordBatchBuilder, options: BatchOptions): ProducerBatch[] {
     this.#builder.setCompression("none");
     const records = readRecords(RecordBatch.at(this.#builder.buildView()));

@@ -24,29 +24,35 @@ export function identityIn(
   return { producerId: producerIdOf(response), producerEpoch: response.producerEpoch };
 }
 
-/** Epochs are 15 bits: after the last one a new producer id is asked for. */
+/** The epoch is an int16. After the maximum, the producer requests a new producer id. */
 const EPOCH_MAX = 32_767;
 
-/** Who numbers a producer's batches, and whether they are transactional. */
+/** Supplies the producer id and epoch for batches, and the transaction state if there is one. */
 export interface IdentitySource {
-  /** undefined while it is being asked for, and for a producer that is not idempotent. */
+  /** Undefined while it is being requested, and for a non-idempotent producer. */
   readonly current: ProducerIdentity | undefined;
   readonly isTransactional: boolean;
-  /** Partitions are added to a transaction by requests of their own, and not by Produce. */
+  /**
+   * Whether the client sends AddPartitionsToTxn, instead of relying on Produce to add partitions.
+   */
   readonly addsPartitions: boolean;
-  /** Why nothing is sent now: the producer has ended, or its transaction has failed. */
+  /** The error that prevents sending: a fatal producer error, or a failed transaction. */
   readonly error: Error | undefined;
-  /** Asks for an identity unless there is one or it is asked for already. */
+  /** Requests a producer id, unless one exists or a request is in flight. */
   acquire(): void;
-  /** The identity after one whose numbers have a gap; undefined until the cluster has given one. */
+  /**
+   * Returns a new identity after a sequence gap, or undefined until the cluster has assigned one.
+   */
   next(): ProducerIdentity | undefined;
-  /** Whether the partition's batches may leave; if not, whatever that needs is under way. */
+  /**
+   * Returns whether the partition's batches may be sent. If not, starts any request that is needed.
+   */
   mayWrite(partition: TopicPartition): boolean;
-  /** A batch that had a number has failed. */
+  /** Called when a batch fails after it was assigned a sequence. */
   batchFailed(error: Error): void;
 }
 
-/** The identity of an idempotent producer without transactions: any broker gives one. */
+/** The identity of an idempotent, non-transactional producer. Any broker can assign it. */
 export class IdempotentIdentity implements IdentitySource {
   readonly isTransactional = false;
   readonly addsPartitions = false;
@@ -88,12 +94,13 @@ export class IdempotentIdentity implements IdentitySource {
     return true;
   }
 
-  /** The partition's numbers begin anew, under the next epoch. */
+  /** Does nothing, because the partition's sequences restart under the next epoch. */
   batchFailed(): void {}
 
   /**
    * Requests the producer id together with the first metadata, which saves a round trip. A failure
-   * is ignored: the metadata request reports it better, and `acquire` retries once a batch waits.
+   * is ignored: the metadata request gives a better error, and `acquire` retries once a batch is
+   * queued.
    */
   prefetch(): void {
     if (this.#hasPrefetched || this.#current !== undefined || this.#isAsking) return;
@@ -107,7 +114,7 @@ export class IdempotentIdentity implements IdentitySource {
       this.#current = await request;
     } catch (error) {
       const failure = toError(error);
-      // Unreachable brokers may be back for the next send.
+      // A retriable error is not stored, so that the next send requests the id again.
       if (!isRetriable(failure)) this.#error = failure;
     }
     this.#isAsking = false;
@@ -126,7 +133,7 @@ export class IdempotentIdentity implements IdentitySource {
   }
 }
 
-/** A producer whose batches have no numbers: `enable.idempotence=false`. */
+/** The identity source for `enable.idempotence=false`. */
 export const noIdentity: IdentitySource = {
   current: undefined,
   isTransactional: false,

@@ -18,7 +18,7 @@ export interface ProducerMetrics {
   readonly "buffer-available-bytes": number;
 }
 
-/** Sums over a producer's life. */
+/** Cumulative counters behind a producer's metrics. */
 export class ProducerCounts {
   #records = 0;
   #errors = 0;
@@ -76,7 +76,7 @@ export class ProducerCounts {
   }
 }
 
-/** 0 where there is nothing yet. */
+/** Returns the average, or 0 if there are no samples. */
 function ratio(sum: number, count: number): number {
   return count === 0 ? 0 : sum / count;
 }

@@ -33,28 +33,32 @@ export interface ProducerOptions extends Omit<KeyOptions, "partitionerClass"> {
   readonly metadataMaxAgeMs?: number | undefined;
 }
 
-/** What the options of a producer come to. */
+/** The validated producer options, with defaults applied. */
 export interface ProducerSettings extends Omit<Values, "acks" | "lingerMs" | "partitionerClass"> {
   readonly partitioner: PartitionerFactory;
   readonly fence: ProducerOptions["fence"];
   readonly splitRejectedBatches: boolean;
   /** -1 is "all". */
   readonly acks: -1 | 0 | 1;
-  /** undefined unless it was set: then a batch waits only while a request is on its way. */
+  /**
+   * Undefined unless set explicitly. If unset, a batch lingers only while a request is in flight.
+   */
   readonly lingerMs: number | undefined;
   /** Size up to which a queued batch grows beyond `batchSize`. 0 if `batchSize` was set. */
   readonly grownBatchSize: number;
   readonly compressionLevel: number | undefined;
-  /** The wait after a failed attempt (the first is 0), in place of `retry.backoff.ms`. */
+  /** Returns the backoff after a failed attempt (counted from 0). Overrides `retry.backoff.ms`. */
   readonly backoffMsAfter?: (attempt: number) => number;
-  /** Whether a leader that is missing or unreachable uses up `retries`. In Java it does not. */
+  /** Whether a missing or unreachable leader counts against `retries`. In Java it does not. */
   readonly countsUnreachable?: boolean;
 }
 
-/** Requests to one broker for which it remembers what it has written. */
+/** A broker tracks only five batches per producer and partition for duplicate detection. */
 const ORDERED_IN_FLIGHT_MAX = 5;
 
-/** Fills in the defaults; throws a ConfigError that names every wrong option. */
+/**
+ * Validates the options and applies defaults. Throws a ConfigError that lists every invalid option.
+ */
 export function producerSettings(options: ProducerOptions): ProducerSettings {
   const { fence, splitRejectedBatches, ...allKeys } = options;
   checkFence(fence);
@@ -129,7 +133,7 @@ const deliveryCheck: ConfigCheck<Values> = {
       : `deliveryTimeoutMs is ${deliveryTimeoutMs}, expected at least lingerMs + requestTimeoutMs, ${lingerMs + requestTimeoutMs}.`,
 };
 
-/** Leaders recognize repeated batches of a transaction by their numbers. */
+/** Transactions depend on sequence numbers to detect duplicate batches. */
 const transactionalCheck: ConfigCheck<Values> = {
   options: ["enableIdempotence", "transactionalId"],
   broken: ({ enableIdempotence }) =>
@@ -138,7 +142,10 @@ const transactionalCheck: ConfigCheck<Values> = {
       : "enableIdempotence is false, expected true with transactionalId.",
 };
 
-/** What was asked for in words is kept or refused; a default gives way to acks and retries. */
+/**
+ * Explicit idempotence rejects conflicting `acks` or `retries`. Default idempotence is disabled by
+ * them instead.
+ */
 function idempotenceChecks({
   enableIdempotence,
   transactionalId,

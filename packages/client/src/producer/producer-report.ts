@@ -1,8 +1,8 @@
 import type { ClosedBy, ProducerBatch } from "./producer-batch.ts";
 
-/** Batches whose story is kept, the newest ones. */
+/** Maximum number of recent batches in a report. */
 const BATCH_COUNT_MAX = 1_000;
-/** Records whose way is followed, the first ones. */
+/** Number of initial records whose batch is reported. */
 const FOLLOWED_COUNT_MAX = 100;
 const NO_RECORDS: readonly number[] = [];
 
@@ -47,7 +47,10 @@ interface Sums {
   readonly closedBy: Partial<Record<ClosedBy, number>>;
 }
 
-/** Counts what one topic's batches are like: once a batch, for the first records once a record. */
+/**
+ * Collects the batching statistics of one topic. It does work per batch, and per record only for
+ * the first records.
+ */
 export class ReportBook {
   readonly #topic: string;
   readonly #batchSize: number;
@@ -61,7 +64,7 @@ export class ReportBook {
     this.#batchSize = batchSize;
   }
 
-  /** A record was put into a batch. */
+  /** Called when a record is appended to a batch. */
   appended(batch: ProducerBatch): void {
     if (this.#recordCount >= FOLLOWED_COUNT_MAX) return;
     this.#recordCount += 1;
@@ -70,7 +73,7 @@ export class ReportBook {
     else numbers.push(this.#recordCount);
   }
 
-  /** A batch leaves for the first time. */
+  /** Called when a batch is sent for the first time. */
   sent(batch: ProducerBatch): void {
     const { partition } = batch.queue;
     const { count: records, closedBy = "full" } = batch;

@@ -16,11 +16,11 @@ export interface ProducerTopicOptions {
   readonly random: Random;
 }
 
-/** A topic that a producer writes to: where its records go, and what waits there. */
+/** A producer's state for one topic: its partitioner and its partition queues. */
 export class ProducerTopic implements PartitionerTopic {
   readonly name: string;
   readonly book: ReportBook;
-  /** When the batch of its last record was begun, on the monotonic clock. */
+  /** The creation time of the batch that received the latest record, on the monotonic clock. */
   usedMs: number;
   available: readonly number[] = [];
   readonly #options: ProducerTopicOptions;
@@ -42,19 +42,22 @@ export class ProducerTopic implements PartitionerTopic {
     return this.#view.partitions.length;
   }
 
-  /** Whether batches wait or are on their way. */
+  /** Whether any batch is queued or in flight. */
   get isInUse(): boolean {
     return this.#queues.some((queue) => queue.batches.length + queue.inFlightCount > 0);
   }
 
-  /** Takes over what the cluster says now. */
+  /** Applies new metadata for the topic. */
   update(view: TopicView): void {
     this.#view = view;
     const led = view.order.filter((index) => (view.partitions[index]?.leaderId ?? -1) >= 0);
     this.available = led.length > 0 ? led : view.order;
   }
 
-  /** Where a record goes, chosen once. Throws when there is no such partition. */
+  /**
+   * Returns the queue for a record, and chooses its partition if needed. Throws if the partition
+   * does not exist.
+   */
   queueFor(record: OutgoingRecord): PartitionQueue {
     if (record.partition === -1) {
       record.partition = this.#partitioner.partition(record, this);
@@ -71,7 +74,7 @@ export class ProducerTopic implements PartitionerTopic {
     return (this.#queues[partition] ??= this.#options.accumulator.queue(this.name, partition));
   }
 
-  /** So many bytes have gone where the partitioner said. */
+  /** Reports appended bytes to the partitioner. */
   produced(bytes: number): void {
     this.#partitioner.produced?.(bytes);
   }

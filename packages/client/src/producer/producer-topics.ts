@@ -5,7 +5,7 @@ import type { ProducerSettings } from "./producer-options.ts";
 import { ProducerTopic } from "./producer-topic.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
 
-/** Topics without new records are forgotten after this: Kafka's `metadata.max.idle.ms`. */
+/** A topic without new records is dropped after this time (Kafka's `metadata.max.idle.ms`). */
 const IDLE_MS = 300_000;
 
 export interface ProducerTopicsOptions {
@@ -28,17 +28,17 @@ export class ProducerTopics {
     return this.#known.keys();
   }
 
-  /** undefined while the cluster has said nothing of it. */
+  /** Returns the state of a topic, or undefined while it has no metadata. */
   get(name: string): ProducerTopic | undefined {
     return this.#known.get(name) ?? this.#learn(name);
   }
 
-  /** A topic that was sent to lately. */
+  /** Returns the state of a recently used topic, without creating it. */
   known(name: string): ProducerTopic | undefined {
     return this.#known.get(name);
   }
 
-  /** Takes over what the cluster's metadata says now. */
+  /** Applies the current metadata to all topics, and drops idle ones. */
   refresh(): void {
     const { metadata, runtime, updates } = this.#options.cluster;
     const idleSinceMs = runtime.clock.monotonicMs() - IDLE_MS;
@@ -47,12 +47,14 @@ export class ProducerTopics {
       if (view !== undefined) topic.update(view);
       const isIdle = view === undefined || topic.usedMs < idleSinceMs;
       if (isIdle && !topic.isInUse) this.#known.delete(name);
-      // Batches wait for a topic that was deleted: the broker may create it, as for the first send.
+      // A deleted topic still has batches. The broker may auto-create it, as for the first send.
       else if (view === undefined) void updates.update([name], { allowAutoTopicCreation: true });
     }
   }
 
-  /** What a record of this topic has waited for in vain. */
+  /**
+   * Returns the error for a record of this topic that could not be appended within `max.block.ms`.
+   */
   whyNot(name: string): Error {
     const error = this.#options.cluster.metadata.errorOf(name);
     const { maxBlockMs } = this.#options.settings;
@@ -75,7 +77,9 @@ export class ProducerTopics {
     );
   }
 
-  /** An error that waiting does not mend, such as a topic that may not be written to. */
+  /**
+   * Returns the non-retriable error for a topic, such as an authorization failure, if there is one.
+   */
   refusalOf(name: string): Error | undefined {
     const { metadata, updates } = this.#options.cluster;
     if (updates.refusal !== undefined) return updates.refusal;

@@ -1,5 +1,6 @@
-// Goal: what a producer promises of order, batches, memory and time, whatever the brokers answer.
-// Method: scripted brokers on a simulated network; no time passes but that of the simulated clock.
+// Goal: the producer's guarantees for ordering, batching, memory and timeouts hold for any broker
+// response.
+// Method: scripted brokers on a simulated network, in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
@@ -8,7 +9,7 @@ import type { PartitionedRecord } from "./partitioners/simple-partitioners.ts";
 import { Producer } from "./producer.ts";
 import { startLeaders, words, type Fault } from "./scripted-leaders.test.ts";
 
-test("records sent in one turn travel in one request, a batch a partition, and know where they went", async () => {
+test("records sent in the same tick share one request, with one batch per partition", async () => {
   const [cluster, produce] = await startLeaders([1, 1]);
   const producer = new Producer(cluster.client());
   const sends = words(4).map((value, index) =>
@@ -24,7 +25,7 @@ test("records sent in one turn travel in one request, a batch a partition, and k
   assert.deepEqual(metadata.at(-1), { topic: "t", partition: 1, offset: 1, timestamp: 7 });
 });
 
-test("records that are sent together by a new producer each get an offset of their own", async () => {
+test("concurrent first sends of a new producer get distinct offsets, even if a response is lost", async () => {
   const [cluster, produce] = await startLeaders();
   // A batch for each record, and the first response is lost.
   const producer = new Producer(cluster.client(), { batchSize: 1, lingerMs: 0 });
@@ -38,17 +39,17 @@ test("records that are sent together by a new producer each get an offset of the
   assert.deepEqual(produce.written.get(0), words(20));
 });
 
-test("a record after a long pause is written, not taken for the one before the pause", async () => {
+test("a record sent after a long idle period is not mistaken for a duplicate", async () => {
   const [cluster, produce] = await startLeaders();
   const producer = new Producer(cluster.client());
   await cluster.run(producer.send({ topic: "t", value: "before" }));
-  // The producer forgets topics that it has not sent to for five minutes.
+  // The producer drops topics that it has not sent to for five minutes.
   await cluster.run(cluster.sim.clock.after(1_000_000));
   await cluster.run(producer.send({ topic: "t", value: "after" }));
   assert.deepEqual(produce.written.get(0), ["before", "after"]);
 });
 
-test("a key decides the partition as Kafka's clients do", async () => {
+test("a key maps to the same partition as in Kafka's clients", async () => {
   const [cluster] = await startLeaders([1, 1, 1, 1, 1, 1]);
   const producer = new Producer(cluster.client());
   const { partition } = await cluster.run(producer.send({ topic: "t", key: "21", value: "x" }));
@@ -56,7 +57,7 @@ test("a key decides the partition as Kafka's clients do", async () => {
   assert.equal(partition, (-973_932_308 & 0x7fff_ffff) % 6);
 });
 
-test("a program's own partitioner is asked once a record, unless the record names its partition", async () => {
+test("a custom partitioner is called once per record, unless the record has an explicit partition", async () => {
   const [cluster, produce] = await startLeaders([1, 1, 1]);
   const asked: unknown[] = [];
   const partitionerClass = (record: PartitionedRecord): number => {
@@ -77,7 +78,7 @@ test("a program's own partitioner is asked once a record, unless the record name
   assert.equal(asked.length, 1);
 });
 
-test("a batch waits linger.ms for company, and not when flush is called", async () => {
+test("a batch waits for linger.ms, unless flush is called", async () => {
   const [cluster, produce] = await startLeaders();
   const producer = new Producer(cluster.client(), { lingerMs: 50_000, deliveryTimeoutMs: 200_000 });
   await cluster.run(producer.send({ topic: "t", value: "first" }));
@@ -90,7 +91,7 @@ test("a batch waits linger.ms for company, and not when flush is called", async 
   assert.equal((await sent).offset, 1);
 });
 
-test("at most five batches of a partition are on their way, in their order", async () => {
+test("at most five batches of a partition are in flight, and their order is preserved", async () => {
   const [cluster, produce] = await startLeaders();
   produce.delayMs = 1_000;
   const producer = new Producer(cluster.client(), { batchSize: 100, lingerMs: 0 });
@@ -102,7 +103,7 @@ test("at most five batches of a partition are on their way, in their order", asy
   assert.ok(cluster.sim.clock.monotonicMs() >= rounds * 1_000);
 });
 
-test("a batch is over at its deadline, whatever fraction of a millisecond it was begun at", async () => {
+test("a batch expires at its deadline, even if it was created at a fractional millisecond", async () => {
   const [cluster, produce] = await startLeaders();
   const options = { requestTimeoutMs: 1_000, deliveryTimeoutMs: 3_000, lingerMs: 0 };
   const producer = new Producer(cluster.client(), options);
@@ -114,12 +115,12 @@ test("a batch is over at its deadline, whatever fraction of a millisecond it was
   }
 });
 
-test("a batch is written after the one before it was given up, as soon as its leader writes again", async () => {
+test("a batch that follows an expired batch is written once the leader recovers", async () => {
   const [cluster, produce] = await startLeaders();
   const options = { requestTimeoutMs: 1_000, deliveryTimeoutMs: 3_000, lingerMs: 0 };
   const producer = new Producer(cluster.client(), options);
   await cluster.run(producer.send({ topic: "t", value: "first" }));
-  // Both are on their way when their connection is given up.
+  // Both batches are in flight when their connection times out.
   produce.errors.push("silent", "silent", ...Array<Fault>(50).fill("NOT_ENOUGH_REPLICAS"));
   const givenUp = assert.rejects(producer.send({ topic: "t", value: "a" }), { code: "TIMED_OUT" });
   await cluster.run(cluster.sim.clock.after(900));
@@ -130,7 +131,7 @@ test("a batch is written after the one before it was given up, as soon as its le
   assert.deepEqual(produce.written.get(0), ["first", "b"]);
 });
 
-test("without idempotence a batch waits for the one before only when told to", async () => {
+test("without idempotence, a max.in.flight limit of 1 sends one batch at a time", async () => {
   const [cluster, produce] = await startLeaders();
   produce.delayMs = 1_000;
   const options = { batchSize: 100, lingerMs: 0, maxInFlightRequestsPerConnection: 1 };
@@ -141,18 +142,18 @@ test("without idempotence a batch waits for the one before only when told to", a
   assert.ok(cluster.sim.clock.monotonicMs() >= produce.requests.length * 1_000);
 });
 
-test("whoever awaits each send waits for no company", async () => {
+test("sequentially awaited sends do not linger", async () => {
   const [cluster, produce] = await startLeaders();
   const producer = new Producer(cluster.client());
   await cluster.run(producer.send({ topic: "t", value: "first" }));
   const startMs = cluster.sim.clock.monotonicMs();
   for (const value of words(10)) await cluster.run(producer.send({ topic: "t", value }));
   assert.equal(produce.requests.length, 11);
-  // A way takes at most two milliseconds on this network; company would cost five a record more.
+  // The one-way latency is at most 2 ms on this network. Lingering would add 5 ms per record.
   assert.ok(cluster.sim.clock.monotonicMs() - startMs <= 10 * 2 * 2);
 });
 
-test("a retriable error is tried again at the new leader, and order is kept", async () => {
+test("a retriable error is retried on the new leader, and order is preserved", async () => {
   const [cluster, produce] = await startLeaders([1], { brokerCount: 2 });
   const client = cluster.client();
   const producer = new Producer(client, { batchSize: 100, lingerMs: 0 });
@@ -166,7 +167,7 @@ test("a retriable error is tried again at the new leader, and order is kept", as
   assert.deepEqual(produce.written.get(0), ["before", ...words(9)]);
 });
 
-test("a response counts although its topic was deleted or made anew meanwhile", async () => {
+test("a response completes its batch even if the topic has since left the metadata", async () => {
   const [cluster, produce] = await startLeaders();
   const client = cluster.client();
   const producer = new Producer(client);
@@ -178,7 +179,7 @@ test("a response counts although its topic was deleted or made anew meanwhile", 
   assert.equal((await cluster.run(sent)).offset, 1);
 });
 
-test("what a broken connection and an unanswered request held is sent again", async () => {
+test("a batch is retried after a disconnect and after a request timeout", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push("hang-up", "silent");
   const told: string[] = [];
@@ -193,7 +194,7 @@ test("what a broken connection and an unanswered request held is sent again", as
   assert.deepEqual(produce.values, ["x", "x", "x"]);
 });
 
-test("an error that no retry mends fails the records in the broker's name", async () => {
+test("a non-retriable error fails the records with the broker's error code", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push("TOPIC_AUTHORIZATION_FAILED");
   const producer = new Producer(cluster.client());
@@ -203,7 +204,7 @@ test("an error that no retry mends fails the records in the broker's name", asyn
   assert.deepEqual(produce.values, ["x", "y"]);
 });
 
-test("a batch that cannot be delivered in time fails, with what was tried", async () => {
+test("a batch fails with TIMED_OUT after delivery.timeout.ms", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push(...Array.from({ length: 1_000 }, () => "NOT_ENOUGH_REPLICAS" as const));
   const producer = new Producer(cluster.client(), { deliveryTimeoutMs: 40_000 });
@@ -215,7 +216,7 @@ test("a batch that cannot be delivered in time fails, with what was tried", asyn
   assert.ok(cluster.sim.clock.monotonicMs() < 45_000);
 });
 
-test("a batch that the broker finds too large goes in two", async () => {
+test("a batch rejected with MESSAGE_TOO_LARGE is split in two", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push("MESSAGE_TOO_LARGE", "MESSAGE_TOO_LARGE");
   const producer = new Producer(cluster.client());
@@ -231,7 +232,7 @@ test("a batch that the broker finds too large goes in two", async () => {
   );
 });
 
-test("send waits for room in buffer.memory, and max.block.ms ends the wait", async () => {
+test("send blocks while buffer.memory is full, and fails after max.block.ms", async () => {
   const [cluster, produce] = await startLeaders();
   produce.delayMs = 2_000;
   const options = { batchSize: 200, bufferMemory: 400, lingerMs: 0, maxBlockMs: 5_000 };
@@ -245,7 +246,7 @@ test("send waits for room in buffer.memory, and max.block.ms ends the wait", asy
   assert.match(String(refused?.reason), /max\.block\.ms/);
 });
 
-test("a record that waits for room gets that of a batch whose time was over, once it is answered", async () => {
+test("a blocked record gets the memory of an expired batch once that batch's response arrives", async () => {
   const [cluster, produce] = await startLeaders();
   produce.delayMs = 700;
   produce.errors.push("NOT_ENOUGH_REPLICAS");
@@ -258,7 +259,7 @@ test("a record that waits for room gets that of a batch whose time was over, onc
   assert.ok(cluster.sim.clock.monotonicMs() < 5_000);
 });
 
-test("a flush covers what waits for room", async () => {
+test("flush also waits for records that are blocked on buffer.memory", async () => {
   const [cluster, produce] = await startLeaders();
   const options = {
     batchSize: 200,
@@ -273,7 +274,7 @@ test("a flush covers what waits for room", async () => {
   await Promise.all(sends);
 });
 
-test("with acks 0 a record is done when it is sent, and has no offset", async () => {
+test("with acks=0, a record completes when it is sent, and has no offset", async () => {
   const [cluster, produce] = await startLeaders();
   const producer = new Producer(cluster.client(), { acks: 0 });
   const { offset } = await cluster.run(producer.send({ topic: "t", value: "x" }));
@@ -282,7 +283,7 @@ test("with acks 0 a record is done when it is sent, and has no offset", async ()
   assert.deepEqual(produce.values, ["x"]);
 });
 
-test("with acks 0 a closed producer's records have been read by the broker", async () => {
+test("with acks=0, close waits until the broker has read the records", async () => {
   const [cluster, produce] = await startLeaders();
   const client = cluster.client();
   const producer = new Producer(client, { acks: 0 });
@@ -293,7 +294,7 @@ test("with acks 0 a closed producer's records have been read by the broker", asy
   assert.deepEqual(produce.values, ["x"]);
 });
 
-test("a record is tried again as often as retries says", async () => {
+test("a record fails after the configured number of retries", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push(...Array<"NOT_ENOUGH_REPLICAS">(3).fill("NOT_ENOUGH_REPLICAS"));
   const producer = new Producer(cluster.client(), { retries: 2 });
@@ -305,7 +306,7 @@ test("a record is tried again as often as retries says", async () => {
   assert.equal(sent.offset, 0);
 });
 
-test("records wait for a topic that is about to exist, in their order", async () => {
+test("records wait in order for a topic that does not exist yet", async () => {
   const [cluster, produce] = await startLeaders();
   cluster.topics.delete("t");
   const producer = new Producer(cluster.client());
@@ -315,7 +316,7 @@ test("records wait for a topic that is about to exist, in their order", async ()
   assert.deepEqual(produce.values, words(3));
 });
 
-test("a topic that never exists, a partition that does not, and a giant record are refused", async () => {
+test("a missing topic, a missing partition and an oversized record are rejected", async () => {
   const [cluster] = await startLeaders();
   const producer = new Producer(cluster.client(), { maxBlockMs: 3_000 });
   await assert.rejects(cluster.run(producer.send({ topic: "no", value: "x" })), {
@@ -329,7 +330,7 @@ test("a topic that never exists, a partition that does not, and a giant record a
   });
 });
 
-test("a closed producer has delivered everything and takes nothing more", async () => {
+test("close delivers pending records, and later sends are rejected", async () => {
   const [cluster, produce] = await startLeaders();
   const producer = new Producer(cluster.client(), { lingerMs: 10_000 });
   const sent = producer.send({ topic: "t", value: "x" });
@@ -339,7 +340,7 @@ test("a closed producer has delivered everything and takes nothing more", async 
   assert.deepEqual(produce.values, ["x"]);
 });
 
-test("a producer that is being closed can be given less time", async () => {
+test("a second close call can shorten the timeout", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push("silent");
   const producer = new Producer(cluster.client());
@@ -350,7 +351,7 @@ test("a producer that is being closed can be given less time", async () => {
   assert.equal(Math.round(cluster.sim.clock.monotonicMs()), 1_000);
 });
 
-test("wrong options are all named at once", () => {
+test("all invalid options are reported in one error", () => {
   const cluster = {} as never;
   assert.throws(() => new Producer(cluster, { lingerMs: -1, batchSize: Number.NaN }), {
     code: "INVALID_CONFIG",
@@ -358,7 +359,7 @@ test("wrong options are all named at once", () => {
   });
 });
 
-test("a producer that closes without its brokers fails what is left, and does nothing after that", async () => {
+test("close fails pending records when the brokers are unreachable, and leaves no background work", async () => {
   const [cluster, produce] = await startLeaders();
   const client = cluster.client({ connectTimeoutMs: 100 });
   const producer = new Producer(client);
@@ -370,12 +371,12 @@ test("a producer that closes without its brokers fails what is left, and does no
   await cluster.run(closed);
   client.close();
   assert.ok(cluster.sim.clock.monotonicMs() < 4_000);
-  // Whoever goes on for ever never lets the clock come to rest.
+  // An endless retry loop would keep the clock from becoming idle.
   await cluster.sim.clock.runUntilIdle();
   assert.deepEqual(produce.written.get(0), ["x"]);
 });
 
-test("with acks 0 a close takes no longer than it may when the broker hangs", async () => {
+test("with acks=0, close respects its timeout when the broker is unresponsive", async () => {
   const [cluster] = await startLeaders();
   const producer = new Producer(cluster.client(), { acks: 0 });
   await cluster.run(producer.send({ topic: "t", value: "a" }));
@@ -395,7 +396,7 @@ test("a fence stops the retry of a record, which fails with its error", async ()
   assert.equal(produce.requests.length, 1);
 });
 
-test("a fence that is no function is refused", async () => {
+test("a fence that is not a function is rejected", async () => {
   const [cluster] = await startLeaders();
   assert.throws(
     () => new Producer(cluster.client(), { fence: true as never }),

@@ -24,9 +24,9 @@ import type { RecordSource } from "./send-all.ts";
 import type { AnyRecords, SendOptions, SendRecords } from "./send-records.ts";
 import { Sender } from "./sender.ts";
 
-/** How long `close` waits for deliveries unless told otherwise. */
+/** Default time that `close` waits for pending records. */
 const CLOSE_TIMEOUT_MS = 30_000;
-/** Gives each producer connections of its own. */
+/** Makes lane names unique, so that each producer has dedicated connections. */
 let producerCount = 0;
 
 /**
@@ -42,7 +42,7 @@ export class Producer implements MetadataFollower {
   readonly #intake: RecordIntake;
   readonly #counts = new ProducerCounts();
   readonly #lane: string;
-  /** Of a producer with a `transactionalId`. */
+  /** Defined only if the producer has a `transactionalId`. */
   readonly #transactions: Transactions | undefined;
   #closing: Promise<void> | undefined;
   readonly #isLate = deferred<void>();
@@ -222,7 +222,7 @@ export class Producer implements MetadataFollower {
         : noIdentity;
     }
     const onChange = (): void => {
-      // What belongs to a transaction that has failed waits for nothing.
+      // Records of a failed transaction must fail now instead of waiting.
       if (identity.error !== undefined) this.#intake.waiting.fail(identity.error);
       this.#sender.wake();
     };

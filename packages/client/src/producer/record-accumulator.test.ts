@@ -5,7 +5,7 @@ import { RecordAccumulator } from "./record-accumulator.ts";
 
 const clock = { monotonicMs: () => 0 };
 
-test("a batch that is split keeps its buffer from others while a socket may still read it", () => {
+test("the buffer of a split batch is not reused while a socket may still read it", () => {
   const accumulator = new RecordAccumulator({
     batchSize: 1_000,
     grownBatchSize: 0,

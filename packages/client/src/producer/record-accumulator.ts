@@ -23,22 +23,25 @@ export interface AccumulatorOptions {
 }
 
 /**
- * The records that wait to be sent, in batches by partition, within one budget of memory. It sends
- * nothing and sets no timer: the sender takes what is ready.
+ * Queues records in batches per partition, within `buffer.memory`. It has no I/O and no timers. The
+ * sender drains the batches that are ready.
  */
 export class RecordAccumulator {
   readonly #options: AccumulatorOptions;
   readonly #memory: BatchMemory;
   readonly #ratio: CompressionRatio;
-  /** Partitions with batches that wait, in the order in which they are served. */
+  /** Partitions with queued batches, in the order in which they are drained. */
   readonly waiting = new LinkedSet<PartitionQueue>();
   readonly #incomplete = new LinkedSet<ProducerBatch>();
-  /** Kept as long as the producer: leaders take numbers that begin anew for repeated batches. */
+  /**
+   * Never evicted. A new queue would restart its sequences, and the leader would treat its batches
+   * as duplicates.
+   */
   readonly #queues = new Map<string, PartitionQueue>();
   readonly #growthByTopic = new Map<string, BatchGrowth>();
-  /** Flushes, closes and commits that are under way: all batches are ready. */
+  /** Number of flushes, closes and commits in progress. While positive, all batches are ready. */
   flushCount = 0;
-  /** Sends wait for memory: all batches are ready. */
+  /** Whether a send is blocked on `buffer.memory`. While true, all batches are ready. */
   isRoomWanted = false;
 
   constructor(options: AccumulatorOptions) {
@@ -47,12 +50,12 @@ export class RecordAccumulator {
     this.#ratio = new CompressionRatio(options.compressionType);
   }
 
-  /** Batches whose records are neither delivered nor failed. */
+  /** Batches that have not completed or failed yet. */
   get incomplete(): readonly ProducerBatch[] {
     return this.#incomplete.toArray();
   }
 
-  /** Bytes of `buffer.memory` that are taken. */
+  /** Reserved bytes of `buffer.memory`. */
   get usedBytes(): number {
     return this.#memory.usedBytes;
   }
@@ -80,7 +83,7 @@ export class RecordAccumulator {
     return queue;
   }
 
-  /** Whether batches are ready however young they are. */
+  /** Whether all batches are ready, regardless of `linger.ms`. */
   get isUrgent(): boolean {
     return this.flushCount > 0 || this.isRoomWanted;
   }
@@ -155,7 +158,10 @@ export class RecordAccumulator {
     return true;
   }
 
-  /** The batch for a write on these terms: the last one unless it is full. Reserves no memory. */
+  /**
+   * Returns the batch for a write: the last batch if it has the same terms and is not full, or a
+   * new one. Reserves no memory.
+   */
   batchFor(
     queue: PartitionQueue,
     terms: WriteTerms,
@@ -187,16 +193,16 @@ export class RecordAccumulator {
     );
   }
 
-  /** Takes the partition's first batch to be sent. */
+  /** Removes and returns the partition's first batch for sending. */
   take(queue: PartitionQueue): ProducerBatch | undefined {
     const batch = queue.batches.shift();
-    // A partition that was served goes to the end.
+    // Moves the partition to the end, so that partitions are drained fairly.
     this.waiting.delete(queue);
     if (queue.batches.length > 0) this.waiting.add(queue);
     return batch;
   }
 
-  /** What a batch will take of a request, as far as can be told before it is built. */
+  /** Estimates the compressed size of a batch that may not be built yet. */
   requestBytes(batch: ProducerBatch): number {
     return batch.sizeBytes * this.#ratio.estimate;
   }
@@ -208,7 +214,7 @@ export class RecordAccumulator {
     if (batch.hasGrown && !queue.growth.isKnownToFit(sizeBytes)) queue.probe = batch;
   }
 
-  /** Puts a batch back, before all with higher numbers, to be sent again. */
+  /** Requeues a batch for a retry, ahead of all batches with a higher or no sequence. */
   putBack(queue: PartitionQueue, batch: ProducerBatch): void {
     const isBefore = (other: ProducerBatch): boolean =>
       other.identity === undefined || isLower(batch.baseSequence, other.baseSequence);
@@ -217,20 +223,20 @@ export class RecordAccumulator {
     this.waiting.add(queue);
   }
 
-  /** Puts halves in place of a batch that the broker found too large. */
+  /** Splits a batch that the broker rejected, and queues both halves. */
   split(queue: PartitionQueue, batch: ProducerBatch): void {
     const halves = batch.split((): RecordBatchBuilder => this.#memory.take(), this.#options.batch);
     queue.sequences.replace(batch, halves);
     this.#incomplete.delete(batch);
     for (const half of halves) this.#incomplete.add(half);
-    // As in `release`.
+    // A socket may still be reading the buffer. See `release`.
     if (!batch.isUnanswered) this.#memory.giveBack(batch.builder);
     for (const half of halves.toReversed()) this.putBack(queue, half);
   }
 
   /**
-   * The batch is done. Its buffer is used again only when every request that carried it was
-   * answered: a socket may still read from it otherwise.
+   * Frees the memory of a finished batch. Its buffer is reused only if every request with the batch
+   * got a response, because a socket may otherwise still be reading it.
    */
   release(batch: ProducerBatch): void {
     if (!this.#incomplete.delete(batch)) return;
@@ -238,7 +244,7 @@ export class RecordAccumulator {
     if (!batch.isUnanswered) this.#memory.giveBack(batch.builder);
   }
 
-  /** Removes one batch that waits; false when it does not wait. */
+  /** Removes a queued batch. Returns false if it is not queued. */
   remove(batch: ProducerBatch): boolean {
     const { batches } = batch.queue;
     const at = batches.indexOf(batch);
@@ -248,7 +254,7 @@ export class RecordAccumulator {
     return true;
   }
 
-  /** Removes batches that wait and are over, from the first one of each partition. */
+  /** Removes and returns the expired batches at the head of each partition's queue. */
   takeExpired(
     isOver: (batch: ProducerBatch) => boolean,
   ): { queue: PartitionQueue; batch: ProducerBatch }[] {
@@ -273,7 +279,7 @@ export class RecordAccumulator {
   }
 }
 
-/** Numbers go round after 2^31 - 1; those that are compared are never far apart. */
+/** Sequences wrap after 2^31 - 1. The two values are assumed to be close to each other. */
 function isLower(sequence: number, other: number): boolean {
   return sequence !== other && ((other - sequence) & 0x7fff_ffff) < 0x4000_0000;
 }

@@ -1,14 +1,16 @@
 import type { OutgoingRecord } from "./producer-batch.ts";
 
-/** Bytes of a batch's header, and of a record beside its parts, at most. */
+/** The size of a batch header, plus the maximum overhead of one record. */
 const BATCH_AND_RECORD_BYTES = 61 + 21;
 
-/** What a batch with this record alone may take at most. */
+/** Returns the maximum size of a batch that contains only this record. */
 export function recordBytes(record: OutgoingRecord): number {
   return sumOf(record, exactBytes);
 }
 
-/** An upper bound of `recordBytes` that reads no text: a character takes three bytes at most. */
+/**
+ * Returns an upper bound of `recordBytes` without scanning strings, at three bytes per character.
+ */
 export function recordBytesAtMost(record: OutgoingRecord): number {
   return sumOf(record, mostBytes);
 }

@@ -28,25 +28,28 @@ export interface RecordIntakeOptions {
   readonly settings: ProducerSettings;
   readonly topics: ProducerTopics;
   readonly accumulator: RecordAccumulator;
-  /** Tells the sender that a batch has begun or is full, or that there is no room. */
+  /** Wakes the sender when a batch is created or full, or when the buffer is exhausted. */
   readonly wake: () => void;
   /** Called when a record has to wait for the metadata of its topic. */
   readonly onMetadataRequest: () => void;
 }
 
-/** Records of a `sendAll` that asynchronous serdes work on at the same time. */
+/** Maximum number of `sendAll` records that asynchronous serdes process concurrently. */
 const SERIALIZING_COUNT_MAX = 100;
 
 /**
- * The way of a record from `send` into a batch. It waits, in its order, while its topic is unknown,
- * a serde is at work, or `buffer.memory` is full.
+ * Serializes the records of `send` and appends them to batches. A record waits in order while its
+ * topic has no metadata, its serde is pending, or `buffer.memory` is full.
  */
 export class RecordIntake {
   readonly waiting: WaitingRecords;
-  /** Nothing more is taken. */
+  /** When true, new records are rejected. */
   isClosed = false;
   readonly #options: RecordIntakeOptions;
-  /** Not a private getter: V8 calls its runtime for those, and each record reads this. */
+  /**
+   * A field, because V8 makes a runtime call for a private getter and this is read for every
+   * record.
+   */
   readonly #clock: Clock;
 
   constructor(options: RecordIntakeOptions) {
@@ -61,7 +64,7 @@ export class RecordIntake {
   send(given: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords> {
     const signal = options?.signal;
     if (signal?.aborted === true) return Promise.reject(toError(signal.reason));
-    // Only a signal needs to know which records wait.
+    // The waiting records are tracked only if a signal can cancel them.
     const waiting: WaitingRecord[] | undefined = signal === undefined ? undefined : [];
     const sent = isMany(given) ? this.#sendMany(given, waiting) : this.#sendOne(given, waiting);
     if (signal !== undefined && waiting !== undefined) this.#takeBack(waiting, signal, sent);
@@ -76,7 +79,7 @@ export class RecordIntake {
     return sendAllOf(source, signal, (record, call) => {
       const nowMs = this.#clock.nowMs();
       this.#put(record as ProducerRecord<string | Topic>, { call, index: 0, nowMs }, waiting);
-      // Records that wait are outside `buffer.memory`: the source waits with them.
+      // Waiting records do not count toward `buffer.memory`, so the source must pause for them.
       if (waiting.at(-1)?.isReady !== true && waiting.length < SERIALIZING_COUNT_MAX)
         return undefined;
       waiting.length = 0;
@@ -110,7 +113,10 @@ export class RecordIntake {
     });
   }
 
-  /** Puts a record into a batch, or among those that wait. What is wrong with it fails it alone. */
+  /**
+   * Appends a record to a batch, or adds it to the waiting records. An error fails only this
+   * record.
+   */
   #put(
     given: ProducerRecord<string | Topic>,
     plain: SendContext,
@@ -136,7 +142,10 @@ export class RecordIntake {
     }
   }
 
-  /** A topic may have grown: a record for an unknown partition waits for new metadata. */
+  /**
+   * Delays a record for an unknown partition until a metadata refresh, because partitions may have
+   * been added.
+   */
   #withPartitionKnown(
     topic: string,
     outgoing: OutgoingRecord | PendingRecord,
@@ -182,7 +191,9 @@ export class RecordIntake {
     return waiting;
   }
 
-  /** Whether a record needs to wait no more: it is in a batch, or was refused. */
+  /**
+   * Tries to append a record. Returns true if it was appended or failed, and false if it must wait.
+   */
   #accept(topic: string, record: OutgoingRecord): boolean {
     try {
       this.#checkSize(topic, record);
@@ -200,7 +211,7 @@ export class RecordIntake {
     const lastBytes = last?.sizeBytes ?? 0;
     const batch = this.#options.accumulator.append(queue, record, this.#clock);
     if (batch === undefined) {
-      // Others must go before there is room.
+      // Queued batches must be sent to free memory.
       this.#options.accumulator.isRoomWanted = true;
       this.#options.wake();
       return false;
@@ -208,7 +219,7 @@ export class RecordIntake {
     if (record.isPlaced) topic.produced(batch.sizeBytes - (batch === last ? lastBytes : 0));
     topic.book.appended(batch);
     topic.usedMs = batch.createdMs;
-    // For every other record of a batch the sender is woken already.
+    // For the other records of a batch, the sender has already been woken.
     if (batch.count === 1 || this.#options.accumulator.isFull(queue)) this.#options.wake();
     return true;
   }
@@ -230,7 +241,7 @@ export class RecordIntake {
     );
   }
 
-  /** Asks for a topic that is not known yet, which the broker may create. */
+  /** Requests the metadata of an unknown topic, and allows auto-creation. */
   #askFor(topic: string): void {
     const { metadata, updates } = this.#options.cluster;
     if (metadata.topic(topic) !== undefined) return;
@@ -238,7 +249,7 @@ export class RecordIntake {
     this.#options.onMetadataRequest();
   }
 
-  /** Lets a signal take back records that are in no batch yet. */
+  /** Cancels the records that are not in a batch yet when the signal aborts. */
   #takeBack(waiting: readonly WaitingRecord[], signal: AbortSignal, sent: Promise<unknown>): void {
     if (waiting.length === 0) return;
     const end = (): void => {
@@ -250,7 +261,7 @@ export class RecordIntake {
     sent.then(forget, forget);
   }
 
-  /** Tries those that wait: there is room, or the cluster has told more. */
+  /** Retries the waiting records after memory was freed or the metadata changed. */
   retryWaiting(): void {
     this.#options.accumulator.isRoomWanted = false;
     if (this.waiting.isEmpty) return;

@@ -1,5 +1,5 @@
-// What the producer's tests share: leaders that answer Produce by script, and check the numbers of
-// idempotent producers as Kafka's do.
+// Shared by the producer tests: scripted leaders that respond to Produce, and validate the sequence
+// numbers of idempotent producers as Kafka does.
 import { apis, codeOf, RecordBatch, readRecords, type ErrorName } from "@naru/protocol";
 import {
   decodeProduceRequest,
@@ -15,18 +15,18 @@ export interface Arrived {
 }
 
 /**
- * What happens to a request: an error; "hang-up" before anything is written, "lost" after all is;
- * "silent" writes nothing and never answers.
+ * The fault to inject into a request: an error code, "hang-up" (disconnect before writing), "lost"
+ * (disconnect after writing), or "silent" (no write and no response).
  */
 export type Fault = ErrorName | "hang-up" | "lost" | "silent";
 
-/** Batches of a producer that a leader recognizes when they come again. */
+/** Number of recent batches per producer in which a leader detects duplicates. */
 const REMEMBERED_COUNT = 5;
 
-/** What a leader remembers of a producer. */
+/** A leader's state for one producer. */
 interface KnownProducer {
   epoch: number;
-  /** The newest last. */
+  /** Oldest first. */
   readonly batches: {
     readonly baseSequence: number;
     readonly last: number;
@@ -34,14 +34,14 @@ interface KnownProducer {
   }[];
 }
 
-/** Answers Produce, keeps what arrived, and fails as often as `errors` says. */
+/** Handles Produce, records the requests, and injects the faults in `errors`, one per request. */
 export class ScriptedLeaders {
-  /** Every request, also those that failed. */
+  /** All requests, including failed ones. */
   readonly requests: Arrived[][] = [];
   readonly errors: Fault[] = [];
   /** The records of each partition's log. */
   readonly written = new Map<number, string[]>();
-  /** Of the last record that was written. */
+  /** The headers of the last written record. */
   headers: [string, string][] = [];
   readonly #producers = new Map<string, KnownProducer>();
   delayMs = 0;
@@ -65,12 +65,12 @@ export class ScriptedLeaders {
     );
   }
 
-  /** The values of all requests in their order, repeated ones too. */
+  /** The values of all requests in arrival order, including retries. */
   get values(): string[] {
     return this.requests.flat().flatMap(({ values }) => values);
   }
 
-  /** Forgets its producers, as after retention took their last records. */
+  /** Drops all producer state, as if retention had deleted their last records. */
   forgetProducers(): void {
     this.#producers.clear();
   }
@@ -84,7 +84,7 @@ export class ScriptedLeaders {
         return { index, errorCode: codeOf(error), baseOffset: offset, logStartOffset: 0 };
       }),
     );
-    // By name or by id, as it was asked.
+    // Sets both the name and the id, because the request may use either.
     const name = topicData[0]?.name ?? "";
     return { responses: [{ name, topicId: TOPIC_ID, partitionResponses }] };
   }
@@ -115,7 +115,9 @@ export class ScriptedLeaders {
   }
 }
 
-/** An error, the offset of a batch that is written already, or "new". */
+/**
+ * Validates a batch's epoch and sequence. Returns an error, the offset of a duplicate, or "new".
+ */
 function check(producer: KnownProducer, batch: RecordBatch): ErrorName | number | "new" {
   if (batch.producerEpoch < producer.epoch) return "INVALID_PRODUCER_EPOCH";
   if (batch.producerEpoch > producer.epoch) producer.batches.length = 0;
@@ -138,7 +140,7 @@ function arrivedIn({ topicData }: ProduceRequest): Arrived[] {
   );
 }
 
-/** A topic "t" whose partitions have these leaders. */
+/** Starts a scripted cluster with a topic "t" whose partitions have these leaders. */
 export async function startLeaders(
   leaders: number[] = [1],
   options: { readonly brokerCount?: number; readonly seed?: number } = {},

@@ -5,7 +5,7 @@ import { Producer } from "./producer.ts";
 import { startLeaders } from "./scripted-leaders.test.ts";
 
 describe("sendAll", () => {
-  test("reads a source no faster than records leave, and says how many there were", async () => {
+  test("applies backpressure to the source, and returns the record count", async () => {
     const [cluster, leaders] = await startLeaders();
     leaders.delayMs = 100;
     const producer = new Producer(cluster.client());
@@ -23,7 +23,7 @@ describe("sendAll", () => {
     assert.ok(mostAhead <= 10_001, `${mostAhead} were read ahead`);
   });
 
-  test("reads large records no further ahead than buffer.memory holds", async () => {
+  test("reads large records ahead only as far as buffer.memory allows", async () => {
     const [cluster, leaders] = await startLeaders();
     leaders.delayMs = 100;
     const producer = new Producer(cluster.client(), { bufferMemory: 100_000 });
@@ -56,7 +56,7 @@ describe("sendAll", () => {
     assert.ok(isClosed);
   });
 
-  test("ends with its signal", async () => {
+  test("rejects when its signal aborts", async () => {
     const [cluster] = await startLeaders();
     const producer = new Producer(cluster.client());
     const controller = new AbortController();
@@ -70,7 +70,7 @@ describe("sendAll", () => {
     await assert.rejects(cluster.run(sent), /enough/);
   });
 
-  test("ends with its signal, or a failure, while its source is silent", async () => {
+  test("rejects on an abort or a failure even while the source is idle", async () => {
     const [cluster] = await startLeaders();
     const producer = new Producer(cluster.client());
     async function* source(partition: number): AsyncGenerator<ProducerRecord> {

@@ -3,7 +3,7 @@ import type { ProducerRecord } from "../records/producer-record.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { SendCall } from "./producer-batch.ts";
 
-/** Records on their way at most: a source is read no faster than they leave. */
+/** Maximum number of unacknowledged records. At this limit, reading from the source pauses. */
 const OUTSTANDING_COUNT_MAX = 10_000;
 
 /** A synchronous or asynchronous iterable of records to send. */
@@ -11,16 +11,16 @@ export type RecordSource<T extends string | Topic> =
   | Iterable<ProducerRecord<T>>
   | AsyncIterable<ProducerRecord<T>>;
 
-/** A `sendAll`: one call for records without a known end. */
+/** Tracks one `sendAll` call, whose record count is not known in advance. */
 export class StreamSend implements SendCall {
   #sentCount = 0;
   #openCount = 0;
   #failure: Error | undefined;
   #wake: (() => void) | undefined;
-  /** Ends the wait for the next record of a source, which may be silent for long. */
+  /** Cancels the pending read from the source, which may be idle for a long time. */
   stopReading: (() => void) | undefined;
 
-  /** Records that were handed over so far. */
+  /** Number of records submitted so far. */
   get sentCount(): number {
     return this.#sentCount;
   }
@@ -29,7 +29,10 @@ export class StreamSend implements SendCall {
     return this.#failure;
   }
 
-  /** Counts a record that is about to be handed over; returns whether others must leave first. */
+  /**
+   * Counts a record before it is submitted. Returns true if the limit of pending records is
+   * reached.
+   */
   begin(): boolean {
     this.#sentCount += 1;
     this.#openCount += 1;
@@ -46,7 +49,10 @@ export class StreamSend implements SendCall {
     this.#settled();
   }
 
-  /** Resolves when at most `openCount` records are on their way, or one has failed. */
+  /**
+   * Resolves when at most `openCount` records are pending. Unless `openCount` is 0, a failure also
+   * resolves it.
+   */
   async left(openCount: number): Promise<void> {
     const isEnough = (): boolean =>
       this.#openCount <= openCount || (openCount > 0 && this.#failure !== undefined);
@@ -64,9 +70,9 @@ export class StreamSend implements SendCall {
 }
 
 /**
- * Hands records of a source to `send` until it ends, a record fails or the signal says so. Waits
- * for what was handed over; resolves to how many there were. `send` returns a promise when the
- * source must wait.
+ * Passes records from a source to `send` until the source ends, a record fails or the signal
+ * aborts. Waits for all submitted records, and resolves to their count. `send` returns a promise to
+ * apply backpressure.
  */
 export async function sendAllOf<T extends string | Topic>(
   source: RecordSource<T>,
@@ -98,7 +104,7 @@ async function handOver<T extends string | Topic>(
 ): Promise<void> {
   const half = OUTSTANDING_COUNT_MAX / 2;
   if (Symbol.iterator in source) {
-    // What is in memory needs no promise a record.
+    // A synchronous source avoids the cost of a promise per record.
     for (const record of source) {
       if (isEnded()) break;
       if (call.begin()) await call.left(half);
@@ -115,7 +121,7 @@ async function handOver<T extends string | Topic>(
   }
 }
 
-/** The records of a source, until `call.stopReading` is called: also while the source is silent. */
+/** Wraps a source so that `call.stopReading` ends the iteration, even during a pending read. */
 function stoppable<T>(
   source: AsyncIterable<T>,
   call: StreamSend,
@@ -131,7 +137,7 @@ function stoppable<T>(
       call.stopReading = () => {
         call.stopReading = undefined;
         resolve({ done: true, value: undefined });
-        // A generator closes only after the record that it waits for.
+        // Not awaited, because a generator closes only after its pending read completes.
         close().catch(() => {});
       };
       iterator.next().then((result) => {

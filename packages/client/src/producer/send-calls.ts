@@ -30,7 +30,7 @@ export class SingleSend implements SendCall {
   }
 }
 
-/** A `send` of many records: one promise, which settles when all of them have. */
+/** A `send` of several records. Its single promise settles after all records have. */
 export class ManySend implements SendCall, SentRecords {
   readonly length: number;
   readonly #places: (TopicPartition | undefined)[];

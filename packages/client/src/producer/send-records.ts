@@ -7,7 +7,7 @@ export interface SendOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What one `send` takes: a record, or an array of them. */
+/** The argument of `send`: a record or an array of records. */
 export type AnyRecords = ProducerRecord<string | Topic> | readonly ProducerRecord<string | Topic>[];
 
 /**

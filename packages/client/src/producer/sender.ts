@@ -14,7 +14,7 @@ import type { ProducerCounts } from "./producer-metrics.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
 
-/** Any request that a broker answers will do. */
+/** Used as a barrier in `stop`. Any request with a response would work. */
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 export interface SenderOptions {
@@ -24,21 +24,21 @@ export interface SenderOptions {
   readonly counts: ProducerCounts;
   readonly identity: IdentitySource;
   readonly leaders: LeaderAvailability;
-  /** A connection of its own to each broker, so that batches stay in their order. */
+  /** The lane of this producer. One dedicated connection per broker keeps batches in order. */
   readonly lane: string;
-  /** Called when batches are done, so that there is room. */
+  /** Called when a batch is released and its memory is free. */
   readonly onRoom: () => void;
-  /** A batch leaves for the first time. */
+  /** Called when a batch is sent for the first time. */
   readonly onFirstSend: (batch: ProducerBatch) => void;
 }
 
-/** How long a batch waits for company while a request is on its way, unless `linger.ms` says. */
+/** How long a batch lingers while a request is in flight, if `linger.ms` is not set. */
 const BUSY_LINGER_MS = 5;
 
 /**
- * Takes batches that are ready, and sends those of one leader together. Without `linger.ms` a batch
- * leaves at the end of the turn in which it was begun when no request is on its way to its leader:
- * whoever awaits each send waits for nobody. While one is, records gather (Nagle's rule).
+ * Drains ready batches, and sends the batches for each leader together. Without `linger.ms`, a
+ * batch is sent at the end of the event-loop iteration if its leader has no request in flight, so
+ * sequentially awaited sends have no delay. Otherwise records accumulate, as in Nagle's algorithm.
  */
 export class Sender {
   readonly #options: SenderOptions;
@@ -51,7 +51,7 @@ export class Sender {
   #hasSentUnanswered = false;
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
-  /** Held while batches wait: their leader may be gone, and with it the process's last socket. */
+  /** Keeps the process alive while batches are queued, because there may be no open socket. */
   #alive: Timer | undefined;
 
   constructor(options: SenderOptions) {
@@ -60,7 +60,7 @@ export class Sender {
     this.#outcomes = new BatchOutcomes({ ...options, trouble: this.#trouble });
   }
 
-  /** Looks for ready batches at the end of this turn. */
+  /** Schedules a check for ready batches at the end of this event-loop iteration. */
   wake(): void {
     if (this.#isWoken || this.#isStopped) return;
     this.#isWoken = true;
@@ -71,8 +71,8 @@ export class Sender {
   }
 
   /**
-   * Ends. Batches without a response (acks=0) may still be on their way, and are lost if their
-   * connection closes now: a broker that answers a later request has read them all.
+   * Stops the sender. Batches with acks=0 may still be in transit, and would be lost if their
+   * connection closed now. A response to a later request proves that the broker has read them.
    */
   async stop(): Promise<void> {
     this.#isStopped = true;
@@ -81,19 +81,19 @@ export class Sender {
     const { cluster, lane } = this.#options;
     if (!this.#hasSentUnanswered) return;
     const asked = Array.from(this.#inFlight.keys(), (leaderId) =>
-      // Whoever wants no response hears of no failure either.
+      // Errors are ignored, because acks=0 reports no failures.
       cluster.requestNode(leaderId, metadataCall, { topics: [] }, { lane }).catch(() => undefined),
     );
     await Promise.all(asked);
   }
 
-  /** Fails the batches that wait, and retries none of those in flight. */
+  /** Fails the queued batches, and disables retries of in-flight batches. */
   giveUp(error: Error): void {
     this.#outcomes.hasGivenUp = true;
     this.#outcomes.failWaiting(error);
   }
 
-  /** Fails the waiting batches of one partition. */
+  /** Fails the queued batches of one partition. */
   failQueue(queue: PartitionQueue, error: Error): void {
     for (const batch of queue.batches.slice()) this.#outcomes.failOne(batch, error);
   }
@@ -129,7 +129,7 @@ export class Sender {
     if (isLeaderMissing) void cluster.updates.update().then(() => this.wake());
   }
 
-  /** Sends what is ready; returns whether something is that nobody leads. */
+  /** Sends the ready batches. Returns whether a ready partition has no known leader. */
   #sendReady(nowMs: number, identity: ProducerIdentity | "none"): boolean {
     const { metadata } = this.#options.cluster;
     const ready = new Map<number, PartitionQueue[]>();
@@ -154,7 +154,7 @@ export class Sender {
     return isLeaderMissing;
   }
 
-  /** When the partition's first batch may go, as far as time decides. */
+  /** Returns the time at which the partition's first batch has finished its linger or backoff. */
   #readyAtMs(queue: PartitionQueue, leaderId: number): number {
     const { accumulator, settings } = this.#options;
     const first = queue.batches[0]!;
@@ -164,7 +164,9 @@ export class Sender {
     return this.#inFlightTo(leaderId) === 0 ? 0 : first.createdMs + BUSY_LINGER_MS;
   }
 
-  /** The leader of these partitions cannot be reached, or, without an error, is not known. */
+  /**
+   * Counts a failed attempt if `countsUnreachable` is set. Without `error`, the leader is unknown.
+   */
   #notSent(queues: readonly PartitionQueue[], leaderId: number, error?: unknown): void {
     const { settings, cluster } = this.#options;
     if (settings.countsUnreachable !== true) return;
@@ -174,13 +176,13 @@ export class Sender {
     }
   }
 
-  /** Runs the caller's own codec over a batch, which takes no more records then. */
+  /** Closes a batch, and compresses it with the caller's codec. */
   async #compress(batch: ProducerBatch): Promise<void> {
     const { compression, compress } = batch.terms!;
     batch.compressing = "running";
     batch.closedBy ??= this.#closingReason();
     try {
-      // A copy: the builder is used again when the batch is given up meanwhile.
+      // Copies the bytes, because the builder is reused if the batch expires in the meantime.
       const records = await compress!(batch.builder.recordsBytes.slice());
       if (!batch.isSettled) batch.builder.setCompression(compression, records);
       batch.compressing = "done";
@@ -190,7 +192,7 @@ export class Sender {
     this.wake();
   }
 
-  /** Whether its codec and the numbers of the partition's batches let the first one go. */
+  /** Returns whether compression and ordering rules allow sending the partition's first batch. */
   #mayLeave(queue: PartitionQueue, identity: ProducerIdentity | "none"): boolean {
     const first = queue.batches[0]!;
     if (first.compressing === "due") void this.#compress(first);
@@ -223,14 +225,16 @@ export class Sender {
           this.#mayLeave(queue, now.identity),
       );
     }
-    // Batches that stood behind those that left have a time of their own.
+    // The batches that are now first in their queues have their own linger deadlines.
     for (const queue of queues) {
       const readyAtMs = queue.batches.length === 0 ? 0 : this.#readyAtMs(queue, leaderId);
       if (readyAtMs > now.nowMs) this.#wakeAt(readyAtMs);
     }
   }
 
-  /** The open connection to a leader; undefined while it is being opened. */
+  /**
+   * Returns the open connection to a leader. Otherwise starts connecting, and returns undefined.
+   */
   #connection(leaderId: number, queues: readonly PartitionQueue[]): BrokerConnection | undefined {
     const { cluster, lane } = this.#options;
     if (this.#connecting.has(leaderId)) return undefined;
@@ -247,14 +251,16 @@ export class Sender {
         this.#connecting.delete(leaderId);
         this.#outcomes.unreachable(error);
         this.#notSent(queues, leaderId, error);
-        // The leader may be another by now; if not, the connection rests before the next attempt.
+        // The leader may have changed. If not, the reconnect backoff delays the next attempt.
         void cluster.updates.update().then(() => this.wake());
       },
     );
     return undefined;
   }
 
-  /** One batch of each partition, up to the size of a request; one larger batch goes alone. */
+  /**
+   * Takes one batch per partition, up to `max.request.size`. A single larger batch is sent alone.
+   */
   #drain(queues: readonly PartitionQueue[], identity: ProducerIdentity | "none"): ProducerBatch[] {
     const { accumulator, settings } = this.#options;
     const batches: ProducerBatch[] = [];
@@ -319,7 +325,7 @@ export class Sender {
     return this.#inFlight.get(leaderId) ?? 0;
   }
 
-  /** Looks again at that time, unless it does before. */
+  /** Schedules a run at `atMs`, unless an earlier one is scheduled. */
   #wakeAt(atMs: number): void {
     if (atMs >= this.#timerAtMs || atMs === Number.POSITIVE_INFINITY) return;
     this.#timer?.cancel();

@@ -1,11 +1,11 @@
-// Goal: whatever ends the waiting of a record, those that come after it and flush hear of it.
+// Goal: however a waiting record ends, the records behind it and `flush` make progress.
 // Method: scripted brokers on a simulated network.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Producer } from "./producer.ts";
 import { startLeaders } from "./scripted-leaders.test.ts";
 
-test("max.block.ms ends the wait for a topic also after another topic was refused", async () => {
+test("max.block.ms still applies after the records of another topic were rejected", async () => {
   const [cluster] = await startLeaders();
   cluster.topics.set("secret", { leaders: [], error: "TOPIC_AUTHORIZATION_FAILED" });
   const producer = new Producer(cluster.client(), { maxBlockMs: 5_000 });
@@ -17,7 +17,7 @@ test("max.block.ms ends the wait for a topic also after another topic was refuse
   await cluster.run(failed);
 });
 
-test("flush resolves when the last record was taken back and the others are refused", async () => {
+test("flush resolves when the last record is cancelled and the others are rejected", async () => {
   const [cluster] = await startLeaders();
   cluster.topics.set("secret", { leaders: [], error: "TOPIC_AUTHORIZATION_FAILED" });
   const producer = new Producer(cluster.client());
@@ -29,7 +29,7 @@ test("flush resolves when the last record was taken back and the others are refu
   await cluster.run(Promise.all([refused, rejected, producer.flush()]));
 });
 
-test("flush waits for records before one that is taken back meanwhile", async () => {
+test("flush still waits for earlier records when the last waiting record is cancelled", async () => {
   const [cluster, produce] = await startLeaders();
   const producer = new Producer(cluster.client());
   const sent = producer.send({ topic: "t", value: "a" });

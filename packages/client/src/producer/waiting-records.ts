@@ -1,21 +1,21 @@
 import { Fifo, type Clock, type Timer } from "@naru/runtime";
 import type { OutgoingRecord } from "./producer-batch.ts";
 
-/** A record that cannot go into a batch yet. */
+/** A record that cannot be appended to a batch yet. */
 export interface WaitingRecord {
   readonly record: OutgoingRecord;
   readonly deadlineMs: number;
-  /** Its serde is done. */
+  /** Whether its serialization, and any metadata refresh for its partition, has finished. */
   isReady: boolean;
-  /** Taken back by its signal, or failed: passed over. */
+  /** Whether it has failed or was cancelled by its signal. Such a record is skipped. */
   isOver: boolean;
-  /** Called when it has left its queue, as all before it have. */
+  /** Called when it leaves its queue, after all earlier records. */
   onEnd: (() => void) | undefined;
 }
 
 /**
- * Records that wait for their topic's metadata, for a serde, or for room in `buffer.memory`: by
- * topic in their order, at most `max.block.ms`.
+ * Records that wait for topic metadata, for a serde, or for space in `buffer.memory`. Each topic
+ * has a FIFO queue, and a record waits for at most `max.block.ms`.
  */
 export class WaitingRecords {
   readonly #clock: Clock;
@@ -24,7 +24,7 @@ export class WaitingRecords {
   readonly #topics = new Map<string, Fifo<WaitingRecord>>();
   #timer: Timer | undefined;
 
-  /** `errorFor` says what a record of this topic has waited for in vain. */
+  /** `errorFor` returns the error for a record of this topic that has timed out. */
   constructor(clock: Clock, maxBlockMs: number, errorFor: (topic: string) => Error) {
     this.#clock = clock;
     this.#maxBlockMs = maxBlockMs;
@@ -35,12 +35,14 @@ export class WaitingRecords {
     return this.#topics.size === 0;
   }
 
-  /** Whether records of this topic wait, so that a new one must wait behind them. */
+  /**
+   * Returns whether this topic has waiting records, so that a new record must queue behind them.
+   */
   has(topic: string): boolean {
     return this.#topics.size > 0 && this.#topics.has(topic);
   }
 
-  /** Topics with records that wait. */
+  /** Topics with waiting records. */
   get topics(): Iterable<string> {
     return this.#topics.keys();
   }
@@ -55,7 +57,7 @@ export class WaitingRecords {
     return waiting;
   }
 
-  /** Tries those that wait, in their order; `accept` says whether one need not wait any more. */
+  /** Retries the waiting records in order. `accept` returns false if a record must keep waiting. */
   retry(accept: (topic: string, record: OutgoingRecord) => boolean): void {
     for (const [topic, queue] of this.#topics) {
       for (let first = queue.peek(); first !== undefined; first = queue.peek()) {
@@ -67,7 +69,7 @@ export class WaitingRecords {
     }
   }
 
-  /** Resolves once all that wait now are in batches or have failed. */
+  /** Resolves when all currently waiting records have been appended or have failed. */
   async drained(): Promise<void> {
     const ends = Array.from(this.#topics.values(), (queue) => {
       const last = queue.last();
@@ -86,7 +88,7 @@ export class WaitingRecords {
     await Promise.all(ends);
   }
 
-  /** Fails all that wait, of one topic or of every one. */
+  /** Fails the waiting records of one topic, or of all topics. */
   fail(error: Error, topic?: string): void {
     for (const [name, queue] of this.#topics) {
       if (topic !== undefined && name !== topic) continue;
@@ -99,7 +101,9 @@ export class WaitingRecords {
     this.cancelIdleTimer();
   }
 
-  /** The timer outlives the records that armed it, and would keep a closed producer in memory. */
+  /**
+   * Cancels the timer if no record is waiting. It would otherwise keep a closed producer in memory.
+   */
   cancelIdleTimer(): void {
     if (!this.isEmpty) return;
     this.#timer?.cancel();
@@ -128,7 +132,7 @@ export class WaitingRecords {
   }
 }
 
-/** Fails a record that waits; it is passed over when its turn comes. */
+/** Fails a waiting record. It stays in its queue, and is skipped when it reaches the head. */
 export function endWaiting(waiting: WaitingRecord, error: Error): void {
   if (waiting.isOver) return;
   waiting.isOver = true;

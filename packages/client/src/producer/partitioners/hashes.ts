@@ -1,4 +1,4 @@
-/** CRC-32 as zlib has it, of librdkafka's `consistent` partitioner: 0 to 2^32 - 1. */
+/** Returns zlib's CRC-32 (0 to 2^32 - 1), as used by librdkafka's `consistent` partitioner. */
 export function crc32(bytes: Uint8Array): number {
   let crc = 0xffff_ffff;
   for (const byte of bytes) crc = (crc >>> 8) ^ crcTable[(crc ^ byte) & 0xff]!;
@@ -12,7 +12,7 @@ const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
   return crc;
 });
 
-/** FNV-1a as a signed 32-bit number without its sign, of librdkafka's and Sarama's partitioners. */
+/** Returns the absolute value of the signed 32-bit FNV-1a hash, as librdkafka and Sarama do. */
 export function fnv1a(bytes: Uint8Array): number {
   let hash = 0x811c_9dc5 | 0;
   for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x0100_0193);

@@ -27,7 +27,7 @@ export const partitioners = {
 
 export type PartitionerName = keyof typeof partitioners;
 
-/** Java's classes, and one that there never was but that people write. */
+/** Java's partitioner classes. `RandomPartitioner` does not exist in Kafka, but users write it. */
 const classes: Readonly<Record<string, PartitionerName>> = {
   DefaultPartitioner: "sticky",
   UniformStickyPartitioner: "uniformSticky",
@@ -35,13 +35,13 @@ const classes: Readonly<Record<string, PartitionerName>> = {
   RandomPartitioner: "random",
 };
 
-/** The partitioner of a name or of a Java class, with its package or without. */
+/** Returns the partitioner for a name or a Java class name, with or without its package. */
 export function partitionerNamed(text: string): PartitionerFactory | undefined {
   const name = classes[text.slice(text.lastIndexOf(".") + 1)] ?? text;
   return Object.hasOwn(partitioners, name) ? partitioners[name as PartitionerName] : undefined;
 }
 
-/** What is wrong with a name that no partitioner has. */
+/** Returns the error message for an unknown partitioner name. */
 export function noPartitioner(text: string): string {
   const names = Object.keys(partitioners);
   const nearest = nearestKey(text, names);

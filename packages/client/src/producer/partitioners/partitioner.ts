@@ -1,29 +1,29 @@
 import type { Random } from "@naru/runtime";
 import type { OutgoingRecord } from "../producer-batch.ts";
 
-/** What a partitioner is told of its topic. */
+/** The topic state that is available to a partitioner. */
 export interface PartitionerTopic {
   readonly name: string;
-  /** All partitions, those without a leader too: a key has one place. */
+  /** The count includes partitions without a leader, so that a key always maps to the same one. */
   readonly numPartitions: number;
-  /** Partitions with a leader, in the order in which the cluster lists them; else all. */
+  /** Partitions with a leader, in metadata order. If none has a leader, all partitions. */
   readonly available: readonly number[];
-  /** Whether this record would begin a new batch there. */
+  /** Returns whether this record would start a new batch in the partition. */
   beginsBatch(partition: number, record: OutgoingRecord): boolean;
-  /** Batches that wait to be sent there; undefined while nothing was ever sent there. */
+  /** Returns the partition's number of queued batches, or undefined if it has never been used. */
   queuedCount(partition: number): number | undefined;
-  /** Whether its leader takes nothing for longer than `partitioner.availability.timeout.ms`. */
+  /** Returns whether the leader has accepted no batch for `partitioner.availability.timeout.ms`. */
   isStalled(partition: number): boolean;
 }
 
-/** Chooses the partitions of one topic's records. It is asked exactly once a record. */
+/** Chooses the partitions for one topic's records. `partition` is called once per record. */
 export interface Partitioner {
   partition(record: OutgoingRecord, topic: PartitionerTopic): number;
-  /** So many bytes have gone to the partition that was chosen for a record without a key. */
+  /** Reports the bytes appended for a record whose partition this partitioner chose. */
   produced?(bytes: number): void;
 }
 
-/** Settings of `partitioner.*`, which belong to the default partitioner alone. */
+/** The settings that only the default partitioner uses. */
 export interface PartitionerSettings {
   readonly batchSize: number;
   readonly partitionerIgnoreKeys: boolean;
@@ -32,7 +32,7 @@ export interface PartitionerSettings {
 
 export type PartitionerFactory = (random: Random, settings: PartitionerSettings) => Partitioner;
 
-/** One of these at random. */
+/** Returns a random partition from the list. */
 export function anyOf(random: Random, partitions: readonly number[]): number {
   return partitions[random.integer(partitions.length)] ?? 0;
 }

@@ -30,7 +30,7 @@ function topic(options: Partial<PartitionerTopic> = {}): PartitionerTopic {
   };
 }
 
-/** Where `count` records go, with batches of so many records. */
+/** Returns the partitions chosen for `count` records, with `batchCount` records per batch. */
 function choices(name: string, count: number, batchCount: number): number[] {
   const partitioner = partitionerNamed(name)!(new SimulatedRandom(3), settings);
   const open = new Map<number, number>();
@@ -44,7 +44,7 @@ function choices(name: string, count: number, batchCount: number): number[] {
 }
 
 describe("partitioners", () => {
-  test("hash as librdkafka does", () => {
+  test("crc32 and fnv1a match librdkafka's hashes", () => {
     assert.equal(crc32(Buffer.from("kafka")), 0x5bbc_7517);
     assert.equal(crc32(Buffer.from([0xff, 0, 0x80])), 0xac61_6edf);
     assert.equal(fnv1a(Buffer.from("kafka")), 0x0d33_c4e1);
@@ -52,7 +52,7 @@ describe("partitioners", () => {
     assert.equal(fnv1a(Buffer.from("주문-1")), 0x1e68_6ef9);
   });
 
-  test("are found by the names of Java's classes, with their package or without", () => {
+  test("Java class names are resolved with or without their package", () => {
     const names = [
       "org.apache.kafka.clients.producer.RoundRobinPartitioner",
       "org.apache.kafka.clients.producer.internals.DefaultPartitioner",
@@ -63,11 +63,11 @@ describe("partitioners", () => {
     assert.equal(partitionerNamed("toString"), undefined);
   });
 
-  test("take one partition after the other with roundRobin, each record once", () => {
+  test("roundRobin moves to the next partition for each record", () => {
     assert.deepEqual(choices("roundRobin", 7, 2), [0, 1, 2, 0, 1, 2, 0]);
   });
 
-  test("change the partition with each batch with sticky, never to the same", () => {
+  test("sticky switches to a different partition for each batch", () => {
     const chosen = choices("sticky", 90, 3);
     for (let start = 0; start < 90; start += 3) {
       const batch = chosen.slice(start, start + 3);
@@ -76,7 +76,7 @@ describe("partitioners", () => {
     }
   });
 
-  test("place keys by default and with sticky as Java does, and pass over them with uniformSticky", () => {
+  test("default, sticky and murmur2 hash keys as Java does, and uniformSticky ignores keys", () => {
     const random = new SimulatedRandom(1);
     // murmur2 of "21" is -973932308 in Kafka's own test.
     const expected = (-973_932_308 & 0x7fff_ffff) % 3;
@@ -93,7 +93,7 @@ describe("partitioners", () => {
     assert.ok(new Set(places).size > 1);
   });
 
-  test("prefer partitions where little waits, by default", () => {
+  test("the default partitioner prefers partitions with shorter queues", () => {
     const partitioner = partitionerNamed("default")!(new SimulatedRandom(5), settings);
     const busy = topic({ queuedCount: (partition) => (partition === 0 ? 9 : 0) });
     const counts = [0, 0, 0];

@@ -2,7 +2,7 @@ import type { Random } from "@naru/runtime";
 import { toError } from "@naru/runtime";
 import { anyOf, type Partitioner, type PartitionerTopic } from "./partitioner.ts";
 
-/** One partition after the other, whatever the keys: each record counts once. */
+/** Cycles through the available partitions, one record each. Keys are ignored. */
 export class RoundRobinPartitioner implements Partitioner {
   #count = 0;
 
@@ -13,7 +13,7 @@ export class RoundRobinPartitioner implements Partitioner {
   }
 }
 
-/** Any partition for each record; a second draw when the first one has no leader. */
+/** Chooses a random partition for each record, and draws once more if it has no leader. */
 export class RandomPartitioner implements Partitioner {
   readonly #random: Random;
 
@@ -40,7 +40,7 @@ export interface PartitionedRecord {
 /** A custom partitioner. Called once per record. */
 export type PartitionerFunction = (record: PartitionedRecord) => number;
 
-/** The user's own partitioner; what it throws fails the record. */
+/** Calls a user's partitioner function. An exception or an invalid result fails the record. */
 export class CustomPartitioner implements Partitioner {
   readonly #choose: PartitionerFunction;
 
@@ -64,7 +64,10 @@ export class CustomPartitioner implements Partitioner {
   }
 }
 
-/** By a hash of the key, as librdkafka does; records without one go anywhere, or as "". */
+/**
+ * Partitions by a hash of the key, as librdkafka does. A record without a key goes to a random
+ * partition, or is hashed as an empty key.
+ */
 export class HashPartitioner implements Partitioner {
   readonly #hash: (key: Uint8Array) => number;
   readonly #options: HashOptions;
@@ -87,8 +90,10 @@ export class HashPartitioner implements Partitioner {
 }
 
 interface HashOptions {
-  /** Where records without a key go; without it they are hashed as an empty key. */
+  /**
+   * If set, records without a key go to a random partition. Otherwise they hash as an empty key.
+   */
   readonly random: Random | undefined;
-  /** Whether an empty key counts as none. */
+  /** Whether an empty key is treated as no key. */
   readonly isEmptyNone: boolean;
 }

@@ -4,9 +4,9 @@ import type { OutgoingRecord } from "../producer-batch.ts";
 import { anyOf, type Partitioner, type PartitionerTopic } from "./partitioner.ts";
 
 /**
- * Kafka's partitioner of 2.4 to 3.2 (KIP-480): one partition until its batch leaves, then another.
- * A record that would begin a batch there begins it elsewhere. With `ignoresKeys` it is
- * UniformStickyPartitioner, which looks at no key.
+ * The default partitioner of Kafka 2.4 to 3.2 (KIP-480). Records without a key stick to one
+ * partition until a record would start a new batch, and then move to another. With `ignoresKeys`,
+ * it is Java's UniformStickyPartitioner.
  */
 export class StickyPartitioner implements Partitioner {
   readonly #random: Random;
@@ -29,7 +29,7 @@ export class StickyPartitioner implements Partitioner {
     return this.#sticky!;
   }
 
-  /** Never the same again where there are two. */
+  /** Switches to a different random partition, if there is one. */
   #move({ available }: PartitionerTopic): void {
     const others = available.filter((partition) => partition !== this.#sticky);
     this.#sticky = anyOf(this.#random, others.length > 0 ? others : available);

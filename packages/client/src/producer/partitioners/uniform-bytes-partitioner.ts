@@ -9,10 +9,9 @@ import {
 } from "./partitioner.ts";
 
 /**
- * Kafka's default (KIP-794). A key decides by murmur2. Records without one keep a partition until
- * `batch.size` bytes have gone there and its batches are full, so that batches fill, then go on to
- * another; at twice `batch.size` in any case. The next is drawn at random, the less likely the more
- * batches wait there.
+ * Kafka's default partitioner (KIP-794). Keys are hashed with murmur2. Records without a key stick
+ * to one partition until it has received `batch.size` bytes and its batch is full, or at most twice
+ * `batch.size`. The next partition is random, weighted toward shorter queues.
  */
 export class UniformBytesPartitioner implements Partitioner {
   readonly #random: Random;
