@@ -4,7 +4,10 @@ import { connect, orders } from "./broker-life.ts";
 import { batchOf } from "./test-client.ts";
 import { inWorld, type World } from "./world.ts";
 
-/** What happened to the segments of `orders-0` while `work` ran: "append", "sync", "sync done". */
+/**
+ * Returns the disk calls on the segments of `orders-0` during `work`: "append", "sync" and "sync
+ * done".
+ */
 async function callsDuring({ trace }: World, work: () => Promise<unknown>): Promise<string[]> {
   const from = trace.length;
   await work();
@@ -14,8 +17,8 @@ async function callsDuring({ trace }: World, work: () => Promise<unknown>): Prom
   });
 }
 
-describe("an acknowledgement", () => {
-  test("of acks=all comes after the sync that covers its bytes", async () => {
+describe("produce acknowledgements", () => {
+  test("acks=all is acknowledged only after the batch is synced", async () => {
     for (let seed = 0; seed < 10; seed += 1) {
       await inWorld(
         async (world) => {
@@ -31,7 +34,7 @@ describe("an acknowledgement", () => {
     }
   });
 
-  test("of acks=1 waits for no sync", async () => {
+  test("acks=1 does not wait for a sync", async () => {
     await inWorld(async (world) => {
       await world.client.createTopic("orders");
       const calls = await callsDuring(world, () => world.send(orders, "a", 1));
@@ -40,7 +43,7 @@ describe("an acknowledgement", () => {
     });
   });
 
-  test("of acks=all waits for none with naru.acks.all.flush=page-cache", async () => {
+  test("acks=all does not wait for a sync with naru.acks.all.flush=page-cache", async () => {
     await inWorld(
       async (world) => {
         await world.client.createTopic("orders");
@@ -52,7 +55,7 @@ describe("an acknowledgement", () => {
     );
   });
 
-  test("of a batch that was sent again is that of the first time, and as durable", async () => {
+  test("a duplicate batch is acknowledged with its original offset, after a sync", async () => {
     await inWorld(async (world) => {
       const { client, sim } = world;
       await client.createTopic("orders");
@@ -61,8 +64,8 @@ describe("an acknowledgement", () => {
         timestamp: sim.clock.nowMs(),
         sequence: { producerId, baseSequence: 0 },
       });
-      // The first append is in the page cache only. The response to the duplicate promises that it
-      // is on the disk.
+      // The first append is only in the page cache. The acks=all response to the duplicate
+      // guarantees that the batch is on disk.
       await callsDuring(world, () => client.produce(orders, batch, 1));
       const calls = await callsDuring(world, async () => {
         assert.deepEqual(await client.produce(orders, batch), { error: "NONE", baseOffset: 0 });
@@ -72,13 +75,13 @@ describe("an acknowledgement", () => {
     });
   });
 
-  test("a consumer that waits is woken by what has just become durable", async () => {
+  test("a waiting fetch completes as soon as a record becomes durable", async () => {
     for (let seed = 0; seed < 10; seed += 1) {
       await inWorld(
         async ({ client, sim, broker, send }) => {
           await client.createTopic("orders");
           const sent = send(orders, "a");
-          // Somewhere between the append and the end of its sync.
+          // Starts the fetch between the append and the end of its sync.
           await sim.clock.after(seed / 2);
           const consumer = await connect(sim, broker);
           const startedMs = sim.clock.monotonicMs();
@@ -87,7 +90,7 @@ describe("an acknowledgement", () => {
           assert.deepEqual([...(await fetched).records.values()], ["a"]);
           assert.ok(
             sim.clock.monotonicMs() - startedMs < 1_000,
-            "it did not wait for its time-out",
+            "the fetch completes before its timeout",
           );
           await broker.close();
         },
@@ -97,8 +100,8 @@ describe("an acknowledgement", () => {
   });
 });
 
-describe("a stop", () => {
-  test("answers a fetch that waits before the connections end", async () => {
+describe("a clean shutdown", () => {
+  test("completes a waiting fetch before closing the connections", async () => {
     await inWorld(async (world) => {
       const { client, broker, send, sim } = world;
       await client.createTopic("orders");
@@ -110,7 +113,7 @@ describe("a stop", () => {
       const stopped = broker.close();
       assert.equal((await waiting).error, "NOT_LEADER_OR_FOLLOWER");
       await stopped;
-      assert.ok(sim.clock.monotonicMs() - startedMs < 1_000, "it did not take its grace time");
+      assert.ok(sim.clock.monotonicMs() - startedMs < 1_000, "the shutdown is not delayed");
       await assert.rejects(send(orders, "late"));
       assert.equal(
         world.lines.some((line) => line.includes("Stopping the broker:")),
@@ -121,7 +124,7 @@ describe("a stop", () => {
     });
   });
 
-  test("in the middle of writes keeps all acknowledged records", async () => {
+  test("keeps all acknowledged records when writes are in flight", async () => {
     for (let seed = 0; seed < 20; seed += 1) {
       await inWorld(
         async (world) => {
@@ -141,7 +144,7 @@ describe("a stop", () => {
           const again = await world.restart();
           const { records } = await again.client.fetchAll(orders);
           for (const [offset, value] of answered) assert.equal(records.get(offset), value);
-          // The log has no batch that was refused, and that its producer would send again.
+          // The log must not contain a rejected batch, because its producer would retry it.
           const unknown = outcomes.filter(({ status }) => status === "rejected").length;
           assert.ok(records.size <= answered.size + unknown);
           await again.broker.close();
@@ -151,7 +154,7 @@ describe("a stop", () => {
     }
   });
 
-  test("in the middle of topics being made and deleted is clean", async () => {
+  test("leaves all topics writable when topic creations and deletions are in flight", async () => {
     for (let seed = 0; seed < 20; seed += 1) {
       await inWorld(
         async (world) => {

@@ -1,4 +1,4 @@
-// The life of a broker that the crash tests interrupt, with its requests and responses.
+// The workload that the crash tests interrupt, and the guarantees that its responses give.
 import type { Logger } from "@naru/runtime";
 import { SimulatedNode, type SimulatedDisk, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { startBroker } from "../src/server/start-broker.ts";
@@ -12,25 +12,25 @@ const payments: Place = { topic: "payments", partition: 0 };
 const short: Place = { topic: "short", partition: 0 };
 
 /**
- * The promises of the broker's responses, which must hold after any crash, and the requests without
- * a response.
+ * The guarantees given by the broker's responses, which must hold after any crash. Also tracks
+ * requests with an unknown outcome.
  */
 export class Promises {
   readonly topics = new Map<string, number>();
   readonly deletedTopics = new Set<string>();
   readonly askedToDelete = new Set<string>();
-  /** acks=all: `topic-partition` -> offset -> value. */
+  /** Records acknowledged with acks=all: `topic-partition` -> offset -> value. */
   readonly durable = new Map<string, Map<number, string>>();
-  /** acks=1, and all that a clean stop must keep. */
+  /** All acknowledged records, including acks=1. They must survive a clean shutdown. */
   readonly written = new Map<string, Map<number, string>>();
-  /** The highest log start that anything has asked for. */
+  /** The highest log start offset that DeleteRecords or retention may have set, by partition. */
   readonly startsAsked = new Map<string, number>();
   readonly producerIds = new Set<number>();
-  /** The idempotent producer: its batches in order, each with its response where there was one. */
+  /** The idempotent producer and its batches, in the order sent. */
   producer: { readonly id: number; readonly batches: SentBatch[] } | undefined;
-  /** Closed, and told so. */
+  /** Whether a clean shutdown has completed. */
   isClean = false;
-  /** The mark of a clean stop may be there. */
+  /** Whether the clean shutdown marker may exist on disk. */
   mayBeClean = false;
 
   keep(place: Place, records: { offset: number; values: readonly string[]; acks: -1 | 1 }): void {
@@ -48,7 +48,7 @@ export class Promises {
 export interface SentBatch {
   readonly baseSequence: number;
   readonly values: readonly string[];
-  /** undefined while nobody knows whether it is in the log. */
+  /** The acknowledged base offset, or undefined while the outcome is unknown. */
   offset: number | undefined;
 }
 
@@ -72,7 +72,7 @@ export function startAt(machine: SimulatedNode, logger?: Logger): Promise<Broker
   });
 }
 
-/** The machine of the broker, apart from that of its clients. */
+/** Creates the broker's simulated machine, which is separate from the clients' machine. */
 export function machineOf(
   sim: SimulatedRuntime,
   disk: SimulatedDisk,
@@ -82,14 +82,17 @@ export function machineOf(
   return new SimulatedNode({ name: "broker", clock: sim.clock, network: sim.links, disk, random });
 }
 
-/** Two lives with a clean stop between them; a crash may end either anywhere. */
+/**
+ * Runs the workload: two broker runs, each ending with a clean shutdown. A crash may interrupt it
+ * at any point.
+ */
 export async function live(
   sim: SimulatedRuntime,
   machine: SimulatedNode,
   promises: Promises,
 ): Promise<void> {
   await firstLife(sim, await startAt(machine), promises);
-  // Another process, so other chance: the ids of topics must not come again.
+  // The second process needs a different random seed, or it would repeat topic ids.
   const again = startAt(machineOf(sim, machine.disk, "second life"));
   promises.isClean = false;
   const broker = await again;
@@ -113,7 +116,7 @@ async function firstLife(
     }),
   ]);
   await startProducer(one, promises);
-  // Idempotent, plain and acks=1 writers at once, over two connections.
+  // Concurrent idempotent, acks=all and acks=1 writes over two connections.
   await Promise.all([
     sendIdempotent(one, promises, { values: ["i0", "i1"], timestamp: now() }),
     send(two, promises, ordersToo, { values: ["a0", "a1", "a2"], timestamp: now() }),
@@ -125,7 +128,7 @@ async function firstLife(
   await send(one, promises, payments, { values: ["p0", "p1"], timestamp: now() });
   await one.setTopicConfig("orders", "segment.ms", "900");
   await runtime.clock.after(1_700);
-  // Both roll a segment now.
+  // Both partitions roll a segment now.
   await send(one, promises, payments, { values: ["p2"], timestamp: now() });
   await sendIdempotent(one, promises, { values: ["i3", "i4"], timestamp: now() });
   await send(two, promises, short, { values: ["s1"], timestamp: now() });
@@ -134,7 +137,7 @@ async function firstLife(
   await create(two, promises, { name: "gone" });
   await send(two, promises, { topic: "gone", partition: 0 }, { values: ["g"], timestamp: now() });
   await remove(two, promises, "gone");
-  // Retention takes the first segment of `short`, and checkpoints are written.
+  // Retention deletes the first segment of `short`, and checkpoints are written.
   promises.startsAsked.set(nameOf(short), Number.MAX_SAFE_INTEGER);
   await runtime.clock.after(5_000);
   await send(two, promises, short, { values: ["s2"], timestamp: now() });
@@ -150,7 +153,7 @@ async function secondLife(
   const client = await connect(runtime, broker);
   const timestamp = runtime.clock.nowMs();
   await sendIdempotent(client, promises, { values: ["i6"], timestamp });
-  // The same name again: nothing of the old one may come back.
+  // Recreates a deleted topic. None of its old records may reappear.
   await create(client, promises, { name: "gone" });
   const gone = { topic: "gone", partition: 0 };
   await send(client, promises, gone, { values: ["new g"], timestamp });

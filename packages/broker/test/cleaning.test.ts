@@ -1,4 +1,4 @@
-// The cleaner inside a whole broker, on a simulated machine.
+// Tests the log cleaner in a complete broker on a simulated machine.
 import assert from "node:assert/strict";
 import { suite, test } from "node:test";
 
@@ -27,7 +27,7 @@ async function put(world: World, key: string | null, value: string): Promise<voi
   assert.equal(error, "NONE");
 }
 
-/** The closed segments of the partition by base offset, with their bytes. */
+/** Returns the name and size of each closed segment, sorted by base offset. */
 function segments({ machine }: World): { name: string; bytes: number }[] {
   return machine.disk
     .list(`${DATA_DIR}/balances-0`)
@@ -35,8 +35,8 @@ function segments({ machine }: World): { name: string; bytes: number }[] {
     .slice(0, -1);
 }
 
-suite("the cleaner of a broker", () => {
-  test("compacts a topic while it is written, and goes on where it was after a crash", () =>
+suite("the log cleaner in a broker", () => {
+  test("compacts a topic during writes, and resumes from its checkpoint after a crash", () =>
     inWorld(
       async (world) => {
         assert.equal(await world.client.createTopic("balances", { configs: compacted }), "NONE");
@@ -61,7 +61,7 @@ suite("the cleaner of a broker", () => {
       { config },
     ));
 
-  test("begins when a topic's cleanup.policy is set to compact", () =>
+  test("starts compacting when a topic's cleanup.policy changes to compact", () =>
     inWorld(
       async (world) => {
         const configs = { ...compacted, "cleanup.policy": "delete" };
@@ -81,7 +81,7 @@ suite("the cleaner of a broker", () => {
       { config },
     ));
 
-  test("a record without a key is answered in Kafka's words", () =>
+  test("a compacted topic rejects a record without a key, with Kafka's error message", () =>
     inWorld(async (world) => {
       await world.client.createTopic("balances", { configs: compacted });
       const builder = new RecordBatchBuilder().begin();
@@ -101,9 +101,9 @@ suite("the cleaner of a broker", () => {
       await world.broker.close();
     }));
 
-  // Goal: with cleaning on, no expired closed segment outlives its retention by more than two check
-  // intervals. Method: the cleaner is so slow that it is never done, records come all the time.
-  test("does not hold up retention", () =>
+  // Goal: while compaction runs, an expired closed segment is deleted within two retention check
+  // intervals. Method: throttle the cleaner so that it never finishes, and produce continuously.
+  test("does not delay retention", () =>
     inWorld(
       async (world) => {
         const configs = {

@@ -33,7 +33,10 @@ class Nodes {
     return this.machines[id - 1]!;
   }
 
-  /** Resolves to the error that ends the startup. The controllers never open their port. */
+  /**
+   * Starts a node, and resolves to the error that ends its startup. The fake controllers never open
+   * their port.
+   */
   start(id: number, config: Config = {}): Promise<unknown> {
     const options: HookedBrokerOptions = {
       runtime: this.machine(id),
@@ -70,7 +73,7 @@ class Nodes {
     return quorum.voters?.map(({ voterId }) => voterId);
   }
 
-  /** Waits for longer than a broker waits for its controller. */
+  /** Waits longer than a broker's timeout for reaching its controller. */
   wait(): Promise<void> {
     return this.sim.clock.after(70_000);
   }
@@ -100,7 +103,7 @@ for (const [key, config] of Object.entries({ voters: {}, "bootstrap servers": wi
   });
 }
 
-scenario("a peer that does not respond is not taken for an empty one", async (nodes) => {
+scenario("a peer that does not respond is not assumed to be empty", async (nodes) => {
   void nodes.start(3);
   await nodes.sim.clock.after(1_000);
   nodes.machine(3).pause();

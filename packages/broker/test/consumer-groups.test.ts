@@ -29,7 +29,9 @@ const config = {
   "group.consumer.assignment.interval.ms": 0,
 } as const;
 
-/** A member that does as it is told; `has` are the numbers of its partitions. */
+/**
+ * A group member that accepts every assignment. `beat` returns its epoch and partitions as text.
+ */
 class Member {
   readonly #wire: WireClient;
   readonly #memberId: string;
@@ -67,8 +69,8 @@ async function memberOf(world: World, memberId: string): Promise<Member> {
   return new Member(wire, memberId);
 }
 
-describe("consumer groups of a broker", () => {
-  test("follow the topics that are created, grow and are deleted", async () => {
+describe("consumer groups (KIP-848) in a broker", () => {
+  test("assignments follow topic creation, added partitions and topic deletion", async () => {
     await inWorld(
       async (world) => {
         const a = await memberOf(world, "a");
@@ -91,7 +93,7 @@ describe("consumer groups of a broker", () => {
     );
   });
 
-  test("divide what they read, and go on after a restart", async () => {
+  test("members subscribe by name or pattern, and the group epoch survives a restart", async () => {
     await inWorld(
       async (world) => {
         await world.client.createTopic("orders");

@@ -1,4 +1,4 @@
-// Unusual requests to coordinators, with the responses of Apache Kafka.
+// Edge cases of coordinator requests. The expected responses are those of Apache Kafka.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
@@ -11,7 +11,7 @@ const KEYS_SINCE_VERSION = 4;
 const few = { "transaction.state.log.num.partitions": 1, "offsets.topic.num.partitions": 1 };
 
 describe("FindCoordinator", () => {
-  test("for no keys is answered with no coordinators", () =>
+  test("returns no coordinators for an empty list of keys", () =>
     inWorld(async ({ client }) => {
       for (let version = KEYS_SINCE_VERSION; version <= 6; version += 1) {
         const request = { keyType: TRANSACTIONS, coordinatorKeys: [] };
@@ -20,13 +20,13 @@ describe("FindCoordinator", () => {
       }
     }));
 
-  test("for one key says NONE in words, too", () =>
+  test("sets errorMessage to NONE in a successful single-key response", () =>
     inWorld(async ({ client }) => {
       const response = await client.wire.call(groupCodecs.find, { key: "g", keyType: 0 }, 2);
       assert.deepEqual([response.errorCode, response.errorMessage], [0, "NONE"]);
     }));
 
-  test("for an unknown kind of coordinator is malformed", () =>
+  test("rejects an unknown key type with INVALID_REQUEST", () =>
     inWorld(async ({ client }) => {
       const response = await client.wire.call(groupCodecs.find, {
         keyType: 7,
@@ -39,8 +39,8 @@ describe("FindCoordinator", () => {
 });
 
 describe("AddPartitionsToTxn", () => {
-  // Otherwise a client could get markers written between the records of a coordinator.
-  test("adds no partition of a coordinator's topic for a client", () =>
+  // Otherwise a client could cause transaction markers to be written into a coordinator's log.
+  test("rejects a client's request to add a partition of __transaction_state", () =>
     inWorld(
       async ({ client }) => {
         await client.createTopic("orders");

@@ -1,11 +1,13 @@
-// Turning the machine off before one disk call of a broker's life, and looking at what is left.
+// Injects a power loss or an I/O error at one disk call of the workload, and verifies the recovered
+// data.
 import type { DiskErrorCode } from "@naru/runtime";
 import { SimulatedRandom, simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
 import { Promises, live, machineOf, startAt } from "./broker-life.ts";
 import { checkPromises } from "./kept-promises-rig.test.ts";
 
 /**
- * Runs the life until disk call `call`, and checks `outcomes` ways in which the disk may be left.
+ * Cuts the power at disk call `call` of the workload, and verifies `outcomes` random post-crash
+ * states of the disk.
  */
 export async function crashAt(
   call: number,
@@ -26,7 +28,7 @@ export async function crashAt(
     let after = turnedOn(machine, chance);
     try {
       if (crashAgainAt !== undefined) {
-        // Off again in the middle of the start that recovers.
+        // Cuts the power again during recovery.
         after.disk.crashAt(crashAgainAt);
         await sim.run(checkPromises(sim, after, promises)).catch((error: unknown) => {
           if (!after.disk.isCrashed) throw error;
@@ -48,9 +50,7 @@ export async function crashAt(
   }
 }
 
-/**
- * Runs the life with one disk call that fails, and checks what is left when the power goes then.
- */
+/** Fails one disk call of the workload, then cuts the power and verifies the recovered data. */
 export async function failAt(
   call: number,
   code: DiskErrorCode,
@@ -73,7 +73,7 @@ export async function failAt(
   return hasLived ? "lived on" : "failed";
 }
 
-/** Fails one sync of the life, restarts without a reboot, and then cuts the power. */
+/** Fails one sync of the workload, restarts without a reboot, and then cuts the power. */
 export async function failSync(syncNumber: number): Promise<"failed" | "not reached"> {
   const sim = simulatedRuntime({ seed: syncNumber });
   const machine = machineOf(sim, sim.node("broker").disk, "first life");

@@ -62,7 +62,7 @@ export function letter(
   return `${start} ${texts.join("|")}`;
 }
 
-/** Sets a default of all brokers. */
+/** Sets a cluster-wide default of a broker setting. */
 function setBrokerDefault(kafka: Kafka, key: string, value: string): Promise<unknown> {
   return kafka
     .admin()

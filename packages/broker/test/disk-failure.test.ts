@@ -4,10 +4,10 @@ import { orders } from "./broker-life.ts";
 import { failAt } from "./crash-runs.ts";
 import { inWorld, isOfLog, type World } from "./world.ts";
 
-/** One call in so many; all of them are a slow test. */
+/** Only every 29th disk call is failed, because failing each call would be too slow. */
 const STRIDE = 29;
 
-describe("a disk that fails", () => {
+describe("disk I/O errors", () => {
   test("a failed sync stops the broker, and nothing is acknowledged after it", async () => {
     await inWorld(async (world) => {
       const { client, machine, broker, send } = world;
@@ -24,12 +24,12 @@ describe("a disk that fails", () => {
       await assert.rejects(second, /connection ended/);
       await assert.rejects(third, /connection ended/);
       await assert.rejects(broker.closed, /sync failed: input\/output error/);
-      assert.equal(syncs.length, 1, "a failed sync is not tried again");
+      assert.equal(syncs.length, 1, "a failed sync is not retried");
       await assertServesAgain(world, "kept");
     });
   });
 
-  test("a metadata log that cannot be synced stops the broker", async () => {
+  test("a failed sync of the metadata log stops the broker", async () => {
     await inWorld(async (world) => {
       const { client, machine, broker, send } = world;
       await client.createTopic("orders");
@@ -41,7 +41,7 @@ describe("a disk that fails", () => {
     });
   });
 
-  test("a segment that cannot be read stops the broker", async () => {
+  test("a failed segment read stops the broker", async () => {
     const config = { "naru.hot.tail.bytes": 0 };
     await inWorld(
       async (world) => {
@@ -63,15 +63,15 @@ describe("a disk that fails", () => {
     );
   });
 
-  test("wherever a call fails, what was acknowledged is served afterwards", async () => {
+  test("acknowledged records survive an EIO at any sampled disk call", async () => {
     for (let call = 5; ; call += STRIDE) {
       if ((await failAt(call, "EIO")) === "not reached") break;
     }
   });
 });
 
-describe("a disk that is full", () => {
-  test("produce answers KAFKA_STORAGE_ERROR, and reads go on", async () => {
+describe("a full disk", () => {
+  test("produce returns KAFKA_STORAGE_ERROR while fetches still succeed", async () => {
     await inWorld(async ({ client, machine, send, lines }) => {
       await client.createTopic("orders");
       await send(orders, "before");
@@ -88,7 +88,7 @@ describe("a disk that is full", () => {
     });
   });
 
-  test("no room for a new segment refuses the batch that needs it, and no other", async () => {
+  test("a failed segment roll rejects only the batch that needs the new segment", async () => {
     await inWorld(async (world) => {
       const { client, machine, send, sim } = world;
       await client.createTopic("orders", { configs: { "segment.ms": "1000" } });
@@ -105,7 +105,7 @@ describe("a disk that is full", () => {
     });
   });
 
-  test("a topic for whose metadata there is no room is refused", async () => {
+  test("topic creation fails if the metadata log cannot be appended to", async () => {
     await inWorld(async ({ client, machine, broker }) => {
       const makeRoom = machine.disk.failAt(isOfLog("__cluster_metadata-0", "append"), "ENOSPC");
       assert.equal(await client.createTopic("orders"), "KAFKA_STORAGE_ERROR");
@@ -115,7 +115,7 @@ describe("a disk that is full", () => {
     });
   });
 
-  test("a topic for whose log there is no room is served once there is", async () => {
+  test("a partition whose directory cannot be created comes online once space is free", async () => {
     await inWorld(async (world) => {
       const { client, machine, send, sim } = world;
       const inFolder = ({ path, kind }: { path: string; kind: string }): boolean =>
@@ -132,7 +132,7 @@ describe("a disk that is full", () => {
     });
   });
 
-  test("checkpoints that find no room are written later", async () => {
+  test("a failed checkpoint write is retried once space is free", async () => {
     const name = "log-start-offset-checkpoint";
     const config = { "log.flush.start.offset.checkpoint.interval.ms": 1_000 };
     await inWorld(
@@ -156,7 +156,7 @@ describe("a disk that is full", () => {
     );
   });
 
-  test("wherever a call finds no room, what was acknowledged is served afterwards", async () => {
+  test("acknowledged records survive an ENOSPC at any sampled disk call", async () => {
     for (let call = 7; ; call += STRIDE) {
       if ((await failAt(call, "ENOSPC")) === "not reached") break;
     }
@@ -169,7 +169,7 @@ async function endAndRestart(world: World): Promise<World> {
 }
 
 async function assertServesAgain(world: World, ...values: string[]): Promise<void> {
-  // The power goes as well, so that only what is durable counts.
+  // Also cuts the power, so that only durable data remains.
   const disk = world.machine.disk.crash();
   world.machine.crash();
   const again = await world.restart(disk);

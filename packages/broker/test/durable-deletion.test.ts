@@ -8,7 +8,10 @@ import { afterKill, fillSegments, inWorld, isOfLog, valuesOf, type World } from 
 
 const config = { "log.retention.check.interval.ms": 1_000, "log.segment.delete.delay.ms": 0 };
 
-/** No file gets a new block, but the metadata log still has space in its last one. */
+/**
+ * Simulates a full disk. All appends fail, except those to the metadata log, whose last block still
+ * has free space.
+ */
 function fill(disk: SimulatedDisk) {
   return disk.failAt(
     ({ kind, path }) => kind === "append" && !path.includes("__cluster_metadata"),
@@ -50,7 +53,7 @@ const deletions = [
 ] as const;
 
 for (const [name, startOffset, run] of deletions) {
-  test(`${name} frees space on a full disk, and is not taken for damage`, () =>
+  test(`${name} frees space on a full disk, and is not reported as data loss`, () =>
     inWorld(
       async (world) => {
         await fillSegments(world, orders);

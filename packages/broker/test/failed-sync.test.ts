@@ -1,5 +1,5 @@
-// After a failed sync, the bytes stay readable but are never written. A restart without a reboot
-// must not take them for durable.
+// After a failed sync, the bytes stay readable in the page cache but never reach the disk. A
+// restart without a reboot must not treat them as durable.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { orders } from "./broker-life.ts";

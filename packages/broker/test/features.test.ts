@@ -1,5 +1,5 @@
-// Feature levels through a whole broker: what UpdateFeatures changes, ApiVersions tells, and the
-// folder keeps.
+// Tests feature levels in a complete broker: UpdateFeatures changes them, ApiVersions reports them,
+// and the data directory persists them.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { apis, errorByCode } from "@naru/protocol";
@@ -47,7 +47,7 @@ async function finalized(
 }
 
 describe("feature levels", () => {
-  test("are told as soon as they are changed, and are there in the broker's next life", () =>
+  test("are reported by ApiVersions immediately after an update, and survive a restart", () =>
     inWorld(async ({ client, broker, restart }) => {
       const before = await finalized(client);
       assert.deepEqual(before.levels["metadata.version"], 25);
@@ -64,7 +64,7 @@ describe("feature levels", () => {
       await later.broker.close();
     }));
 
-  test("of metadata.version go down only where no record type is lost", () =>
+  test("of metadata.version can be downgraded only if no record type is lost", () =>
     inWorld(async ({ client }) => {
       const lower = async (maxVersionLevel: number) => {
         const featureUpdates = [{ feature: "metadata.version", maxVersionLevel, upgradeType: 2 }];
@@ -79,7 +79,7 @@ describe("feature levels", () => {
       assert.equal(await raise(client, "metadata.version", 34), "INVALID_UPDATE_VERSION");
     }));
 
-  test("that were answered for are there after a crash", () =>
+  test("survive a crash once the update is acknowledged", () =>
     inWorld(async ({ client, machine, restart }) => {
       assert.equal(await raise(client, "metadata.version", 30), "NONE");
       const later = await restart(machine.disk.crash());

@@ -1,4 +1,4 @@
-// What tests of a whole broker ask of its group coordinator, each in one call.
+// A test client that sends group coordinator requests to a broker, one request per method.
 import { apis, errorByCode, type ErrorName } from "@naru/protocol";
 import {
   decodeDeleteGroupsResponse,
@@ -67,7 +67,7 @@ const KEYS_SINCE_VERSION = 4;
 const NAMED_LEAVERS_SINCE_VERSION = 3;
 const GROUPS_SINCE_VERSION = 8;
 
-/** Who a member is after it has joined. */
+/** The result of a JoinGroup request. */
 export interface Joined {
   readonly error: ErrorName;
   readonly memberId: string;
@@ -120,7 +120,7 @@ export class GroupClient {
     return errorByCode(response.members[0]?.errorCode ?? response.errorCode);
   }
 
-  /** Partition 0 of a topic; without a member, as an administrator does. */
+  /** Commits an offset for partition 0 of a topic. Without `who`, commits like an admin client. */
   async commit(
     groupId: string,
     what: { topic: string; offset: number; topicId?: string; who?: Joined },

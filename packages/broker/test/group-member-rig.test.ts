@@ -1,4 +1,5 @@
-// What members of both protocols have in common: they read, commit, rest, die and come again.
+// Behaviour shared by simulated members of both group protocols. A member heartbeats, fetches and
+// commits, and randomly pauses, crashes or leaves.
 import { errorByCode, type ErrorName } from "@naru/protocol";
 import { GroupClient, groupCodecs } from "./group-client.ts";
 import {
@@ -14,7 +15,7 @@ const REST_MS_MAX = 25_000;
 /** Only this topic has records. */
 const TOPIC = "orders";
 
-/** Not once more with the same connection. */
+/** A retriable failure. The member reconnects before it retries. */
 export class AskAgain extends Error {}
 
 export abstract class GroupMember implements Owner {
@@ -22,7 +23,7 @@ export abstract class GroupMember implements Owner {
   readonly world: GroupWorld;
   validUntilMs = 0;
   isGone = false;
-  /** `<topic id>-<partition>`. */
+  /** The owned partitions, as `<topic id>-<partition>`. */
   protected owned: ReadonlySet<string> = new Set();
   readonly #positions = new Map<string, number>();
   #client: TestClient | undefined;
@@ -33,7 +34,7 @@ export abstract class GroupMember implements Owner {
     world.owners.add(this);
   }
 
-  /** Of the group, or of the member. */
+  /** `epoch` is the generation id in the classic protocol, and the member epoch otherwise. */
   protected abstract readonly identity: { readonly memberId: string; readonly epoch: number };
   protected abstract beat(client: TestClient): Promise<void>;
   protected abstract sayGoodbye(client: TestClient): Promise<void>;
@@ -64,14 +65,17 @@ export abstract class GroupMember implements Owner {
     }
   }
 
-  /** Nobody hears of it again. */
+  /** Stops the member permanently, without leaving the group. */
   die(): void {
     this.isGone = true;
     this.world.owners.delete(this);
     this.#client?.close();
   }
 
-  /** What it has from now on; what it has not any more was given up before it said so. */
+  /**
+   * Replaces the assignment. Removed partitions are revoked at once, before the member acknowledges
+   * the revocation.
+   */
   protected own(partitions: Iterable<string>, sentAtMs: number): void {
     const next = new Set(partitions);
     this.owned = next;
@@ -111,7 +115,7 @@ export abstract class GroupMember implements Owner {
     this.die();
   }
 
-  /** Everything that is there in what it has, and a commit of it. */
+  /** Fetches from each owned partition, and commits the new position. */
   async #read(client: TestClient): Promise<void> {
     for (const name of this.owned) {
       const { topic, partition } = placeOf(this.world, name);
@@ -147,7 +151,7 @@ export abstract class GroupMember implements Owner {
       client.wire.call(groupCodecs.fetch, request as never, 9),
     );
     const [group] = response.groups;
-    if (group?.errorCode !== 0) throw new AskAgain("the offsets cannot be had yet");
+    if (group?.errorCode !== 0) throw new AskAgain("the offsets are not available yet");
     return Math.max(group.topics[0]!.partitions[0]!.committedOffset, 0);
   }
 }

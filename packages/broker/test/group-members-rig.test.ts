@@ -1,5 +1,5 @@
-// Members of the two protocols, as clients behave: they give up what they are told before they say
-// that they have.
+// Simulated members of the classic and consumer group protocols. Like real clients, they stop using
+// a revoked partition before they acknowledge the revocation.
 import assert from "node:assert/strict";
 import { Reader, Writer, apis, errorByCode } from "@naru/protocol";
 import {
@@ -22,20 +22,23 @@ const heartbeat = {
   decode: decodeConsumerGroupHeartbeatResponse,
 };
 const TOPICS = ["orders", "payments"];
-/** Longer than a session: who is silent is not waited for otherwise. */
+/** Longer than the session timeout, so that a rebalance waits until a silent member expires. */
 const REBALANCE_MS = 30_000;
 const VERSION = 1;
 
-/** Errors after which a member begins anew. */
+/** Errors after which a member drops its partitions and rejoins. */
 const FORGOTTEN = /^(UNKNOWN_MEMBER_ID|FENCED_MEMBER_EPOCH|GROUP_ID_NOT_FOUND|ILLEGAL_GENERATION)$/;
 
 export class ConsumerMember extends GroupMember {
   readonly #pattern: string | null;
   #lives = 0;
   #epoch = 0;
-  /** After a lost response the member sends its whole state, and gets its whole assignment. */
+  /**
+   * Set after a lost response. The next heartbeat sends the full state and gets the full
+   * assignment.
+   */
   #isUnsure = false;
-  /** The newest heard: it only grows while it is the same member. */
+  /** The highest member epoch received. It must not decrease for the same member id. */
   #highestEpoch = 0;
 
   constructor(world: GroupWorld, name: string, pattern: string | null) {
@@ -68,7 +71,7 @@ export class ConsumerMember extends GroupMember {
     }
     if (error !== "NONE") throw new AskAgain(error);
     const { memberEpoch, assignment } = response;
-    assert.ok(memberEpoch >= this.#highestEpoch, `${this.name}: ${memberEpoch} again`);
+    assert.ok(memberEpoch >= this.#highestEpoch, `${this.name}: epoch fell to ${memberEpoch}`);
     this.#highestEpoch = memberEpoch;
     this.#isUnsure = false;
     this.#epoch = memberEpoch;
@@ -103,11 +106,11 @@ function listed(owned: ReadonlySet<string>): { topicId: string; partitions: numb
   return Array.from(byTopic, ([topicId, partitions]) => ({ topicId, partitions }));
 }
 
-/** An eager one: it gives up all before it joins. */
+/** A classic member with eager rebalancing: it revokes all partitions before it rejoins. */
 export class ClassicMember extends GroupMember {
   #memberId = "";
   #generationId = -1;
-  /** What its last division as a leader was of; undefined when it is none. */
+  /** The topic metadata of its last assignment as group leader. Undefined for a follower. */
   #divided: string | undefined;
 
   protected get identity(): { readonly memberId: string; readonly epoch: number } {
@@ -116,7 +119,7 @@ export class ClassicMember extends GroupMember {
 
   protected async beat(client: TestClient): Promise<void> {
     if (this.#generationId < 0) return this.#join(client);
-    // A leader sees that topics have changed.
+    // The leader triggers a rebalance when the topic metadata changes.
     if (this.#divided !== undefined && this.#divided !== shapeOf(this.world)) {
       return this.#join(client);
     }
@@ -178,10 +181,13 @@ export class ClassicMember extends GroupMember {
     this.own(namesIn(this.world, response.assignment), sentAtMs);
   }
 
-  /** Others may take long; a broker that is gone ends the connection. */
+  /**
+   * Awaits a JoinGroup or SyncGroup response. The timeout is long because these wait for other
+   * members.
+   */
   async #answered<Response>(response: Promise<Response>): Promise<Response> {
     const late = this.world.sim.clock.after(2 * REBALANCE_MS).then(() => {
-      throw new AskAgain("nobody else comes");
+      throw new AskAgain("the rebalance timed out");
     });
     return Promise.race([response, late]);
   }

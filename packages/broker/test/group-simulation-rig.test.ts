@@ -1,5 +1,5 @@
-// A group of members of both protocols, which come, rest, leave and die while topics change and
-// their broker crashes.
+// Simulates a group with members of both protocols. Members join, pause, leave and crash while
+// topics change and the broker crashes.
 import assert from "node:assert/strict";
 import { apis, errorByCode } from "@naru/protocol";
 import {
@@ -17,7 +17,7 @@ const STEP_MS = 2_000;
 const MEMBERS_MIN = 3;
 const MEMBERS_MAX = 8;
 const PARTITIONS_MAX = 6;
-/** As long as everything that anybody may wait for takes. */
+/** Time limit for the group to converge. It covers every timeout that a member can wait for. */
 const SETTLED_LIMIT_MS = 240_000;
 const NO_ERROR = /^(NONE|TOPIC_ALREADY_EXISTS|INVALID_PARTITIONS|UNKNOWN_TOPIC_OR_PARTITION)$/;
 
@@ -28,7 +28,7 @@ export interface GroupOutcome {
   readonly consumed: number;
 }
 
-/** Runs one seed: chance for a while, and then calm until all is as it should be. */
+/** Runs one seed: a phase of random events, then a fault-free phase until the group converges. */
 export async function simulateGroup(seed: number): Promise<GroupOutcome> {
   const world = new GroupWorld(seed);
   const simulation = new GroupSimulation(world);
@@ -102,7 +102,7 @@ class GroupSimulation {
     );
   }
 
-  /** Some records, somewhere; those that were not answered may be there or not. */
+  /** Produces a few records to a random partition. Only acknowledged records must be consumed. */
   async #write(): Promise<void> {
     const { topics, written } = this.#world;
     const partition = this.#random.integer(topics.get("orders")!.partitionCount);
@@ -128,7 +128,10 @@ class GroupSimulation {
     await this.#changed((client) => client.createTopic(name, { partitions }));
   }
 
-  /** An eager member of a classic group goes by names alone: it would take one for the other. */
+  /**
+   * Skips the deletion while a classic member exists. It identifies topics by name, and would
+   * confuse a recreated topic with the old one.
+   */
   async #deleteTopic(name: string): Promise<void> {
     if (this.#alive().some((member) => member instanceof ClassicMember)) return;
     this.#world.topics.delete(name);
@@ -167,14 +170,14 @@ class GroupSimulation {
     }
   }
 
-  /** Whoever is left has all, each partition one of them, and has read everything. */
+  /** Waits until every partition has exactly one owner and all records are consumed. */
   async #settle(): Promise<void> {
     const world = this.#world;
     world.isCalm = true;
     const endMs = world.nowMs + SETTLED_LIMIT_MS;
     while (!this.#isSettled()) {
       if (this.#broken !== undefined) throw this.#broken;
-      assert.ok(world.nowMs < endMs, `it has not settled: ${this.#picture()}`);
+      assert.ok(world.nowMs < endMs, `the group has not converged: ${this.#picture()}`);
       await world.sim.clock.after(STEP_MS);
     }
   }

@@ -4,11 +4,11 @@ import { simulateGroup } from "./group-simulation-rig.test.ts";
 
 const SEEDS = 5;
 
-// Goal: no partition has two owners at once, as its owners see it; everything that was written is
-// read; nobody's epoch goes back, nor any committed offset; and in the end all is divided.
-// Method: seeds; each is a group of both protocols, whose members and topics come and go while its
-// broker stops and crashes, and then a calm end.
-test("a group keeps its promises through crashes and changes", { timeout: 60_000 }, async () => {
+// Goal: no two members own a partition at the same time, every acknowledged record is consumed,
+// member epochs and committed offsets never decrease, and all partitions end up assigned.
+// Method: each seed runs a group with both protocols. Members and topics come and go while the
+// broker restarts and crashes, and a fault-free phase follows.
+test("group invariants hold through crashes and changes", { timeout: 60_000 }, async () => {
   const sums = { crashes: 0, claims: 0, members: 0, consumed: 0 };
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const outcome = await simulateGroup(seed).catch((error: unknown) => {

@@ -1,4 +1,4 @@
-// One group on a broker that crashes: what its members believe, and what must hold of it.
+// The environment of the group simulation: a broker that crashes, and the invariant checks.
 import assert from "node:assert/strict";
 import { SimulatedRandom, simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import type { Broker } from "../src/server/broker.ts";
@@ -13,7 +13,7 @@ const ANSWER_LIMIT_MS = 3_000;
 const RETRY_MS = 50;
 const DISK_CALLS_MAX = 12;
 const TRIES_MAX = 4_000;
-/** Shorter than a call takes. */
+/** Polling interval, shorter than one disk call. */
 const SHORT_MS = 0.05;
 const config = {
   "offsets.topic.num.partitions": 1,
@@ -25,29 +25,32 @@ const config = {
   "log.retention.ms": -1,
 } as const;
 
-/** Who believes to have a partition, and until when it would be right to. */
+/** A member's own view of the partitions that it owns. */
 export interface Owner {
   readonly name: string;
-  /** A session after it last sent what was answered: from then on others may have what it had. */
+  /**
+   * One session timeout after its last successful request was sent. After that, its partitions may
+   * be reassigned.
+   */
   readonly validUntilMs: number;
   has(partition: string): boolean;
 }
 
-/** The broker, its clients' ways to it, and the judge of what they do. */
+/** Runs the broker, connects clients to it, and checks the invariants. */
 export class GroupWorld {
   readonly sim: SimulatedRuntime;
   readonly random: SimulatedRandom;
   readonly owners = new Set<Owner>();
-  /** `topic-partition` -> what was written and answered. */
+  /** The acknowledged values, by `topic-partition`. */
   readonly written = new Map<string, Set<string>>();
   readonly consumed = new Set<string>();
-  /** Topics that members read, with their partitions. */
+  /** The existing subscribed topics, by name. */
   readonly topics = new Map<string, { id: string; partitionCount: number }>();
-  /** Names of topics, also of those that are gone, by id. */
+  /** Topic names by id, including deleted topics. */
   readonly namesById = new Map<string, string>();
   readonly #committed = new Map<string, number>();
   isOver = false;
-  /** Nobody dies or rests any more. */
+  /** Whether members have stopped pausing, crashing and leaving. */
   isCalm = false;
   crashes = 0;
   claims = 0;
@@ -75,7 +78,7 @@ export class GroupWorld {
     });
   }
 
-  /** The end of this process, clean or not, and the next one. */
+  /** Stops or crashes the broker, and starts a new process after a random delay. */
   async restart(how: "stop" | "crash"): Promise<void> {
     const broker = this.#broker;
     this.#broker = undefined;
@@ -94,7 +97,9 @@ export class GroupWorld {
     await this.start();
   }
 
-  /** Most of what can go wrong does so between a write and its sync. */
+  /**
+   * Waits for a few more disk calls, so that the crash tends to fall between a write and its sync.
+   */
   async #untilDiskIsAsked(): Promise<void> {
     const { disk } = this.#machine;
     const last = disk.callCount + 1 + this.random.integer(DISK_CALLS_MAX);
@@ -112,7 +117,7 @@ export class GroupWorld {
     return this.within(connect(this.sim, this.#broker));
   }
 
-  /** A response that does not come is none. */
+  /** Rejects if the response does not arrive in time. */
   async within<Response>(response: Promise<Response>): Promise<Response> {
     const late = this.sim.clock.after(ANSWER_LIMIT_MS).then(() => {
       throw new Error("no response in time");
@@ -120,7 +125,7 @@ export class GroupWorld {
     return Promise.race([response, late]);
   }
 
-  /** Again and again until it is done: what an operator does. */
+  /** Retries `ask` on a new connection until it returns a value. */
   async insist<Response>(
     ask: (client: TestClient) => Promise<Response | undefined>,
   ): Promise<Response> {
@@ -137,7 +142,7 @@ export class GroupWorld {
     }
   }
 
-  /** Goal: nobody is given what somebody else still has. */
+  /** Asserts that no other member with a valid session owns one of these partitions. */
   claimed(owner: Owner, partitions: Iterable<string>): void {
     if (owner.validUntilMs <= this.nowMs) return;
     for (const partition of partitions) {
@@ -149,7 +154,7 @@ export class GroupWorld {
     }
   }
 
-  /** Goal: who was here before takes nothing back. */
+  /** Asserts that the committed offset of a partition never decreases. */
   committed(partition: string, offset: number, name: string): void {
     const before = this.#committed.get(partition) ?? 0;
     assert.ok(offset >= before, `${name} commits ${offset} of ${partition} after ${before}`);

@@ -12,7 +12,7 @@ async function clientOf(world: World): Promise<GroupClient> {
   return new GroupClient(wire);
 }
 
-/** A member alone in its group, in its first generation or in the next. */
+/** Joins a group as its only member, and retries after MEMBER_ID_REQUIRED. */
 async function joinAlone(client: GroupClient, groupId: string, version?: number): Promise<Joined> {
   const first = await client.join(groupId, "", version);
   if (first.error !== "MEMBER_ID_REQUIRED") return first;
@@ -30,8 +30,8 @@ function versionsOf({ api }: { api: { minVersion: number; maxVersion: number } }
   return Array.from({ length: count }, (_, index) => api.minVersion + index);
 }
 
-describe("groups of a broker", () => {
-  test("join, sync, beat and leave in every version", async () => {
+describe("classic groups in a broker", () => {
+  test("join, sync, heartbeat and leave work in every API version", async () => {
     await inWorld(
       async (world) => {
         const client = await clientOf(world);
@@ -65,7 +65,7 @@ describe("groups of a broker", () => {
     );
   });
 
-  test("commit and fetch offsets in every version", async () => {
+  test("offset commit and fetch work in every API version", async () => {
     await inWorld(
       async (world) => {
         const client = await clientOf(world);
@@ -94,7 +94,7 @@ describe("groups of a broker", () => {
     );
   });
 
-  test("keep acknowledged offsets through a power loss", async () => {
+  test("acknowledged offset commits survive a power loss", async () => {
     for (let seed = 0; seed < 5; seed += 1) {
       await inWorld(
         async (world) => {
@@ -119,7 +119,7 @@ describe("groups of a broker", () => {
     }
   });
 
-  test("lose the offsets of a topic that is deleted", async () => {
+  test("deleting a topic deletes its committed offsets", async () => {
     await inWorld(
       async (world) => {
         const client = await clientOf(world);
@@ -137,7 +137,7 @@ describe("groups of a broker", () => {
     );
   });
 
-  test("do not delay a stop: waiting members are answered", async () => {
+  test("a shutdown completes a waiting JoinGroup with NOT_COORDINATOR", async () => {
     await inWorld(
       async (world) => {
         const client = await clientOf(world);
@@ -151,7 +151,7 @@ describe("groups of a broker", () => {
     );
   });
 
-  test("need as many brokers as offsets.topic.replication.factor", async () => {
+  test("the coordinator is unavailable with fewer brokers than offsets.topic.replication.factor", async () => {
     await inWorld(
       async (world) => {
         const client = await clientOf(world);
@@ -166,7 +166,7 @@ describe("groups of a broker", () => {
     );
   });
 
-  test("refuse sessions outside their limits, and groups without a name", async () => {
+  test("JoinGroup rejects a session timeout below the minimum, and an empty group id", async () => {
     await inWorld(
       async (world) => {
         const client = await clientOf(world);

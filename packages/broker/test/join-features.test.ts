@@ -1,4 +1,5 @@
-// Which finalized features let a broker join. Naru's controller stands in for Apache Kafka's.
+// Tests which finalized features allow a broker to join a cluster. Naru's controller stands in for
+// Apache Kafka's.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";

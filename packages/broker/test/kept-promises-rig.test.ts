@@ -1,4 +1,4 @@
-// The checks of a disk after a crash.
+// Verifies the contents of a disk after a crash.
 import assert from "node:assert/strict";
 import type { Logger } from "@naru/runtime";
 import type { SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
@@ -6,7 +6,8 @@ import { connect, nameOf, orders, startAt, type Promises } from "./broker-life.t
 import { batchOf, type FetchedLog, type Place, type TestClient } from "./test-client.ts";
 
 /**
- * Starts a broker on the disk that is left, and compares it with the responses that clients got.
+ * Starts a broker on the post-crash disk, and checks its data against the responses that clients
+ * received.
  */
 export async function checkPromises(
   sim: SimulatedRuntime,
@@ -19,9 +20,10 @@ export async function checkPromises(
   const topics = await client.topics();
   for (const [name, count] of promises.topics) {
     if (promises.askedToDelete.has(name) && !topics.has(name)) continue;
-    assert.equal(topics.get(name), count, `topic ${name} was answered for`);
+    assert.equal(topics.get(name), count, `topic ${name} was acknowledged`);
   }
-  for (const name of promises.deletedTopics) assert.ok(!topics.has(name), `${name} is back`);
+  for (const name of promises.deletedTopics)
+    assert.ok(!topics.has(name), `deleted topic ${name} has reappeared`);
   for (const [topic, count] of topics) {
     for (let partition = 0; partition < count; partition += 1) {
       await checkLog(client, { topic, partition }, promises);
@@ -29,10 +31,10 @@ export async function checkPromises(
   }
   if (promises.isClean) assert.deepEqual(recoveries(lines), [], "a clean stop needs no recovery");
   else if (!promises.mayBeClean && hasRecords(topics, promises)) {
-    assert.notDeepEqual(recoveries(lines), [], "the start says what it has recovered");
+    assert.notDeepEqual(recoveries(lines), [], "the startup logs the recovery");
   }
   await checkProducer(client, promises, sim.clock.nowMs());
-  assert.ok(!promises.producerIds.has(await client.initProducerId()), "a producer id given twice");
+  assert.ok(!promises.producerIds.has(await client.initProducerId()), "a producer id was reused");
   await broker.close();
 }
 
@@ -48,9 +50,9 @@ async function checkLog(client: TestClient, place: Place, promises: Promises): P
     log.logStartOffset <= (promises.startsAsked.get(name) ?? 0),
     `${name} starts at ${log.logStartOffset}`,
   );
-  // Records that retention may have deleted can be missing. Those that are left must be right.
+  // Records that retention may have deleted can be missing. The remaining records must be correct.
   const isKept = (promises.startsAsked.get(name) ?? 0) < Number.MAX_SAFE_INTEGER;
-  // An offset that a consumer has seen is never given to another record.
+  // An offset that was visible to consumers must never be reused for another record.
   const seenEnd = Math.max(-1, ...(promises.durable.get(name)?.keys() ?? [])) + 1;
   assert.ok(log.highWatermark >= seenEnd, `${name} ends at ${log.highWatermark}, not ${seenEnd}`);
   checkRecords(log, promises.durable.get(name), { what: `${name}, acks=all`, isKept });
@@ -70,7 +72,7 @@ function checkRecords(
   }
 }
 
-/** The producer sends again what it has no response for, and goes on with its sequence. */
+/** Checks that the idempotent producer can retry its last batch and continue its sequence. */
 async function checkProducer(
   client: TestClient,
   { producer }: Promises,
@@ -84,7 +86,7 @@ async function checkProducer(
     const response = await client.produce(orders, batchOf(values, { timestamp, sequence }));
     assert.equal(response.error, "NONE", `sequence ${baseSequence}`);
     if (baseSequence !== last.baseSequence || last.offset === undefined) continue;
-    assert.equal(response.baseOffset, last.offset, "a duplicate is answered with its first offset");
+    assert.equal(response.baseOffset, last.offset, "a duplicate gets its original offset");
   }
 }
 

@@ -1,4 +1,5 @@
-// Many partitions do the same thing at once. The tests count descriptors and disk calls.
+// Tests operations that affect many partitions at once, by counting file descriptors and disk
+// calls.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { DiskCall, SimulatedDisk } from "@naru/runtime/simulated";
@@ -10,7 +11,7 @@ const DAY_MS = 86_400_000;
 const indexes = Array.from({ length: COUNT }, (_, index) => index);
 const config = { "log.retention.check.interval.ms": 5_000, "log.retention.ms": -1 };
 
-/** Creates a topic, and gives each partition a record that is old enough for a roll. */
+/** Creates a topic, and gives each partition a record old enough to trigger a segment roll. */
 async function fill(world: World): Promise<void> {
   await world.client.createTopic("orders", { partitions: COUNT });
   await sendToAll(world, "old", world.sim.clock.nowMs() - 8 * DAY_MS);
@@ -47,7 +48,7 @@ function watchDescriptors(disk: SimulatedDisk): () => number {
   };
 }
 
-test("work on all partitions needs a bounded number of descriptors besides one for each", () =>
+test("operations on all partitions use one descriptor per partition plus a bounded number", () =>
   inWorld(
     async (first) => {
       const { clock } = first.sim;
@@ -118,7 +119,7 @@ test("a retention pass writes the log start offsets once, before it deletes a se
     { config },
   ));
 
-test("a power loss during a retention pass does not look like damage", () =>
+test("a power loss during a retention pass is not reported as data loss", () =>
   inWorld(
     async (first) => {
       await fill(first);
@@ -135,7 +136,7 @@ test("a power loss during a retention pass does not look like damage", () =>
     { config },
   ));
 
-test("partitions that roll together share the writes of the recovery points", () =>
+test("partitions that roll together share the writes of the recovery point checkpoint", () =>
   inWorld(
     async (world) => {
       const path = "/data/recovery-point-offset-checkpoint";

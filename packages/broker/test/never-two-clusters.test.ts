@@ -6,8 +6,8 @@ import { handOverQuorum, readIdentity, writeIdentity } from "../src/tools.ts";
 
 const config = { "process.roles": "broker", "controller.quorum.voters": "100@localhost:9093" };
 
-// Our own controller stands in for Apache Kafka's, which the suite into-the-quorum runs.
-test("a node's folder starts in one way only, before and after its metadata has moved", async () => {
+// Naru's controller stands in for Apache Kafka's, which the into-the-quorum suite uses.
+test("a data directory starts in only one mode, before and after its metadata moves to a quorum", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   const { disk } = runtime;
   const node = { runtime, host: "localhost", port: 9092, dataDir: "/data" };
@@ -42,7 +42,7 @@ test("a node's folder starts in one way only, before and after its metadata has 
     const asVoter = { ...node, dataDir: "/other", config: { ...config, "node.id": 100 } };
     await assert.rejects(startBroker(asVoter), /Node 100 is a controller/);
 
-    // The broker has kept the address of its controller.
+    // The broker has stored its controller's address, so it starts even with a wrong one.
     const gone = { ...config, "controller.quorum.voters": "101@localhost:9193" };
     await (await startBroker({ ...node, config: gone })).close();
     await controller.close();

@@ -1,4 +1,4 @@
-// A single node reports the records that it has lost, and serves all others.
+// A single node reports lost records, and serves the remaining records.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
@@ -49,7 +49,7 @@ for (const [name, damage, left, message] of damages) {
   }
 }
 
-test("a last segment that ends inside a durable batch does not prevent the start", () =>
+test("a last segment that ends inside a durable batch does not prevent startup", () =>
   inWorld(async (world) => {
     await fillSegments(world, orders);
     await world.broker.close();
@@ -59,7 +59,7 @@ test("a last segment that ends inside a durable batch does not prevent the start
   }));
 
 for (const batchIndex of [0, 2]) {
-  test(`a corrupt length in batch ${batchIndex} is not taken for a shortened file`, () =>
+  test(`a corrupt length in batch ${batchIndex} is not mistaken for a truncated file`, () =>
     inWorld(async (world) => {
       await fillSegments(world, orders);
       const restart = afterKill(world, (disk) => {
@@ -96,7 +96,7 @@ test("a transaction whose marker was lost in a gap does not stay open", () =>
     assert.deepEqual(values, ["first", "last"]);
   }));
 
-test("a group coordinator loads a log with a shortened segment", () =>
+test("a group coordinator loads a log with a truncated segment", () =>
   inWorld(
     async (world) => {
       await world.client.createTopic("orders");
@@ -118,7 +118,7 @@ test("a group coordinator loads a log with a shortened segment", () =>
   ));
 
 for (const policy of ["compact", "delete"]) {
-  test(`gaps from compaction are not damage, with cleanup.policy=${policy} afterwards`, () =>
+  test(`gaps from compaction are not reported as data loss, with cleanup.policy=${policy} afterwards`, () =>
     inWorld(async (world) => {
       const configs = {
         "cleanup.policy": "compact",
@@ -139,7 +139,7 @@ for (const policy of ["compact", "delete"]) {
 }
 
 for (const keptBytes of [26, 4_096, 10_000, 1_048_576]) {
-  test(`a journal that was cut to ${keptBytes} bytes counts as lost`, async () => {
+  test(`a journal that was truncated to ${keptBytes} bytes counts as lost`, async () => {
     const rig = new JournalRig({ journalBytes: 67_108_864 });
     await rig.sim.run(async () => {
       await rig.startJournaling();

@@ -1,4 +1,4 @@
-// Changes by operators through a whole broker, and their state after a restart.
+// Tests administrative operations on a complete broker, and their effect after a restart.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
@@ -18,7 +18,7 @@ const describeQuotas = apiCall(
   decodeDescribeClientQuotasResponse,
 );
 
-describe("what operators change", () => {
+describe("administrative operations", () => {
   test("a broker that is unregistered while running registers again at once", async () => {
     await inWorld(async ({ broker, client, send, lines }) => {
       await client.createTopic("orders");
@@ -36,7 +36,7 @@ describe("what operators change", () => {
     });
   });
 
-  test("quotas are there after a restart", async () => {
+  test("client quotas survive a restart", async () => {
     await inWorld(async ({ broker, client, restart }) => {
       const entity = [{ entityType: "user", entityName: "ann" }];
       const ops = [{ key: "producer_byte_rate", value: 1_024, remove: false }];

@@ -43,7 +43,7 @@ class WindowsDisk extends SimulatedDisk {
   }
 }
 
-/** Finds the files in the data directory by any spelling, as Windows and macOS do by default. */
+/** Resolves file names case-insensitively, as Windows and macOS do by default. */
 class CaseInsensitiveDisk extends SimulatedDisk {
   override stat(path: string): DiskEntry | undefined {
     return super.stat(path) ?? super.stat(path.toLowerCase());

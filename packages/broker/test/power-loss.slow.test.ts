@@ -3,20 +3,24 @@ import { test } from "node:test";
 import { crashAt, failSync } from "./crash-runs.ts";
 
 const OUTCOMES = 4;
-/** The second crash: somewhere in the start that recovers from the first one. */
+/** The disk calls at which a second crash interrupts the recovery from the first. */
 const CRASHES_AGAIN = [9, 25, 40, 55, 70, 90, 115];
 
-test("every response outlives a power loss at any disk call", { timeout: 600_000 }, async () => {
-  let crashes = 0;
-  for (let call = 1; ; call += 1) {
-    if ((await crashAt(call, { outcomes: OUTCOMES })) === "lived on") break;
-    crashes += 1;
-  }
-  assert.ok(crashes > 700, `${crashes} crashes`);
-});
+test(
+  "acknowledged writes survive a power loss at any disk call",
+  { timeout: 600_000 },
+  async () => {
+    let crashes = 0;
+    for (let call = 1; ; call += 1) {
+      if ((await crashAt(call, { outcomes: OUTCOMES })) === "lived on") break;
+      crashes += 1;
+    }
+    assert.ok(crashes > 700, `${crashes} crashes`);
+  },
+);
 
 test(
-  "a second power loss while the first is recovered loses nothing",
+  "a second power loss during recovery loses no acknowledged write",
   { timeout: 600_000 },
   async () => {
     for (let call = 60, turn = 0; ; call += 5, turn += 1) {

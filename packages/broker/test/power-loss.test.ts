@@ -4,14 +4,17 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Promises, live, machineOf, startAt } from "./broker-life.ts";
 import { crashAt } from "./crash-runs.ts";
 
-/** Every call while the folder is made, and then one in so many; all of them are a slow test. */
+/**
+ * Crashes at every disk call while the data directory is created, and then at every 13th. The slow
+ * test covers all calls.
+ */
 const EVERY_CALL_UNTIL = 24;
 const STRIDE = 13;
 
-// Goal: nothing that a client was told is lost, and the broker always starts again.
-// Method: turn the machine off before a disk call of two whole lives, start on what is left, and
-// hold it against what was answered.
-test("what was acknowledged outlives a power loss", { timeout: 60_000 }, async () => {
+// Goal: no acknowledged write is lost, and the broker always restarts.
+// Method: cut the power before one disk call of the workload, restart on the resulting disk, and
+// compare its data with the acknowledgements.
+test("acknowledged writes survive a power loss", { timeout: 60_000 }, async () => {
   let crashes = 0;
   for (let call = 1; ; call += call < EVERY_CALL_UNTIL ? 1 : STRIDE) {
     if ((await crashAt(call, { outcomes: 1 })) === "lived on") break;
@@ -20,7 +23,7 @@ test("what was acknowledged outlives a power loss", { timeout: 60_000 }, async (
   assert.ok(crashes > 50, `${crashes} crashes`);
 });
 
-test("one seed, one history of a whole broker and its clients", async () => {
+test("the same seed produces the same trace for a broker and its clients", async () => {
   const histories = [];
   for (let run = 0; run < 2; run += 1) {
     const sim = simulatedRuntime({ seed: "twice" });
@@ -31,9 +34,9 @@ test("one seed, one history of a whole broker and its clients", async () => {
   assert.ok(histories[0]!.events > 1_000);
 });
 
-// Goal: a machine that goes off again and again piles nothing up.
-// Method: twenty starts that end after a few more disk calls each, and one that may end well.
-test("a loop of crashes leaves no files behind", { timeout: 60_000 }, async () => {
+// Goal: repeated crashes do not accumulate files.
+// Method: crash twenty startups, each a few disk calls later than the last, then start normally.
+test("a crash loop leaves no extra files", { timeout: 60_000 }, async () => {
   const sim = simulatedRuntime({ seed: "crash loop" });
   let machine = machineOf(sim, sim.node("broker").disk, "first life");
   await sim.run(live(sim, machine, new Promises()));
@@ -49,7 +52,7 @@ test("a loop of crashes leaves no files behind", { timeout: 60_000 }, async () =
   const broker = await sim.run(startAt(machine));
   await sim.run(broker.close());
   const after = filesOf(machine);
-  // What was there may have been found damaged and left out; nothing may have come.
+  // Recovery may have removed damaged files, but there must be no new files.
   const known = new Set(before);
   const isNew = (path: string): boolean => !known.has(path) && !path.includes("__cluster");
   assert.deepEqual(after.filter(isNew), []);

@@ -47,7 +47,7 @@ test("at the limit, only producers that are new to a partition are rejected", ()
     assert.match(warnings[1]!, /New producer 5 was rejected/);
   }));
 
-test("expired entries make room for new producers", () =>
+test("new producers are accepted after entries expire", () =>
   atLimit(async (world) => {
     assert.equal(await send(world, 5), REJECTED);
     await world.sim.clock.after(62_000);
@@ -55,7 +55,7 @@ test("expired entries make room for new producers", () =>
     assert.equal(await send(world, 0, { baseSequence: 1 }), "NONE");
   }));
 
-test("a pipelined batch does not overtake a rejected one when a deletion makes room", () =>
+test("a pipelined batch does not overtake a rejected one when a topic deletion frees entries", () =>
   atLimit(async (world) => {
     assert.equal(await send(world, 5), REJECTED);
     await world.client.deleteTopic("other");
@@ -64,7 +64,7 @@ test("a pipelined batch does not overtake a rejected one when a deletion makes r
     assert.deepEqual(await valuesOf(world, orders), ["0:0", "5:0", "5:1"]);
   }));
 
-test("a batch that a full disk rejects leaves no entry", () =>
+test("a batch rejected by a full disk leaves no producer entry", () =>
   atLimit(
     async (world) => {
       const freeSpace = world.machine.disk.failAt(({ kind }) => kind === "append", "ENOSPC");

@@ -1,4 +1,4 @@
-// Settings reach what they are for: one of each kind, through a whole broker.
+// Tests in a complete broker that one setting of each kind takes effect.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { apis, errorByCode } from "@naru/protocol";
@@ -32,8 +32,8 @@ async function producerCount(client: TestClient): Promise<number> {
   return response.topics[0]!.partitions[0]!.activeProducers.length;
 }
 
-describe("a setting", () => {
-  test("of producer expiration removes silent producers", () =>
+describe("broker settings", () => {
+  test("producer.id.expiration.ms expires idle producers", () =>
     inWorld(
       async ({ client, sim, broker }) => {
         await client.createTopic("orders");
@@ -44,7 +44,7 @@ describe("a setting", () => {
         assert.equal(await producerCount(client), 1, "a day is the default");
         assert.equal(await setForAllBrokers(client, "producer.id.expiration.ms", "50000"), "NONE");
         await sim.clock.after(25_000);
-        assert.equal(await producerCount(client), 1, "nobody has looked yet");
+        assert.equal(await producerCount(client), 1, "the expiration check has not run yet");
         await sim.clock.after(10_000);
         assert.equal(await producerCount(client), 0);
         await broker.close();
@@ -52,7 +52,7 @@ describe("a setting", () => {
       { config: { "producer.id.expiration.check.interval.ms": 90_000 } },
     ));
 
-  test("of topics that is altered for all brokers reaches open logs", () =>
+  test("a cluster-wide change of a topic default applies to open logs", () =>
     inWorld(async ({ client, send, broker }) => {
       await client.createTopic("orders");
       assert.equal((await send(orders, "x".repeat(500))).error, "NONE");
@@ -63,7 +63,7 @@ describe("a setting", () => {
       await broker.close();
     }));
 
-  test("that forbids deleting topics, or creating them by a Metadata request, has effect", () =>
+  test("topic deletion and automatic topic creation can be disabled", () =>
     inWorld(
       async ({ client, broker }) => {
         await client.createTopic("orders");
@@ -75,7 +75,7 @@ describe("a setting", () => {
       { config: { "delete.topic.enable": "false", "auto.create.topics.enable": "false" } },
     ));
 
-  test("of fetch.max.bytes limits a Fetch below the client's own limit", () =>
+  test("fetch.max.bytes limits a Fetch response below the client's own limit", () =>
     inWorld(
       async ({ client, send, broker }) => {
         await client.createTopic("orders");

@@ -81,7 +81,7 @@ test("without automatic enabling, the error names the upgrade command", () =>
     assert.deepEqual(await assigned(raw), [0]);
   }));
 
-test("assignments and offsets follow a topic that grows, is deleted and is created again", () =>
+test("assignments and offsets follow a topic that gains partitions, is deleted and is recreated", () =>
   inCluster({ config: { "group.share.assignment.interval.ms": 0 } }, async ({ kafka, raw }) => {
     const admin = kafka.admin();
     const starts = async (): Promise<number[]> =>

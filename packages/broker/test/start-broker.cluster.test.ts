@@ -1,4 +1,4 @@
-// Brokers on real sockets and real files, as a program that embeds them sees them.
+// Tests an embedded broker through its public API, with real sockets and files.
 import assert from "node:assert/strict";
 import * as fs from "node:fs/promises";
 import * as net from "node:net";
@@ -26,8 +26,8 @@ async function newFolder(context: TestContext): Promise<string> {
   return path.join(folder, "data");
 }
 
-describe("a broker inside a process", () => {
-  test("keeps everything in memory, several at once, each on a port of its own", async () => {
+describe("an embedded broker", () => {
+  test("runs in memory by default, and several instances get distinct ports", async () => {
     await using one = await startBroker();
     await using two = await startBroker();
     await using three = await startBroker({ config: { "num.partitions": 3 } });
@@ -44,7 +44,7 @@ describe("a broker inside a process", () => {
     }
   });
 
-  test("in memory leaves the disk of the runtime that it is given alone", async () => {
+  test("does not use the given runtime's disk in memory mode", async () => {
     const given = nodeRuntime();
     const refuse = (path: string): never => assert.fail(`the broker used ${path}`);
     Object.assign(given.disk, { makeFolder: refuse, open: refuse, lock: refuse });
@@ -52,7 +52,7 @@ describe("a broker inside a process", () => {
     assert.equal(broker.dataDir, undefined);
   });
 
-  test("in memory takes records of a clock that is years ahead, on a folder none", async (context) => {
+  test("accepts timestamps years in the future in memory mode, but not with a data directory", async (context) => {
     const timestamp = runtime.clock.nowMs() + 5 * 365 * 24 * 3_600_000;
     const responses: string[] = [];
     for (const options of [{ memory: true }, { dataDir: await newFolder(context) }]) {
@@ -65,7 +65,7 @@ describe("a broker inside a process", () => {
     assert.deepEqual(responses, ["NONE", "INVALID_TIMESTAMP"]);
   });
 
-  test("serves soon after the call", async (context) => {
+  test("accepts a write right after startup (reports the latency)", async (context) => {
     const startedMs = performance.now();
     await using broker = await startBroker({ dataDir: await newFolder(context) });
     const listensMs = performance.now() - startedMs;
@@ -79,7 +79,7 @@ describe("a broker inside a process", () => {
     client.close();
   });
 
-  test("keeps its data in a folder from one start to the next", async (context) => {
+  test("keeps its cluster id and records in the data directory across restarts", async (context) => {
     const dataDir = await newFolder(context);
     let clusterId: string;
     {
@@ -99,12 +99,12 @@ describe("a broker inside a process", () => {
     client.close();
   });
 
-  test("closes while a fetch waits, and answers it", async () => {
+  test("completes a waiting fetch when it closes", async () => {
     const broker = await startBroker();
     const client = await connect(broker);
     await client.createTopic("orders");
     const waiting = client.fetch(orders, 0, { maxWaitMs: 60_000 });
-    // A response to a later request of another connection says that the fetch has arrived.
+    // Round trips on another connection ensure that the broker has received the fetch.
     const other = await connect(broker);
     await other.topics();
     await other.topics();
@@ -114,7 +114,7 @@ describe("a broker inside a process", () => {
     await broker.closed;
   });
 
-  test("may be closed twice, and at once", async () => {
+  test("can be closed twice concurrently", async () => {
     const broker = await startBroker();
     await Promise.all([broker.close(), broker.close()]);
     await broker.closed;
@@ -122,8 +122,8 @@ describe("a broker inside a process", () => {
   });
 });
 
-describe("a start that fails", () => {
-  test("because another holds the folder leaves that one alone", async (context) => {
+describe("a failed startup", () => {
+  test("on a locked data directory does not affect the running broker", async (context) => {
     const dataDir = await newFolder(context);
     await using broker = await startBroker({ dataDir });
     await assert.rejects(startBroker({ dataDir }), (error: Error & { code?: string }) => {
@@ -136,7 +136,7 @@ describe("a start that fails", () => {
     client.close();
   });
 
-  test("because the port is taken leaves no lock and no listener behind", async (context) => {
+  test("on a port that is in use releases the lock and the other listeners", async (context) => {
     const dataDir = await newFolder(context);
     const taken = net.createServer().listen(0, "127.0.0.1");
     await new Promise((resolve) => taken.once("listening", resolve));
@@ -158,7 +158,7 @@ describe("a start that fails", () => {
     );
   });
 
-  test("because of its settings says all that is wrong, and touches nothing", async (context) => {
+  test("with invalid settings reports all errors, and does not create the data directory", async (context) => {
     const dataDir = await newFolder(context);
     const options: BrokerOptions = {
       dataDir,

@@ -7,9 +7,9 @@ import { WireClient } from "./wire-client.ts";
 import { TestClient, codecs } from "./test-client.ts";
 import { inWorld } from "./world.ts";
 
-// Goal: no client ever sees a cluster without brokers, or a topic without its leader.
-// Method: a client that tries to connect from the first moment of a start on, and asks at once.
-test("clients that connect while the broker starts are answered when it is ready", async () => {
+// Goal: a client never sees a cluster without brokers, or a topic without a leader.
+// Method: a client tries to connect throughout the startup, and requests metadata immediately.
+test("a client that connects during startup gets its response once the broker is ready", async () => {
   for (let seed = 0; seed < 10; seed += 1) {
     const sim = simulatedRuntime({ seed });
     const machine = machineOf(sim, sim.node("broker").disk, "life 0");
@@ -40,7 +40,7 @@ test("clients that connect while the broker starts are answered when it is ready
   }
 });
 
-test("clients are told the machine's canonical name where a listener has no host", async () => {
+test("a listener without a host advertises the machine's canonical host name", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const runtime = machineOf(sim, sim.node("broker").disk, "life 0");
   const script = async (listeners: string, advertised: string): Promise<void> => {
@@ -64,7 +64,7 @@ test("clients are told the machine's canonical name where a listener has no host
   await sim.run(script("PLAINTEXT://0.0.0.0:9092", "PLAINTEXT://proxy:9092"));
 });
 
-test("a topic that is deleted and created again begins at offset 0", async () => {
+test("a deleted and recreated topic starts at offset 0", async () => {
   // The checkpoints of the deleted topic must not apply to the new one.
   const config = {
     "log.flush.offset.checkpoint.interval.ms": 500,
@@ -92,7 +92,7 @@ test("a topic that is deleted and created again begins at offset 0", async () =>
   );
 });
 
-test("leftover folders of a crash are tidied and logged", async () => {
+test("directories left over from a crash are cleaned up and logged", async () => {
   await inWorld(async (world) => {
     const { client, broker, machine } = world;
     await client.createTopic("orders");
@@ -118,7 +118,7 @@ test("leftover folders of a crash are tidied and logged", async () => {
   });
 });
 
-test("damaged checkpoints lose no records", async () => {
+test("corrupt checkpoint files cause no data loss", async () => {
   const config = { "log.flush.offset.checkpoint.interval.ms": 500 };
   await inWorld(
     async (world) => {
@@ -156,7 +156,7 @@ test("a stopped broker does not remove the files of a deleted topic", async () =
     await world.send(orders, "a");
     await client.deleteTopic("orders");
     await broker.close();
-    // The next one removes what was left, and then the time of the first one comes.
+    // The next broker removes the leftover files. Then the first broker's deletion delay elapses.
     const again = await world.restart();
     assert.deepEqual(await again.client.topics(), new Map());
     await sim.clock.after(120_000);

@@ -1,4 +1,4 @@
-// What tests of a whole broker ask of it, each in one call.
+// A test client that sends common requests to a broker, one operation per method.
 import {
   RecordBatchBuilder,
   ZERO_UUID,
@@ -74,7 +74,7 @@ export const codecs = {
   produce: { api: apis.Produce, encode: encodeProduceRequest, decode: decodeProduceResponse },
 };
 
-/** The newest versions of Produce and Fetch that name topics by name. */
+/** The newest version of Produce and Fetch that identifies topics by name. */
 const VERSION_WITH_NAMES = 12;
 const TOPIC_RESOURCE = 2;
 const SET = 0;
@@ -95,7 +95,7 @@ export interface FetchedLog {
   readonly highWatermark: number;
   /** Offset -> value. */
   readonly records: ReadonlyMap<number, string>;
-  /** The response had bytes, be it of control batches only. */
+  /** The offset after the last fetched batch, including control batches. */
   readonly endOffset: number;
 }
 
@@ -139,7 +139,7 @@ export class TestClient {
     return { error: errorByCode(errorCode), baseOffset };
   }
 
-  /** One Fetch of one partition. */
+  /** Sends one Fetch request for one partition. */
   async fetch(
     { topic, partition }: Place,
     fetchOffset: number,
@@ -175,7 +175,7 @@ export class TestClient {
     };
   }
 
-  /** The whole partition from its start, by as many fetches as it takes. */
+  /** Fetches a whole partition from its log start offset. */
   async fetchAll(place: Place): Promise<FetchedLog> {
     const start = await this.offset(place, -2);
     const records = new Map<number, string>();
@@ -187,7 +187,7 @@ export class TestClient {
     }
   }
 
-  /** -2: the earliest, -1: the end. */
+  /** Sends ListOffsets. Timestamp -2 returns the earliest offset, and -1 the latest. */
   async offset({ topic: name, partition }: Place, timestamp: number): Promise<number> {
     const asked = { partitionIndex: partition, timestamp };
     const response = await this.wire.call(codecs.listOffsets, {
@@ -220,7 +220,7 @@ export class TestClient {
     return response.producerId;
   }
 
-  /** How many partitions each topic has. */
+  /** Returns the partition count of each topic. */
   async topics(): Promise<Map<string, number>> {
     const response = await this.wire.call(codecs.metadata, { topics: null });
     return new Map(response.topics.map(({ name, partitions }) => [name ?? "", partitions.length]));
@@ -231,7 +231,7 @@ export class TestClient {
   }
 }
 
-/** A batch with these values, of an idempotent producer where a sequence is given. */
+/** Builds a record batch with these values. The batch is idempotent if `sequence` is given. */
 export function batchOf(
   values: readonly string[],
   options: { timestamp: number; sequence?: Sequence },

@@ -1,11 +1,11 @@
-// What is known of the transactions of a simulated life, and what that allows anybody to see.
+// Tracks the known state of each simulated transaction, and checks what consumers see against it.
 import assert from "node:assert/strict";
 import { nameOf } from "./broker-life.ts";
 import type { Place } from "./test-client.ts";
 
 /**
  * open ──> asked to commit ──> committed
- *   └────> aborted (by its end, by who came after it, or by a crash: nothing else is possible)
+ *   └────> aborted (explicitly, by fencing, or after a crash)
  */
 type Knowledge = "open" | "asked to commit" | "committed" | "aborted";
 
@@ -13,9 +13,9 @@ export interface LedgerEntry {
   readonly producer: number;
   readonly number: number;
   knowledge: Knowledge;
-  /** Its records that were answered for, by place: the values, in order. */
+  /** The acknowledged values in order, by partition. */
   readonly values: Map<string, string[]>;
-  /** Where its first record of each place is. */
+  /** The offset of its first record in each partition. */
   readonly firstOffsets: Map<string, number>;
   hasOffset: boolean;
 }
@@ -36,7 +36,7 @@ export class TransactionLedger {
     return entry;
   }
 
-  /** From here on nothing that this producer has left open can be committed. */
+  /** Marks the producer's open transactions as aborted, because they can no longer commit. */
   fence(producer: number): void {
     for (const entry of this.entries) {
       if (entry.producer === producer && entry.knowledge === "open") entry.knowledge = "aborted";
@@ -49,7 +49,7 @@ export class TransactionLedger {
     if (!entry.firstOffsets.has(name)) entry.firstOffsets.set(name, record.offset);
   }
 
-  /** Nothing is seen that nobody has asked to commit. */
+  /** Asserts that every value belongs to a transaction whose commit was requested. */
   checkSeen(values: readonly string[]): void {
     for (const value of values) {
       const { knowledge } = this.#entryOf(value);
@@ -69,19 +69,19 @@ export class TransactionLedger {
     }
   }
 
-  /** At the end, when nothing is open: each transaction is there whole, or not at all. */
+  /** Asserts that each transaction is either complete or absent. No transaction may be open. */
   checkOutput(output: ReadonlyMap<string, readonly string[]>): void {
     const all = [...output.values()].flat();
-    assert.equal(new Set(all).size, all.length, "nothing is there twice");
+    assert.equal(new Set(all).size, all.length, "no record is duplicated");
     this.checkSeen(all);
     for (const entry of this.entries) {
       if (!this.isThere(entry, all)) {
-        assert.notEqual(entry.knowledge, "committed", `transaction ${entry.number} is there`);
+        assert.notEqual(entry.knowledge, "committed", `transaction ${entry.number} is missing`);
         continue;
       }
       for (const [place, values] of entry.values) {
         const own = output.get(place)!.filter((value) => this.#entryOf(value) === entry);
-        assert.deepEqual(own, values, `transaction ${entry.number} is whole in ${place}`);
+        assert.deepEqual(own, values, `transaction ${entry.number} is complete in ${place}`);
       }
     }
     for (const values of output.values()) this.#checkOrder(values);

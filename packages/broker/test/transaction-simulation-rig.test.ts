@@ -1,5 +1,5 @@
-// Lives of a broker, each ended by a power loss or a clean stop at a point of chance, in which
-// transactional producers of both kinds write and a read_committed reader looks on.
+// Simulates several broker runs, each ended by a clean shutdown or a power loss at a random point.
+// Old and new transactional producers write while a read_committed consumer checks what is visible.
 import assert from "node:assert/strict";
 import type { ErrorName } from "@naru/protocol";
 import { SimulatedRandom, simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
@@ -21,7 +21,7 @@ import type { WireClient } from "./wire-client.ts";
 const PRODUCERS = 3;
 const LIVES = 3;
 const TRANSACTIONS_A_LIFE = 4;
-/** About as many as a life has. */
+/** Approximate number of disk calls in one broker run. */
 const DISK_CALLS = 1_200;
 const READ_EVERY_MS = 3;
 const RETRY_MS = 5;
@@ -32,7 +32,7 @@ const places: readonly Place[] = [
   { topic: "payments", partition: 0 },
 ];
 
-/** Counts of what happened in a run, with which a test checks that it was no empty one. */
+/** Event counts of a simulation, which let a test check that it was not trivial. */
 export interface SimulatedOutcome {
   readonly crashes: number;
   readonly committed: number;
@@ -40,7 +40,7 @@ export interface SimulatedOutcome {
   readonly unknown: number;
 }
 
-/** Runs one seed, and checks what its readers see on the way and at the end. */
+/** Runs one seed, and checks what consumers see during the run and at its end. */
 export async function simulate(seed: number): Promise<SimulatedOutcome> {
   const sim = simulatedRuntime({ seed });
   const chance = new SimulatedRandom(`lives of ${seed}`);
@@ -95,7 +95,7 @@ async function live(life: Life, start: Start): Promise<void> {
   if (random.next() < 0.5) await broker.close();
 }
 
-/** Looks at all places again and again, and believes nothing that the ledger does not allow. */
+/** Repeatedly reads all partitions, and checks the results against the ledger. */
 async function read(
   { sim, ledger }: Pick<Life, "sim" | "ledger">,
   wire: WireClient,
@@ -111,7 +111,7 @@ async function read(
   }
 }
 
-/** One transactional id, with the producer that uses it now. */
+/** Runs transactions for one transactional id, with a succession of producers. */
 class Writer {
   readonly #life: Life;
   readonly #index: number;
@@ -141,7 +141,7 @@ class Writer {
     }
   }
 
-  /** The next producer with this id, which may be of another generation of clients. */
+  /** Starts a new producer with this transactional id, randomly with old or new API versions. */
   async #next(): Promise<TransactionalClient> {
     const { sim, random, ledger } = this.#life;
     const { wire } = await connect(sim, this.#broker);
@@ -177,7 +177,7 @@ class Writer {
     if (!isAborted) entry.knowledge = "committed";
   }
 
-  /** Another producer has the id now: batches of the earlier one are refused. */
+  /** Asserts that a fenced producer can neither produce nor commit. */
   async #haunt(zombie: TransactionalClient): Promise<void> {
     const isFenced = (error: ErrorName): void =>
       assert.match(error, /^(PRODUCER_FENCED|INVALID_PRODUCER_EPOCH|INVALID_TXN_STATE)$/);
@@ -189,7 +189,7 @@ class Writer {
     for (let tries = 1; ; tries += 1) {
       const error = await ask();
       if (error === "NONE") return;
-      // What client libraries answer by asking again.
+      // The errors that client libraries retry.
       const passes = /^(CONCURRENT_TRANSACTIONS|NOT_ENOUGH_REPLICAS|COORDINATOR_|NOT_COORDINATOR)/;
       assert.ok(passes.test(error) && tries < TRIES_MAX, `producer ${this.#index}: ${error}`);
       await this.#life.sim.clock.after(RETRY_MS);
@@ -207,14 +207,14 @@ async function check(
   for (let index = 0; index < PRODUCERS; index += 1) {
     await new GroupClient(wire).find(groupOf(index));
     ledger.fence(index);
-    // Whatever is open or decided is brought to its end.
+    // InitProducerId completes any open or prepared transaction.
     await new TransactionalClient(wire, `t${index}`).init();
   }
   if (ledger.entries.length > 0) {
     const output = new Map<string, readonly string[]>();
     for (const place of places) {
       const { values, lastStableOffset, highWatermark } = await readCommitted(wire, place);
-      assert.equal(lastStableOffset, highWatermark, "nothing hangs");
+      assert.equal(lastStableOffset, highWatermark, "no transaction is hanging");
       output.set(nameOf(place), values);
     }
     ledger.checkOutput(output);
@@ -224,7 +224,7 @@ async function check(
         (entry) => entry.producer === index && entry.hasOffset && ledger.isThere(entry, all),
       );
       const offset = await stableOffset(wire, groupOf(index));
-      assert.equal(offset, last?.number ?? -1, `the offset of producer ${index} is its last's`);
+      assert.equal(offset, last?.number ?? -1, `the committed offset of producer ${index}`);
     }
   }
   await broker.close();
@@ -243,7 +243,7 @@ function startAt(machine: ReturnType<typeof machineOf>): Promise<Broker> {
     config: {
       "transaction.state.log.num.partitions": 2,
       "offsets.topic.num.partitions": 2,
-      // The clients' records are from 1970.
+      // The test records have timestamps from 1970.
       "log.retention.ms": -1,
     },
   });

@@ -6,7 +6,7 @@ const FIRST_SEED = 1_000;
 const SEEDS = 200;
 
 test(
-  "transactions of several producers outlive many power losses",
+  "transactions of several producers stay atomic across many power losses",
   { timeout: 600_000 },
   async () => {
     let unknown = 0;
@@ -16,6 +16,6 @@ test(
       });
       unknown += outcome.unknown;
     }
-    assert.ok(unknown > SEEDS / 10, `${unknown} ends without a response`);
+    assert.ok(unknown > SEEDS / 10, `${unknown} commits with an unknown outcome`);
   },
 );

@@ -1,4 +1,4 @@
-// What tests of a whole broker do as a transactional producer and as its readers.
+// A transactional producer and read_committed reads for broker tests.
 import {
   RecordBatchBuilder,
   apis,
@@ -61,7 +61,7 @@ export const transactionCodecs = {
   },
 };
 
-/** Versions of one generation of clients. */
+/** The API versions that one generation of clients uses. */
 export interface ClientVersions {
   readonly produce: number;
   readonly commitOffsets: number;
@@ -76,7 +76,7 @@ const TRANSACTIONS = 1;
 const READ_COMMITTED = 1;
 const TRIES_MAX = 50;
 
-/** One transactional id, used as a client library does. */
+/** A minimal transactional producer for one transactional id. */
 export class TransactionalClient {
   readonly #wire: WireClient;
   readonly #transactionalId: string;
@@ -84,7 +84,7 @@ export class TransactionalClient {
   readonly #sequences = new Map<string, number>();
   producerId = -1;
   producerEpoch = -1;
-  /** Of the last batch that was taken. */
+  /** The base offset of the last accepted batch. */
   baseOffset = -1;
 
   constructor(wire: WireClient, transactionalId = "t", versions = newVersions) {
@@ -105,7 +105,7 @@ export class TransactionalClient {
     this.producerEpoch = response.producerEpoch;
   }
 
-  /** One record in a batch of its own; only an old client adds partitions itself. */
+  /** Produces one record in its own batch. With old versions, call `addPartition` first. */
   async produce(place: Place, value: string): Promise<ErrorName> {
     const name = `${place.topic}-${place.partition}`;
     const baseSequence = this.#sequences.get(name) ?? 0;
@@ -164,7 +164,7 @@ export class TransactionalClient {
     return errorByCode(response.errorCode);
   }
 
-  /** The offset of partition 0 of `orders`. */
+  /** Commits an offset for partition 0 of `orders` in the transaction. */
   async commitOffset(groupId: string, committedOffset: number): Promise<ErrorName> {
     const { producerId, producerEpoch } = this;
     const partition = { partitionIndex: 0, committedOffset, committedMetadata: null };
@@ -206,7 +206,7 @@ export class TransactionalClient {
     });
   }
 
-  /** As client libraries do with the errors that pass. */
+  /** Retries on retriable coordinator errors, as client libraries do. */
   async #untilReady<Response extends { readonly errorCode: number }>(
     ask: () => Promise<Response>,
   ): Promise<Response> {
@@ -232,8 +232,8 @@ export interface CommittedRead {
 }
 
 /**
- * What a read_committed consumer sees from `fetchOffset` on, by as many fetches as it takes; each
- * waits as long as it is told to.
+ * Returns the records that a read_committed consumer sees from `fetchOffset` on. Each fetch waits
+ * for up to `maxWaitMs`.
  */
 export async function readCommitted(
   wire: WireClient,
@@ -275,7 +275,10 @@ async function fetchCommitted(
   return { bytes: records ?? new Uint8Array(0), lastStableOffset, highWatermark, aborted };
 }
 
-/** A consumer's rule: from its first offset on a producer is passed over, up to its marker. */
+/**
+ * Filters like a consumer: skips a producer's batches from the first offset of an aborted
+ * transaction to its marker.
+ */
 function committedValues(
   bytes: Uint8Array,
   aborted: readonly { readonly producerId: number; readonly firstOffset: number }[],
@@ -295,7 +298,7 @@ function committedValues(
   return values;
 }
 
-/** What a group has committed for partition 0 of `orders`, as a consumer of transactions asks. */
+/** Returns a group's committed offset for partition 0 of `orders`, with `requireStable` set. */
 export async function stableOffset(wire: WireClient, groupId: string): Promise<number | ErrorName> {
   const topics = [{ name: "orders", partitionIndexes: [0] }];
   const request = { groups: [{ groupId, topics }], requireStable: true };

@@ -18,13 +18,13 @@ const STRIDE = 11;
 const orders = { topic: "orders", partition: 0 };
 const payments = { topic: "payments", partition: 0 };
 
-/** What the client knows of each transaction, by its number from 1 on. */
+/** The state of a transaction as the client knows it. */
 type Knowledge = "open" | "asked to commit" | "committed" | "aborted";
 
-// Goal: a transaction is there whole or not at all, whenever the machine goes off.
-// Method: turn it off before a disk call of a life of transactions, each with a record in two
-// topics and an offset; start again, end what is open, and look at all three.
-test("a transaction outlives a power loss whole, or not at all", { timeout: 120_000 }, async () => {
+// Goal: a transaction is atomic, whenever the power fails.
+// Method: each transaction writes to two topics and commits an offset. Cut the power before one
+// disk call, restart, complete any open transaction, and compare both topics and the offset.
+test("a transaction is atomic across a power loss", { timeout: 120_000 }, async () => {
   let crashes = 0;
   for (let call = 1; ; call += STRIDE) {
     if ((await crashAt(call)) === "lived on") break;
@@ -85,15 +85,15 @@ async function check(
   const { wire } = await connect(sim, broker);
   if (known.size === 0) return await broker.close();
   await new GroupClient(wire).find(GROUP);
-  // Whatever is open or decided is brought to its end first.
+  // InitProducerId completes any open or prepared transaction.
   await new TransactionalClient(wire, "t").init();
   const seen: number[][] = [];
   for (const place of [orders, payments]) {
     const { values, lastStableOffset, highWatermark } = await readCommitted(wire, place);
-    assert.equal(lastStableOffset, highWatermark, "nothing hangs");
+    assert.equal(lastStableOffset, highWatermark, "no transaction is hanging");
     seen.push(values.map(Number));
   }
-  assert.deepEqual(seen[0], seen[1], "both topics have it, or none");
+  assert.deepEqual(seen[0], seen[1], "both topics have the same transactions");
   const numbers = seen[0]!;
   assert.deepEqual(
     numbers,
@@ -106,7 +106,7 @@ async function check(
       assert.ok(!numbers.includes(number), `${number} is not there`);
     }
   }
-  assert.equal(await stableOffset(wire, GROUP), numbers.at(-1) ?? -1, "the offset is the last's");
+  assert.equal(await stableOffset(wire, GROUP), numbers.at(-1) ?? -1, "the last committed offset");
   await broker.close();
 }
 
@@ -119,7 +119,7 @@ function startAt(machine: SimulatedNode): Promise<Broker> {
     config: {
       "transaction.state.log.num.partitions": 1,
       "offsets.topic.num.partitions": 1,
-      // The clients' records are from 1970.
+      // The test records have timestamps from 1970.
       "log.retention.ms": -1,
     },
   });

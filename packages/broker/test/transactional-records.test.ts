@@ -56,8 +56,8 @@ async function producersOf(wire: WireClient) {
   return response.topics[0]!.partitions[0]!.activeProducers;
 }
 
-describe("records of a transaction", () => {
-  transactionTest("are seen by read_committed once it is committed", async (world) => {
+describe("transactional records", () => {
+  transactionTest("are visible to read_committed after the commit", async (world) => {
     const { wire, producer } = await begun(world);
     assert.equal(await producer.produce(orders, "a"), "NONE");
     assert.equal(await producer.produce(orders, "b"), "NONE");
@@ -69,7 +69,7 @@ describe("records of a transaction", () => {
     assert.deepEqual([ended.values, ended.lastStableOffset], [["a", "b"], 3]);
   });
 
-  transactionTest("are never seen when it is aborted, and their list says so", async (world) => {
+  transactionTest("are hidden after an abort, and listed as aborted", async (world) => {
     const { wire, producer } = await begun(world);
     const { producerId } = producer;
     await producer.produce(orders, "a");
@@ -84,7 +84,7 @@ describe("records of a transaction", () => {
     assert.deepEqual([later.values, later.aborted], [["b"], []]);
   });
 
-  transactionTest("wake a read_committed consumer that waits, and only then", async (world) => {
+  transactionTest("complete a waiting read_committed fetch only on commit", async (world) => {
     const { producer } = await begun(world);
     await producer.produce(orders, "a");
     const reader = await wireOf(world);
@@ -99,11 +99,11 @@ describe("records of a transaction", () => {
     await producer.end("commit");
     await reading;
     assert.deepEqual(read, ["a", "b"]);
-    assert.ok(world.sim.clock.nowMs() - before < 1_000, "long before it would have given up");
+    assert.ok(world.sim.clock.nowMs() - before < 1_000, "well before the fetch timeout");
   });
 
   transactionTest(
-    "of an older client are refused until it has added their partition",
+    "from an old client are rejected until the partition is added to the transaction",
     async (world) => {
       const { wire, producer } = await begun(world, "t", oldVersions);
       assert.equal(await producer.produce(orders, "a"), "INVALID_TXN_STATE");
@@ -118,7 +118,7 @@ describe("records of a transaction", () => {
     },
   );
 
-  transactionTest("of two producers end each on its own", async (world) => {
+  transactionTest("of two producers commit and abort independently", async (world) => {
     const { wire, producer: one } = await begun(world);
     const two = new TransactionalClient(wire, "u");
     await two.init();
@@ -133,7 +133,7 @@ describe("records of a transaction", () => {
     assert.deepEqual((await readCommitted(wire, orders)).values, ["one"]);
   });
 
-  transactionTest("of a producer that is fenced are refused", async (world) => {
+  transactionTest("from a fenced producer are rejected", async (world) => {
     const { wire, producer: old } = await begun(world);
     await old.produce(orders, "a");
     const young = new TransactionalClient(wire, "t");
@@ -145,7 +145,7 @@ describe("records of a transaction", () => {
     assert.deepEqual((await readCommitted(wire, orders)).values, ["c"]);
   });
 
-  transactionTest("are told of by DescribeProducers", async (world) => {
+  transactionTest("are reported by DescribeProducers", async (world) => {
     const { wire, producer } = await begun(world);
     await world.send(orders, "plain");
     await producer.produce(orders, "a");
@@ -159,14 +159,14 @@ describe("records of a transaction", () => {
     await producer.end("commit");
     await producer.init();
     const [ended] = await producersOf(wire);
-    assert.equal(ended?.producerEpoch, producerEpoch + 1, "the marker has raised it");
+    assert.equal(ended?.producerEpoch, producerEpoch + 1, "the marker bumps the epoch");
     assert.deepEqual(
       [ended?.lastSequence, ended?.coordinatorEpoch, ended?.currentTxnStartOffset],
       [-1, 0, -1],
     );
   });
 
-  transactionTest("outlive the broker with their state", async (world) => {
+  transactionTest("stay uncommitted across a broker restart", async (world) => {
     const { producer } = await begun(world);
     await producer.produce(orders, "a");
     await world.broker.close();
@@ -181,10 +181,10 @@ describe("records of a transaction", () => {
   });
 });
 
-describe("offsets of a transaction", () => {
+describe("transactional offsets", () => {
   for (const versions of [newVersions, oldVersions]) {
     const name = `TxnOffsetCommit ${versions.commitOffsets}`;
-    transactionTest(`count once it is committed (${name})`, async (world) => {
+    transactionTest(`take effect only on commit (${name})`, async (world) => {
       const { wire, producer } = await begun(world, "t", versions);
       await new GroupClient(wire).find("g");
       const addOffsets = async (): Promise<void> => {
@@ -194,7 +194,7 @@ describe("offsets of a transaction", () => {
       assert.equal(await producer.commitOffset("g", 5), "NONE");
       assert.equal(await stableOffset(wire, "g"), "UNSTABLE_OFFSET_COMMIT");
       const asked = await new GroupClient(wire).committed("g", { topic: "orders" });
-      assert.equal(asked, -1, "who does not ask for stable ones gets the old one");
+      assert.equal(asked, -1, "without requireStable, the previous offset is returned");
       assert.equal(await producer.end("commit"), "NONE");
       await producer.init();
       assert.equal(await stableOffset(wire, "g"), 5);
@@ -207,7 +207,7 @@ describe("offsets of a transaction", () => {
   }
 
   transactionTest(
-    "of an older client are refused until it has added their partition",
+    "from an old client are rejected until the partition is added to the transaction",
     async (world) => {
       const { wire, producer } = await begun(world, "t", oldVersions);
       await new GroupClient(wire).find("g");
@@ -215,7 +215,7 @@ describe("offsets of a transaction", () => {
     },
   );
 
-  transactionTest("are refused for what is not there", async (world) => {
+  transactionTest("are rejected for an empty group id or a deleted topic", async (world) => {
     const { wire, producer } = await begun(world);
     await new GroupClient(wire).find("g");
     assert.equal(await producer.commitOffset("", 5), "INVALID_GROUP_ID");
@@ -223,7 +223,7 @@ describe("offsets of a transaction", () => {
     assert.equal(await producer.commitOffset("g", 5), "UNKNOWN_TOPIC_OR_PARTITION");
   });
 
-  transactionTest("of a fenced producer leave the group's coordinator unharmed", async (world) => {
+  transactionTest("from a fenced producer cause no coordinator reload", async (world) => {
     const { wire, producer: old } = await begun(world);
     await new GroupClient(wire).find("g");
     await old.commitOffset("g", 5);
@@ -234,7 +234,7 @@ describe("offsets of a transaction", () => {
     assert.ok(!world.lines.some((line) => line.includes("Reloading the state from the log")));
   });
 
-  transactionTest("are decided by a marker after a restart, too", async (world) => {
+  transactionTest("can be committed after a broker restart", async (world) => {
     const { wire: before, producer } = await begun(world);
     await new GroupClient(before).find("g");
     await producer.commitOffset("g", 5);
@@ -255,7 +255,7 @@ describe("offsets of a transaction", () => {
 
 describe("WriteTxnMarkers", () => {
   transactionTest(
-    "ends a transaction that no coordinator knows of",
+    "aborts a hanging transaction that no coordinator tracks",
     async (world) => {
       const wire = await wireOf(world);
       await world.client.createTopic("orders");
@@ -266,7 +266,7 @@ describe("WriteTxnMarkers", () => {
       await world.send(orders, "plain");
       assert.deepEqual((await readCommitted(wire, orders)).values, []);
       const [hanging] = await producersOf(wire);
-      // As kafka-transactions does with what DescribeProducers says.
+      // Builds the marker from the DescribeProducers response, as kafka-transactions.sh does.
       const marker = {
         producerId: hanging!.producerId,
         producerEpoch: hanging!.producerEpoch,
@@ -292,7 +292,7 @@ describe("WriteTxnMarkers", () => {
         markers: [{ ...marker, producerEpoch: -1 }],
       });
       const refused = again.markers[0]!.topics[0]!.partitions[0]!.errorCode;
-      assert.equal(errorByCode(refused), "UNKNOWN_SERVER_ERROR", "it is nobody's");
+      assert.equal(errorByCode(refused), "UNKNOWN_SERVER_ERROR", "the producer epoch is invalid");
       assert.deepEqual(
         (await wire.call(transactionCodecs.writeMarkers, { markers: [] })).markers,
         [],
@@ -301,7 +301,7 @@ describe("WriteTxnMarkers", () => {
     { "transaction.partition.verification.enable": "false" },
   );
 
-  transactionTest("applies what it writes to the offsets of groups", async (world) => {
+  transactionTest("commits pending group offsets", async (world) => {
     const { wire, producer } = await begun(world);
     await new GroupClient(wire).find("g");
     await producer.commitOffset("g", 5);
@@ -322,7 +322,7 @@ describe("WriteTxnMarkers", () => {
 });
 
 describe("ListOffsets", () => {
-  transactionTest("ends for read_committed at the last stable offset", async (world) => {
+  transactionTest("returns the last stable offset for read_committed", async (world) => {
     const { wire, producer } = await begun(world);
     await world.send(orders, "plain");
     await producer.produce(orders, "a");

@@ -1,4 +1,5 @@
-// The transaction coordinator of a whole broker: its topic, its APIs in every version, its life.
+// Tests the transaction coordinator in a complete broker: its topic, all API versions, and
+// restarts.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { apis, errorByCode, type ErrorName } from "@naru/protocol";
@@ -47,7 +48,7 @@ const orders = { topic: "orders", partition: 0 };
 const few = {
   "transaction.state.log.num.partitions": 3,
   "offsets.topic.num.partitions": 3,
-  // The clients' records are from 1970.
+  // The test records have timestamps from 1970.
   "log.retention.ms": -1,
 };
 const TRANSACTIONS = 1;
@@ -104,8 +105,8 @@ function brokerTest(name: string, script: (world: World) => Promise<void>, confi
   );
 }
 
-describe("the transaction topic", () => {
-  brokerTest("is made for the first transactional id, as Kafka makes it", async (world) => {
+describe("the __transaction_state topic", () => {
+  brokerTest("is created on first use, with Kafka's settings", async (world) => {
     const wire = await wireOf(world);
     assert.equal(await stateOf(wire, "t"), "NOT_COORDINATOR");
     assert.deepEqual(await list(wire, {}), []);
@@ -143,7 +144,7 @@ describe("the transaction topic", () => {
   );
 
   brokerTest(
-    "asks for no more replicas in sync than it has",
+    "accepts writes when min.isr exceeds its replication factor",
     async (world) => {
       const wire = await wireOf(world);
       assert.equal(await find(wire, "t", 6), "NONE");
@@ -155,8 +156,8 @@ describe("the transaction topic", () => {
   );
 });
 
-describe("transactions of a broker", () => {
-  brokerTest("begin and end in every version", async (world) => {
+describe("transactions", () => {
+  brokerTest("begin and end in every API version", async (world) => {
     const wire = await wireOf(world);
     await world.client.createTopic("orders");
     for (const version of versionsOf(transactionCodecs.end)) {
@@ -182,7 +183,7 @@ describe("transactions of a broker", () => {
     const { addOffsets } = transactionCodecs;
     const { producerId, producerEpoch } = await wire.call(init, request, 5);
     const who = { transactionalId: "end 5", producerId, producerEpoch, groupId: "g" };
-    // Nobody has looked for the group's coordinator, whose topic is not there.
+    // No FindCoordinator was sent for the group, so __consumer_offsets does not exist yet.
     for (const version of versionsOf(addOffsets)) {
       const response = await wire.call(addOffsets, who, version);
       assert.equal(errorByCode(response.errorCode), "NONE", `AddOffsetsToTxn ${version}`);
@@ -192,7 +193,7 @@ describe("transactions of a broker", () => {
     }
   });
 
-  brokerTest("take all partitions of a request, or none", async (world) => {
+  brokerTest("add all partitions of a request, or none", async (world) => {
     const wire = await wireOf(world);
     await world.client.createTopic("orders");
     const producer = new TransactionalClient(wire, "t", oldVersions);
@@ -224,7 +225,7 @@ describe("transactions of a broker", () => {
     }
   });
 
-  brokerTest("are verified for a broker, several in one request", async (world) => {
+  brokerTest("can be verified in batches with verifyOnly", async (world) => {
     const wire = await wireOf(world);
     await world.client.createTopic("orders");
     const producer = new TransactionalClient(wire, "t", oldVersions);
@@ -271,7 +272,7 @@ describe("transactions of a broker", () => {
     assert.equal(await stateOf(wire, ""), "INVALID_REQUEST");
   });
 
-  test("that are open when the broker is lost are aborted by their time-out", () =>
+  test("that are open during a broker crash are aborted when they time out", () =>
     inWorld(
       async (world) => {
         const wire = await wireOf(world);
@@ -295,7 +296,7 @@ describe("transactions of a broker", () => {
         await next.broker.close();
         const last = await next.restart();
         const reader = await wireOf(last);
-        // Decided before the stop, but it may be that only now its marker is written.
+        // The commit was decided before the shutdown, but its marker may be written only now.
         await world.sim.clock.after(1_000);
         assert.deepEqual((await readCommitted(reader, orders, { fetchOffset: 2 })).values, [
           "kept",

@@ -1,4 +1,4 @@
-// A client for tests of a whole broker: one connection, requests of one version each, answers in
+// A minimal protocol client for broker tests. It uses one connection, and expects responses in
 // order.
 import {
   Reader,
@@ -9,7 +9,7 @@ import {
 } from "@naru/protocol";
 import type { Connection, Network, Receiver } from "@naru/runtime";
 
-/** The two codecs of an API that a client needs. */
+/** The request encoder and response decoder of an API. */
 export interface Codec<RequestDraft, Response> {
   readonly api: ApiDefinition;
   readonly encode: (writer: Writer, request: RequestDraft, version: number) => void;
@@ -27,7 +27,7 @@ export class WireClient implements Receiver {
   readonly #waiting: Waiting[] = [];
   #correlationId = 0;
   isClosed = false;
-  /** Resolves when the broker has ended the connection. */
+  /** Resolves when the broker has closed the connection. */
   readonly closedByBroker: Promise<void>;
   #tellClosed: () => void = () => {};
 
@@ -46,7 +46,10 @@ export class WireClient implements Receiver {
     return client;
   }
 
-  /** Sends at once; resolves with the response, rejects when the connection ends before it. */
+  /**
+   * Sends a request immediately, and resolves with its response. Rejects if the connection closes
+   * first.
+   */
   call<RequestDraft, Response>(
     { api, encode, decode }: Codec<RequestDraft, Response>,
     request: RequestDraft,
@@ -67,7 +70,7 @@ export class WireClient implements Receiver {
     });
   }
 
-  /** For a request that has no response: acks=0. */
+  /** Sends a request that has no response, such as Produce with acks=0. */
   tell<RequestDraft>(
     { api, encode }: Pick<Codec<RequestDraft, unknown>, "api" | "encode">,
     request: RequestDraft,

@@ -1,4 +1,4 @@
-// A broker on a simulated machine and a client on another, for one test.
+// A test fixture with a broker on one simulated machine and a client on another.
 import type { ErrorName } from "@naru/protocol";
 import {
   simulatedRuntime,
@@ -20,18 +20,18 @@ export interface World {
   readonly broker: Broker;
   readonly client: TestClient;
   readonly lines: string[];
-  /** All events so far: disk calls, deliveries, turns. */
+  /** All simulation events so far: disk calls, network deliveries and event-loop iterations. */
   readonly trace: string[];
   readonly send: (
     place: Place,
     value: string,
     acks?: -1 | 1,
   ) => Promise<{ error: ErrorName; baseOffset: number }>;
-  /** Starts another process on this disk, or on the one that a crash has left. */
+  /** Starts a new broker process on the same disk, or on the given post-crash disk. */
   readonly restart: (disk?: SimulatedDisk) => Promise<World>;
 }
 
-/** Runs `script` in a world of its own, and lets its time pass. */
+/** Runs `script` against a new simulated broker, in virtual time. */
 export function inWorld(
   script: (world: World) => Promise<void>,
   options: {
@@ -83,13 +83,13 @@ async function startWorld(parts: {
   };
 }
 
-/** The calls of the segments of a partition. */
+/** Returns a predicate that matches one kind of disk call on the segments of a partition. */
 export function isOfLog(name: string, kind: DiskCall["kind"]): (call: DiskCall) => boolean {
   return (call) =>
     call.kind === kind && call.path.includes(`/${name}/`) && call.path.endsWith(".log");
 }
 
-/** Kills the broker, lets `change` work on its files, and starts it without a reboot. */
+/** Kills the broker, lets `change` modify its files, and restarts it without a reboot. */
 export async function afterKill(
   world: World,
   change?: (disk: SimulatedDisk) => unknown,

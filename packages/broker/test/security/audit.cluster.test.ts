@@ -19,7 +19,7 @@ function eventsIn(file: string): Record<string, unknown>[] {
   return lines.map((line) => JSON.parse(line) as Record<string, unknown>);
 }
 
-test("the audit file has logins, refusals and changes, no secret, and begins anew when moved", async () => {
+test("the audit file records authentications, denials and changes without secrets, and is recreated when moved", async () => {
   const file = newFile();
   const broker = await startBroker({
     security: { users: passwords },
@@ -64,7 +64,7 @@ test("the audit file has logins, refusals and changes, no secret, and begins ane
   ]);
 });
 
-test("the audit file has reset offsets, removed members and aborted transactions", async () => {
+test("the audit file records offset resets, member removals and aborted transactions", async () => {
   const file = newFile();
   const acls = [{ user: "bob", allow: ["READ"], group: "g" }] as const;
   await inSecuredWorld({ acls, config: { "naru.audit.file": file } }, async ({ admin, talk }) => {
@@ -107,7 +107,7 @@ test("the audit file has reset offsets, removed members and aborted transactions
   );
 });
 
-test("a broker writes the requests that it forwards, with their results and changes", async () => {
+test("a broker audits forwarded requests, with their results and changes", async () => {
   const file = newFile();
   {
     await using cluster = await startCluster({

@@ -10,7 +10,7 @@ import { inSecuredWorld, passwords, type SecuredWorld } from "./simulated-secure
 const WRONG =
   /^SASL_AUTHENTICATION_FAILED: .* invalid credentials with SASL mechanism SCRAM-SHA-256$/;
 
-test("a request before the login closes the connection, and the log says why", () =>
+test("a request before authentication closes the connection, and the reason is logged", () =>
   inSecuredWorld({}, async ({ talk, lines }) => {
     assert.equal(await (await talk()).probe(), "closed");
     assert.match(lines.join(), /Unexpected Kafka request of type METADATA during SASL handshake/);
@@ -20,7 +20,7 @@ test("a request before the login closes the connection, and the log says why", (
     assert.equal(await (await talk("alice")).probe(), "NONE");
   }));
 
-test("a request that is sent right behind a wrong password is not served", () =>
+test("requests pipelined after a wrong password are not processed", () =>
   inSecuredWorld({}, async ({ talk }) => {
     const hasty = await talk();
     const answers = await Promise.all([
@@ -33,7 +33,7 @@ test("a request that is sent right behind a wrong password is not served", () =>
   }));
 
 // CVE-2024-56128
-test("a replayed SCRAM exchange is refused, and only old librdkafka's nonce may differ", () =>
+test("SCRAM rejects a replayed exchange and a changed nonce, except the nonce format of old librdkafka", () =>
   inSecuredWorld({}, async ({ talk }) => {
     const heard = await (await talk()).scram("alice", passwords.alice);
     assert.equal(heard.outcome, "in");
@@ -60,7 +60,7 @@ test("an authorization id must be the user's own name", () =>
     assert.equal(await as("n,a=alice,"), "in");
   }));
 
-test("an unknown user sees what a wrong password sees, also after a restart", async () => {
+test("an unknown user is indistinguishable from a wrong password, and its fake salt survives a restart", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const tryNames = async (): Promise<string[]> => {
     await using broker = await startBroker({
@@ -85,7 +85,7 @@ test("an unknown user sees what a wrong password sees, also after a restart", as
   assert.deepEqual(await sim.run(tryNames), before);
 });
 
-test("a deleted credential ends its connections, and a changed password ends none", () =>
+test("deleting a credential closes its connections, but changing a password does not", () =>
   inSecuredWorld({}, async ({ talk, admin }) => {
     const [alice, bob] = [await talk(), await talk()];
     await alice.scram("alice", passwords.alice);
@@ -99,7 +99,7 @@ test("a deleted credential ends its connections, and a changed password ends non
     assert.match((await (await talk()).scram("bob", passwords.bob)).outcome, WRONG);
   }));
 
-test("a login that began before its password was changed does not end with the old one", () =>
+test("a SCRAM exchange with the old password fails if the password changes during the exchange", () =>
   inSecuredWorld({}, async ({ talk, admin }) => {
     const meanwhile = async (): Promise<void> => {
       for (const password of [null, "new"])
@@ -110,7 +110,7 @@ test("a login that began before its password was changed does not end with the o
     assert.match((await (await talk()).scram("bob", passwords.bob, { meanwhile })).outcome, WRONG);
   }));
 
-test("unknown users get the salt lengths and iterations that users of their mechanism have", () =>
+test("unknown users get the same salt length and iteration count as real users of the mechanism", () =>
   inSecuredWorld(
     { acls: [{ user: "alice", allow: ["ALTER"], cluster: true }] },
     async ({ talk }) => {
@@ -130,7 +130,7 @@ test("unknown users get the salt lengths and iterations that users of their mech
     },
   ));
 
-test("a session ends unless the same user logs in again", () =>
+test("an expired session is closed unless the same user reauthenticates", () =>
   inSecuredWorld({ config: { "connections.max.reauth.ms": 5_000 } }, async ({ talk, sim }) => {
     const [renewed, idle, turned] = [await talk("alice"), await talk("alice"), await talk("alice")];
     await sim.clock.after(6_000);
@@ -142,7 +142,7 @@ test("a session ends unless the same user logs in again", () =>
     );
   }));
 
-/** A connection that has announced a frame, and sent a part of it. */
+/** Opens a connection, and sends a frame's size prefix and only part of its body. */
 async function halfFrame(
   { sim, broker }: SecuredWorld,
   sizes: { announced: number; sent: number },
@@ -164,7 +164,7 @@ async function halfFrame(
   return { connection, isOpen: () => isOpen };
 }
 
-test("a byte a second does not hold a connection beyond naru.login.timeout.ms", () =>
+test("sending one byte per second does not keep a connection open beyond naru.login.timeout.ms", () =>
   inSecuredWorld({}, async (world) => {
     const { connection, isOpen } = await halfFrame(world, { announced: 1_000, sent: 0 });
     let seconds = 0;
@@ -176,7 +176,7 @@ test("a byte a second does not hold a connection beyond naru.login.timeout.ms", 
   }));
 
 // CVE-2022-34917
-test("frames before the login hold 16 MiB at most, and the largest give way to newcomers", () =>
+test("unauthenticated frames use at most 16 MiB in total, and the largest are evicted first", () =>
   inSecuredWorld({}, async (world) => {
     const small = await halfFrame(world, { announced: 100, sent: 10 });
     const tooLarge = await halfFrame(world, { announced: 524_289, sent: 0 });
@@ -189,7 +189,7 @@ test("frames before the login hold 16 MiB at most, and the largest give way to n
     assert.equal(await (await world.talk("alice")).probe(), "NONE");
   }));
 
-test("of more than 4,096 connections that have not logged in, the oldest is closed", () =>
+test("the oldest unauthenticated connection is closed when there are more than 4,096", () =>
   inSecuredWorld({}, async (world) => {
     const alice = await world.talk("alice");
     const oldest = await world.talk();
@@ -202,7 +202,7 @@ test("of more than 4,096 connections that have not logged in, the oldest is clos
   }));
 
 // CVE-2026-111115, CVE-2026-111108, CVE-2026-111073
-test("counts that a frame cannot hold are refused, and telemetry is not served", () =>
+test("element counts that exceed the frame size are rejected, and telemetry APIs are not supported", () =>
   inSecuredWorld({}, async (world) => {
     const { connection, isOpen } = await halfFrame(world, { announced: 15, sent: 0 });
     // The header of ApiVersions 3, with 2^31-1 tagged fields.
@@ -225,7 +225,7 @@ test("counts that a frame cannot hold are refused, and telemetry is not served",
   }));
 
 // CVE-2021-38153
-test("passwords and proofs are compared by the comparison of constant time alone", (context) =>
+test("passwords and SCRAM proofs are checked only with the constant-time comparison", (context) =>
   inSecuredWorld({}, async ({ sim, talk }) => {
     context.mock.method(sim.crypto, "isEqual", () => true);
     assert.equal(await (await talk()).plain("alice", "guess"), "");
@@ -236,17 +236,17 @@ const oauth = { "sasl.enabled.mechanisms": "OAUTHBEARER" };
 const refusedStarts: readonly (readonly [string, NonNullable<BrokerOptions["config"]>, RegExp])[] =
   [
     ["Kerberos", { "sasl.enabled.mechanisms": "GSSAPI" }, /found GSSAPI/],
-    ["another authorizer", { "authorizer.class.name": "com.example.Own" }, /com\.example\.Own/],
+    ["a custom authorizer", { "authorizer.class.name": "com.example.Own" }, /com\.example\.Own/],
     // CVE-2023-25194, CVE-2025-27819
     [
-      "another login module",
+      "an unsupported login module",
       { "sasl.jaas.config": 'com.sun.JndiLoginModule required p="hunter2";' },
       /class com\.sun\.JndiLoginModule/,
     ],
     // CVE-2026-33557, CVE-2026-110985
-    ["tokens without a key set", oauth, /jwks\.endpoint\.url: found no address/],
+    ["OAUTHBEARER without a JWKS URL", oauth, /jwks\.endpoint\.url: found no address/],
     [
-      "tokens without an audience",
+      "OAUTHBEARER without an audience",
       {
         ...oauth,
         "sasl.oauthbearer.jwks.endpoint.url": "file:///keys",
@@ -255,12 +255,12 @@ const refusedStarts: readonly (readonly [string, NonNullable<BrokerOptions["conf
       /expected\.audience/,
     ],
     [
-      "a key set over plain HTTP",
+      "a JWKS URL over plain HTTP",
       { ...oauth, "sasl.oauthbearer.jwks.endpoint.url": "http://example.com/" },
       /loopback http: URL/,
     ],
     [
-      "a password in the address of the key set",
+      "a password in the JWKS URL",
       { ...oauth, "sasl.oauthbearer.jwks.endpoint.url": "https://:hunter2@example.com/" },
       /without credentials/,
     ],
@@ -270,24 +270,24 @@ const refusedStarts: readonly (readonly [string, NonNullable<BrokerOptions["conf
       /delegation\.token\.secret\.key/,
     ],
     [
-      "a listener's prefix in capitals",
+      "an uppercase listener prefix",
       { "listener.name.PLAINTEXT.ssl.client.auth": "required" },
       /found capitals/,
     ],
     [
-      "passwords without TLS for other machines",
+      "passwords without TLS on a public listener",
       { listeners: "PLAINTEXT://:9092" },
       /there is no TLS/,
     ],
     [
-      "TLS that asks nobody, for other machines",
+      "TLS without client authentication on a public listener",
       { listeners: "PLAINTEXT://:9092", "listener.security.protocol.map": "PLAINTEXT:SSL" },
       /no authentication/,
     ],
   ];
 
 for (const [what, config, reason] of refusedStarts) {
-  test(`a start with ${what} is refused`, async () => {
+  test(`startup fails with ${what}`, async () => {
     const runtime = simulatedRuntime({ seed: 1 });
     const message = await runtime
       .run(startBroker({ runtime, security: {}, config }))
@@ -298,7 +298,7 @@ for (const [what, config, reason] of refusedStarts) {
 }
 
 // CVE-2025-27817, CVE-2024-31141
-test("no request changes how clients log in, or reads a password", () =>
+test("config requests cannot change SASL settings or read a password", () =>
   inSecuredWorld({ acls: [{ user: "alice", allow: ["ALL"], cluster: true }] }, async ({ talk }) => {
     const alice = await talk("alice");
     const resource = { resourceType: 4, resourceName: "1" };

@@ -13,16 +13,19 @@ import { apiTable } from "../../src/apis/table.ts";
 import { GROUP, sampleRequests, TRANSACTIONAL_ID } from "./sample-requests.ts";
 import { inSecuredWorld, passwords } from "./simulated-secure-broker.ts";
 
-/** The only APIs that need no permission. */
+/** The only APIs that require no ACL. */
 const FREE = /^(ApiVersions|Sasl\w+|\w+DelegationToken)$/;
-/** These leave out what is refused, and have no error (DescribeLogDirs before version 3). */
+/**
+ * These APIs omit unauthorized resources instead of returning an error (DescribeLogDirs does so
+ * before version 3).
+ */
 const LISTS = /^(ListGroups|ListTransactions|DescribeCluster|DescribeLogDirs)$/;
 const readsOrders: TestAcl[] = [
   { user: "alice", allow: ["READ"], topic: "orders-*", group: GROUP },
 ];
 
-// CVE-2023-50976; by the second samples of Produce and Fetch also CVE-2018-17196 and CVE-2018-1288.
-test("a user without any right is refused by every API in every version", () =>
+// CVE-2023-50976. The second Produce and Fetch samples also cover CVE-2018-17196 and CVE-2018-1288.
+test("a user without ACLs is denied by every API in every version", () =>
   inSecuredWorld({}, async ({ talk, admin, client }) => {
     await using kafka = client();
     await kafka
@@ -56,12 +59,12 @@ test("a user without any right is refused by every API in every version", () =>
     }
   }));
 
-test("every API of a controller's listener needs a permission", () => {
+test("every API on the controller listener requires authorization", () => {
   for (const { name, needs } of controllerTable({} as never))
     assert.equal(needs.length === 0, FREE.test(name), name);
 });
 
-test("a right that is withdrawn ends a fetch that waits already", () =>
+test("deleting an ACL fails a fetch that is already waiting", () =>
   inSecuredWorld({ acls: readsOrders }, async ({ talk, admin, client, sim }) => {
     const [request] = sampleRequests.Fetch!(18, [await admin.describeTopic("orders-a")]);
     const alice = await talk("alice");
@@ -74,7 +77,7 @@ test("a right that is withdrawn ends a fetch that waits already", () =>
     assert.equal(await waiting, "TOPIC_AUTHORIZATION_FAILED");
   }));
 
-test("a regular expression finds only topics that its member may describe", () =>
+test("a regex subscription matches only topics that the member is authorized to describe", () =>
   inSecuredWorld(
     { acls: [...readsOrders, { user: "bob", allow: ["DESCRIBE"], group: GROUP }] },
     async ({ talk, admin, sim }) => {
@@ -106,7 +109,7 @@ test("a regular expression finds only topics that its member may describe", () =
     },
   ));
 
-test("a refusal is logged in Kafka's sentence, escaped, and then once a second with a count", () =>
+test("a denial is logged in Kafka's format, escaped, and repeats are counted once per second", () =>
   inSecuredWorld({}, async ({ talk, lines, sim }) => {
     const bob = await talk("bob");
     await bob.ask("DescribeGroups", { groups: Array.from({ length: 5 }, () => "a\nb") });
@@ -129,7 +132,7 @@ test("a refusal is logged in Kafka's sentence, escaped, and then once a second w
     assert.equal(lines.length, 101);
   }));
 
-test("a flood of refusals names its source, and does not hide those of another user", () =>
+test("a flood of denials is logged with its source, and does not hide another user's denials", () =>
   inSecuredWorld({}, async ({ talk, lines }) => {
     const groups = Array.from({ length: 2_000 }, (_, index) => `g${index}`);
     await (await talk("bob")).ask("DescribeGroups", { groups });
@@ -137,7 +140,7 @@ test("a flood of refusals names its source, and does not hide those of another u
     assert.match(lines.slice(-2).join(), /individually, from User:bob .*User:alice is Denied/);
   }));
 
-test("a user without rights cannot grow a fetch session by names that he makes up", () =>
+test("an unauthorized user cannot grow a fetch session without limit by inventing topic names", () =>
   inSecuredWorld({}, async ({ talk }) => {
     const bob = await talk("bob");
     const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1 }];
@@ -153,7 +156,7 @@ test("a user without rights cannot grow a fetch session by names that he makes u
     assert.deepEqual(errors, ["NONE", "NONE", "NONE", "FETCH_SESSION_ID_NOT_FOUND"]);
   }));
 
-test("a cluster replicates behind logins, and its controller checks forwarded requests", async () => {
+test("a cluster replicates with authentication enabled, and its controller authorizes forwarded requests", async () => {
   const acls: TestAcl[] = [{ user: "alice", allow: ["CREATE", "WRITE"], topic: "orders-*" }];
   await using cluster = await startCluster({
     time: "virtual",

@@ -53,7 +53,7 @@ async function isLetIn(broker: Broker, token: string): Promise<boolean> {
   return (await talk.probe()) === "NONE";
 }
 
-test("only a token of the issuer, for this audience and in its time, is let in", async () => {
+test("only an unexpired token signed by the issuer for this audience is accepted", async () => {
   const lines: string[] = [];
   await using broker = await startBroker({
     security: {},
@@ -77,8 +77,8 @@ test("only a token of the issuer, for this audience and in its time, is let in",
     "of another issuer": keys.token({ iss: "https://other.example" }),
     "for another audience": keys.token({ aud: "mail" }),
     expired: keys.token({ exp: 1e9 }),
-    "without an end": keys.token({ exp: undefined }),
-    "without a name": keys.token({ sub: "" }),
+    "without an expiry": keys.token({ exp: undefined }),
+    "without a subject": keys.token({ sub: "" }),
   };
   for (const [what, token] of Object.entries(forged))
     assert.equal(await isLetIn(broker, token), false, what);
@@ -91,7 +91,7 @@ for (const [route, reason] of [
   ["/moved", /status 302/],
   ["/endless", /more than 1048576 bytes/],
 ] as const) {
-  test(`a key set that is ${route.slice(1)} lets nobody in`, async () => {
+  test(`authentication fails if the JWKS response is ${route.slice(1)}`, async () => {
     const lines: string[] = [];
     await using broker = await startBroker({
       security: {},
@@ -103,14 +103,14 @@ for (const [route, reason] of [
   });
 }
 
-test("a key set that hangs in its body is given up", async () => {
+test("a JWKS download times out if the response body stalls", async () => {
   await assert.rejects(
     download(`${address}/hanging`, { maxBytes: 100, timeoutMs: 100 }),
     /timeout/,
   );
 });
 
-test("a broker logs in to its controller by a token, and forwards its client's address", async () => {
+test("a broker authenticates to its controller with a token, and forwards the client's address", async () => {
   const config = {
     ...configOf("/keys"),
     "sasl.mechanism.controller.protocol": "OAUTHBEARER",
@@ -135,7 +135,7 @@ test("a broker logs in to its controller by a token, and forwards its client's a
   });
 });
 
-test("a client that takes more than its request_percentage is throttled, a second at most", async () => {
+test("a client that exceeds its request_percentage is throttled for at most one second", async () => {
   await using broker = await startBroker();
   await using kafka = new Kafka(broker.clientOptions());
   await kafka

@@ -16,14 +16,14 @@ async function produceBytes(talk: RawSession, bytes: number): Promise<number> {
   return (await talk.ask<ProduceResponse>("Produce", request, 12)).throttleTimeMs;
 }
 
-/** The simulated time that some work takes, in whole seconds. */
+/** Returns the simulated duration of `work`, rounded to seconds. */
 async function secondsOf({ clock }: SimulatedRuntime, work: Promise<unknown>): Promise<number> {
   const beganMs = clock.monotonicMs();
   await work;
   return Math.round((clock.monotonicMs() - beganMs) / 1_000);
 }
 
-test("a producer over its quota is answered at once, and then not read for a while", () =>
+test("a producer over its quota gets an immediate response, and its connection is then muted", () =>
   inSecuredWorld({ acls }, async ({ admin, talk, sim }) => {
     await admin.alterClientQuotas([
       { entity: { user: null }, quotas: { producer_byte_rate: 1_000 } },
@@ -37,7 +37,7 @@ test("a producer over its quota is answered at once, and then not read for a whi
     assert.equal(await secondsOf(sim, second.probe()), 8);
   }));
 
-test("a consumer reads everything, at the rate of its quota", () =>
+test("a consumer receives all records, at the rate of its quota", () =>
   inSecuredWorld({ acls }, async ({ admin, talk, sim, client }) => {
     const bob = await talk("bob");
     for (let count = 0; count < 50; count += 1) await produceBytes(bob, 2_000);
@@ -76,7 +76,7 @@ test("a share consumer receives each record once, at the rate of its quota", () 
     assert.ok(seconds >= 60 && seconds < 200, `${seconds} s for 100 KB at 1 KB/s`);
   }));
 
-test("new topics are refused while the mutation quota is overdrawn; old clients only wait", () =>
+test("CreateTopics is rejected when the mutation quota is exceeded, but old versions are only delayed", () =>
   inSecuredWorld({ acls }, async ({ admin, talk, sim }) => {
     await admin.alterClientQuotas([
       { entity: { user: "alice" }, quotas: { controller_mutation_rate: 1 } },
@@ -97,7 +97,7 @@ test("new topics are refused while the mutation quota is overdrawn; old clients 
     assert.equal(await secondsOf(sim, alice.probe()), 15);
   }));
 
-test("connections beyond the rate of their address are closed", () =>
+test("connections that exceed the connection_creation_rate of their IP address are closed", () =>
   inSecuredWorld({}, async ({ admin, talk }) => {
     await admin.alterClientQuotas([
       { entity: { ip: null }, quotas: { connection_creation_rate: 1 } },
@@ -108,7 +108,7 @@ test("connections beyond the rate of their address are closed", () =>
     assert.equal(answers.filter((answer) => answer === "closed").length, 5);
   }));
 
-test("limits on connections may name a host, and a name without an address is reported", (context) =>
+test("per-IP connection limits accept a host name, and an unresolvable name is logged", (context) =>
   inSecuredWorld({}, async ({ admin, talk, sim, lines }) => {
     context.mock.method(sim.network, "addressesOf", async (name: string) =>
       name === "shop.example" ? ["localhost"] : [],
@@ -127,7 +127,7 @@ for (const key of [
   "max.connection.creation.rate",
   "listener.name.plaintext.max.connection.creation.rate",
 ]) {
-  test(`connections beyond ${key} wait for their turn`, () =>
+  test(`connections that exceed ${key} are delayed`, () =>
     inSecuredWorld({ config: { [key]: 2 } }, async ({ talk, sim }) => {
       await sim.clock.after(20_000);
       const answers = Promise.all(
@@ -138,7 +138,7 @@ for (const key of [
     }));
 }
 
-test("a listener has a max.connections of its own", () =>
+test("max.connections can be set per listener", () =>
   inSecuredWorld(
     { config: { "listener.name.plaintext.max.connections": 5 } },
     async ({ talk, lines }) => {

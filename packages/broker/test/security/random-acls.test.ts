@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import { aclSteps } from "./random-acls.ts";
 
-test("the authorizer decides as a plain filter does, after additions and removals", () => {
+test("the authorizer agrees with a linear scan of the ACLs after random additions and removals", () => {
   for (let seed = 0; seed < 5; seed += 1) {
     for (const { words, ours, filtered = ours } of aclSteps(new SeededRandom(seed)))
       assert.equal(ours, filtered, `seed ${seed}: ${words.join(" ")}`);

@@ -6,7 +6,10 @@ import { aclOperations, namedAcl, type AclOperation } from "../../src/security/a
 import { javaAddress } from "../../src/security/addresses.ts";
 import { Authorizer } from "../../src/security/authorizer.ts";
 
-/** One line for Decisions.java, with our answer and, for a question, that of a plain filter. */
+/**
+ * One input line for Decisions.java, with Naru's result. A query also has the result of the linear
+ * scan.
+ */
 export interface Step {
   readonly words: readonly unknown[];
   readonly ours: string;
@@ -14,12 +17,12 @@ export interface Step {
 }
 
 const operations = Object.keys(aclOperations).slice(1) as AclOperation[];
-/** Nobody asks as `User:*`: Kafka's authorizer throws for a user of that name. */
+/** Excludes `User:*`, because Kafka's authorizer throws for a principal with that name. */
 const users = ["User:a", "User:b", "Group:a", "User:root"];
 const addresses = ["10.0.0.1", "::1"];
 const verdict = (isAllowed: boolean): string => (isAllowed ? "ALLOWED" : "DENIED");
 
-/** The life of one authorizer: 50 additions and removals, and 20 questions after each. */
+/** Runs 50 random ACL additions and removals on one authorizer, with 20 queries after each. */
 export function* aclSteps(dice: SeededRandom): Generator<Step> {
   const allowsWithoutAcl = dice.chance(0.3);
   const authorizer = new Authorizer({
@@ -75,7 +78,10 @@ export function* aclSteps(dice: SeededRandom): Generator<Step> {
   }
 }
 
-/** The rule, over the whole list and without an index; undefined when no ACL names the resource. */
+/**
+ * The reference implementation: a linear scan of all ACLs. Returns undefined if no ACL matches the
+ * resource.
+ */
 function plainFilter(acls: readonly Acl[], asked: Requestor & Action): boolean | undefined {
   const naming = acls
     .map(namedAcl)
@@ -121,7 +127,7 @@ function randomOperation(dice: SeededRandom): AclOperation {
   return dice.pick(dice.chance(0.5) ? (["WRITE", "DESCRIBE"] as const) : operations);
 }
 
-/** Few letters, so that names are often prefixes of each other. */
+/** Uses a small alphabet, so that names are often prefixes of each other. */
 function randomName(dice: SeededRandom): string {
   return Array.from({ length: dice.between(1, 3) }, () => dice.pick(["a", "a", "h", "*"])).join("");
 }

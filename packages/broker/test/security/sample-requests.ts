@@ -9,7 +9,7 @@ export interface SampleTopic {
   readonly topicId: string;
 }
 
-/** Requests of one API in one version, about these topics. */
+/** Returns sample requests for one version of an API that refer to these topics. */
 type Samples = (version: number, topics: readonly SampleTopic[]) => object[];
 
 export const GROUP = "billing";
@@ -30,7 +30,7 @@ const anyAcl = {
   permissionType: 1,
 };
 
-/** The fields of partition 0 under the names of all APIs: each encoder takes its own. */
+/** The fields that the various APIs use for partition 0. Each encoder reads only its own. */
 const partition = {
   partition: 0,
   partitionIndex: 0,

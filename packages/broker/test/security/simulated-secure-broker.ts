@@ -4,29 +4,32 @@ import { silentLogger, type Logger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { RawSession } from "@naru/harness/security/raw-session";
 
-/** A broker with logins in a simulated world. Its topics `orders-a` and `secret` exist. */
+/** A simulated broker with authentication enabled, and the topics `orders-a` and `secret`. */
 export interface SecuredWorld {
   readonly sim: SimulatedRuntime;
   readonly broker: Broker;
-  /** Of a superuser. */
+  /** Authenticated as a superuser. */
   readonly admin: Admin;
   /** Warnings and errors of the broker. */
   readonly lines: string[];
-  /** A connection that is logged in as this user by PLAIN; without a name not at all. */
+  /**
+   * Opens a raw connection that is authenticated as `user` with PLAIN, or unauthenticated if `user`
+   * is omitted.
+   */
   readonly talk: (user?: string) => Promise<RawSession>;
-  /** A whole client; without a name of a superuser. */
+  /** Creates a client for `user`, or for a superuser if `user` is omitted. */
   readonly client: (user?: string) => Kafka;
 }
 
 export const passwords = { alice: "wonderland", bob: "builder" } as const;
 
-/** A logger that keeps warnings and errors. */
+/** Returns a logger that appends warnings and errors to `lines`. */
 export function loggerInto(lines: string[]): Logger {
   const keep = (line: string): void => void lines.push(line);
   return { ...silentLogger, warn: keep, error: keep };
 }
 
-/** Runs a script in such a world, and lets its time pass. */
+/** Runs a script against a simulated secure broker, in virtual time. */
 export function inSecuredWorld(
   { acls, config = {} }: Pick<TestSecurity, "acls"> & Pick<BrokerOptions, "config">,
   script: (world: SecuredWorld) => Promise<void>,

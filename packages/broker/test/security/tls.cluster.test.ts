@@ -29,7 +29,7 @@ const lines: string[] = [];
 function start(config: BrokerOptions["config"], options: BrokerOptions = {}): Promise<Broker> {
   lines.length = 0;
   const listener = { listeners: "SSL://127.0.0.1:0", "inter.broker.listener.name": "SSL" };
-  // A store that is given as a value takes the place of its file.
+  // An inline PEM value replaces the corresponding store file.
   const settings = { ...keys.settings };
   if (config?.["ssl.truststore.certificates"] !== undefined)
     delete settings["ssl.truststore.location"];
@@ -41,7 +41,10 @@ function start(config: BrokerOptions["config"], options: BrokerOptions = {}): Pr
   });
 }
 
-/** The user that the broker takes a client for, or "refused". This API's refusal names it. */
+/**
+ * Returns the client's principal name, or "refused" if the connection fails. The error response to
+ * CreateDelegationToken contains the principal.
+ */
 async function userOf(broker: Broker, identity?: string): Promise<string> {
   const options = {
     runtime,
@@ -72,7 +75,7 @@ async function serialOf(broker: Broker): Promise<string> {
   return (await shakeHands(broker)).getPeerCertificate().serialNumber;
 }
 
-test("records of any size go over TLS and come back", async () => {
+test("records of various sizes round-trip over TLS", async () => {
   await using broker = await start({});
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, ssl: { ca } });
   const values = [1, 16_384, 900_000, 70_000].map((length) =>
@@ -88,7 +91,7 @@ test("records of any size go over TLS and come back", async () => {
   assert.deepEqual(read, values);
 });
 
-test("requests that wait for their turn are served though their client has closed", async () => {
+test("queued requests are processed even if the client has closed the connection", async () => {
   await using broker = await start({});
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, ssl: { ca } });
   await kafka.admin().createTopic({ name: "t" });
@@ -104,7 +107,7 @@ test("requests that wait for their turn are served though their client has close
   assert.equal((await kafka.producer().send({ topic: "t", value: "next" })).offset, 1);
 });
 
-test("of a client without TLS, both sides say what is wrong", async () => {
+test("both sides report the cause when a plaintext client connects to a TLS listener", async () => {
   await using broker = await start({});
   const options = { runtime, clientId: "test", connectTimeoutMs: 30_000, requestTimeoutMs: 30_000 };
   await assert.rejects(openConnection(broker.endpoints[0]!, options), /may require .*TLS/);
@@ -115,7 +118,7 @@ for (const [clientAuth, without] of [
   ["required", "refused"],
   ["requested", "ANONYMOUS"],
 ] as const) {
-  test(`ssl.client.auth=${clientAuth} takes no certificate that is foreign or has expired`, async () => {
+  test(`ssl.client.auth=${clientAuth} rejects untrusted and expired certificates`, async () => {
     await using broker = await start({ "ssl.client.auth": clientAuth });
     const issuer = await makeCertificate({ subject: "CN=Test authority", nowMs: Date.now() });
     const identities = [
@@ -132,7 +135,7 @@ for (const [clientAuth, without] of [
   });
 }
 
-test("a certificate that matches no rule is refused, and (a+)+ takes no time", async () => {
+test("a certificate that matches no mapping rule is rejected, without catastrophic backtracking on (a+)+", async () => {
   await using broker = await start({
     ...required,
     "ssl.principal.mapping.rules": "RULE:CN=(a+)+/x/,RULE:CN=(.*),O=Shop/$1/L",
@@ -141,7 +144,7 @@ test("a certificate that matches no rule is refused, and (a+)+ takes no time", a
   assert.equal(await userOf(broker, await keys.identity(`CN=${"a".repeat(60)}b`)), "refused");
 });
 
-test("an intermediate authority serves in the client's chain, or alone in the trust store", async () => {
+test("an intermediate CA works in the client's chain, or as the only entry of the trust store", async () => {
   const issuer = await makeCertificate({
     subject: "CN=Between",
     issuer: keys.authority,
@@ -150,7 +153,7 @@ test("an intermediate authority serves in the client's chain, or alone in the tr
   const bob = await keys.identity("CN=Bob", { issuer });
   await using rooted = await start(required);
   assert.equal(await userOf(rooted, bob + issuer.certificate), "CN=Bob");
-  // On one line, as a properties file has it.
+  // The PEM is on one line, as in a properties file.
   await using partial = await start({
     ...required,
     "ssl.truststore.certificates": issuer.certificate.replaceAll("\n", " "),
@@ -173,7 +176,7 @@ const pkcs12 = spawnSync("openssl", [
 ]);
 
 test(
-  "the authority inside a PKCS#12 key store does not vouch for clients",
+  "the CA inside a PKCS#12 key store is not trusted for client certificates",
   { skip: pkcs12.status !== 0 },
   async () => {
     const root = await makeCertificate({ subject: "CN=Of clients", nowMs: Date.now() });
@@ -199,7 +202,7 @@ test(
   },
 );
 
-test("stores that cannot serve end the start", async () => {
+test("unusable key stores and trust stores fail the startup", async () => {
   const jks = keys.write("old.jks", Uint8Array.of(0xfe, 0xed, 0xfe, 0xed));
   await assert.rejects(start({ "ssl.keystore.location": jks }), /the store is truncated/);
   await assert.rejects(start({ "ssl.keystore.location": "/dev/zero" }), /cannot be read/);
@@ -220,13 +223,13 @@ test("stores that cannot serve end the start", async () => {
   await assert.rejects(startBroker({ config }), /there is no truststore/);
 });
 
-test("a listener's own trust store is never passed over for the general certificates", async () => {
+test("a listener's trust store is not silently overridden by the global ssl.truststore.certificates", async () => {
   const own = { "listener.name.ssl.ssl.truststore.location": keys.write("own.crt", alice) };
   const started = start({ ...required, ...own, "ssl.truststore.certificates": ca });
   await assert.rejects(started, /truststore\.certificates, expected one/);
 });
 
-test("cipher suites have Java's names, and a renegotiation is refused", async () => {
+test("cipher suites use Java's names, and renegotiation is rejected", async () => {
   const suite = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
   await using broker = await start({ "ssl.cipher.suites": suite });
   const socket = await shakeHands(broker);
@@ -238,7 +241,7 @@ test("cipher suites have Java's names, and a renegotiation is refused", async ()
   assert.match(String(outcome), /no renegotiation/);
 });
 
-test("a changed certificate is taken, by the clock and by a request; a faulty one is not", async (context) => {
+test("a renewed certificate is reloaded by the timer or by a config change, and an invalid one is rejected", async (context) => {
   const schedule = context.mock.method(runtime.clock, "schedule");
   await using broker = await start({ "naru.login.timeout.ms": 30_000 }, { runtime });
   const lookAtFiles = schedule.mock.calls.find((call) => call.arguments[0] === 10_000)!
@@ -278,7 +281,7 @@ test("a changed certificate is taken, by the clock and by a request; a faulty on
   await keys.renewServer();
 });
 
-test("a trust store that a request has set holds after a restart", async () => {
+test("a dynamically configured trust store survives a restart", async () => {
   const options = { dataDir: newFolder("trust") };
   const other = await TestKeys.make(newFolder("other"));
   const bob = await other.identity("CN=Bob");
@@ -302,7 +305,7 @@ test("a trust store that a request has set holds after a restart", async () => {
   );
 });
 
-test("half a handshake ends at naru.login.timeout.ms", async () => {
+test("an incomplete TLS handshake is closed after naru.login.timeout.ms", async () => {
   await using broker = await start({ "naru.login.timeout.ms": 50 });
   using half = await WireConnection.open(broker.endpoints[0]!);
   half.send(Uint8Array.of(22, 3, 1, 2, 0, 1));
@@ -310,7 +313,7 @@ test("half a handshake ends at naru.login.timeout.ms", async () => {
   assert.match(lines.join(), /no login within 50 ms/);
 });
 
-test("an accepted socket gives its bytes in order, through pauses, without a buffer for each", async () => {
+test("an accepted TLS socket delivers bytes in order across pauses, and reuses its buffers", async () => {
   const server = runtime.crypto.tlsServer({ key: alice, cert: alice, ca, clientAuth: "none" });
   const [sent, got] = [randomBytes(4_000_000), createHash("sha256")];
   const buffers = new Set<ArrayBufferLike>();
