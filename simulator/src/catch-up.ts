@@ -9,7 +9,10 @@ export interface CatchUp {
 
 const RECORD_BYTES = 262_144;
 
-/** The simulated milliseconds in which a follower copies its leader over a link of up to 20 ms. */
+/**
+ * Returns the simulated time in milliseconds that a follower needs to catch up, over a link with up
+ * to 20 ms of latency.
+ */
 export async function catchUpMs({
   fetchers,
   partitions,

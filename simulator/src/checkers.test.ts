@@ -21,7 +21,7 @@ const read = (value: string, offset: number): Read => ({ partition: 0, offset, v
 const log = [read("a", 0), read("b", 1)];
 
 describe("the checkers", () => {
-  test("find nothing in a good history", () => {
+  test("report nothing for a valid history", () => {
     const all = [sent("a", 0), sent("b", 1), sent("c")];
     assert.deepEqual(
       [
@@ -35,7 +35,7 @@ describe("the checkers", () => {
     );
   });
 
-  test("find a write that was acknowledged and is gone, or replaced", () => {
+  test("detect an acknowledged write that is missing or overwritten", () => {
     assert.match(
       lostWrites([sent("c", 2)], log)[0] ?? "",
       /'c' was acknowledged at 0-2, found noth/,
@@ -43,20 +43,20 @@ describe("the checkers", () => {
     assert.match(lostWrites([sent("c", 1)], log)[0] ?? "", /found 'b'/);
   });
 
-  test("find a record that is there twice", () => {
+  test("detect a duplicate record", () => {
     assert.match(duplicates([...log, read("a", 2)])[0] ?? "", /'a' is at 0-0 and 0-2/);
   });
 
-  test("find records in another order than they were sent, and such that nobody sent", () => {
+  test("detect reordered records, and records that were never sent", () => {
     assert.match(disorder([sent("b"), sent("a")], log)[0] ?? "", /'b' stands behind 'a'/);
     assert.match(disorder([sent("a")], log)[0] ?? "", /'b' was never sent/);
   });
 
-  test("find an offset with two values", () => {
+  test("detect an offset with two different values", () => {
     assert.match(inconsistentOffsets([...log, read("x", 1)])[0] ?? "", /0-1 was 'b' and is 'x'/);
   });
 
-  test("find a record that a group has passed over", () => {
+  test("detect a record that a group has skipped", () => {
     assert.match(groupSkips([read("a", 0)], log)[0] ?? "", /nobody worked on 'b'/);
   });
 });
@@ -65,17 +65,17 @@ const reads = (...offsets: number[]) =>
   offsets.map((offset) => ({ partition: 0, offset, value: `v${offset}` }));
 const anomalies = (findings: string[]): string => findings.map((line) => line.split(":")[0]).join();
 
-test("a record that was read and is gone is found", () => {
+test("a record that was read and later disappeared is detected", () => {
   assert.equal(anomalies(takenBack(reads(0), reads(0, 1))), "");
   assert.equal(anomalies(takenBack(reads(0, 1), reads(0))), "taken back");
 });
 
-test("polls that go back or skip are found", () => {
+test("polls that repeat or skip offsets are detected", () => {
   assert.equal(anomalies(nonmonotonicPolls(reads(0, 1, 2))), "");
   assert.equal(anomalies(nonmonotonicPolls(reads(0, 1, 1, 3))), "nonmonotonic poll,poll skip");
 });
 
-test("a watermark may be lower only in an earlier leader epoch", () => {
+test("a lower watermark is allowed only from an earlier leader epoch", () => {
   const first = { partition: 0, leaderEpoch: 2, offset: 9 };
   const found = [1, 2, 3].map(
     (leaderEpoch) => fallingWatermarks([first, { ...first, leaderEpoch, offset: 8 }]).length,
@@ -83,7 +83,7 @@ test("a watermark may be lower only in an earlier leader epoch", () => {
   assert.deepEqual(found, [0, 1, 1]);
 });
 
-test("a transaction is read whole or not at all, as its outcome says", () => {
+test("a transaction must be fully visible or invisible, according to its outcome", () => {
   const outcomes = ["committed", "aborted", "fenced", "unknown"] as const;
   const all = outcomes.map((outcome) => ({ values: ["v0", "v1"], outcome }));
   assert.equal(anomalies(brokenTransactions(all, [])), "lost transaction");

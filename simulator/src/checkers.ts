@@ -1,26 +1,26 @@
-// What must hold whatever has happened. Each rule is a pure function of a history, with test
-// vectors of its own, so that a run that finds nothing can be trusted.
+// The invariants that must hold under any faults. Each checker is a pure function of a history and
+// has its own unit tests, so that a run without findings can be trusted.
 
-/** A record that a producer has sent: its offset is known once it was acknowledged. */
+/** A record that a producer has sent. */
 export interface Sent {
   readonly producer: string;
   readonly partition: number;
   readonly value: string;
-  /** undefined when the send has failed: then the record may be there or not. */
+  /** The acknowledged offset. Undefined if the send failed, so the record may or may not exist. */
   readonly offset: number | undefined;
 }
 
-/** A record as a reader got it. */
+/** A record as a consumer received it. */
 export interface Read {
   readonly partition: number;
   readonly offset: number;
   readonly value: string;
 }
 
-/** One line for each broken promise; none is a good run. */
+/** One line per invariant violation. Empty for a successful run. */
 export type Findings = string[];
 
-/** Everything that was acknowledged is there, where the acknowledgement said. */
+/** Checks that every acknowledged record is in the log at its acknowledged offset. */
 export function lostWrites(sent: readonly Sent[], log: readonly Read[]): Findings {
   const found = new Map(log.map((read) => [`${read.partition} ${read.offset}`, read.value]));
   return sent.flatMap(({ partition, offset, value }) => {
@@ -32,7 +32,7 @@ export function lostWrites(sent: readonly Sent[], log: readonly Read[]): Finding
   });
 }
 
-/** An idempotent producer writes nothing twice. */
+/** Checks that an idempotent producer has written no record twice. */
 export function duplicates(log: readonly Read[]): Findings {
   const seen = new Map<string, Read>();
   return log.flatMap((read) => {
@@ -44,7 +44,7 @@ export function duplicates(log: readonly Read[]): Findings {
   });
 }
 
-/** What one producer has sent to a partition stands there in the order of its sends. */
+/** Checks that each producer's records appear in a partition in send order. */
 export function disorder(sent: readonly Sent[], log: readonly Read[]): Findings {
   const numberOf = new Map(sent.map(({ value }, index) => [value, index]));
   const producerOf = new Map(sent.map(({ value, producer }) => [value, producer]));
@@ -61,7 +61,7 @@ export function disorder(sent: readonly Sent[], log: readonly Read[]): Findings 
   });
 }
 
-/** No offset ever had two values, whoever read it and when. */
+/** Checks that all reads of an offset returned the same value. */
 export function inconsistentOffsets(reads: readonly Read[]): Findings {
   const values = new Map<string, string>();
   return reads.flatMap(({ partition, offset, value }) => {
@@ -73,7 +73,7 @@ export function inconsistentOffsets(reads: readonly Read[]): Findings {
   });
 }
 
-/** A group works on every record that stays in the log. */
+/** Checks that a group has processed every record in the final log. */
 export function groupSkips(worked: readonly Read[], log: readonly Read[]): Findings {
   const done = new Set(worked.map(({ value }) => value));
   return log.flatMap(({ partition, offset, value }) =>
@@ -81,7 +81,7 @@ export function groupSkips(worked: readonly Read[], log: readonly Read[]): Findi
   );
 }
 
-/** A record that anybody has read stays in the log. */
+/** Checks that every record that was read is still in the log. */
 export function takenBack(reads: readonly Read[], log: readonly Read[]): Findings {
   const kept = new Set(log.map(({ partition, offset }) => `${partition}-${offset}`));
   return reads.flatMap(({ partition, offset, value }) =>
@@ -91,7 +91,10 @@ export function takenBack(reads: readonly Read[], log: readonly Read[]): Finding
   );
 }
 
-/** One consumer without a group reads each offset of a log without gaps once, in order. */
+/**
+ * Checks that a consumer without a group read each offset once and in order. The log must have no
+ * gaps.
+ */
 export function nonmonotonicPolls(polls: readonly Read[]): Findings {
   const next = new Map<number, number>();
   return polls.flatMap(({ partition, offset }) => {
@@ -103,14 +106,17 @@ export function nonmonotonicPolls(polls: readonly Read[]): Findings {
   });
 }
 
-/** The end of a partition, as the leader of an epoch has told it. */
+/** A partition's end offset, as reported by the leader of an epoch. */
 export interface Watermark {
   readonly partition: number;
   readonly leaderEpoch: number;
   readonly offset: number;
 }
 
-/** Ends only grow. A deposed leader that does not know it yet may still tell its old one. */
+/**
+ * Checks that end offsets never decrease. A stale leader of an earlier epoch may still report an
+ * old one.
+ */
 export function fallingWatermarks(watermarks: readonly Watermark[]): Findings {
   const last = new Map<number, Watermark>();
   return watermarks.flatMap((mark) => {
@@ -126,11 +132,14 @@ export function fallingWatermarks(watermarks: readonly Watermark[]): Findings {
 
 export interface Transacted {
   readonly values: readonly string[];
-  /** "fenced": a newer producer of its id had begun before it tried to commit. */
+  /** "fenced" means that a newer producer with the same id started before the commit attempt. */
   readonly outcome: "committed" | "aborted" | "fenced" | "unknown";
 }
 
-/** A reader with read_committed gets all of a committed transaction, and nothing of another. */
+/**
+ * Checks that a read_committed consumer sees all records of a committed transaction, and none of an
+ * aborted one.
+ */
 export function brokenTransactions(
   transactions: readonly Transacted[],
   reads: readonly Read[],

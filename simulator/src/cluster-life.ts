@@ -14,20 +14,24 @@ import { Transfers } from "./workloads/transfers.ts";
 import { PARTITIONS, patient, type Stage, type Workload } from "./workloads/workload.ts";
 
 const FAULTS_MS = 120_000;
-/** Work that is not done so long after the last fault counts as missing. */
+/**
+ * Time that the workloads have to finish after the last fault. Unfinished work counts as missing.
+ */
 const CALM_MS = 240_000;
-/** A run that has not ended by then hangs. */
+/** A run that takes longer is reported as a hang. */
 const LIFE_MS_MAX = 1_800_000;
-/** Longer than a broker's session, and than the markers of a transaction take. */
+/** Longer than the broker session timeout, and than the time to write transaction markers. */
 const SETTLE_MS = 12_000;
 const INTERNAL = ["__consumer_offsets", "__transaction_state"];
-/** Their replicas must be equal byte for byte. No run is long enough to clean the internal ones. */
+/**
+ * Topics whose replicas must be byte-identical. No run is long enough to compact the internal ones.
+ */
 const COMPARED = ["numbers", "copies", "transfers", ...INTERNAL];
 const NEAREST = {
   "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
 };
 
-/** The workloads' records are too small for the default. */
+/** Forces background writes, because the workloads' records are below the default threshold. */
 const BACKGROUND_WRITES = { "naru.background.write.min.bytes": "0" };
 
 export interface LifeOptions extends Pick<Stage, "faults"> {
@@ -38,19 +42,20 @@ export interface LifeOptions extends Pick<Stage, "faults"> {
   readonly hasShareGroup?: boolean;
   readonly logger?: Logger;
   readonly config?: Readonly<Record<string, string>>;
-  /** Hears what goes wrong, and when. */
+  /** Receives a timestamped line for each injected fault and other notable event. */
   readonly tell?: (line: string) => void;
 }
 
 export interface Life {
-  /** The promises that were broken. */
+  /** The invariant violations. */
   readonly findings: Findings;
-  /** Simulated time. */
+  /** The simulated duration of the run. */
   readonly livedMs: number;
 }
 
 /**
- * A cluster with its clients under random faults. Then all is healed, and everything must finish.
+ * Runs a cluster and its workloads under random faults. Then heals all faults, waits for the
+ * workloads to finish, and checks the invariants.
  */
 export async function clusterLife({
   seed,
@@ -61,7 +66,7 @@ export async function clusterLife({
   faults,
   tell = () => {},
 }: LifeOptions): Promise<Life> {
-  // In every third run replicas move, and consumers read from the broker in their rack.
+  // In every third run, replicas are reassigned and consumers fetch from the broker in their rack.
   const hasMoves = seed % 3 === 1;
   const cluster = new SimulatedCluster(seed, {
     config: { ...(hasMoves && NEAREST), ...(seed % 5 < 2 && BACKGROUND_WRITES), ...config },
@@ -150,8 +155,8 @@ async function live(
 }
 
 /**
- * Reads with each replica as the leader of everything. In between all machines lose power, one
- * after the other, and the two that went first must serve without the last leader.
+ * Verifies the log with each broker as the only leader in turn. In between, all machines lose power
+ * one by one. The first two to fail must then recover without the last leader.
  */
 async function lastReads({ cluster, tell }: Stage, numbers: Numbers): Promise<Findings> {
   const { clock, random } = cluster.sim;

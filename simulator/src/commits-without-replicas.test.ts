@@ -17,7 +17,7 @@ const commitCall = apiCall(
   commits.decodeOffsetCommitResponse,
 );
 
-test("without replicas a commit times out and stays, the next is refused, and members go on", async () => {
+test("without followers, a commit times out but persists, the next is rejected, and heartbeats succeed", async () => {
   const cluster = new SimulatedCluster(1, {
     config: { "offsets.topic.num.partitions": 1, "offsets.commit.timeout.ms": 1_000 },
   });
@@ -64,7 +64,7 @@ test("without replicas a commit times out and stays, the next is refused, and me
     for (const name of BROKERS) if (name !== host) cluster.losePower(name);
     assert.equal(await commit(1), "COORDINATOR_NOT_AVAILABLE");
     assert.equal(await beat(member), "NONE");
-    // The followers are fenced meanwhile.
+    // The followers are fenced during this wait.
     await cluster.sim.clock.after(12_000);
     assert.equal(await commit(2), "COORDINATOR_NOT_AVAILABLE");
     assert.equal(await beat({ ...join, groupId: "others" }), "COORDINATOR_NOT_AVAILABLE");

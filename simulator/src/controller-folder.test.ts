@@ -7,7 +7,7 @@ import { readAll } from "./workloads/workload.ts";
 
 const COPY = "/data/__cluster_metadata-0";
 
-/** Copies the folder /data of one disk to a place on another. */
+/** Copies the /data directory of one disk to `place` on another disk. */
 function copyData(from: Disk, to: Disk, place: string, below = ""): void {
   to.makeFolder(place + below);
   for (const { name, kind } of from.list(`/data${below}`)) {
@@ -25,7 +25,7 @@ const snapshots = {
 };
 
 for (const [name, config] of Object.entries({ log: {}, snapshot: snapshots })) {
-  test(`a lost controller is made again from the ${name} of the broker that has most`, async () => {
+  test(`a lost controller is restored from the metadata ${name} of the most up-to-date broker`, async () => {
     const cluster = new SimulatedCluster(1, { config });
     await cluster.run(async () => {
       await cluster.startAll();
@@ -53,7 +53,7 @@ for (const [name, config] of Object.entries({ log: {}, snapshot: snapshots })) {
 }
 
 for (const restarts of [0, 1, 2]) {
-  test(`a backup of the controller's folder from ${restarts} epochs ago is not followed`, async () => {
+  test(`brokers do not follow a controller restored from a backup that is ${restarts} epochs old`, async () => {
     const errors: string[] = [];
     const cluster = new SimulatedCluster(1, {
       logger: { ...silentLogger, error: (line) => errors.push(line) },
@@ -73,7 +73,7 @@ for (const restarts of [0, 1, 2]) {
       cluster.replaceDisk(CONTROLLER);
       copyData(backup, cluster.disk(CONTROLLER), "/data");
       await cluster.start(CONTROLLER);
-      // It fences all brokers meanwhile, so that its log becomes longer than theirs.
+      // The controller fences all brokers during this wait, so its log grows longer than theirs.
       await cluster.sim.clock.after(12_000);
       await producer.send({ topic: "orders", value: "book" });
       assert.equal((await readAll(kafka, "orders")).length, 2);
@@ -85,14 +85,14 @@ for (const restarts of [0, 1, 2]) {
   });
 }
 
-test("a broker with a damaged copy, or an empty disk, gets the metadata again and can lead", async () => {
+test("a broker with a damaged metadata log or an empty disk refetches the metadata and can lead", async () => {
   const cluster = new SimulatedCluster(1, { config: snapshots });
   await cluster.run(async () => {
     await cluster.startAll();
     const kafka = cluster.kafka("app");
     await kafka.admin().createTopic({ name: "orders", replicasAssignments: [[3, 2, 1]] });
     await kafka.producer().send({ topic: "orders", value: "pen" });
-    // After two snapshots the controller's log no longer begins at 0.
+    // After two snapshots, the controller's log no longer starts at offset 0.
     await cluster.sim.clock.after(61_000);
     await cluster.stop("b1");
     await cluster.sim.clock.after(61_000);

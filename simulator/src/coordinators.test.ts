@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BROKERS, SimulatedCluster } from "./simulated-cluster.ts";
 
-test("groups and transactions go on when the brokers that coordinate them die", async () => {
+test("groups and transactions continue when their coordinators crash", async () => {
   const cluster = new SimulatedCluster(1);
   await cluster.run(async () => {
     const { sim } = cluster;

@@ -1,5 +1,5 @@
-// The last leader returns first with a damaged disk. No acknowledged record may be lost, and the
-// partition must serve again without an operator.
+// The last leader restarts first, with a damaged disk. No acknowledged record may be lost, and the
+// partition must become available without an operator.
 import assert from "node:assert/strict";
 import { describe } from "node:test";
 import { deferred, type Disk } from "@naru/runtime";
@@ -79,7 +79,7 @@ async function assertRepaired(rig: OrdersRig): Promise<void> {
   assert.deepEqual(rig.logged(/were committed/), []);
 }
 
-describe("no record is lost to", () => {
+describe("no acknowledged record is lost despite", () => {
   for (const [name, damage] of Object.entries(damages)) {
     ordersTest(`${name} after a clean stop`, { topic: SEGMENTS }, async (rig) => {
       await rig.sendSegments(2, 2, 2);
@@ -157,7 +157,7 @@ describe("no record is lost to", () => {
   }
 
   ordersTest(
-    "a corrupt batch that no start reads, once the operator removes the directory",
+    "a corrupt batch that startup does not read, once the operator removes the directory",
     {},
     async (rig) => {
       await rig.send(3);
@@ -183,7 +183,7 @@ describe("no record is lost to", () => {
   });
 
   ordersTest(
-    "a damaged broker that loses power at any moment of its start",
+    "a damaged broker that loses power at any point during startup",
     { seed: 2 },
     async (rig) => {
       await rig.send(3);
@@ -218,7 +218,7 @@ describe("situations from public bug reports", () => {
 
   // linkedin/kafka#395, bitnami/bitnami-docker-kafka#34
   ordersTest(
-    "zeroed checkpoints, indexes and snapshots are no damage",
+    "zeroed checkpoints, indexes and snapshots are not reported as damage",
     { topic: SEGMENTS },
     async (rig) => {
       await rig.sendSegments(2, 2);
@@ -286,7 +286,7 @@ describe("situations from public bug reports", () => {
     },
   );
 
-  ordersTest("a corrupt log is cut on a full disk, too", { topic: SEGMENTS }, async (rig) => {
+  ordersTest("a corrupt log is truncated on a full disk", { topic: SEGMENTS }, async (rig) => {
     await rig.sendSegments(2, 2);
     await rig.stop("b3", "b2", "b1");
     const disk = rig.cluster.disk("b1");
@@ -298,7 +298,7 @@ describe("situations from public bug reports", () => {
 
   // apache/kafka#2929
   ordersTest(
-    "a directory that is removed under a running leader is copied again",
+    "a directory that is removed under a running leader is re-replicated",
     { topic: SEGMENTS },
     async (rig) => {
       await rig.sendSegments(2);
@@ -326,7 +326,10 @@ describe("situations from public bug reports", () => {
 describe("when the last eligible replica is damaged", () => {
   const topic = { "min.insync.replicas": "1" };
 
-  /** Broker 2 has two records, broker 3 four, and broker 1 had six. */
+  /**
+   * Stops the brokers in turn, leaving two records on broker 2, four on broker 3 and six on broker
+   * 1.
+   */
   async function stagger(rig: OrdersRig): Promise<void> {
     for (const name of ["b2", "b3", "b1"]) {
       await rig.send(2);
@@ -353,7 +356,7 @@ describe("when the last eligible replica is damaged", () => {
     );
 
     ordersTest(
-      `it leads itself if it still has the most (ELR ${hasElr})`,
+      `it leads if it still has the longest log (ELR ${hasElr})`,
       { topic, hasElr },
       async (rig) => {
         await stagger(rig);
@@ -398,7 +401,7 @@ describe("when the last eligible replica is damaged", () => {
 
 describe("the only replica", () => {
   ordersTest(
-    "serves again after its directory is lost, and logs the loss",
+    "restarts empty after its directory is lost, and logs the loss",
     { replicas: [1] },
     async (rig) => {
       await rig.send(2);
@@ -411,7 +414,7 @@ describe("the only replica", () => {
   );
 
   ordersTest(
-    "is cut at a corrupt batch only by the repair that the error names",
+    "is truncated at a corrupt batch only after the manual repair that the error describes",
     { replicas: [1] },
     async (rig) => {
       await rig.send(3);
@@ -430,8 +433,8 @@ describe("the only replica", () => {
   );
 });
 
-describe("a power loss is no damage", () => {
-  /** Broker 1 loses power a little later after each call of `begin`. */
+describe("a power loss is not reported as damage", () => {
+  /** Cuts broker 1's power after each call of `begin`, with a longer delay in each round. */
   async function losePowerDuring(rig: OrdersRig, begin: (round: number) => Promise<unknown>) {
     for (let round = 0; round < 25; round += 1) {
       await begin(round);
@@ -475,7 +478,7 @@ describe("a power loss is no damage", () => {
   ordersTest("while a log is compacted", cleaning, async (rig) => {
     await losePowerDuring(rig, async () => {
       const swap = deferred<void>();
-      // The fault never applies. It only reports when the cleaner begins to replace segments.
+      // This fault never triggers. It only signals when the cleaner starts to replace segments.
       rig.cluster.disk("b1").crashAt(({ kind, path }) => {
         if (kind === "rename" && path.endsWith(".cleaned")) swap.resolve();
         return false;

@@ -1,4 +1,4 @@
-// Deleted keys, aborted records and the offsets of deleted topics must not come back.
+// Deleted keys, aborted records and the offsets of deleted topics must not reappear.
 import assert from "node:assert/strict";
 import { copyDirectory, restoreDirectory, savedRecords, segmentsOf } from "./disk-damage.ts";
 import { ORDERS, ordersTest, type OrdersRig } from "./orders-rig.test.ts";
@@ -26,7 +26,7 @@ function hasKey({ cluster }: OrdersRig, name: string, key: string): boolean {
   );
 }
 
-ordersTest("tombstones and markers wait for a replica that is away", compacted, async (rig) => {
+ordersTest("tombstones and markers are kept for an offline replica", compacted, async (rig) => {
   const producer = rig.kafka.producer();
   const writer = rig.kafka.producer({ transactionalId: "writer" });
   await producer.send({ ...ORDERS, key: "gone", value: "deleted" });
@@ -45,7 +45,7 @@ ordersTest("tombstones and markers wait for a replica that is away", compacted, 
 });
 
 ordersTest(
-  "a replica that moved away and back while down is copied again",
+  "a replica that is removed and re-added while offline is re-replicated",
   compacted,
   async (rig) => {
     const [producer, admin] = [rig.kafka.producer(), rig.kafka.admin()];
@@ -61,7 +61,7 @@ ordersTest(
 );
 
 ordersTest(
-  "a restored compacted log is copied again, and its old segments are kept",
+  "a restored compacted log is re-replicated, and its old segments are kept",
   compacted,
   async (rig) => {
     const producer = rig.kafka.producer();
@@ -73,7 +73,7 @@ ordersTest(
     await outlastTombstones(rig);
     await rig.stop("b3", "b2", "b1");
     await restoreDirectory(rig.cluster.disk("b3"), backup);
-    // Without a leader the log stays, also through a restart.
+    // The log is kept while there is no leader, even across a restart.
     await rig.start("b3");
     await rig.stop("b3");
     assert.equal(hasKey(rig, "b3", "deleted"), true);
@@ -116,7 +116,7 @@ for (const isTransactional of [false, true]) {
   );
 }
 
-ordersTest("partitions cannot be added to the topics of coordinators", {}, async (rig) => {
+ordersTest("partitions cannot be added to the coordinators' topics", {}, async (rig) => {
   const admin = rig.kafka.admin();
   await admin.alterConsumerGroupOffsets("billing", [{ ...ORDERS, offset: 0 }]);
   await rig.kafka.producer({ transactionalId: "copier" }).beginTransaction();

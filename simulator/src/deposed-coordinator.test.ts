@@ -19,10 +19,10 @@ const connecting = { clientId: "app", connectTimeoutMs: 2_000, requestTimeoutMs:
 
 for (const { what, version, epochsAhead, answer } of [
   { what: "fence a later epoch", version: 5, epochsAhead: 1, answer: "PRODUCER_FENCED" },
-  { what: "refuse a later transaction", version: 5, epochsAhead: 0, answer: "INVALID_TXN_STATE" },
+  { what: "reject a later transaction", version: 5, epochsAhead: 0, answer: "INVALID_TXN_STATE" },
   { what: "acknowledge a later transaction", version: 4, epochsAhead: 0, answer: "NONE" },
 ]) {
-  test(`a coordinator that is deposed without knowing it does not ${what}`, async () => {
+  test(`a stale transaction coordinator does not ${what}`, async () => {
     const config = { "transaction.state.log.num.partitions": 1 };
     const cluster = new SimulatedCluster(1, { config });
     await cluster.run(async () => {
@@ -53,7 +53,7 @@ for (const { what, version, epochsAhead, answer } of [
   });
 }
 
-test("a group coordinator that is deposed without knowing it does not reject a later member", async () => {
+test("a stale group coordinator returns NOT_COORDINATOR instead of rejecting a newer member", async () => {
   const cluster = new SimulatedCluster(1, { config: { "offsets.topic.num.partitions": 1 } });
   await cluster.run(async () => {
     const { clock, links } = cluster.sim;

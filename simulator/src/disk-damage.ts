@@ -9,7 +9,7 @@ import {
 
 const DATA = "/data";
 
-/** The files of a directory by path. A directory has no bytes. */
+/** The contents of a directory tree by path. Directories map to undefined. */
 export type DirectoryCopy = ReadonlyMap<string, Uint8Array | undefined>;
 
 export function copyDirectory(disk: Disk, path = DATA): DirectoryCopy {
@@ -41,7 +41,7 @@ export async function removeJournal(disk: Disk): Promise<void> {
   await disk.syncFolder(DATA);
 }
 
-/** Cuts a segment at or inside a batch that the checkpoints cover. */
+/** Truncates a segment at or inside a batch that the checkpoints cover. */
 export async function shortenSegment(disk: Disk, log: string, random: Random): Promise<void> {
   const batches = checkpointedBatches(disk, log);
   if (batches.length === 0) return;
@@ -62,14 +62,14 @@ export async function corruptSegment(disk: Disk, log: string, random: Random): P
   await replaceFile(disk, path, bytes);
 }
 
-/** The paths of a log's segments, oldest first. */
+/** Returns the paths of a log's segments, oldest first. */
 export function segmentsOf(disk: Disk, log: string): string[] {
   if (disk.stat(`${DATA}/${log}`) === undefined) return [];
   const names = disk.list(`${DATA}/${log}`).map(({ name }) => name);
   return names.filter((name) => name.endsWith(".log")).map((name) => `${DATA}/${log}/${name}`);
 }
 
-/** The content of the files in which a broker has saved removed records. */
+/** Returns the contents of the files in which a broker has saved removed records. */
 export function savedRecords(disk: Disk): string {
   const names = disk.list(DATA).filter(({ name }) => name.endsWith(".log"));
   return Buffer.concat(names.map(({ name }) => readFile(disk, `${DATA}/${name}`))).toString(

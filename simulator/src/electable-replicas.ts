@@ -10,16 +10,16 @@ const SEGMENTS = /\.log$/;
 const JOURNAL = /^naru-journal$/;
 
 /**
- * The invariant behind the other promises: every replica that may be elected (ISR and ELR, by the
+ * Checks the invariant that durability depends on: every electable replica (the ISR and ELR on the
  * controller's disk) has synced every record that was acknowledged or read.
  *
- * A breach loses a record only if the right machine fails within milliseconds. Looking at the disks
- * finds it without that luck.
+ * A violation loses a record only if a particular machine fails within milliseconds. Inspecting the
+ * disks detects it without that coincidence.
  */
 export class ElectableReplicas {
   readonly #cluster: SimulatedCluster;
   readonly #topic: string;
-  /** The last promised record of each partition. */
+  /** The last acknowledged or consumed record of each partition. */
   readonly #promised = new Map<number, Read>();
 
   constructor(cluster: SimulatedCluster, topic: string) {
@@ -33,7 +33,7 @@ export class ElectableReplicas {
       this.#promised.set(record.partition, record);
   }
 
-  /** Rejects at the first breach. */
+  /** Polls the disks, and rejects at the first violation. */
   async watch(until: AbortSignal): Promise<void> {
     while (!until.aborted) {
       await this.#cluster.sim.clock.after(LOOK_MS);
@@ -71,7 +71,7 @@ function holds(files: readonly Uint8Array[], { offset, value }: Read): boolean {
   return false;
 }
 
-/** Returns the batches that a replay of the synced part of the journal would give to a log. */
+/** Returns the batches that replaying the synced part of the journal would restore to a log. */
 function journaled(disk: SimulatedDisk, folder: string): Uint8Array[] {
   if (disk.stat(folder) === undefined) return [];
   const [marker] = disk.list(folder).flatMap(({ name }) => parseMarkerName(name) ?? []);

@@ -5,7 +5,7 @@ import { frameSplitter } from "./frame-splitter.ts";
 /** The client ID follows the API key, the version, the correlation ID and its own length. */
 const CLIENT_ID_POSITION = 10;
 
-/** Returns a broker's network that reports each Fetch request that arrives from a follower. */
+/** Wraps a broker's network to report each Fetch request from a follower. */
 export function tapFetches(network: Network, onFetch: (followerId: number) => void): Network {
   const take = (frame: Buffer): void => {
     if (frame.readInt16BE(0) !== apis.Fetch.key) return;

@@ -8,8 +8,9 @@ const TOPIC = "orders";
 const SETTLE_MS = 12_000;
 
 /**
- * Damage that no broker can detect: the last leader returns with a snapshot of its disk that was
- * taken while the same process ran. Each acknowledged record must be in the log or in a saved file.
+ * Runs a scenario with damage that no broker can detect: the last leader restarts from a disk
+ * snapshot taken during the same process lifetime. Each acknowledged record must be in the log or
+ * in a saved file.
  */
 export async function hiddenDamageLife(cluster: SimulatedCluster): Promise<Findings> {
   const { clock, random } = cluster.sim;

@@ -4,7 +4,7 @@ import { startBroker, startController, type Broker, type BrokerOptions } from "@
 import { silentLogger, type Logger } from "@naru/runtime";
 import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 
-/** Starts a broker on a machine, as one does by hand. */
+/** Starts a broker directly, without the settings that `SimulatedCluster` applies. */
 function join(
   cluster: SimulatedCluster,
   host: string,
@@ -32,7 +32,7 @@ function story(name: string, tell: (cluster: SimulatedCluster) => Promise<void>)
   });
 }
 
-story("a single node grows by naming a CONTROLLER listener", async (cluster) => {
+story("a single node with a CONTROLLER listener accepts more brokers", async (cluster) => {
   const node = { runtime: cluster.machine("b1"), dataDir: "/data", insecureListen: true };
   const alone = await startBroker({ ...node, host: "b1", port: 9092 });
   const kafka = cluster.kafka("app");
@@ -56,7 +56,7 @@ story("a single node grows by naming a CONTROLLER listener", async (cluster) => 
 });
 
 story(
-  "a controller's listener for other machines needs insecureListen",
+  "a controller listener on a public address requires insecureListen",
   async ({ sim: runtime }) => {
     const listeners = "PLAINTEXT://localhost:9092,CONTROLLER://:9093";
     await assert.rejects(
@@ -67,13 +67,13 @@ story(
   },
 );
 
-story("a node id that is alive elsewhere is refused, and no folder is made", async (cluster) => {
+story("a node id in use is rejected, and no data directory is created", async (cluster) => {
   await cluster.startAll();
   await assert.rejects(join(cluster, "b4"), /Broker 1 is already running at b1:9092.*--node-id/);
   assert.equal(cluster.disk("b4").stat("/data"), undefined);
 });
 
-story("a folder of another cluster is refused, and stays as it is", async (cluster) => {
+story("a data directory of another cluster is rejected and left unchanged", async (cluster) => {
   await cluster.startAll();
   await cluster.close();
   cluster.replaceDisk(CONTROLLER);
@@ -88,7 +88,7 @@ story("a folder of another cluster is refused, and stays as it is", async (clust
   assert.deepEqual(files(), before);
 });
 
-story("a broker whose id was taken while it was cut off stops", async (cluster) => {
+story("a broker stops if its id was reused during a network partition", async (cluster) => {
   await cluster.start(CONTROLLER);
   const first = await join(cluster, "b1");
   cluster.sim.links.partition(["b1"], [CONTROLLER, "b4"]);
@@ -97,7 +97,7 @@ story("a broker whose id was taken while it was cut off stops", async (cluster) 
   await assert.rejects(first.closed, /another process has registered as broker 1/);
 });
 
-story("a controller that does not answer is waited for, with one line", async (cluster) => {
+story("startup waits for an unreachable controller, and warns once", async (cluster) => {
   const lines: string[] = [];
   const logger = { ...silentLogger, warn: (line: string) => lines.push(line) };
   await assert.rejects(join(cluster, "b1", { logger }), /60000 ms \(initial.broker.registration/);
@@ -105,7 +105,7 @@ story("a controller that does not answer is waited for, with one line", async (c
 });
 
 story(
-  "a broker by hand names the keys that keep it from doing what its settings say",
+  "a manually configured broker logs the settings that cannot take effect, with the fix",
   async (cluster) => {
     const lines: string[] = [];
     const note = (line: string): void => void lines.push(line);
@@ -126,7 +126,7 @@ story(
   },
 );
 
-story("a broker that comes back at another address is followed there", async (cluster) => {
+story("a broker that restarts on another port is reached at the new one", async (cluster) => {
   await cluster.startAll();
   const kafka = cluster.kafka("app");
   await kafka.admin().createTopic({ name: "t", replicasAssignments: [[1, 2, 3]] });
@@ -139,7 +139,7 @@ story("a broker that comes back at another address is followed there", async (cl
   assert.deepEqual([partitions[0]?.leader, partitions[0]?.isr.length], [1, 3]);
 });
 
-/** A cluster whose warnings and errors are kept. */
+/** Defines a cluster test that captures warnings and errors. */
 function loggedStory(
   name: string,
   tell: (cluster: SimulatedCluster, logger: Logger, lines: string[]) => Promise<void>,
@@ -158,7 +158,7 @@ function count(lines: readonly string[], pattern: RegExp): number {
 }
 
 loggedStory(
-  "running brokers and an emptied controller each name the repair once",
+  "running brokers and an emptied controller each log the repair once",
   async (cluster, _, lines) => {
     await cluster.startAll();
     cluster.replaceDisk(CONTROLLER);
@@ -174,7 +174,7 @@ loggedStory(
 );
 
 loggedStory(
-  "a listener name that the leader lacks is named once",
+  "a listener name that the leader lacks is logged once",
   async (cluster, logger, lines) => {
     await cluster.startAll();
     const config = {
@@ -202,28 +202,25 @@ loggedStory(
   },
 );
 
-loggedStory(
-  "a broker that advertises another's address is named once",
-  async (cluster, logger, lines) => {
-    await cluster.startAll();
-    await join(cluster, "b4", {
-      config: { "node.id": 4, "advertised.listeners": "PLAINTEXT://b1:9092" },
-      logger,
-    });
-    const admin = cluster.kafka("app").admin();
-    admin.createTopic({ name: "orders", replicasAssignments: [[4, 2]] }).catch(() => {});
-    await cluster.sim.clock.after(90_000);
-    assert.equal(count(lines, /controller: Brokers 4 and 1 both advertise b1:9092/), 1);
-    // Apache Kafka's controllers do not warn, so the brokers must.
-    assert.equal(count(lines, /b2: Brokers 4 and 1 both advertise b1:9092/), 1);
-    assert.equal(
-      count(lines, /b2: orders-0: the leader, broker 4, keeps returning .* at b1:9092/),
-      1,
-    );
-  },
-);
+loggedStory("a duplicate advertised address is logged once", async (cluster, logger, lines) => {
+  await cluster.startAll();
+  await join(cluster, "b4", {
+    config: { "node.id": 4, "advertised.listeners": "PLAINTEXT://b1:9092" },
+    logger,
+  });
+  const admin = cluster.kafka("app").admin();
+  admin.createTopic({ name: "orders", replicasAssignments: [[4, 2]] }).catch(() => {});
+  await cluster.sim.clock.after(90_000);
+  assert.equal(count(lines, /controller: Brokers 4 and 1 both advertise b1:9092/), 1);
+  // Apache Kafka's controllers do not warn, so the brokers must.
+  assert.equal(count(lines, /b2: Brokers 4 and 1 both advertise b1:9092/), 1);
+  assert.equal(
+    count(lines, /b2: orders-0: the leader, broker 4, keeps returning .* at b1:9092/),
+    1,
+  );
+});
 
-story("--controllers with a broker's port names the cause", async (cluster) => {
+story("--controllers with a broker's port fails with the cause", async (cluster) => {
   await cluster.startAll();
   const config = { "node.id": 4, "controller.quorum.bootstrap.servers": "b1:9092" };
   await assert.rejects(join(cluster, "b4", { config }), /b1:9092 is a broker's listener/);

@@ -39,8 +39,9 @@ ordersTest("a broker that has lost its journal waits for the others", setup, asy
   await rig.assertEverywhere();
 });
 
-// Release 72ff1c0 registers as clean if a line of this file equals the last incarnation id.
-ordersTest("a release without a journal does not find its incarnation", setup, async (rig) => {
+// Release 72ff1c0 registers as cleanly shut down if a line of this file equals the last incarnation
+// id.
+ordersTest("an older release cannot match a journaled incarnation id", setup, async (rig) => {
   const { incarnationId } = rig.cluster.image.brokers.get(1)!;
   const bytes = rig.cluster.disk("b1").readWhole("/data/naru-synced-incarnations", 4_096);
   assert.deepEqual(Buffer.from(bytes).toString().split("\n"), [`${incarnationId} journal`, ""]);

@@ -1,11 +1,11 @@
-// Whole clusters under random faults, a seed each:
+// Runs whole clusters under random faults, one run per seed:
 //
-//   npm run simulate -- --seeds 300          new seeds; --from N names the first
-//   npm run simulate -- --seconds 180        as many new seeds as fit into that time
-//   npm run simulate -- --hours 100          as many as make so much simulated time
-//   npm run simulate -- --seed 17            one again, with its faults; --verbose adds the logs
-//   npm run simulate -- --streams            the same with an application of @naru/streams on top
-//   npm run simulate -- --job-queue          listeners under deploys, outages and crashing jobs
+//   npm run simulate -- --seeds 300          new seeds; --from N sets the first
+//   npm run simulate -- --seconds 180        new seeds for this much real time
+//   npm run simulate -- --hours 100          new seeds for this much simulated time
+//   npm run simulate -- --seed 17            replay one seed and print its faults (logs: --verbose)
+//   npm run simulate -- --streams            run a @naru/streams application on the cluster
+//   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
 import { parseArgs } from "node:util";
 import { clusterLife } from "./cluster-life.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
@@ -36,7 +36,7 @@ const endMs = performance.now() + Number(values.seconds ?? Infinity) * 1_000;
 const { log } = console;
 const logger = values.verbose ? { error: log, warn: log, info: log, debug: () => {} } : undefined;
 
-// One seed alone may stand in a debugger.
+// A single seed has no watchdog, because it may be paused in a debugger.
 const begin = isOne ? () => {} : startWatchdog();
 
 let [count, failed, hours] = [0, 0, 0];

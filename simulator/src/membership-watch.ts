@@ -20,7 +20,7 @@ export class MembershipWatch {
   mayFenceUntilMs = 0;
   readonly #cluster: SimulatedCluster;
   readonly #image = new ControllerImage();
-  /** The last poll that found a replica in the ISR, for replicas that have left it. */
+  /** For each replica that has left the ISR, the time of the last poll that found it in the ISR. */
   readonly #inSyncMs = new Map<string, number>();
   #polledMs = 0;
 

@@ -6,7 +6,7 @@ import { startCluster, type Cluster } from "@naru/testing";
 
 const ORDERS = { topic: "orders", partition: 0 };
 const RATE = 20_000;
-/** With the header of its batch about 10,000 bytes. */
+/** Makes a batch of about 10,000 bytes, including its header. */
 const VALUE = "x".repeat(9_930);
 
 interface Scene {
@@ -15,7 +15,10 @@ interface Scene {
   readonly clock: Clock;
 }
 
-/** Three brokers with min.insync.replicas=2, and ten seconds of RATE on these replicas. */
+/**
+ * Runs a test on three brokers with min.insync.replicas=2. The replicas start with ten seconds'
+ * worth of data at RATE.
+ */
 async function withOrders(
   replicas: readonly number[],
   play: (scene: Scene) => Promise<void>,
@@ -55,7 +58,7 @@ function move({ kafka }: Scene, targetReplicas: readonly number[] | null): Promi
   return kafka.admin().alterPartitionReassignments([{ ...ORDERS, targetReplicas }]);
 }
 
-/** The virtual seconds until no move is under way; at most 60. */
+/** Returns the virtual seconds until no reassignment is in progress, at most 60. */
 async function secondsOfMove({ kafka, clock }: Scene): Promise<number> {
   let seconds = 0;
   for (
@@ -72,7 +75,7 @@ for (const [side, listed] of [
   ["leader", "0:1"],
   ["follower", "0:2"],
 ] as const) {
-  test(`the ${side}'s throttle keeps its rate, for the replicas that are listed`, () =>
+  test(`the ${side} throttle limits the rate of only the listed replicas`, () =>
     withOrders([1], async (scene) => {
       await throttle(scene, side, RATE, listed);
       await move(scene, [2]);
@@ -83,7 +86,7 @@ for (const [side, listed] of [
       assert.equal((await scene.cluster.values("orders")).length, 20);
     }));
 
-  test(`the ${side}'s throttle never holds back a replica in sync, and ends when it is raised`, () =>
+  test(`the ${side} throttle does not affect in-sync replicas, and can be raised during a reassignment`, () =>
     withOrders([1, 2], async (scene) => {
       await throttle(scene, side, 1);
       await move(scene, [1, 2, 3]);
@@ -97,7 +100,7 @@ for (const [side, listed] of [
     }));
 }
 
-test("a lone replica takes acks=all while it is copied, and a cancelled move leaves no log", () =>
+test("a single replica accepts acks=all during a reassignment, and cancelling deletes the new logs", () =>
   withOrders([1], async (scene) => {
     await throttle(scene, "leader", 1);
     await move(scene, [1, 2, 3]);
@@ -111,9 +114,9 @@ test("a lone replica takes acks=all while it is copied, and a cancelled move lea
     );
   }));
 
-test("deleted records do not come back with the next leader, nor with a new replica", () =>
+test("deleted records do not reappear on a new leader or a new replica", () =>
   withOrders([1, 2], async (scene) => {
-    // The new log start lies inside this batch (KAFKA-6975).
+    // The new log start offset is inside this batch (KAFKA-6975).
     await scene.kafka.producer().send(["a", "b"].map((value) => ({ ...ORDERS, value })));
     await scene.kafka.admin().deleteRecords([{ ...ORDERS, beforeOffset: 21 }]);
     await scene.cluster.brokers[0]!.kill();

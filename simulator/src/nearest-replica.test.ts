@@ -1,4 +1,5 @@
-// Reading from followers (KIP-392), by single requests. Broker 1 leads; the racks are a, b and c.
+// Tests fetching from followers (KIP-392) with raw requests. Broker 1 is the leader, and the racks
+// are a, b and c.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
@@ -12,7 +13,8 @@ import { startCluster, type Cluster } from "@naru/testing";
 const WAIT_MS = 5_000;
 const config = {
   "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",
-  // A high watermark that came only with the end of a follower's wait would come too late.
+  // Longer than the consumer's wait, so the tests fail unless the leader propagates a new high
+  // watermark immediately.
   "replica.fetch.wait.max.ms": 2 * WAIT_MS,
 };
 
@@ -32,7 +34,7 @@ async function withOneRecord(
   });
 }
 
-/** What a broker answers, and whether it has let the whole wait pass. */
+/** Sends one Fetch and summarizes the response. Returns "waited" if it took the full wait time. */
 async function fetchFrom(
   cluster: Cluster,
   nodeId: number,
@@ -70,7 +72,7 @@ async function fetchFrom(
   return `offsets ${Array.from(batchesIn(records!), ({ baseOffset }) => baseOffset).join()}`;
 }
 
-test("the leader sends a consumer to its rack at once (KAFKA-13767), a follower never (KAFKA-13778)", () =>
+test("the leader redirects a consumer to its rack at once (KAFKA-13767), and a follower never does (KAFKA-13778)", () =>
   withOneRecord(async (cluster) => {
     assert.equal(await fetchFrom(cluster, 1), "go to 2");
     assert.equal(await fetchFrom(cluster, 3), "offsets 0");
@@ -78,14 +80,14 @@ test("the leader sends a consumer to its rack at once (KAFKA-13767), a follower 
       assert.equal(await fetchFrom(cluster, 1, { rackId }), "offsets 0");
   }));
 
-test("a follower wakes a long poll as soon as the high watermark moves", () =>
+test("a follower completes a waiting fetch as soon as the high watermark advances", () =>
   withOneRecord(async (cluster, kafka) => {
     const waiting = fetchFrom(cluster, 2, { fetchOffset: 1 });
     await kafka.producer({ lingerMs: 100 }).send({ topic: "orders", value: "pen" });
     assert.equal(await waiting, "offsets 1");
   }));
 
-test("a follower serves nothing above the high watermark, and refuses what it cannot serve", () =>
+test("a follower returns nothing above the high watermark, and rejects invalid offsets and old versions", () =>
   withOneRecord(async (cluster, kafka) => {
     cluster.disconnect([3], [1]);
     await kafka
@@ -98,7 +100,7 @@ test("a follower serves nothing above the high watermark, and refuses what it ca
     assert.equal(await fetchFrom(cluster, 2, { version: 10 }), "NOT_LEADER_OR_FOLLOWER");
   }));
 
-test("a follower that falls out of sync sends its consumers back, and gets no more (KAFKA-14372)", () =>
+test("an out-of-sync follower rejects consumers, and the leader stops redirecting to it (KAFKA-14372)", () =>
   withOneRecord(async (cluster, kafka) => {
     cluster.disconnect([2], [1]);
     await kafka.producer().send({ topic: "orders", value: "pen" });
@@ -106,14 +108,14 @@ test("a follower that falls out of sync sends its consumers back, and gets no mo
     assert.equal(await fetchFrom(cluster, 1, { fetchOffset: 1 }), "offsets 1");
   }));
 
-test("another selector class is refused with the name of the one that is served", async () => {
+test("an unsupported replica.selector.class is rejected with the name of the supported one", async () => {
   await assert.rejects(
     startBroker({ config: { "replica.selector.class": "com.example.Nearest" } }),
     /RackAwareReplicaSelector/,
   );
 });
 
-test("a consumer that is sent to a broker which its metadata lacks asks for metadata", () =>
+test("a consumer refreshes its metadata when it is redirected to an unknown broker", () =>
   withOneRecord(async (cluster, writer) => {
     await cluster.brokers[1]!.stop();
     await using kafka = new Kafka({

@@ -11,46 +11,51 @@ import type { MembershipWatch } from "./membership-watch.ts";
 import { BROKERS, CONTROLLER, isDiskFull, type SimulatedCluster } from "./simulated-cluster.ts";
 import { CLIENTS, type Stage } from "./workloads/workload.ts";
 
-/** What a fault works with. */
+/** The context that a fault receives. */
 interface Harm {
   readonly cluster: SimulatedCluster;
   readonly random: Random;
-  /** The brokers in an order of chance. */
+  /** The brokers in random order. */
   readonly brokers: readonly [string, string, string];
-  /** The first of them, or the controller. */
+  /** The target node: the first of `brokers`, or the controller. */
   readonly node: string;
-  /** Resolves right after the next acknowledgement, or after some seconds without one. */
+  /** Resolves right after the next produce acknowledgement, or after a few seconds without one. */
   readonly acknowledgement: () => Promise<void>;
-  /** Takes what ends the fault, beside healing the links and starting who is down. */
+  /**
+   * Registers a cleanup for the fault. Links are healed and stopped nodes restarted automatically.
+   */
   readonly undo: (end: () => void) => void;
 }
 
 const NODES = [CONTROLLER, ...BROKERS];
 const PAUSE_MS_MAX = 6_000;
-/** Some faults outlast a broker's session (9 s), and a few the lag of a replica (30 s). */
+/** Some faults outlast the broker session timeout (9 s), and a few the replica lag limit (30 s). */
 const FAULT_MS_MAX = [1_000, 15_000, 15_000, 50_000];
 const RESTART_MS = 1_000;
 const JUMP_MS_MAX = 7_200_000;
 const TOPIC_SEGMENT = /^\/data\/[a-z].*\.log$/;
 
-/** Longer than the time after which a broker gives up on a sync. */
+/** Longer than a broker's timeout for a sync. */
 const HANG_MS = 45_000;
 /** Longer than the default of delete.retention.ms. */
 const DAY_MS = 90_000_000;
 /** Enough for a segment to roll and for the cleaner to run. */
 const CLEANING_MS = 25_000;
-/** Longer than a broker's session. */
+/** Longer than the broker session timeout. */
 const FENCING_MS = 10_000;
 /** Long enough for the ISR to shrink, and for its next evaluation. */
 const REPLICATION_CUT_MS_MAX = 75_000;
-/** How long after its end a fault can still get a broker fenced. A hanging disk takes longest. */
+/** How long after it ends a fault can still cause fencing. A hanging disk takes the longest. */
 const AFTERMATH_MS = HANG_MS + FENCING_MS;
 const SYNCED_FILES = [/./, /\.log$/, /numbers.*\.log$/, /naru-journal$|__cluster_metadata/];
 const DAMAGED_LOGS = ["numbers-0", "numbers-1", "transfers-2", "prices-0", "__consumer_offsets-0"];
 
 type Faults = Readonly<Record<string, (harm: Harm) => void | Promise<void>>>;
 
-/** Two replicas in sync survive one of these. The next comes only when the broker is repaired. */
+/**
+ * Faults that destroy data. Two in-sync replicas survive only one, so the next is injected only
+ * after the broker has recovered.
+ */
 const damages: Faults = {
   "disk replaced": ({ cluster, brokers: [one], undo }) => {
     cluster.replaceDisk(one);
@@ -71,7 +76,7 @@ const damages: Faults = {
   },
 };
 
-/** Every broker can still reach the controller, so none may be fenced. */
+/** Faults during which every broker can still reach the controller, so none may be fenced. */
 const controllerSparingFaults: Faults = {
   "connections go silent": ({ cluster, node }) => {
     for (const other of NODES) cluster.sim.links.silence(other, node);
@@ -96,7 +101,7 @@ const faults: Faults = {
     for (const name of NODES) cluster.losePower(name);
   },
   "clean stop": ({ cluster, node, undo }) => {
-    // A failed stop is among the cluster's failures. One that takes too long ends with a kill.
+    // A failed shutdown is recorded in `cluster.failures`. A slow one is ended with a kill.
     cluster.stop(node).catch(() => {});
     undo(() => cluster.kill(node));
   },
@@ -139,7 +144,8 @@ const faults: Faults = {
     clock.jumpWall(byMs);
     undo(() => clock.jumpWall(-byMs));
   },
-  // The one that comes back lacks a record whose high watermark the new leader does not know.
+  // The restarted broker lacks an acknowledged record that is above the new leader's high
+  // watermark.
   "two killed in turn, the first comes back": async ({
     cluster,
     brokers: [one, other],
@@ -161,8 +167,8 @@ const faults: Faults = {
 };
 
 /**
- * Ends a broker, damages its disk, and starts it. Half of the time it is the last leader of all its
- * partitions, and returns before the other brokers.
+ * Stops a broker, damages its disk, and restarts it. Half of the time, it is the last leader of all
+ * its partitions and restarts before the other brokers.
  */
 async function damage(
   { cluster, random, brokers: [one, ...others] }: Harm,
@@ -170,7 +176,7 @@ async function damage(
 ): Promise<void> {
   const { clock } = cluster.sim;
   for (const name of random.integer(2) === 0 ? [...others, one] : [one]) {
-    // A failed stop is among the cluster's failures.
+    // A failed shutdown is recorded in `cluster.failures`.
     if (random.integer(2) === 0) cluster.stop(name).catch(() => {});
     else cluster.losePower(name);
     await clock.after(random.integer(2 * FENCING_MS));
@@ -186,7 +192,7 @@ interface NemesisOptions extends Pick<Harm, "acknowledgement"> {
   readonly membership?: Pick<MembershipWatch, "mayFenceUntilMs">;
 }
 
-/** Does harm for a time, one or two faults at a time, and heals all in the end. */
+/** Injects random faults for `forMs`, one or two at a time, and heals them after each round. */
 export async function nemesis(
   { cluster, tell, cancelsMoves, faults: chosen = /./ }: Stage,
   { forMs, acknowledgement, membership = { mayFenceUntilMs: 0 } }: NemesisOptions,
@@ -209,7 +215,7 @@ export async function nemesis(
       const allowed = [...names].filter((each) => mayDamage || !(each in damages));
       if (allowed.length === 0) break;
       const name = pick(random, allowed);
-      // Once is enough, and committed offsets expire after a week.
+      // Runs only once, because committed offsets expire after a week.
       if (name === "away for days") names.delete(name);
       const brokers = shuffledBrokers(random);
       const node = random.integer(NODES.length) === 0 ? CONTROLLER : brokers[0];
@@ -220,7 +226,7 @@ export async function nemesis(
     }
     links.heal();
     for (const end of ends.splice(0)) end();
-    // Not all at once, as people or a supervisor would start them.
+    // Staggers the restarts, as an operator or a supervisor would.
     for (const name of NODES.filter((each) => !cluster.isUp(each))) {
       await clock.after(random.integer(1_000));
       start(cluster, name);
@@ -239,14 +245,20 @@ export function shuffledBrokers(random: Random): [string, string, string] {
   return [take(), take(), take()];
 }
 
-/** A start on a full disk is repeated; other failed starts are among the cluster's failures. */
+/**
+ * Starts a node, and retries if its disk is full. Other failures are recorded in
+ * `cluster.failures`.
+ */
 function start(cluster: SimulatedCluster, name: string): void {
   cluster.start(name).catch((error: unknown) => {
     if (isDiskFull(error)) cluster.sim.clock.schedule(RESTART_MS, () => start(cluster, name));
   });
 }
 
-/** The broker fetches, and cannot catch up until the returned function is called. */
+/**
+ * Starts a broker whose appends to topic segments fail. It fetches, but cannot catch up until the
+ * returned function is called.
+ */
 function startWithoutRoom(cluster: SimulatedCluster, name: string): () => void {
   start(cluster, name);
   return cluster

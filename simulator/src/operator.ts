@@ -4,9 +4,11 @@ import { shuffledBrokers } from "./nemesis.ts";
 import { PARTITIONS, patient, type Stage } from "./workloads/workload.ts";
 
 const PAUSE_MS_MAX = 8_000;
-/** An operator gives up soon while the cluster is in trouble, and does something else. */
+/**
+ * A short timeout, so that the operator moves on to another action while the cluster is unhealthy.
+ */
 const SOON = { timeoutMs: 5_000 };
-/** In bytes a second. At the lower rates a move lasts through several faults. */
+/** Throttle rates in bytes per second. At the lower rates, a reassignment spans several faults. */
 const RATES = [1_000, 10_000, 1_000_000];
 const NO_THROTTLE = 1_000_000_000;
 
@@ -16,7 +18,7 @@ interface Desk {
   readonly partitions: readonly TopicPartition[];
 }
 
-/** Each partition keeps at least two replicas, so every promise of min.insync.replicas=2 stands. */
+/** Each partition keeps at least two replicas, so the guarantees of min.insync.replicas=2 hold. */
 const actions: Readonly<Record<string, (desk: Desk) => Promise<unknown>>> = {
   move: (desk) => {
     const partitions = desk.partitions.filter(() => desk.random.integer(3) === 0);
@@ -34,7 +36,10 @@ const actions: Readonly<Record<string, (desk: Desk) => Promise<unknown>>> = {
   throttle: (desk) => throttle(desk, RATES[desk.random.integer(RATES.length)]!),
 };
 
-/** Moves replicas and drains brokers until the faults end. Then every broker gets all again. */
+/**
+ * Reassigns replicas and drains brokers until the faults end. Then restores all three replicas of
+ * every partition.
+ */
 export async function operator(
   { cluster, calm, tell, cancelsMoves }: Stage,
   topics: readonly NewTopic[],
@@ -55,7 +60,7 @@ export async function operator(
     tell(`operator: ${name}, ${outcome}`);
     await clock.after(random.integer(PAUSE_MS_MAX));
   }
-  // A request that was given up may still arrive, so the result is looked at some time later.
+  // A request that timed out may still take effect, so the result is checked after a delay.
   for (let isHome = false; !isHome;) {
     try {
       await throttle(desk, NO_THROTTLE);

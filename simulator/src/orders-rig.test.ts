@@ -8,7 +8,7 @@ import { readAll } from "./workloads/workload.ts";
 type Config = Readonly<Record<string, string | number>>;
 
 export const ORDERS = { topic: "orders", partition: 0 };
-/** Longer than the interval of the high watermark checkpoint, and than a broker's session. */
+/** Longer than the high watermark checkpoint interval and the broker session timeout. */
 export const SETTLE_MS = 11_000;
 
 interface Setup {
@@ -58,7 +58,7 @@ export class OrdersRig {
     for (const name of names) await this.cluster.stop(name);
   }
 
-  /** Starts brokers one after the other, with time for an election in between. */
+  /** Starts brokers sequentially, with time for a leader election after each. */
   async start(...names: string[]): Promise<void> {
     for (const name of names) {
       await this.cluster.start(name);
@@ -88,7 +88,7 @@ export class OrdersRig {
     assert.equal(this.leader, id);
   }
 
-  /** Each replica serves these values as the leader. */
+  /** Makes each replica the leader in turn, and asserts that it returns the expected values. */
   async assertEverywhere(expected = this.acknowledged): Promise<void> {
     for (const name of BROKERS) {
       await this.lead(Number(name.slice(1)));

@@ -1,7 +1,7 @@
-// Goal: a run without findings means something.
-// Method: each fault is planted into the broker by replacing a method, and seeds run until the
-// checker that it is meant for speaks up. To save time the nemesis is held to faults that can show
-// it; NARU_ALL_FAULTS=1 lifts that.
+// Goal: the checkers detect real bugs, so a run without findings is meaningful.
+// Method: inject each bug by replacing a broker method, and run seeds until the intended checker
+// reports it. To save time, the nemesis uses only faults that can expose the bug. NARU_ALL_FAULTS=1
+// removes that restriction.
 import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
 import { controllerCalls } from "../../packages/broker/src/controller/controller-calls.ts";
@@ -42,7 +42,7 @@ async function assertFound(
   assert.fail(`${SEEDS} seeds did not find it.`);
 }
 
-/** Replaces a method or a getter until the end of the test. `fault` gets the right one, bound. */
+/** Replaces a method or getter until the test ends. `fault` receives the bound original. */
 function plant<Target extends object, Name extends keyof Target>(
   context: TestContext,
   [prototype, name]: readonly [Target, Name],
@@ -59,7 +59,7 @@ function plant<Target extends object, Name extends keyof Target>(
   context.after(() => Object.defineProperty(prototype, name, descriptor));
 }
 
-describe("a planted fault is found", () => {
+describe("the simulator detects an injected bug", () => {
   test("a leader acknowledges before its followers have the records", async (context) => {
     plant(context, [InSyncReplicas.prototype, "highWatermark"], () => (own) => own);
     await assertFound(context, LOSS, /slow disk/);
@@ -73,7 +73,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, LOSS, /slow disk|^kill/);
   });
 
-  test("a follower counts what is not synced", async (context) => {
+  test("a follower counts unsynced records as replicated", async (context) => {
     plant(context, [Partition.prototype, "isAllCounted"], ({ log }, isAllCounted) => {
       if (!isAllCounted) log.syncSoon(() => {});
       return true;
@@ -81,7 +81,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, LOSS, /slow disk/);
   });
 
-  test("a leader counts what is not synced", async (context) => {
+  test("a leader counts its own unsynced records as replicated", async (context) => {
     plant(context, [Partition.prototype, "countedEndOffset"], ({ log }) => log.writtenEndOffset);
     await assertFound(context, LOSS, /slow disk/);
   });
@@ -93,7 +93,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, LOSS, /slow disk|power cut/);
   });
 
-  test("recovery does not write bytes that it can read", async (context) => {
+  test("recovery skips rewriting bytes that are still readable", async (context) => {
     plant(
       context,
       [SimulatedDiskFile.prototype, "writeAt"],
@@ -106,7 +106,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, LOSS, /failed sync/);
   });
 
-  test("a follower rejoins the ISR on its last fetch", async (context) => {
+  test("a follower rejoins the ISR based on a stale fetch", async (context) => {
     const lastFetches = new WeakMap<InSyncReplicas, FollowerFetch[]>();
     plant(context, [InSyncReplicas.prototype, "fetched"], (replicas, fetched) => (fetch, end) => {
       const others = lastFetches
@@ -126,7 +126,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, /rejoin without a fetch/, /replication path/);
   });
 
-  test("a heartbeat waits longer than the session lasts", async (context) => {
+  test("the heartbeat request timeout exceeds the session timeout", async (context) => {
     plant(
       context,
       [BrokerConnection.prototype, "request"],
@@ -136,12 +136,12 @@ describe("a planted fault is found", () => {
     await assertFound(context, /needless fencing/, /silent/);
   });
 
-  test("a replica is let in by the offset of its earlier life", async (context) => {
+  test("a replica joins the ISR based on its offset from before a disk replacement", async (context) => {
     const reached = new WeakMap<InSyncReplicas, number[]>();
     plant(context, [InSyncReplicas.prototype, "fetched"], (replicas, fetched) => (fetch, end) => {
       const offsets = reached.get(replicas) ?? [];
       reached.set(replicas, offsets);
-      // Only a life with a new disk begins at 0 again.
+      // Only a broker with a new disk fetches from offset 0 again.
       const offset = fetch.offset === 0 ? (offsets[fetch.replicaId] ?? 0) : fetch.offset;
       offsets[fetch.replicaId] = offset;
       fetched({ ...fetch, offset }, end);
@@ -149,7 +149,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, LOSS, /disk replaced|reset/);
   });
 
-  test("a replica is let in before it has reached the start of the leader's epoch", async (context) => {
+  test("a replica joins the ISR before it reaches the start of the leader's epoch", async (context) => {
     plant(context, [InSyncReplicas.prototype, "take"], (_, take) => (image, epoch) => {
       take(image, epoch && { ...epoch, startOffset: 0 });
     });
@@ -184,7 +184,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, LOSS, /./);
   });
 
-  test("a coordinator answers before the high watermark", async (context) => {
+  test("a coordinator responds before the high watermark covers its write", async (context) => {
     plant(context, [Partition.prototype, "append"], ({ topic }, append) => (request) => {
       append(topic === "__consumer_offsets" ? { ...request, requiredAcks: 1 } : request);
     });
@@ -223,7 +223,7 @@ describe("a planted fault is found", () => {
     await assertFound(context, /double lock/, /^kill/, SHARE_GROUP);
   });
 
-  test("a damaged broker registers as if it had everything", async (context) => {
+  test("a damaged broker registers as if its logs were complete", async (context) => {
     plant(
       context,
       [BrokerLifecycle.prototype, "assignReplicas"],
@@ -250,13 +250,13 @@ describe("a planted fault is found", () => {
     assert.match(findings.join(), /neither in the log nor in a saved file/);
   });
 
-  test("tombstones expire while a replica is away", async (context) => {
+  test("tombstones expire while a replica is offline", async (context) => {
     context.mock.setter(Log.prototype, "keepsTombstones", () => {});
-    // Few seeds show this fault, and each takes seconds. The search starts at one that does.
+    // Few seeds expose this bug, and each takes seconds. The search starts at one that does.
     await assertFound(context, /replicas differ/, /away for days|reset/, { firstSeed: 29 });
   });
 
-  test("a broker that lost power loses its place in the ELR", async (context) => {
+  test("a broker is removed from the ELR after a power loss", async (context) => {
     plant(
       context,
       [EmbeddedController.prototype, "request"],

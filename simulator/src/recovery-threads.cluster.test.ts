@@ -1,5 +1,5 @@
-// Goal: a recovery on threads finds the same log as one on the event loop.
-// Method: two large logs with transactions, one damaged in the middle, are recovered both ways.
+// Goal: recovery on worker threads produces the same log as recovery on the event loop.
+// Method: recover two large transactional logs both ways. One is corrupted in the middle.
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as os from "node:os";
@@ -25,11 +25,11 @@ async function fill(dataDir: string): Promise<void> {
     await transaction.send([0, 1].map((partition) => ({ topic: "large", partition, value })));
     await (count % 2 === 0 ? transaction.abort() : transaction.commit());
   }
-  // It begins only when the last markers are written.
+  // A new transaction can begin only after the previous markers are written.
   await (await kafka.producer({ transactionalId: "filler" }).beginTransaction()).abort();
 }
 
-test("threads recover large logs to the same files as the event loop does", async (context) => {
+test("worker threads recover large logs to the same files as the event loop", async (context) => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-recovery-`);
   context.after(() => fs.rmSync(folder, { recursive: true }));
   const [onThreads, onLoop] = [`${folder}/threads`, `${folder}/loop`];
@@ -47,7 +47,7 @@ test("threads recover large logs to the same files as the event loop does", asyn
   await (await startBroker({ dataDir: onThreads, config, runtime })).close();
   assert.deepEqual(threads.mock.calls[0]?.arguments, [3]);
   assert.ok(run.mock.callCount() >= 2);
-  // Threads are used for the machine's own disk only.
+  // Worker threads are used only for a real disk, so this forces recovery on the event loop.
   Object.assign(runtime.disk, { outlivesProcess: false });
   await (await startBroker({ dataDir: onLoop, config, runtime })).close();
 

@@ -4,7 +4,7 @@ import type { Findings } from "./checkers.ts";
 import { BROKERS, type SimulatedCluster } from "./simulated-cluster.ts";
 import { PARTITIONS } from "./workloads/workload.ts";
 
-/** Replicas in sync have the same batches, byte for byte. */
+/** Checks that the replicas of each partition have byte-identical batches. */
 export async function differingReplicas(
   cluster: SimulatedCluster,
   topics: readonly string[],
@@ -12,7 +12,7 @@ export async function differingReplicas(
   const compare = (): Findings => topics.flatMap((topic) => differences(cluster, topic));
   const before = compare();
   if (before.length === 0) return [];
-  // A coordinator may just have written: such a difference passes.
+  // Compares again later, because a coordinator's latest write may not be replicated yet.
   await cluster.sim.clock.after(5_000);
   return compare().filter((finding) => before.includes(finding));
 }

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 
-test("what acks=all has acknowledged is there when a broker loses power", async () => {
+test("records acknowledged with acks=all survive a broker's power loss", async () => {
   const cluster = new SimulatedCluster(1);
   await cluster.run(async () => {
     await cluster.startAll();
@@ -35,7 +35,7 @@ test("what acks=all has acknowledged is there when a broker loses power", async 
   });
 });
 
-/** A cluster with the topic "t": one partition on the brokers 1, 2 and 3, led by 1. */
+/** Defines a test on a cluster with topic "t": one partition on brokers 1, 2 and 3, led by 1. */
 function story(
   name: string,
   tell: (cluster: SimulatedCluster, kafka: Kafka) => Promise<void>,
@@ -52,7 +52,7 @@ function story(
 }
 
 story(
-  "a leader waits for a replica that it has proposed, though the answer was lost",
+  "a leader waits for a proposed ISR member even if the AlterPartition response was lost",
   async (cluster, kafka) => {
     const { clock, links } = cluster.sim;
     const producer = kafka.producer();
@@ -64,7 +64,8 @@ story(
     links.heal();
     links.block(CONTROLLER, "b1");
     await clock.after(100);
-    // The controller has let broker 3 in. From now on every attempt to ask it fails at once.
+    // The controller has added broker 3 to the ISR. From now on, every request to it fails
+    // immediately.
     cluster.kill(CONTROLLER);
     links.cut(CONTROLLER, "b1");
     links.heal();
@@ -79,7 +80,7 @@ story(
 );
 
 story(
-  "a former leader counts as a follower only when its tail is synced",
+  "a former leader counts toward the high watermark only after its tail is synced",
   async (cluster, kafka) => {
     const { clock } = cluster.sim;
     await cluster.stop("b1");
@@ -106,14 +107,14 @@ story("a slow follower gets back in sync under steady load", async (cluster, kaf
   const starting = cluster.start("b3").then(() => cluster.inSync(kafka, ["t"]));
   const write = async (): Promise<void> => {
     for (let count = 0; count < 500; count += 1) await producer.send({ topic: "t", value: "pen" });
-    assert.fail("it is not in sync while the load lasts");
+    assert.fail("the follower did not catch up under load");
   };
   await Promise.race([starting, write()]);
 });
 
-// Seed 11000618 found its kind. A fetch session tells a high watermark only once.
+// Seed 11000618 found a bug of this kind. A fetch session reports a high watermark only once.
 story(
-  "a follower that has truncated learns the high watermark of a quiet partition",
+  "a follower that has truncated learns the high watermark of an idle partition",
   async (cluster, kafka) => {
     const { clock, links } = cluster.sim;
     await kafka.producer().send({ topic: "t", value: "kept" });

@@ -1,8 +1,7 @@
 // The invariants of share groups, as pure functions of what the members sent and received.
 //
-// Locks are not replicated. A leader that was replaced and does not know it yet can therefore still
-// deliver records, although it cannot store acknowledgements. Kafka has the same limit, and the
-// checks exempt such deliveries.
+// Locks are not replicated. A stale leader can therefore still deliver records, although it cannot
+// store acknowledgements. Kafka has the same limitation, and the checks exempt such deliveries.
 import { groupBy } from "@naru/runtime";
 import type { Findings, Read } from "./checkers.ts";
 
@@ -12,11 +11,12 @@ type Place = Pick<Read, "partition" | "offset">;
 export interface Delivery extends Place {
   readonly memberId: string;
   readonly deliveryCount: number;
-  /** undefined unless the broker led the partition in one epoch from request to response. */
+  /** Undefined unless the broker led the partition in a single epoch from request to response. */
   readonly leaderEpoch: number | undefined;
   /**
-   * No batch in the response proves that the broker has applied `leaderEpoch`. A reassignment bumps
-   * the epoch of an unchanged leader, which drops its locks only when it learns of that.
+   * True if no batch in the response proves that the broker has applied `leaderEpoch`. A
+   * reassignment bumps the epoch of an unchanged leader, which drops its locks only when it applies
+   * that change.
    */
   readonly mayPrecedeEpoch?: boolean;
   readonly requestedMs: number;
@@ -27,7 +27,7 @@ export interface Delivery extends Place {
 
 /** An acceptance or a rejection that a member has sent. */
 export interface Completion extends Place {
-  /** Infinity if the broker has not confirmed it. It may still have taken effect. */
+  /** When the broker confirmed it, or Infinity. An unconfirmed one may still have taken effect. */
   confirmedMs: number;
 }
 
@@ -35,11 +35,11 @@ export interface Completion extends Place {
 export interface ShareHistory {
   readonly deliveries: Delivery[];
   readonly completions: Completion[];
-  /** Fetches without a response. Each may have used up a delivery attempt. */
+  /** The times at which fetches lost their response. Each may have used a delivery attempt. */
   readonly lostFetchTimesMs: number[];
 }
 
-/** Every record is accepted, rejected or archived at the delivery limit. */
+/** Checks that every record is accepted, rejected, or archived at the delivery limit. */
 export function unfinishedRecords(
   { deliveries, completions, lostFetchTimesMs }: ShareHistory,
   log: readonly Place[],
@@ -61,7 +61,7 @@ export function unfinishedRecords(
   });
 }
 
-/** No fetch that is sent after a confirmed acceptance or rejection returns the record. */
+/** Checks that no fetch sent after a confirmed acceptance or rejection returns the record. */
 export function redeliveries({ deliveries, completions }: ShareHistory): Findings {
   const byRecord = groupBy(completions, nameOf);
   return deliveries.flatMap((delivery) => {
@@ -77,7 +77,7 @@ export function redeliveries({ deliveries, completions }: ShareHistory): Finding
   });
 }
 
-/** Within a leader epoch, no member receives a record while another holds a valid lock on it. */
+/** Checks that within a leader epoch, no member receives a record that another has locked. */
 export function doubleLocks({ deliveries }: ShareHistory): Findings {
   const byLeaders = deliveries.filter(
     (each) => each.leaderEpoch !== undefined && !each.mayPrecedeEpoch,
@@ -99,7 +99,10 @@ export function doubleLocks({ deliveries }: ShareHistory): Findings {
   );
 }
 
-/** `later` was received after `earlier`, but may have been acquired and lost before it. */
+/**
+ * Returns whether two locks certainly overlapped. `later` was received after `earlier`, but may
+ * have been acquired and lost before it.
+ */
 function overlap(earlier: Delivery, later: Delivery): boolean {
   const isAcquiredAfter = later.requestedMs > earlier.receivedMs;
   const isStillHeld = later.heldUntilMs > later.receivedMs;

@@ -45,8 +45,8 @@ interface Lock {
 }
 
 /**
- * Returns a network that records the share requests of its clients. The checks need the broker and
- * the request time of each delivery, which the client's API does not show.
+ * Wraps a network to record the share requests of its clients. The checks need the broker and the
+ * request time of each delivery, which the client API does not expose.
  */
 export function tappedNetwork(network: Network, options: TapOptions): Network {
   return {
@@ -80,7 +80,7 @@ export function tappedNetwork(network: Network, options: TapOptions): Network {
   };
 }
 
-/** Follows the share session of one connection. */
+/** Tracks the share session of one connection. */
 class SessionTap {
   readonly #host: string;
   readonly #options: TapOptions;

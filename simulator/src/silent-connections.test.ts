@@ -24,21 +24,25 @@ for (const intervalMs of [2_000, 3_500]) {
   );
 }
 
-ordersTest("admin requests and crash detection are fast again after a silence", {}, async (rig) => {
-  silenceController(rig);
-  await rig.wait(5_000);
-  for (const name of BROKERS)
-    rig.cluster
-      .kafka("app")
-      .admin()
-      .createTopic({ name })
-      .catch(() => {});
-  await rig.wait(1_000);
-  assert.ok(BROKERS.every((name) => rig.cluster.image.topics.byName(name) !== undefined));
-  rig.cluster.kill("b1");
-  await rig.wait(1_000);
-  assert.equal(rig.leader, 2);
-});
+ordersTest(
+  "admin requests and crash detection are fast after silent connections",
+  {},
+  async (rig) => {
+    silenceController(rig);
+    await rig.wait(5_000);
+    for (const name of BROKERS)
+      rig.cluster
+        .kafka("app")
+        .admin()
+        .createTopic({ name })
+        .catch(() => {});
+    await rig.wait(1_000);
+    assert.ok(BROKERS.every((name) => rig.cluster.image.topics.byName(name) !== undefined));
+    rig.cluster.kill("b1");
+    await rig.wait(1_000);
+    assert.equal(rig.leader, 2);
+  },
+);
 
 ordersTest(
   "a follower replaces a silent connection before it would leave the ISR",

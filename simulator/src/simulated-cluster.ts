@@ -13,7 +13,7 @@ import { tapFetches } from "./fetch-tap.ts";
 
 type Config = Readonly<Record<string, string | number | boolean>>;
 
-/** The machines of the cluster; clients have others. */
+/** The brokers' machine names. Clients run on other machines. */
 export const BROKERS = ["b1", "b2", "b3"] as const;
 export const CONTROLLER = "controller";
 
@@ -30,36 +30,36 @@ const BROKER_CONFIG: Config = {
   "transaction.abort.timed.out.transaction.cleanup.interval.ms": 1_000,
   "naru.share.groups.auto.enable": true,
   "share.coordinator.state.topic.num.partitions": 3,
-  // Short, so that snapshots and pruning happen during the faults.
+  // Small values, so that snapshots and pruning happen during the faults.
   "share.coordinator.snapshot.update.records.per.snapshot": 10,
   "share.coordinator.cold.partition.snapshot.interval.ms": 20_000,
   "share.coordinator.state.topic.prune.interval.ms": 15_000,
   "group.initial.rebalance.delay.ms": 0,
   "log.retention.ms": -1,
-  // Small, so that it wraps around and fills up.
+  // Small, so that the journal wraps around and fills up.
   "naru.journal.bytes": 131_072,
   "log.cleaner.dedupe.buffer.size": 1_048_576,
-  // Clocks jump, and a controller may be away for long.
+  // The faults include clock jumps and long controller outages.
   "log.message.timestamp.after.max.ms": "9223372036854775807",
   "initial.broker.registration.timeout.ms": 600_000,
-  // Days pass while a replica is away, and the producers are not idle.
+  // The "away for days" fault advances the clock, which must not expire active producers.
   "producer.id.expiration.ms": 2_000_000_000,
 };
 
 interface WorldOptions {
   readonly config?: Config;
   readonly logger?: Logger;
-  /** By default the seed decides. */
+  /** By default, the latencies depend on the seed. */
   readonly latencies?: { readonly diskLatencyMsMax: number; readonly networkLatencyMsMax: number };
 }
 
-/** Three brokers and a controller in a world of their own, each on a machine that may fail. */
+/** A simulated cluster of three brokers and a controller, each on its own machine that can fail. */
 export class SimulatedCluster {
   readonly sim: SimulatedRuntime;
   readonly #config: Config;
   readonly #logger: Logger;
   readonly #machines = new Map<string, SimulatedNode>();
-  /** What runs now; a start that is under way counts. */
+  /** The running nodes by machine name, including those that are still starting. */
   readonly #running = new Map<string, Promise<Broker | Controller>>();
   readonly #stopped = new WeakSet<Promise<Broker | Controller>>();
   readonly #image = new ControllerImage();
@@ -68,11 +68,11 @@ export class SimulatedCluster {
   readonly #failedDisks = new WeakSet<SimulatedDisk>();
   /** The broker that was damaged last, and its broker epoch at that time. */
   #damaged: { readonly id: number; readonly epoch: number } | undefined;
-  /** Programs that ended without a fault of the simulation. */
+  /** Unexpected node exits, which no injected fault explains. */
   readonly failures: string[] = [];
 
   constructor(seed: number, { config = {}, logger = silentLogger, latencies }: WorldOptions = {}) {
-    // On some seeds everything takes its time: then more is under way when something fails.
+    // Even seeds have high latencies, so that more operations are in flight when a fault occurs.
     const isSlow = seed % 2 === 0;
     this.sim = simulatedRuntime({
       seed,
@@ -94,7 +94,7 @@ export class SimulatedCluster {
     await Promise.all(BROKERS.map((name) => this.start(name)));
   }
 
-  /** Starts what belongs on this machine, unless it runs. */
+  /** Starts this machine's broker or controller, unless it is already running. */
   async start(name: string): Promise<void> {
     let running = this.#running.get(name);
     if (running === undefined) {
@@ -112,11 +112,11 @@ export class SimulatedCluster {
       hasStarted = true;
       await program.closed;
     } catch (error) {
-      // What a machine that is off still does is nobody's concern.
+      // Ignores errors from a process that was already killed or lost power.
       if (this.#running.get(name) !== running) return;
       this.#running.delete(name);
       if (this.#failedDisks.has(this.disk(name))) return;
-      // A start and a clean stop must write. On a full disk they fail, and the broker says so.
+      // Startup and clean shutdown must write, so they are expected to fail on a full disk.
       if (isDiskFull(error) && (!hasStarted || this.#stopped.has(running))) return;
       this.failures.push(`${name} has ended by itself: ${String(error)}`);
     }
@@ -126,12 +126,12 @@ export class SimulatedCluster {
     return this.#running.has(name);
   }
 
-  /** What was not synced is gone, and nobody is told. */
+  /** Cuts a machine's power. Unsynced data is lost, and peers are not notified. */
   losePower(name: string): void {
     this.#ended(name, this.machine(name).losePower());
   }
 
-  /** As `kill -9`: the disk keeps what was written. */
+  /** Kills a process, like `kill -9`. Written data stays in the page cache. */
   kill(name: string): void {
     this.#ended(name, this.machine(name).kill());
   }
@@ -151,7 +151,7 @@ export class SimulatedCluster {
     return this.#lastFetchesMs.get(`b${leaderId} ${followerId}`) ?? -1;
   }
 
-  /** The program is killed, and its machine gets an empty disk. */
+  /** Kills the process, and gives its machine an empty disk. */
   replaceDisk(name: string): void {
     this.kill(name);
     this.#machines.delete(name);
@@ -162,13 +162,15 @@ export class SimulatedCluster {
     return this.#image.read(this.disk(CONTROLLER));
   }
 
-  /** Call it before the disk of a broker that is down is damaged. */
+  /** Must be called before damaging the disk of a stopped broker. */
   noteDamage(name: string): void {
     const id = Number(name.slice(1));
     this.#damaged = { id, epoch: this.image.brokers.get(id)?.epoch ?? -1 };
   }
 
-  /** True from the damage until the broker registers again, which tells the controller. */
+  /**
+   * Returns true from the damage until the broker registers again and reports it to the controller.
+   */
   hidesDamage(name: string): boolean {
     if (name !== `b${this.#damaged?.id}`) return false;
     const broker = this.image.brokers.get(this.#damaged!.id)!;
@@ -188,7 +190,7 @@ export class SimulatedCluster {
     return isInSync && !this.hidesDamage(`b${id}`);
   }
 
-  /** A clean stop. */
+  /** Shuts a node down cleanly. */
   async stop(name: string): Promise<void> {
     const running = this.#running.get(name);
     if (running === undefined) return;
@@ -272,7 +274,7 @@ export class SimulatedCluster {
     return { error: at("error"), warn: at("warn"), info: at("info"), debug: at("debug") };
   }
 
-  /** The machine as it is now; a kill or a power cut puts another in its place. */
+  /** Returns the current machine with this name. A kill or a power loss replaces the object. */
   machine(name: string): SimulatedNode {
     const known = this.#machines.get(name);
     if (known !== undefined) return known;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedCluster } from "./simulated-cluster.ts";
 
-test("with one of three brokers left acks=all is refused, and acks=1 goes on unread", async () => {
+test("with one of three brokers left, acks=all fails, and acks=1 records stay invisible to consumers", async () => {
   const cluster = new SimulatedCluster(1);
   await cluster.run(async () => {
     await cluster.startAll();

@@ -1,11 +1,11 @@
-// The second line of defence: the leader has lost records, and no check could notice.
+// Tests the second line of defence: the leader has lost records in a way that no check can detect.
 import assert from "node:assert/strict";
 import { copyDirectory, restoreDirectory, savedRecords } from "./disk-damage.ts";
 import { ORDERS, ordersTest, type OrdersRig } from "./orders-rig.test.ts";
 
 const SMALL = { "naru.saved.records.max.bytes": 100 };
 
-/** Broker 1 leads again with two of five records. */
+/** Makes broker 1 the leader again with only two of the five records. */
 async function loseRecords(rig: OrdersRig): Promise<void> {
   await rig.send(2);
   const snapshot = copyDirectory(rig.cluster.disk("b1"));
@@ -46,7 +46,7 @@ ordersTest("saved records are deleted after naru.saved.records.retention.ms", {}
 });
 
 ordersTest(
-  "a follower stops replicating when committed records do not fit",
+  "a follower stops replicating when committed records exceed the limit for saved records",
   { config: SMALL },
   async (rig) => {
     await loseRecords(rig);
@@ -56,7 +56,7 @@ ordersTest(
       rig.logged(/^ERROR .* b2: orders-0: replication is stopped.* offsets 2 to 4/).length,
       1,
     );
-    // The repair that keeps the records: the follower leads instead.
+    // The repair that keeps the records is to elect the follower.
     await rig.stop("b1");
     await rig.kafka.admin().electLeaders("unclean", [ORDERS]);
     await rig.start("b1");
@@ -91,7 +91,7 @@ ordersTest(
 );
 
 ordersTest(
-  "a follower that was down during a requested unclean election discards what does not fit",
+  "a follower that was down during a requested unclean election discards records over the limit",
   { config: SMALL, topic: { "min.insync.replicas": "1" } },
   async (rig) => {
     await rig.stop("b2", "b3");
@@ -106,7 +106,7 @@ ordersTest(
 );
 
 ordersTest(
-  "uncommitted records are saved, and give way to newer ones",
+  "uncommitted records are saved, and evicted by newer ones",
   { config: SMALL },
   async (rig) => {
     const { cluster } = rig;

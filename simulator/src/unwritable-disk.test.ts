@@ -12,7 +12,7 @@ async function elapsedMs({ cluster }: OrdersRig, work: () => Promise<unknown>): 
   return cluster.sim.clock.monotonicMs() - startMs;
 }
 
-/** The warnings and errors that a node has logged more than once. */
+/** Returns the warnings and errors that a node has logged more than once. */
 function repeated({ lines }: OrdersRig): string[] {
   const texts = lines
     .filter((line) => !line.startsWith("INFO"))
@@ -58,7 +58,7 @@ ordersTest("groups and new topics work while any one disk is full", {}, async (r
 for (const hasElr of [true, false]) {
   const topic = { "min.insync.replicas": "1" };
   ordersTest(
-    `the one disk with space takes over from two full ones (ELR ${hasElr})`,
+    `the only replica with free space becomes the leader (ELR ${hasElr})`,
     { topic, hasElr },
     async (rig) => {
       fill(rig, "b1");
@@ -69,7 +69,7 @@ for (const hasElr of [true, false]) {
   );
 
   ordersTest(
-    `with all disks full, reads go on and writes resume (ELR ${hasElr})`,
+    `with all disks full, reads continue and writes resume (ELR ${hasElr})`,
     { hasElr },
     async (rig) => {
       await rig.send(1);
@@ -101,7 +101,7 @@ for (const hasElr of [true, false]) {
   );
 }
 
-ordersTest("a leader whose disk hangs hands over", {}, async (rig) => {
+ordersTest("a leader whose disk hangs gives up leadership", {}, async (rig) => {
   await rig.send(1);
   const heal = rig.cluster.disk("b1").slowBy(200_000);
   assert.ok((await elapsedMs(rig, () => rig.send(1))) < 70_000);
@@ -112,7 +112,7 @@ ordersTest("a leader whose disk hangs hands over", {}, async (rig) => {
 });
 
 ordersTest(
-  "a broker that is killed twice on a full disk is not taken for an older copy",
+  "a broker that is killed twice on a full disk is not mistaken for an older copy",
   {},
   async (rig) => {
     await rig.send(1);
@@ -141,7 +141,7 @@ ordersTest("a controller with a full disk logs the cause once", {}, async (rig) 
 });
 
 ordersTest(
-  "intact logs whose recovery needed space serve as soon as there is some",
+  "intact logs whose recovery failed on a full disk come online once space is free",
   {},
   async (rig) => {
     await rig.send(2);

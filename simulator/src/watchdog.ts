@@ -1,13 +1,13 @@
 import { writeSync } from "node:fs";
 import { isMainThread, parentPort, Worker } from "node:worker_threads";
 
-/** A seed takes a few seconds of processor time. Waiting for a busy machine does not count. */
+/** A seed takes a few seconds of CPU time. Using CPU time avoids false alarms on a busy machine. */
 const CPU_SECONDS_MAX = 120;
 const LOOK_MS = 5_000;
 
 /**
- * Starts a thread that kills the process when a seed is stuck in a busy loop. The function that it
- * returns begins the next seed, and takes the command line that repeats it.
+ * Starts a thread that kills the process if a seed is stuck in a busy loop. Call the returned
+ * function at the start of each seed, with the command that reproduces it.
  */
 export function startWatchdog(): (command: string) => void {
   const worker = new Worker(new URL(import.meta.url));
@@ -26,7 +26,7 @@ function watch(): void {
   parentPort!.on("message", (command: string) => (seed = { command, beganSeconds: cpuSeconds() }));
   setInterval(() => {
     if (cpuSeconds() - seed.beganSeconds < CPU_SECONDS_MAX) return;
-    // console.log of a thread goes through the main one.
+    // `console.log` in a worker depends on the main thread, which is stuck.
     writeSync(1, `${seed.command}\n  hang: no end after ${CPU_SECONDS_MAX} s of processor time\n`);
     process.kill(process.pid, "SIGKILL");
   }, LOOK_MS);

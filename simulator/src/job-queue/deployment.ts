@@ -6,7 +6,7 @@ import { Worker, type Application } from "./worker.ts";
 const ADMIN_ATTEMPTS_MAX = 24;
 const RETRY_MS = 5_000;
 
-/** The workers of a job queue, the producer of its jobs, and its operator. */
+/** A deployed job queue: its workers, the job producer, and administrative operations. */
 export class Deployment {
   readonly application: Application;
   readonly workers: readonly Worker[];
@@ -34,7 +34,7 @@ export class Deployment {
       const entry = this.application.ledger.add({ topic, durationMs, crashCount: 0, ...job });
       const partition = random.integer(this.partitionCounts.get(topic)!);
       const send = () => this.#producer.send({ topic, partition, value: entry.id });
-      // A broker whose metadata trails does not know a new partition yet.
+      // Retries once, because a broker with stale metadata may not know a new partition yet.
       entry.place = placeOf(
         await send().catch(() => this.application.clock.after(RETRY_MS).then(send)),
       );
@@ -43,7 +43,7 @@ export class Deployment {
     return Promise.all(sends);
   }
 
-  /** Closes workers at the same moment, and then starts their replacements. */
+  /** Stops workers simultaneously, and then starts their replacements. */
   async restart(workers = this.workers): Promise<void> {
     await this.application.ledger.interrupt(() => Promise.all(workers.map((each) => each.stop())));
     await Promise.all(workers.map((each) => each.start()));

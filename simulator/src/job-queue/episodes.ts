@@ -6,10 +6,10 @@ import type { Deployment } from "./deployment.ts";
 export const LATE_TOPIC = "created-later";
 
 type Episode = (deployment: Deployment, random: Random) => Promise<unknown>;
-/** The episodes of one table run one at a time. */
+/** Named episodes. The episodes of one table run sequentially. */
 export type Episodes = Readonly<Record<string, Episode>>;
 
-/** What operators and downstream systems do to the workers. */
+/** Episodes caused by operators and downstream systems. */
 export const operations: Episodes = {
   deploy: (deployment, random) => Promise.all([deployment.restart(), deployment.send(random, 3)]),
 
@@ -49,7 +49,7 @@ export const operations: Episodes = {
     const { application, workers, kafka, partitionCounts } = deployment;
     const topic = `subscribed-${application.topics.length}`;
     await deployment.ensurePartitions(topic, 2);
-    // The ledger has no entry for this record, so a delivery is a finding.
+    // The ledger has no entry for this record, so delivering it is reported as a violation.
     if (application.options.groupType === "share")
       await kafka.producer().send({ topic, value: "old" });
     application.topics = [...application.topics, topic];
@@ -60,7 +60,8 @@ export const operations: Episodes = {
 
   async "topic creation"(deployment, random) {
     const { application, workers, partitionCounts } = deployment;
-    // An empty group cannot tell a new topic from an existing one.
+    // Waits for an assignment, because an empty group cannot distinguish a new topic from an
+    // existing one.
     while (!workers.some(({ listener }) => listener?.state().assignedPartitions.length)) {
       await application.clock.after(500);
     }
@@ -70,9 +71,9 @@ export const operations: Episodes = {
   },
 };
 
-/** What happens meanwhile. */
+/** Episodes that run concurrently with `operations`. */
 export const incidents: Episodes = {
-  // A consumer group has no delivery limit, so the crashes must end.
+  // The number of crashes is finite, because a consumer group has no delivery limit.
   "crashing job": (deployment, random) =>
     Promise.all([
       deployment.send(random, 4),

@@ -15,7 +15,7 @@ for (const seed of [1, 2, 5]) {
   });
 }
 
-/** The search starts at a seed whose schedule has the episode that shows the bug. */
+/** Runs seeds until one reports `expected`. `firstSeed` is a seed known to expose the bug. */
 async function assertFound(context: TestContext, expected: RegExp, firstSeed = 1): Promise<void> {
   for (let seed = firstSeed; seed < firstSeed + SEED_COUNT_MAX; seed += 1) {
     const { findings } = await simulateJobQueue("share group", { seed });
@@ -25,7 +25,7 @@ async function assertFound(context: TestContext, expected: RegExp, firstSeed = 1
   assert.fail(`${SEED_COUNT_MAX} seeds did not find it.`);
 }
 
-describe("the job ledger finds a planted bug", () => {
+describe("the job ledger detects an injected bug", () => {
   test("closing releases the records of an open fetch", (context) => {
     context.mock.getter(ShareReader.prototype, "isFetching", () => false);
     return assertFound(context, /wasted delivery/, 11);
@@ -41,7 +41,7 @@ describe("the job ledger finds a planted bug", () => {
     return assertFound(context, /wasted delivery/, 2);
   });
 
-  test("late deliveries run beside other jobs", (context) => {
+  test("late deliveries run concurrently with other jobs", (context) => {
     context.mock.method(GroupLimits.prototype, "isLate", () => false);
     return assertFound(context, /not isolated/);
   });

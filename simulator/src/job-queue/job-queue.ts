@@ -94,7 +94,10 @@ async function runSchedule(deployment: Deployment, { seed, tell }: LifeOptions):
   await awaitRecovery(deployment);
 }
 
-/** The retry topics must drain too, so only a dead letter accounts for an unhandled job. */
+/**
+ * Waits until every job is accounted for. A job in a retry topic counts only once it is handled or
+ * dead-lettered.
+ */
 async function awaitRecovery({ application, kafka, partitionCounts }: Deployment): Promise<void> {
   const { clock, ledger, options } = application;
   const deadlineMs = clock.monotonicMs() + RECOVERY_MS_MAX;

@@ -1,10 +1,10 @@
 import type { ListenerRecord } from "@naru/listener";
 
 const DELIVERY_COUNT_LIMIT = 5;
-/** The part of an outage's backlog that restarts may cost. */
+/** Maximum fraction of an outage's backlog that restarts may lose. */
 const BACKLOG_LOSS_MAX = 0.25;
 
-/** What the handler does with a job, and what has happened to the job. */
+/** A job's scripted behaviour and its current state. */
 export interface Entry {
   readonly id: string;
   readonly topic: string;
@@ -26,17 +26,18 @@ export function placeOf({ topic, partition, offset }: Place): string {
 }
 
 /**
- * Accounts for every job. A report alone would excuse any loss, so the ledger also checks that each
- * used delivery has a cause, and that an outage costs little of its backlog.
+ * Accounts for every job. Reporting a job as abandoned would excuse any loss, so the ledger also
+ * checks that each used delivery attempt has a cause, and that an outage loses little of its
+ * backlog.
  */
 export class Ledger {
   readonly findings = new Set<string>();
   readonly entries = new Map<string, Entry>();
-  /** The jobs that each outage began with. */
+  /** The jobs sent at the start of each outage. */
   readonly backlogs: Entry[][] = [];
   /** Shutdowns, crashes and broker failures so far. Processes that close together count once. */
   interruptionCount = 0;
-  /** The interruption count at which each job was reported as given up, by place. */
+  /** The interruption count at which each job was reported as abandoned, by record position. */
   readonly #givenUp = new Map<string, number>();
   #ongoingCount = 0;
 
@@ -74,7 +75,10 @@ export class Ledger {
     }
   }
 
-  /** Each interruption may cost a delivery, and all pauses together one. */
+  /**
+   * Checks the used delivery attempts. Each interruption may use one, and all pauses together one
+   * more.
+   */
   checkDeliveries(
     entry: Entry,
     usedCount: number,
@@ -87,7 +91,7 @@ export class Ledger {
     );
   }
 
-  /** Runs the checks that need the end of the simulation. */
+  /** Runs the final checks at the end of the simulation. */
   close(): void {
     for (const { id, place } of this.unaccounted) this.findings.add(`lost job: ${id}, ${place}`);
     for (const entry of this.entries.values()) {

@@ -11,7 +11,7 @@ import { placeOf, type Ledger } from "./ledger.ts";
 const RESTART_DELAY_MS = 1_000;
 const FIRST_LATE_DELIVERY = 3;
 
-/** What all workers have in common. */
+/** The state that all workers share. */
 export interface Application {
   readonly cluster: SimulatedCluster;
   readonly clock: Clock;
@@ -39,7 +39,7 @@ export class Worker {
     return process?.isAlive === true ? process.listener : undefined;
   }
 
-  /** Resolves when the `start` of a listener has resolved. */
+  /** Starts a process, and resolves when a listener has started successfully. */
   start(): Promise<void> {
     const { clock } = this.#application;
     const process = new WorkerProcess(`${this.#name}-${this.#startCount}`, this.#application);

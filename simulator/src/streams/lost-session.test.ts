@@ -8,9 +8,9 @@ const clicks = topic("clicks", { key: serdes.string, value: serdes.string });
 const builder = new StreamsBuilder();
 const counts = builder.stream(clicks).groupByKey().count({ store: "counts" });
 
-// Method: the first instance is paused while its row lingers in the producer. A third instance then
-// restores what the changelog ends with.
-test("an instance that wakes after its session writes no old row, at least once", async () => {
+// Method: pause the first instance while its changelog record lingers in the producer. A third
+// instance then restores the final value from the changelog.
+test("under at_least_once, an instance that resumes after its session expired writes no stale state", async () => {
   const cluster = new SimulatedCluster(1);
   const { clock } = cluster.sim;
   const start = async (name: string): Promise<KafkaStreams> => {

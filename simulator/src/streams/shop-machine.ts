@@ -5,7 +5,7 @@ import { SimulatedFiles } from "./simulated-files.ts";
 
 const CLOSE_TIMEOUT_MS = 5_000;
 
-/** A machine on which an instance of the shop runs, or does not. */
+/** A machine that runs at most one instance of the shop application. */
 export class ShopMachine {
   readonly name: string;
   readonly files = new SimulatedFiles();

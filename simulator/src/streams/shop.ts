@@ -13,7 +13,10 @@ export const sources = {
   prices: topic("prices", text),
 };
 
-/** A join, a count behind a repartition, windows with late records, and a grouped table. */
+/**
+ * The test topology: a join, a count after a repartition, windows with late records, and a grouped
+ * table.
+ */
 export const shop = new StreamsBuilder();
 const orders = shop.stream(sources.orders);
 orders
@@ -56,7 +59,9 @@ export interface ShopRecord {
   readonly timestamp: number;
 }
 
-/** The records of one moment. A payment may come before its order, and a click too late. */
+/**
+ * Returns the input records of one step. A payment may precede its order, and a click may be late.
+ */
 export function shopRecords(random: Random, index: number, nowMs: number): ShopRecord[] {
   const record = (
     name: ShopRecord["topic"],
@@ -78,11 +83,13 @@ export function shopRecords(random: Random, index: number, nowMs: number): ShopR
   ];
 }
 
-/** The last value of each result in a run without faults, which the test driver gives. */
+/**
+ * Returns the final value of each result key without faults, computed with `TopologyTestDriver`.
+ */
 export function undisturbedResults(
   records: readonly ShopRecord[],
 ): Map<string | null, string | null> {
-  // Each partition of the clicks has a stream time of its own.
+  // Each partition of `clicks` has its own stream time.
   const parts = Map.groupBy(records, (record) =>
     record.topic === "clicks" ? record.partition : -1,
   );

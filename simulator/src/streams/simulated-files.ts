@@ -11,7 +11,9 @@ interface Commit {
   readonly checkpoint: Checkpoint;
 }
 
-/** The store files of one machine, in SQLite's place: each is the list of its commits. */
+/**
+ * The state store files of one machine. Replaces SQLite, and stores each file as a list of commits.
+ */
 export class SimulatedFiles {
   isFull = false;
   readonly #commits = new Map<string, Commit[]>();
@@ -20,7 +22,7 @@ export class SimulatedFiles {
     return [...this.#commits.keys()];
   }
 
-  /** A power cut takes back the last commits of each file, as it may with a write-ahead log. */
+  /** Drops the last commits of each file, as a power loss can with a write-ahead log. */
   losePower(lostCount: () => number): void {
     for (const commits of this.#commits.values())
       commits.length = Math.max(0, commits.length - lostCount());

@@ -3,15 +3,15 @@ import { test } from "node:test";
 import { RunningTask } from "../../../packages/streams/src/instance/running-task.ts";
 import { streamsLife } from "./streams-life.ts";
 
-test("an application keeps its promises under faults", async () => {
+test("a streams application keeps its processing guarantees under faults", async () => {
   for (let seed = 1; seed <= 6; seed += 1)
     assert.deepEqual((await streamsLife({ seed })).findings, [], `seed ${seed}`);
 });
 
-test("a planted fault is found: state that is committed before its transaction", async (context) => {
+test("an injected bug is detected: state is checkpointed before its transaction commits", async (context) => {
   const offsets = Reflect.get(RunningTask.prototype, "offsets");
   context.mock.method(RunningTask.prototype, "offsets", function (this: RunningTask) {
-    // A full disk fails the real checkpoint, too.
+    // Ignores the error, because a full disk also fails the regular checkpoint.
     this.checkpoint({ isDue: true }).catch(() => {});
     return offsets.call(this);
   });

@@ -19,7 +19,7 @@ interface Harm {
   readonly machine: ShopMachine;
   readonly broker: string;
   readonly random: Random;
-  /** Lets the fault last. */
+  /** Waits for a random fault duration. */
   readonly last: () => Promise<void>;
 }
 
@@ -62,7 +62,10 @@ const faults: Readonly<Record<string, (harm: Harm) => Promise<void> | void>> = {
   },
 };
 
-/** An application on three brokers under random faults. Gives the promises that were broken. */
+/**
+ * Runs a streams application on three brokers under random faults, and returns the invariant
+ * violations.
+ */
 export async function streamsLife({
   seed,
   tell = () => {},
@@ -147,7 +150,7 @@ async function write(kafka: Kafka, random: Random): Promise<ShopRecord[]> {
   return written;
 }
 
-/** Waits until the application has committed all of its topics. */
+/** Waits until the application has committed the end offsets of all its input topics. */
 async function settle(kafka: Kafka, machines: readonly ShopMachine[]): Promise<void> {
   const admin = kafka.admin();
   for (let waitedMs = 0; waitedMs < SETTLE_MS_MAX; waitedMs += 2_000) {
@@ -182,7 +185,8 @@ async function readAll(kafka: Kafka, topic: string): Promise<ConsumerRecord[]> {
     .admin()
     .listOffsets(Array.from({ length: PARTITION_COUNT }, (_, partition) => ({ topic, partition })));
   const records: ConsumerRecord[] = [];
-  // Up to the high watermarks: a killed instance's transaction may still hold readers back.
+  // Reads up to the high watermarks, because a killed instance's open transaction may still hold
+  // back the last stable offset.
   while (
     consumer.assignment().length === 0 ||
     ends.some((end) => (consumer.position(end) ?? -1) < end.offset)
@@ -204,7 +208,7 @@ function wrongResults(
     const values = (found.get(key!) ?? []).map(({ value }) => String(value));
     const exactly =
       values.at(-1) === wanted && (values.length === 1 || kind === "count" || kind === "total");
-    // A repeated change of a table is added and subtracted twice, so its total has no bound.
+    // A duplicated table update is added and subtracted twice, so the total has no lower bound.
     const atLeast = values.some(
       (value) => kind === "total" || value === wanted || Number(value) > Number(wanted),
     );
@@ -214,7 +218,10 @@ function wrongResults(
   });
 }
 
-/** Queries show the whole changelog, and each file holds it up to its own checkpoint. */
+/**
+ * Checks that queries reflect the whole changelog, and that each store file matches it up to the
+ * file's checkpoint.
+ */
 function wrongStores(
   changelog: readonly ConsumerRecord[],
   machines: readonly ShopMachine[],

@@ -4,7 +4,10 @@ import { patient, type Stage, type Workload } from "./workload.ts";
 
 const TOPIC = "marked";
 
-/** Each commit is for a group of its own, so that no later one can hide its loss. */
+/**
+ * Commits offsets, each for a new group, so that a later commit cannot hide the loss of an earlier
+ * one.
+ */
 export class Commits implements Workload {
   readonly topics = [{ name: TOPIC, numPartitions: 1 }];
   readonly #stage: Stage;

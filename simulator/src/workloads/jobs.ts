@@ -11,7 +11,7 @@ import { CLIENTS, PATIENCE_MS, patient, readAll, type Stage, type Workload } fro
 
 const TOPIC = "jobs";
 const GROUP = "job-workers";
-/** Fewer than there are members, so that members share partitions. */
+/** Fewer partitions than members, so that members share partitions. */
 const PARTITION_COUNT = 2;
 const DELIVERY_COUNT_LIMIT = 10;
 const LOCK_MS = 15_000;

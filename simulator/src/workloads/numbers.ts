@@ -29,8 +29,8 @@ const TOPIC = "numbers";
 const COPIES = "copies";
 
 /**
- * An idempotent producer writes numbers. A consumer follows them, a group works on them, and a
- * copier's transactions must copy each once.
+ * An idempotent producer writes numbers. A standalone consumer and a consumer group read them, and
+ * a transactional copier must copy each one exactly once.
  */
 export class Numbers implements Workload {
   readonly topics = [{ name: TOPIC, configs: { "segment.ms": "30000" } }, { name: COPIES }];
@@ -48,7 +48,10 @@ export class Numbers implements Workload {
     this.#replicas = new ElectableReplicas(stage.cluster, TOPIC);
   }
 
-  /** Resolves with the next acknowledgement: followers do not know its high watermark yet. */
+  /**
+   * Resolves at the next acknowledgement, when the followers do not have the new high watermark
+   * yet.
+   */
   get acknowledgement(): Promise<void> {
     return this.#acknowledgement.promise;
   }
@@ -69,7 +72,7 @@ export class Numbers implements Workload {
     ]);
   }
 
-  /** The promises about the log alone, which hold whichever replica leads. */
+  /** Checks the invariants of the log itself, which must hold for any leader. */
   async checkLog(kafka: Kafka): Promise<Findings> {
     const log = await readAll(kafka, TOPIC);
     const reads = [...this.#polled, ...this.#worked];
@@ -102,7 +105,7 @@ export class Numbers implements Workload {
     await using kafka = cluster.kafka("writer", patient);
     const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
     const sends: Promise<void>[] = [];
-    // The last record is sent after the faults, and tells the readers that they may end.
+    // The last record is sent after the faults end, and lets the consumers finish.
     for (let number = 0; !this.#isWritten; number += 1) {
       if (random.integer(3) === 0) await clock.after(random.integer(3_000));
       this.#isWritten = calm.aborted;
@@ -142,7 +145,7 @@ export class Numbers implements Workload {
     }
   }
 
-  /** A group whose members come and go. */
+  /** Consumes in a group whose members keep joining and leaving. */
   async #work(): Promise<void> {
     const { cluster, calm, over } = this.#stage;
     const { clock, random } = cluster.sim;
@@ -158,7 +161,8 @@ export class Numbers implements Workload {
         autoCommitIntervalMs: 500,
       });
       const stop = (): void => consumer.stop();
-      // In the end one member stays: each that comes or goes gives silent ones another session.
+      // After the faults, one member stays, because each rebalance extends the sessions of dead
+      // members.
       if (calm.aborted) over.addEventListener("abort", stop);
       else clock.schedule(random.integer(60_000), stop);
       for await (const { partition, offset, value } of consumer) {
@@ -179,7 +183,8 @@ export class Numbers implements Workload {
       enableAutoCommit: false,
       autoOffsetReset: "earliest",
     });
-    // Two faults in a row can outlast the default of a minute, and the coordinator would fence it.
+    // Two consecutive faults can exceed the default timeout of a minute, which would fence the
+    // producer.
     const producer = kafka.producer({
       transactionalId: "copier",
       transactionTimeoutMs: PATIENCE_MS,

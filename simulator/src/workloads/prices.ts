@@ -6,7 +6,10 @@ import { PATIENCE_MS, patient, type Stage, type Workload } from "./workload.ts";
 const TOPIC = "prices";
 const KEYS = 8;
 
-/** A compacted topic. Each replica cleans by itself, and all must agree on each key. */
+/**
+ * Writes to a compacted topic. Each replica compacts independently, and all must agree on every
+ * key.
+ */
 export class Prices implements Workload {
   readonly topics = [
     {
@@ -32,7 +35,7 @@ export class Prices implements Workload {
     await using kafka = cluster.kafka("writer", patient);
     const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
     for (let number = 0; !calm.aborted; number += 1) {
-      // Old keys are no longer written, so that nothing hides a missed tombstone.
+      // Old keys are not written again, so that no later value hides a missed tombstone.
       const key = `k${Math.floor(number / 4) + random.integer(KEYS)}`;
       const value = random.integer(3) === 0 ? null : `${key}=${number}`;
       await producer.send({ topic: TOPIC, key, value });
@@ -52,7 +55,7 @@ export class Prices implements Workload {
   }
 
   *#recordsOn(name: string): Generator<[string, string | null]> {
-    // In the middle of a cleaning a segment has the ending .log.swap.
+    // During compaction, a segment can have the suffix .log.swap.
     const segments = this.#stage.cluster
       .disk(name)
       .syncedFiles(`/data/${TOPIC}-0`, /\.log(\.swap)?$/);

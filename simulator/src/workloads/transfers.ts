@@ -21,7 +21,10 @@ import {
 const TOPIC = "transfers";
 const PLANS = ["committed", "committed", "aborted", "fenced"] as const;
 
-/** Transactions over all partitions are committed, aborted, or overtaken by a newer producer. */
+/**
+ * Runs transactions across all partitions. Each is committed, aborted, or fenced by a newer
+ * producer.
+ */
 export class Transfers implements Workload {
   readonly topics = [{ name: TOPIC }];
   readonly #stage: Stage;
@@ -68,7 +71,7 @@ export class Transfers implements Workload {
     await this.#kafka.close();
   }
 
-  /** Resolves to whether the producer can go on. */
+  /** Runs one transaction, and resolves to whether the producer is still usable. */
   async #transact(producer: Producer, plan: (typeof PLANS)[number]): Promise<boolean> {
     const values = PARTITIONS.map((partition) => `t${this.#transactions.length}-${partition}`);
     let outcome: Transacted["outcome"] = "aborted";
@@ -92,7 +95,9 @@ export class Transfers implements Workload {
     }
   }
 
-  /** A newer producer of the same id begins, which ends the open transaction. */
+  /**
+   * Initializes a new producer with the same transactional id, which aborts the open transaction.
+   */
   async #fence(): Promise<void> {
     await using successor = this.#producer();
     await (await successor.beginTransaction()).abort();

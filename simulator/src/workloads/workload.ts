@@ -3,40 +3,40 @@ import type { Findings, Read } from "../checkers.ts";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
 
 export const PARTITIONS = [0, 1, 2];
-/** Everything that comes back by itself has come back by then. */
+/** A client timeout that is longer than any recoverable outage. */
 export const PATIENCE_MS = 600_000;
 export const patient = { defaultApiTimeoutMs: PATIENCE_MS, requestTimeoutMs: 5_000 };
 /** The machines of the clients. */
 export const CLIENTS = ["writer", "reader", "copier"];
 
-/** The run that a workload is part of. */
+/** The simulation context that a workload runs in. */
 export interface Stage {
   readonly cluster: SimulatedCluster;
   /** Aborts when the faults end. */
   readonly calm: AbortSignal;
-  /** Aborts so long after it that unfinished work counts as missing. */
+  /** Aborts at the deadline after the faults, when unfinished work counts as missing. */
   readonly over: AbortSignal;
-  /** The names of the faults that may come; undefined for all. */
+  /** Matches the names of the faults to inject. Undefined allows all. */
   readonly faults?: RegExp | undefined;
   /**
-   * Whether moves are cancelled. As in Kafka, that can leave a record on a single disk, so no disk
-   * is damaged in such a run.
+   * Whether reassignments may be cancelled. As in Kafka, that can leave a record on a single disk,
+   * so such a run has no disk damage.
    */
   readonly cancelsMoves?: boolean;
   readonly tell: (line: string) => void;
 }
 
-/** Clients that work under the faults, and the promises that were made to them. */
+/** A set of clients that run during the faults, and the checks of their guarantees. */
 export interface Workload {
   readonly topics: readonly NewTopic[];
   /** Called once the topics exist, before the faults begin. */
   prepare?(kafka: Kafka): Promise<void>;
   run(): Promise<unknown>;
-  /** Called when all is healed and in sync. */
+  /** Checks the invariants after all faults are healed and all replicas are in sync. */
   check(kafka: Kafka): Promise<Findings>;
 }
 
-/** The committed records of a topic, by partition and offset. */
+/** Returns the committed records of a topic, sorted by partition and offset. */
 export async function readAll(kafka: Kafka, topic: string): Promise<Read[]> {
   await using consumer = kafka.consumer({
     topics: [topic],
@@ -50,7 +50,7 @@ export async function readAll(kafka: Kafka, topic: string): Promise<Read[]> {
   return reads.toSorted((a, b) => a.partition - b.partition || a.offset - b.offset);
 }
 
-/** Reads the committed records of a topic as they come, until the faults end. */
+/** Consumes the committed records of a topic continuously, until the faults end. */
 export async function follow(
   { cluster, calm }: Stage,
   topic: string,
