@@ -12,7 +12,7 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
   const words = (typeof servers === "string" ? servers.split(",") : servers)
     .map((word) => word.trim())
     .filter((word) => word !== "");
-  if (words.length === 0) throw wrong("");
+  if (words.length === 0) throw invalidAddress("");
   return words.map((word) => {
     // As in Java, a listener prefix such as PLAINTEXT:// is dropped and selects no protocol.
     const address = word.replace(/^[\w%.-]*:\/\//, "");
@@ -27,13 +27,13 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
       port < 1 ||
       port > 65_535
     ) {
-      throw wrong(word);
+      throw invalidAddress(word);
     }
     return { host, port };
   });
 }
 
-function wrong(word: string): ConfigError {
+function invalidAddress(word: string): ConfigError {
   return new ConfigError([
     wrongValue({
       key: "bootstrap.servers",

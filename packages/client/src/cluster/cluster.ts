@@ -24,7 +24,7 @@ import {
   controllersCall,
   controllersRequest,
   controllersViewOf,
-  notForControllers,
+  unsupportedByControllers,
 } from "./controllers.ts";
 import { Metadata } from "./metadata.ts";
 import { MetadataUpdates } from "./metadata-updates.ts";
@@ -96,10 +96,10 @@ export class Cluster {
   readonly testHooks: TestHooks;
   #bootstrap: readonly BrokerAddress[];
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
-  readonly #isOfControllers: boolean;
+  readonly #usesControllers: boolean;
   readonly #connections: Connections;
   /** Brokers whose last request timed out, as `host:port`. */
-  readonly #silent = new Set<string>();
+  readonly #timedOut = new Set<string>();
   /** Addresses that were slow to connect and have not responded since, as `host:port`. */
   readonly #slow = new Set<string>();
   /**
@@ -116,7 +116,7 @@ export class Cluster {
     this.requestTimeoutMs = options.requestTimeoutMs ?? defaults.requestTimeoutMs;
     this.#bootstrap = parseBootstrapServers(options.bootstrapServers);
     this.#rebootstrap = options.rebootstrap;
-    this.#isOfControllers = options.endpoints === "controllers";
+    this.#usesControllers = options.endpoints === "controllers";
     this.#connections = new Connections({ ...defaults, ...options });
     this.updates = new MetadataUpdates({
       metadata: this.metadata,
@@ -124,7 +124,7 @@ export class Cluster {
       logger: this.logger,
       metadataMaxAgeMs: options.metadataMaxAgeMs ?? METADATA_MAX_AGE_MS,
       retryBackoffMs: retry.backoffMs,
-      ask: (topics, asked) => this.#ask(topics, asked),
+      requestMetadata: (topics, asked) => this.#requestMetadata(topics, asked),
     });
     this.#publishTestHooks();
   }
@@ -165,11 +165,11 @@ export class Cluster {
       try {
         if ("error" in result) throw result.error;
         const response = await result.connection.request(call, request);
-        this.#silent.delete(name);
+        this.#timedOut.delete(name);
         this.#slow.delete(name);
         return response;
       } catch (error) {
-        if (isErrorNamed(error, "TimeoutError")) this.#silent.add(name);
+        if (isErrorNamed(error, "TimeoutError")) this.#timedOut.add(name);
         else if (!isConnectionError(error)) throw error;
         last = error;
       }
@@ -238,7 +238,7 @@ export class Cluster {
     topics: readonly string[] | null,
     options: { readonly allowAutoTopicCreation?: boolean } = {},
   ): Promise<ClusterView> {
-    const view = await this.#ask(topics, options);
+    const view = await this.#requestMetadata(topics, options);
     this.metadata.merge(view);
     return view;
   }
@@ -272,12 +272,12 @@ export class Cluster {
     this.#connections.close();
   }
 
-  async #ask(
+  async #requestMetadata(
     topics: readonly string[] | null,
     options: { readonly allowAutoTopicCreation?: boolean },
   ): Promise<ClusterView> {
-    if (this.#isOfControllers) {
-      if (topics === null || topics.length > 0) throw notForControllers();
+    if (this.#usesControllers) {
+      if (topics === null || topics.length > 0) throw unsupportedByControllers();
       return controllersViewOf(await this.requestAny(controllersCall, controllersRequest));
     }
     const hooks = this.testHooks;
@@ -317,7 +317,7 @@ export class Cluster {
   #addresses(): BrokerAddress[] {
     const { brokers, controllerId } = this.metadata;
     // Only the active controller can handle most requests, so it comes first.
-    const active = this.#isOfControllers ? brokers.get(controllerId) : undefined;
+    const active = this.#usesControllers ? brokers.get(controllerId) : undefined;
     if (active !== undefined) this.#slow.delete(nameOf(active));
     const known = [...(active ? [active] : []), ...brokers.values(), ...this.#bootstrap];
     return this.#inOrder([...new Map(known.map((each) => [nameOf(each), each])).values()]);
@@ -327,9 +327,9 @@ export class Cluster {
   #inOrder(addresses: readonly BrokerAddress[]): BrokerAddress[] {
     // A broker that loses power does not close its connections. Sharing timeouts across lanes saves
     // each lane from waiting for its own.
-    const silent = new Set([...this.#silent, ...this.#connections.timedOut()]);
+    const timedOut = new Set([...this.#timedOut, ...this.#connections.timedOut()]);
     const hasFailed = (address: BrokerAddress): boolean =>
-      silent.has(nameOf(address)) || this.#connections.isResting(address);
+      timedOut.has(nameOf(address)) || this.#connections.isBackingOff(address);
     const rankOf = (address: BrokerAddress): number =>
       hasFailed(address) ? 2 : Number(this.#slow.has(nameOf(address)));
     return addresses.toSorted((a, b) => rankOf(a) - rankOf(b));

@@ -52,7 +52,7 @@ export class Connections {
   }
 
   /** Returns whether this address is in its reconnect backoff after a failed attempt. */
-  isResting({ host, port }: BrokerAddress): boolean {
+  isBackingOff({ host, port }: BrokerAddress): boolean {
     const failures = this.#failures.get(`${host}:${port}`);
     return (failures?.notBeforeMs ?? 0) > this.#options.runtime.clock.monotonicMs();
   }
@@ -123,9 +123,9 @@ export class Connections {
     const name = `${host}:${port}`;
     const { runtime } = this.#options;
     const { signal } = slot.ending;
-    const restMs = (this.#failures.get(name)?.notBeforeMs ?? 0) - runtime.clock.monotonicMs();
+    const backoffMs = (this.#failures.get(name)?.notBeforeMs ?? 0) - runtime.clock.monotonicMs();
     try {
-      if (restMs > 0) await runtime.clock.after(restMs, signal);
+      if (backoffMs > 0) await runtime.clock.after(backoffMs, signal);
       const connection = await openConnection(slot.address, this.#options, signal);
       this.#failures.delete(name);
       slot.connection = connection;
@@ -155,8 +155,8 @@ export class Connections {
     const backoff = { initialMs: reconnectBackoffMs, maxMs: reconnectBackoffMaxMs };
     const ceilingMs = exponentialBackoffMs(count - 1, backoff);
     // Jitter of 20% keeps clients that lost the same broker from reconnecting at the same time.
-    const restMs = ceilingMs * (0.8 + 0.4 * runtime.random.next());
-    this.#failures.set(name, { count, notBeforeMs: runtime.clock.monotonicMs() + restMs });
+    const backoffMs = ceilingMs * (0.8 + 0.4 * runtime.random.next());
+    this.#failures.set(name, { count, notBeforeMs: runtime.clock.monotonicMs() + backoffMs });
   }
 
   #remove(key: string, slot: Slot): void {

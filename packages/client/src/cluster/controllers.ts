@@ -38,7 +38,7 @@ export function controllersViewOf(response: DescribeClusterResponse): ClusterVie
 }
 
 /** Returns the error for a call that controllers do not support, with the Java client's message. */
-export function notForControllers(): ProtocolError {
+export function unsupportedByControllers(): ProtocolError {
   return new ProtocolError(
     "UNSUPPORTED_ENDPOINT_TYPE",
     "This Admin API is not yet supported when communicating directly with the controller quorum.",

@@ -47,7 +47,7 @@ export class Coordinators {
   /** Returns the cached coordinator, or sends FindCoordinator to any broker. */
   find(key: CoordinatorKey): Promise<Coordinator> {
     const name = nameOf(key);
-    const found = this.#found.get(name) ?? this.#ask(key);
+    const found = this.#found.get(name) ?? this.#lookUp(key);
     this.#found.set(name, found);
     found.catch(() => this.#found.delete(name));
     return found;
@@ -78,7 +78,7 @@ export class Coordinators {
     return this.#cluster.withRetries(nameOf(key), once, options);
   }
 
-  async #ask({ type, id }: CoordinatorKey): Promise<Coordinator> {
+  async #lookUp({ type, id }: CoordinatorKey): Promise<Coordinator> {
     const { metadata } = this.#cluster;
     const { found } = await this.#cluster.requestAny(findCoordinatorCall, {
       keyType: keyTypes[type],
@@ -92,10 +92,10 @@ export class Coordinators {
       if (known !== undefined) metadata.learnBrokers([{ ...known, host, port }]);
       return { nodeId, host, port };
     }
-    const words = errorMessage === null || errorMessage === "" ? undefined : errorMessage;
+    const message = errorMessage === null || errorMessage === "" ? undefined : errorMessage;
     throw new ProtocolError(
       error,
-      words ?? `${type} ${id}: the coordinator was not found, ${error}.`,
+      message ?? `${type} ${id}: the coordinator was not found, ${error}.`,
     );
   }
 }

@@ -14,7 +14,7 @@ test("close leaves no timer after a follower has requested an update from its ca
     logger: silentLogger,
     metadataMaxAgeMs: 300_000,
     retryBackoffMs: 0,
-    ask: async () => {
+    requestMetadata: async () => {
       requestCount += 1;
       throw new Error("no broker is reachable");
     },

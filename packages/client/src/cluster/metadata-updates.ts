@@ -20,7 +20,7 @@ export interface MetadataUpdatesOptions {
   /** `retry.backoff.ms`: the minimum time between two requests for known topics. */
   readonly retryBackoffMs: number;
   /** Sends one Metadata request. Null requests all topics. */
-  ask(
+  requestMetadata(
     topics: readonly string[] | null,
     options: { readonly allowAutoTopicCreation: boolean },
   ): Promise<ClusterView>;
@@ -52,9 +52,9 @@ export class MetadataUpdates {
   /** The TLS or SASL error of a failed update, such as a wrong password. Cleared on success. */
   refusal: Error | undefined;
   #next: Round | undefined;
-  #isAsking = false;
+  #isInFlight = false;
   #hasFailed = false;
-  #askedMs = Number.NEGATIVE_INFINITY;
+  #lastRequestMs = Number.NEGATIVE_INFINITY;
   #timer: Timer | undefined;
   #isClosed = false;
 
@@ -98,16 +98,16 @@ export class MetadataUpdates {
 
   /** Starts the next request, immediately or after the backoff. */
   #begin(): void {
-    if (this.#isAsking || this.#next === undefined || this.#isClosed) return;
+    if (this.#isInFlight || this.#next === undefined || this.#isClosed) return;
     const { clock, metadata, retryBackoffMs } = this.#options;
     const isNew = (name: string): boolean =>
       metadata.topic(name) === undefined && metadata.errorOf(name) === undefined;
-    const hasNews = [...this.#next.names].some((name) => isNew(name));
-    const isAtOnce = hasNews && !this.#hasFailed;
-    const waitMs = isAtOnce ? 0 : this.#askedMs + retryBackoffMs - clock.monotonicMs();
+    const hasNewTopic = [...this.#next.names].some((name) => isNew(name));
+    const isAtOnce = hasNewTopic && !this.#hasFailed;
+    const waitMs = isAtOnce ? 0 : this.#lastRequestMs + retryBackoffMs - clock.monotonicMs();
     this.#timer?.cancel();
     if (waitMs > 0) this.#timer = this.#backOff(waitMs);
-    else void this.#ask(this.#next);
+    else void this.#runRound(this.#next);
   }
 
   /** Also keeps the process alive for the waiting caller, because there may be no open socket. */
@@ -117,11 +117,11 @@ export class MetadataUpdates {
     return { cancel: () => timers.forEach((timer) => timer.cancel()) };
   }
 
-  async #ask(round: Round): Promise<void> {
+  async #runRound(round: Round): Promise<void> {
     const { clock, metadataMaxAgeMs } = this.#options;
     this.#next = undefined;
-    this.#isAsking = true;
-    this.#askedMs = clock.monotonicMs();
+    this.#isInFlight = true;
+    this.#lastRequestMs = clock.monotonicMs();
     try {
       await this.#request(round);
       this.refusal = undefined;
@@ -132,17 +132,17 @@ export class MetadataUpdates {
       this.#hasFailed = true;
       if (!this.#isClosed) this.#errorReporter.failed(error);
     }
-    this.#isAsking = false;
+    this.#isInFlight = false;
     round.resolve();
     for (const follower of this.#followers) follower.metadataChanged?.();
     if (this.#next !== undefined) this.#begin();
     else if (!this.#isClosed) {
       this.#timer?.cancel();
-      this.#timer = clock.schedule(metadataMaxAgeMs, () => void this.#updateOldOnes());
+      this.#timer = clock.schedule(metadataMaxAgeMs, () => void this.#refreshFollowedTopics());
     }
   }
 
-  async #updateOldOnes(): Promise<void> {
+  async #refreshFollowedTopics(): Promise<void> {
     if (this.#followers.size > 0) await this.update();
   }
 
@@ -159,11 +159,14 @@ export class MetadataUpdates {
     for (const name of creatable) others.delete(name);
     const requests: Promise<ClusterView>[] = [];
     if (creatable.length > 0)
-      requests.push(this.#options.ask(creatable, { allowAutoTopicCreation: true }));
+      requests.push(this.#options.requestMetadata(creatable, { allowAutoTopicCreation: true }));
     if (others.size > 0 || (creatable.length === 0 && !isAll))
-      requests.push(this.#options.ask([...others], { allowAutoTopicCreation: false }));
+      requests.push(this.#options.requestMetadata([...others], { allowAutoTopicCreation: false }));
     for (const view of await Promise.all(requests)) metadata.merge(view);
-    if (isAll) metadata.mergeAll(await this.#options.ask(null, { allowAutoTopicCreation: false }));
+    if (isAll)
+      metadata.mergeAll(
+        await this.#options.requestMetadata(null, { allowAutoTopicCreation: false }),
+      );
   }
 }
 

@@ -81,8 +81,8 @@ export class Metadata {
     if (this.#view.clusterId !== null && this.#view.clusterId !== view.clusterId) this.#clear();
     this.#view = view;
     for (const topic of view.topics.values()) {
-      if (topic.error === "NONE") this.#keep(topic);
-      else this.#refuse(topic);
+      if (topic.error === "NONE") this.#mergeTopic(topic);
+      else this.#recordError(topic);
     }
   }
 
@@ -90,7 +90,7 @@ export class Metadata {
   mergeAll(view: ClusterView): void {
     this.merge(view);
     for (const name of this.#topics.keys()) {
-      if (!view.topics.has(name)) this.#refuse({ name, error: "UNKNOWN_TOPIC_OR_PARTITION" });
+      if (!view.topics.has(name)) this.#recordError({ name, error: "UNKNOWN_TOPIC_OR_PARTITION" });
     }
   }
 
@@ -126,7 +126,7 @@ export class Metadata {
     this.#errors.delete(name);
   }
 
-  #keep(topic: TopicView): void {
+  #mergeTopic(topic: TopicView): void {
     const known = this.#topics.get(topic.name);
     this.#errors.delete(topic.name);
     if (known === undefined || known.topicId !== topic.topicId) {
@@ -145,8 +145,8 @@ export class Metadata {
   }
 
   /** Records a topic's error. The cached topic is dropped unless the error is transient. */
-  #refuse({ name, error }: Pick<TopicView, "name" | "error">): void {
-    if (!PASSING.has(error)) this.forget(name);
+  #recordError({ name, error }: Pick<TopicView, "name" | "error">): void {
+    if (!TRANSIENT_ERRORS.has(error)) this.forget(name);
     this.#errors.set(name, error);
   }
 
@@ -158,4 +158,7 @@ export class Metadata {
 }
 
 /** Topic errors in a Metadata response that do not invalidate the cached topic. */
-const PASSING: ReadonlySet<ErrorName> = new Set(["LEADER_NOT_AVAILABLE", "REQUEST_TIMED_OUT"]);
+const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
+  "LEADER_NOT_AVAILABLE",
+  "REQUEST_TIMED_OUT",
+]);

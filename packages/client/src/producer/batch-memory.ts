@@ -49,7 +49,7 @@ export class BatchMemory {
   }
 
   /** Pools a builder whose bytes are no longer read, unless it is oversized or the pool is full. */
-  giveBack(builder: RecordBatchBuilder): void {
+  recycle(builder: RecordBatchBuilder): void {
     const { batchSize, grownBatchSize } = this.#options;
     if (builder.capacityBytes <= 2 * batchSize) {
       if (this.#spare.length < SPARE_BUILDER_COUNT_MAX) this.#spare.push(builder);

@@ -25,9 +25,9 @@ export interface BatchOutcomesOptions {
   readonly settings: ProducerSettings;
   readonly accumulator: RecordAccumulator;
   readonly identity: IdentitySource;
-  readonly trouble: ErrorReporter;
+  readonly errorReporter: ErrorReporter;
   readonly counts: ProducerCounts;
-  readonly onRoom: () => void;
+  readonly onBufferAvailable: () => void;
 }
 
 /** Handles produce responses and timeouts: completes, retries, splits or fails each batch. */
@@ -55,9 +55,9 @@ export class BatchOutcomes {
     const { identity, settings } = this.#options;
     if (!settings.enableIdempotence) return "none";
     for (const queue of this.#unresolved) {
-      const fate = queue.sequences.resolve();
-      if (fate !== "open") this.#unresolved.delete(queue);
-      if (fate === "gap") this.#renumbered.add(queue);
+      const resolution = queue.sequences.resolve();
+      if (resolution !== "open") this.#unresolved.delete(queue);
+      if (resolution === "gap") this.#renumbered.add(queue);
     }
     if (this.#renumbered.size > 0) {
       const next = identity.next();
@@ -76,7 +76,7 @@ export class BatchOutcomes {
 
   /** Completes batches that were sent with acks=0, for which there is no response. */
   unanswered(batches: readonly ProducerBatch[]): void {
-    this.#landed(batches);
+    this.#removeInFlight(batches);
     for (const batch of batches) {
       batch.isUnanswered = true;
       this.#options.counts.delivered(batch);
@@ -92,26 +92,27 @@ export class BatchOutcomes {
     const { metadata, updates } = this.#options.cluster;
     metadata.learnBrokers(response.nodeEndpoints);
     const responses = partitionResponses(request, response);
-    this.#landed(batches);
+    this.#removeInFlight(batches);
     let isMetadataOld = false;
     for (const batch of batches) {
-      const said = responses.get(batch.queue.topic)?.get(batch.queue.partition) ?? leftOut(batch);
-      const hasNewLeader = metadata.learnLeader(batch.queue, said.currentLeader);
-      isMetadataOld ||= !hasNewLeader && MOVED.has(said.errorCode);
-      this.#judge(batch, said);
+      const result =
+        responses.get(batch.queue.topic)?.get(batch.queue.partition) ?? missingResponse(batch);
+      const hasNewLeader = metadata.learnLeader(batch.queue, result.currentLeader);
+      isMetadataOld ||= !hasNewLeader && STALE_LEADER_ERRORS.has(result.errorCode);
+      this.#handleResponse(batch, result);
     }
     if (isMetadataOld) void updates.update();
   }
 
   /** Handles a request that failed without a response. Its batches may or may not be written. */
   failed(batches: readonly ProducerBatch[], error: unknown): void {
-    const isPassing = isRetriable(error);
-    if (isPassing) this.unreachable(error);
-    this.#landed(batches);
+    const isTransient = isRetriable(error);
+    if (isTransient) this.unreachable(error);
+    this.#removeInFlight(batches);
     for (const batch of batches) {
       batch.isUnanswered = true;
       if (batch.isSettled) this.#done(batch, () => {});
-      else if (isPassing && this.#mayRetry(batch)) this.#retry(batch);
+      else if (isTransient && this.#mayRetry(batch)) this.#retry(batch);
       else this.#giveUp(batch, toError(error));
     }
     void this.#options.cluster.updates.update();
@@ -120,7 +121,7 @@ export class BatchOutcomes {
   /** Records and logs a connection error. The queued batches stay queued. */
   unreachable(error: unknown): void {
     this.#lastError = error;
-    this.#options.trouble.failed(error);
+    this.#options.errorReporter.failed(error);
   }
 
   /** Counts an attempt for the batches of a partition whose leader is missing or unreachable. */
@@ -151,17 +152,17 @@ export class BatchOutcomes {
     const { accumulator, settings } = this.#options;
     // Uses the same sum as the timer's deadline. A subtraction could fall short of it by a rounding
     // error.
-    const isOver = (batch: ProducerBatch): boolean =>
+    const isExpired = (batch: ProducerBatch): boolean =>
       batch.createdMs + settings.deliveryTimeoutMs <= nowMs;
-    for (const { batch } of accumulator.takeExpired(isOver)) {
-      this.#giveUp(batch, this.#tooLate(batch));
+    for (const { batch } of accumulator.takeExpired(isExpired)) {
+      this.#giveUp(batch, this.#expiredError(batch));
     }
     let oldestMs = Number.POSITIVE_INFINITY;
     for (const batches of this.#inFlight) {
       for (const batch of batches) {
         if (batch.isSettled) continue;
         // The batch's memory stays reserved until its request completes.
-        if (isOver(batch)) this.#abandon(batch, this.#tooLate(batch));
+        if (isExpired(batch)) this.#abandon(batch, this.#expiredError(batch));
         else oldestMs = Math.min(oldestMs, batch.createdMs);
       }
     }
@@ -171,13 +172,13 @@ export class BatchOutcomes {
     return oldestMs + settings.deliveryTimeoutMs;
   }
 
-  #judge(batch: ProducerBatch, said: PartitionResponse): void {
+  #handleResponse(batch: ProducerBatch, result: PartitionResponse): void {
     const queue = batch.queue;
-    const error = errorByCode(said.errorCode);
+    const error = errorByCode(result.errorCode);
     const mayRetry = this.#mayRetry(batch);
     const outcome = outcomeOf(batch, queue.sequences, {
       error,
-      logStartOffset: said.logStartOffset,
+      logStartOffset: result.logStartOffset,
       mayRetry,
       isTransactional: this.#options.identity.isTransactional,
       splitRejectedBatches: this.#options.settings.splitRejectedBatches,
@@ -189,12 +190,12 @@ export class BatchOutcomes {
     }
     switch (outcome) {
       case "written":
-        queue.logStartOffset = said.logStartOffset;
+        queue.logStartOffset = result.logStartOffset;
         queue.growth.accepted(batch.sizeBytes);
         queue.sequences.acknowledged(batch);
         this.#options.counts.delivered(batch);
-        this.#done(batch, () => batch.complete(said.baseOffset, said.logAppendTimeMs));
-        this.#tell(batch, said.baseOffset);
+        this.#done(batch, () => batch.complete(result.baseOffset, result.logAppendTimeMs));
+        this.#publishOutcome(batch, result.baseOffset);
         return;
       case "split":
         if (isTooLarge(error)) queue.growth.rejected(batch.builder.sizeBytes);
@@ -205,11 +206,11 @@ export class BatchOutcomes {
         this.#retry(batch);
         return;
       case "retry":
-        this.#lastError = produceError(this.#placeOf(batch), said);
+        this.#lastError = produceError(this.#placeOf(batch), result);
         this.#retry(batch);
         return;
       case "failed":
-        this.#refused(batch, said, mayRetry);
+        this.#failRejected(batch, result, mayRetry);
     }
   }
 
@@ -217,8 +218,8 @@ export class BatchOutcomes {
    * Fails a batch after an error response. If it only ran out of retries, an attempt may still have
    * been written. A definite rejection was not written.
    */
-  #refused(batch: ProducerBatch, said: PartitionResponse, isDefinite: boolean): void {
-    const error = produceError(this.#placeOf(batch), said);
+  #failRejected(batch: ProducerBatch, result: PartitionResponse, isDefinite: boolean): void {
+    const error = produceError(this.#placeOf(batch), result);
     if (!isDefinite) {
       this.#giveUp(batch, error);
       return;
@@ -229,8 +230,8 @@ export class BatchOutcomes {
       this.#options.identity.batchFailed(error);
     }
     this.#options.counts.failed(batch);
-    this.#done(batch, () => batch.fail(error, recordErrorOf(this.#placeOf(batch), said)));
-    this.#tell(batch, -1, error);
+    this.#done(batch, () => batch.fail(error, recordErrorOf(this.#placeOf(batch), result)));
+    this.#publishOutcome(batch, -1, error);
   }
 
   #mayRetry(batch: ProducerBatch): boolean {
@@ -242,7 +243,7 @@ export class BatchOutcomes {
 
   #retry(batch: ProducerBatch): void {
     this.#backOff(batch);
-    this.#options.accumulator.putBack(batch.queue, batch);
+    this.#options.accumulator.requeue(batch.queue, batch);
   }
 
   #backOff(batch: ProducerBatch): void {
@@ -273,11 +274,11 @@ export class BatchOutcomes {
     }
     this.#options.counts.failed(batch);
     batch.fail(error);
-    this.#tell(batch, -1, error);
+    this.#publishOutcome(batch, -1, error);
   }
 
   /** Publishes the outcome of a batch on the diagnostics channel. */
-  #tell(batch: ProducerBatch, baseOffset: number, error?: Error): void {
+  #publishOutcome(batch: ProducerBatch, baseOffset: number, error?: Error): void {
     if (!ends.hasSubscribers) return;
     const { topic, partition } = batch.queue;
     const durationMs = this.#options.cluster.runtime.clock.monotonicMs() - batch.createdMs;
@@ -297,10 +298,10 @@ export class BatchOutcomes {
   #done(batch: ProducerBatch, settle: () => void): void {
     this.#options.accumulator.release(batch);
     settle();
-    this.#options.onRoom();
+    this.#options.onBufferAvailable();
   }
 
-  #landed(batches: readonly ProducerBatch[]): void {
+  #removeInFlight(batches: readonly ProducerBatch[]): void {
     const at = this.#inFlight.indexOf(batches);
     if (at === -1) return;
     this.#inFlight.splice(at, 1);
@@ -314,7 +315,7 @@ export class BatchOutcomes {
     return this.#options.cluster.metadata.placeOf(queue, sentTo);
   }
 
-  #tooLate(batch: ProducerBatch): TimeoutError {
+  #expiredError(batch: ProducerBatch): TimeoutError {
     const { topic, partition } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
     const last = this.#lastError === undefined ? "" : ` Last error: ${messageOf(this.#lastError)}`;
@@ -328,7 +329,7 @@ export class BatchOutcomes {
 }
 
 /** Errors that suggest that the partition's leader has changed. */
-const MOVED: ReadonlySet<number> = new Set(
+const STALE_LEADER_ERRORS: ReadonlySet<number> = new Set(
   (
     [
       "NOT_LEADER_OR_FOLLOWER",
@@ -341,7 +342,7 @@ const MOVED: ReadonlySet<number> = new Set(
   ).map((error) => codeOf(error)),
 );
 
-function leftOut({ queue }: ProducerBatch): PartitionResponse {
+function missingResponse({ queue }: ProducerBatch): PartitionResponse {
   return {
     index: queue.partition,
     errorCode: codeOf("UNKNOWN_SERVER_ERROR"),

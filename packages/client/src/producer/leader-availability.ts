@@ -4,7 +4,7 @@
  */
 export class LeaderAvailability {
   readonly #timeoutMs: number;
-  readonly #leaders = new Map<number, { readyMs: number; tookMs: number }>();
+  readonly #leaders = new Map<number, { readyMs: number; acceptedMs: number }>();
 
   /** `timeoutMs` is `partitioner.availability.timeout.ms`. 0 disables the check. */
   constructor(timeoutMs: number) {
@@ -12,16 +12,16 @@ export class LeaderAvailability {
   }
 
   /** Records that batches are ready for a leader, and whether it can accept a request now. */
-  seen(leaderId: number, nowMs: number, isTaking: boolean): void {
+  seen(leaderId: number, nowMs: number, isAccepting: boolean): void {
     if (this.#timeoutMs === 0) return;
-    const leader = this.#leaders.get(leaderId) ?? { readyMs: nowMs, tookMs: nowMs };
+    const leader = this.#leaders.get(leaderId) ?? { readyMs: nowMs, acceptedMs: nowMs };
     this.#leaders.set(leaderId, leader);
     leader.readyMs = nowMs;
-    if (isTaking) leader.tookMs = nowMs;
+    if (isAccepting) leader.acceptedMs = nowMs;
   }
 
   isStalled(leaderId: number): boolean {
     const leader = this.#leaders.get(leaderId);
-    return leader !== undefined && leader.readyMs - leader.tookMs > this.#timeoutMs;
+    return leader !== undefined && leader.readyMs - leader.acceptedMs > this.#timeoutMs;
   }
 }

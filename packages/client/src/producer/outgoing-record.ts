@@ -51,8 +51,8 @@ export function outgoingRecord(
   { call, index, nowMs, headers: added }: SendContext,
 ): OutgoingRecord | PendingRecord {
   const { topic } = given;
-  const timestamp = whole(given, "timestamp") ?? nowMs;
-  const partition = whole(given, "partition") ?? -1;
+  const timestamp = optionalInteger(given, "timestamp") ?? nowMs;
+  const partition = optionalInteger(given, "partition") ?? -1;
   if (given.value === undefined) {
     throw new TypeError(
       `topic ${topicNameOf(given)}: a record has no value. Use null for a tombstone.`,
@@ -137,7 +137,7 @@ function isPayload(value: unknown): value is Payload {
 }
 
 /** Returns the record's partition or timestamp, or undefined if unset. Throws for a non-integer. */
-function whole(
+function optionalInteger(
   given: ProducerRecord<string | Topic>,
   part: "partition" | "timestamp",
 ): number | undefined {

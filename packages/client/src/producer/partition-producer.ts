@@ -88,7 +88,7 @@ export class PartitionProducer implements MetadataFollower {
       leaders: new LeaderAvailability(0),
       identity: this.#identity,
       lane: this.#lane,
-      onRoom: () => {},
+      onBufferAvailable: () => {},
       onFirstSend: () => {},
     });
     cluster.updates.follow(this);

@@ -14,16 +14,16 @@ test("a new batch waits if it would push the oldest unacknowledged one out of th
   const sequences = new PartitionSequences();
   const first = batch();
   sequences.number(first, identity);
-  assert.equal(sequences.mayLeave(batch(), identity), false, "the first batch is sent alone");
+  assert.equal(sequences.canSend(batch(), identity), false, "the first batch is sent alone");
   sequences.acknowledged(first);
   const [oldest, ...others] = Array.from({ length: 5 }, batch);
   for (const each of [oldest!, ...others]) {
-    assert.equal(sequences.mayLeave(each, identity), true);
+    assert.equal(sequences.canSend(each, identity), true);
     sequences.number(each, identity);
   }
   for (const each of others) sequences.acknowledged(each);
-  assert.equal(sequences.mayLeave(batch(), identity), false);
-  assert.equal(sequences.mayLeave(oldest!, identity), true);
+  assert.equal(sequences.canSend(batch(), identity), false);
+  assert.equal(sequences.canSend(oldest!, identity), true);
   sequences.acknowledged(oldest!);
-  assert.equal(sequences.mayLeave(batch(), identity), true);
+  assert.equal(sequences.canSend(batch(), identity), true);
 });

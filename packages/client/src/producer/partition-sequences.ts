@@ -33,7 +33,7 @@ export interface NumberedBatch {
 }
 
 /** Number of recent batches per producer in which a leader detects duplicates. */
-const REMEMBERED_COUNT = 5;
+const DUPLICATE_WINDOW = 5;
 
 export class PartitionSequences {
   #identity: ProducerIdentity | undefined;
@@ -43,16 +43,16 @@ export class PartitionSequences {
   /** Whether a batch was abandoned and it is still unknown whether it was written. */
   #isUnresolved = false;
   /** The sequence that follows the last abandoned batch. */
-  #afterGivenUp = -1;
-  readonly #onTheirWay: NumberedBatch[] = [];
+  #afterAbandoned = -1;
+  readonly #inFlight: NumberedBatch[] = [];
   #numberedCount = 0;
 
   get isUnresolved(): boolean {
     return this.#isUnresolved;
   }
 
-  get hasBatchesOnTheirWay(): boolean {
-    return this.#onTheirWay.length > 0;
+  get hasInFlightBatches(): boolean {
+    return this.#inFlight.length > 0;
   }
 
   /**
@@ -64,8 +64,8 @@ export class PartitionSequences {
    * - it would push the oldest unacknowledged batch out of the leader's duplicate window. That
    *   batch may already be written, with its response lost.
    */
-  mayLeave(batch: NumberedBatch, identity: ProducerIdentity): boolean {
-    const oldest = this.#onTheirWay[0];
+  canSend(batch: NumberedBatch, identity: ProducerIdentity): boolean {
+    const oldest = this.#inFlight[0];
     if (batch.identity !== undefined) return oldest === undefined || oldest === batch;
     if (this.#isUnresolved) return false;
     if (oldest === undefined) return true;
@@ -73,7 +73,7 @@ export class PartitionSequences {
     // accepted the second, the first could never be written.
     if (this.#lastAcked === -1) return false;
     const numberedSince = this.#numberedCount - oldest.ordinal;
-    return this.#identity === identity && numberedSince < REMEMBERED_COUNT;
+    return this.#identity === identity && numberedSince < DUPLICATE_WINDOW;
   }
 
   /** Assigns the next sequence to a batch that is sent for the first time. */
@@ -82,7 +82,7 @@ export class PartitionSequences {
     batch.identity = identity;
     batch.baseSequence = this.#next;
     this.#next = addToSequence(this.#next, batch.count);
-    this.#onTheirWay.push(batch);
+    this.#inFlight.push(batch);
     this.#count(batch);
   }
 
@@ -99,21 +99,21 @@ export class PartitionSequences {
    * abandoned one.
    */
   isNext({ baseSequence }: NumberedBatch): boolean {
-    if (this.#isUnresolved && baseSequence === this.#afterGivenUp) return true;
+    if (this.#isUnresolved && baseSequence === this.#afterAbandoned) return true;
     return baseSequence === this.#afterLastAcked();
   }
 
   /** Stops tracking a batch as in flight. */
   remove(batch: NumberedBatch): void {
-    const index = this.#onTheirWay.indexOf(batch);
-    if (index >= 0) this.#onTheirWay.splice(index, 1);
+    const index = this.#inFlight.indexOf(batch);
+    if (index >= 0) this.#inFlight.splice(index, 1);
   }
 
   /** Stops tracking a failed batch that the leader may still have written. */
   giveUp(batch: NumberedBatch): void {
     this.remove(batch);
     this.#isUnresolved = true;
-    this.#afterGivenUp = addToSequence(batch.baseSequence, batch.count);
+    this.#afterAbandoned = addToSequence(batch.baseSequence, batch.count);
   }
 
   /**
@@ -121,7 +121,7 @@ export class PartitionSequences {
    * means that the leader may be missing a sequence, so the sequences must restart.
    */
   resolve(): "open" | "resolved" | "gap" {
-    if (this.#onTheirWay.length > 0) return "open";
+    if (this.#inFlight.length > 0) return "open";
     this.#isUnresolved = false;
     return this.#next === this.#afterLastAcked() ? "resolved" : "gap";
   }
@@ -130,7 +130,7 @@ export class PartitionSequences {
   renumber(identity: ProducerIdentity): void {
     this.#restart(identity);
     this.#isUnresolved = false;
-    for (const batch of this.#onTheirWay) {
+    for (const batch of this.#inFlight) {
       batch.identity = identity;
       batch.baseSequence = this.#next;
       batch.isRenumbered = true;
@@ -141,7 +141,7 @@ export class PartitionSequences {
 
   /** Replaces a split batch with its parts, which cover the same sequence range. */
   replace(batch: NumberedBatch, parts: readonly NumberedBatch[]): void {
-    const index = this.#onTheirWay.indexOf(batch);
+    const index = this.#inFlight.indexOf(batch);
     let sequence = batch.baseSequence;
     for (const part of parts) {
       part.identity = batch.identity;
@@ -149,7 +149,7 @@ export class PartitionSequences {
       sequence = addToSequence(sequence, part.count);
     }
     if (index < 0) return;
-    this.#onTheirWay.splice(index, 1, ...parts);
+    this.#inFlight.splice(index, 1, ...parts);
     for (const part of parts) part.ordinal = batch.ordinal;
     this.#numberedCount += parts.length - 1;
   }

@@ -38,8 +38,9 @@ export function outcomeOf(
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
   if (helpsToSplit(batch, verdict) && batch.splitIndex > 0) return "split";
   if (!mayRetry) return "failed";
-  if (error === "UNKNOWN_PRODUCER_ID") return ofForgottenProducer(batch, verdict);
-  if (error === "OUT_OF_ORDER_SEQUENCE_NUMBER") return ofGap(batch, sequences, verdict);
+  if (error === "UNKNOWN_PRODUCER_ID") return outcomeOfUnknownProducer(batch, verdict);
+  if (error === "OUT_OF_ORDER_SEQUENCE_NUMBER")
+    return outcomeOfSequenceGap(batch, sequences, verdict);
   return isRetriable(error) ? "retry" : "failed";
 }
 
@@ -55,7 +56,7 @@ function helpsToSplit({ terms }: ProducerBatch, verdict: ProduceVerdict): boolea
  * Handles UNKNOWN_PRODUCER_ID: the leader has no state for this producer, usually because retention
  * deleted its last records.
  */
-function ofForgottenProducer(
+function outcomeOfUnknownProducer(
   batch: ProducerBatch,
   { logStartOffset, isTransactional }: ProduceVerdict,
 ): ProduceOutcome {
@@ -65,7 +66,7 @@ function ofForgottenProducer(
 }
 
 /** Handles OUT_OF_ORDER_SEQUENCE_NUMBER. */
-function ofGap(
+function outcomeOfSequenceGap(
   batch: ProducerBatch,
   sequences: PartitionSequences,
   { isTransactional }: ProduceVerdict,

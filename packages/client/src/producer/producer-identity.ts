@@ -60,7 +60,7 @@ export class IdempotentIdentity implements IdentitySource {
   readonly #onChange: () => void;
   #current: ProducerIdentity | undefined;
   #error: Error | undefined;
-  #isAsking = false;
+  #isRequesting = false;
   #hasPrefetched = false;
 
   constructor(cluster: Cluster, onChange: () => void) {
@@ -77,8 +77,8 @@ export class IdempotentIdentity implements IdentitySource {
   }
 
   acquire(): void {
-    if (this.#current !== undefined || this.#isAsking || this.#error !== undefined) return;
-    this.#isAsking = true;
+    if (this.#current !== undefined || this.#isRequesting || this.#error !== undefined) return;
+    this.#isRequesting = true;
     void this.#store(this.#cluster.withRetries("producer id", () => this.#request()));
   }
 
@@ -103,9 +103,9 @@ export class IdempotentIdentity implements IdentitySource {
    * queued.
    */
   prefetch(): void {
-    if (this.#hasPrefetched || this.#current !== undefined || this.#isAsking) return;
+    if (this.#hasPrefetched || this.#current !== undefined || this.#isRequesting) return;
     this.#hasPrefetched = true;
-    this.#isAsking = true;
+    this.#isRequesting = true;
     void this.#store(this.#request().catch(() => undefined));
   }
 
@@ -117,7 +117,7 @@ export class IdempotentIdentity implements IdentitySource {
       // A retriable error is not stored, so that the next send requests the id again.
       if (!isRetriable(failure)) this.#error = failure;
     }
-    this.#isAsking = false;
+    this.#isRequesting = false;
     this.#onChange();
   }
 

@@ -4,7 +4,7 @@ import type { ProducerOptions as KeyOptions } from "../generated/options.ts";
 import { producerConfigs } from "../options/producer-configs.ts";
 import { grownBatchBytes } from "./batch-growth.ts";
 import type { PartitionerFactory } from "./partitioners/partitioner.ts";
-import { noPartitioner, partitionerNamed } from "./partitioners/partitioner-names.ts";
+import { unknownPartitionerMessage, partitionerNamed } from "./partitioners/partitioner-names.ts";
 import { CustomPartitioner, type PartitionerFunction } from "./partitioners/simple-partitioners.ts";
 
 type Values = ConfigValues<typeof producerConfigs>;
@@ -107,7 +107,7 @@ function checksOf(options: ProducerOptions): ConfigCheck<Values>[] {
       options: ["partitionerClass"],
       broken: ({ partitionerClass }) =>
         partitionerNamed(partitionerClass) === undefined
-          ? noPartitioner(partitionerClass)
+          ? unknownPartitionerMessage(partitionerClass)
           : undefined,
     },
   ];

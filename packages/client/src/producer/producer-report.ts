@@ -3,7 +3,7 @@ import type { ClosedBy, ProducerBatch } from "./producer-batch.ts";
 /** Maximum number of recent batches in a report. */
 const BATCH_COUNT_MAX = 1_000;
 /** Number of initial records whose batch is reported. */
-const FOLLOWED_COUNT_MAX = 100;
+const TRACKED_RECORDS_MAX = 100;
 const NO_RECORDS: readonly number[] = [];
 
 /** A batch as it was sent. */
@@ -51,11 +51,11 @@ interface Sums {
  * Collects the batching statistics of one topic. It does work per batch, and per record only for
  * the first records.
  */
-export class ReportBook {
+export class TopicReportBuilder {
   readonly #topic: string;
   readonly #batchSize: number;
   readonly #partitions = new Map<number, Sums>();
-  readonly #followed = new Map<ProducerBatch, number[]>();
+  readonly #trackedRecords = new Map<ProducerBatch, number[]>();
   readonly #last: BatchReport[] = [];
   #recordCount = 0;
 
@@ -66,10 +66,10 @@ export class ReportBook {
 
   /** Called when a record is appended to a batch. */
   appended(batch: ProducerBatch): void {
-    if (this.#recordCount >= FOLLOWED_COUNT_MAX) return;
+    if (this.#recordCount >= TRACKED_RECORDS_MAX) return;
     this.#recordCount += 1;
-    const numbers = this.#followed.get(batch);
-    if (numbers === undefined) this.#followed.set(batch, [this.#recordCount]);
+    const numbers = this.#trackedRecords.get(batch);
+    if (numbers === undefined) this.#trackedRecords.set(batch, [this.#recordCount]);
     else numbers.push(this.#recordCount);
   }
 
@@ -89,14 +89,15 @@ export class ReportBook {
     sums.bytes += bytes;
     sums.batches += 1;
     sums.closedBy[closedBy] = (sums.closedBy[closedBy] ?? 0) + 1;
-    const firstRecords = this.#followed.size === 0 ? NO_RECORDS : this.#unfollow(batch);
+    const firstRecords =
+      this.#trackedRecords.size === 0 ? NO_RECORDS : this.#takeTrackedRecords(batch);
     this.#last.push({ partition, records, bytes, closedBy, firstRecords });
     if (this.#last.length > 2 * BATCH_COUNT_MAX) this.#last.splice(0, BATCH_COUNT_MAX);
   }
 
-  #unfollow(batch: ProducerBatch): readonly number[] {
-    const numbers = this.#followed.get(batch) ?? NO_RECORDS;
-    this.#followed.delete(batch);
+  #takeTrackedRecords(batch: ProducerBatch): readonly number[] {
+    const numbers = this.#trackedRecords.get(batch) ?? NO_RECORDS;
+    this.#trackedRecords.delete(batch);
     return numbers;
   }
 

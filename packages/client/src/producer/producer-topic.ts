@@ -5,7 +5,7 @@ import type { LeaderAvailability } from "./leader-availability.ts";
 import type { Partitioner, PartitionerTopic } from "./partitioners/partitioner.ts";
 import type { OutgoingRecord, PartitionQueue } from "./producer-batch.ts";
 import type { ProducerSettings } from "./producer-options.ts";
-import { ReportBook } from "./producer-report.ts";
+import { TopicReportBuilder } from "./producer-report.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
 
 export interface ProducerTopicOptions {
@@ -19,7 +19,7 @@ export interface ProducerTopicOptions {
 /** A producer's state for one topic: its partitioner and its partition queues. */
 export class ProducerTopic implements PartitionerTopic {
   readonly name: string;
-  readonly book: ReportBook;
+  readonly reportBuilder: TopicReportBuilder;
   /** The creation time of the batch that received the latest record, on the monotonic clock. */
   usedMs: number;
   available: readonly number[] = [];
@@ -34,7 +34,7 @@ export class ProducerTopic implements PartitionerTopic {
     this.#view = view;
     this.#partitioner = options.settings.partitioner(options.random, options.settings);
     this.usedMs = options.clock.monotonicMs();
-    this.book = new ReportBook(view.name, options.settings.batchSize);
+    this.reportBuilder = new TopicReportBuilder(view.name, options.settings.batchSize);
     this.update(view);
   }
 

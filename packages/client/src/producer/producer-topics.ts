@@ -55,7 +55,7 @@ export class ProducerTopics {
   /**
    * Returns the error for a record of this topic that could not be appended within `max.block.ms`.
    */
-  whyNot(name: string): Error {
+  blockedError(name: string): Error {
     const error = this.#options.cluster.metadata.errorOf(name);
     const { maxBlockMs } = this.#options.settings;
     if (error !== undefined) {
@@ -80,11 +80,11 @@ export class ProducerTopics {
   /**
    * Returns the non-retriable error for a topic, such as an authorization failure, if there is one.
    */
-  refusalOf(name: string): Error | undefined {
+  fatalErrorOf(name: string): Error | undefined {
     const { metadata, updates } = this.#options.cluster;
     if (updates.refusal !== undefined) return updates.refusal;
     const error = metadata.errorOf(name);
-    return error === undefined || isRetriable(error) ? undefined : this.whyNot(name);
+    return error === undefined || isRetriable(error) ? undefined : this.blockedError(name);
   }
 
   #learn(name: string): ProducerTopic | undefined {

@@ -89,8 +89,8 @@ export class Producer implements MetadataFollower {
       leaders,
       identity,
       lane: this.#lane,
-      onRoom: () => this.#intake.retryWaiting(),
-      onFirstSend: (batch) => this.#topics.get(batch.queue.topic)?.book.sent(batch),
+      onBufferAvailable: () => this.#intake.retryWaiting(),
+      onFirstSend: (batch) => this.#topics.get(batch.queue.topic)?.reportBuilder.sent(batch),
     });
     cluster.updates.follow(this);
   }
@@ -166,7 +166,7 @@ export class Producer implements MetadataFollower {
    * closed. Returns undefined if it has not sent to the topic recently.
    */
   report(topic: string): TopicReport | undefined {
-    return this.#topics.known(topic)?.book.report();
+    return this.#topics.known(topic)?.reportBuilder.report();
   }
 
   /** Returns this producer's metrics, with the names of Java's producer-metrics group. */

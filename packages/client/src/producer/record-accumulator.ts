@@ -42,7 +42,7 @@ export class RecordAccumulator {
   /** Number of flushes, closes and commits in progress. While positive, all batches are ready. */
   flushCount = 0;
   /** Whether a send is blocked on `buffer.memory`. While true, all batches are ready. */
-  isRoomWanted = false;
+  isBufferExhausted = false;
 
   constructor(options: AccumulatorOptions) {
     this.#options = options;
@@ -85,7 +85,7 @@ export class RecordAccumulator {
 
   /** Whether all batches are ready, regardless of `linger.ms`. */
   get isUrgent(): boolean {
-    return this.flushCount > 0 || this.isRoomWanted;
+    return this.flushCount > 0 || this.isBufferExhausted;
   }
 
   /**
@@ -130,7 +130,7 @@ export class RecordAccumulator {
     );
     queue.isGrowing = false;
     if (!this.#memory.reserve(reservedBytes)) {
-      this.#memory.giveBack(builder);
+      this.#memory.recycle(builder);
       return undefined;
     }
     const batch = new ProducerBatch(queue, builder, {
@@ -215,7 +215,7 @@ export class RecordAccumulator {
   }
 
   /** Requeues a batch for a retry, ahead of all batches with a higher or no sequence. */
-  putBack(queue: PartitionQueue, batch: ProducerBatch): void {
+  requeue(queue: PartitionQueue, batch: ProducerBatch): void {
     const isBefore = (other: ProducerBatch): boolean =>
       other.identity === undefined || isLower(batch.baseSequence, other.baseSequence);
     const at = queue.batches.findIndex(isBefore);
@@ -230,8 +230,8 @@ export class RecordAccumulator {
     this.#incomplete.delete(batch);
     for (const half of halves) this.#incomplete.add(half);
     // A socket may still be reading the buffer. See `release`.
-    if (!batch.isUnanswered) this.#memory.giveBack(batch.builder);
-    for (const half of halves.toReversed()) this.putBack(queue, half);
+    if (!batch.isUnanswered) this.#memory.recycle(batch.builder);
+    for (const half of halves.toReversed()) this.requeue(queue, half);
   }
 
   /**
@@ -241,7 +241,7 @@ export class RecordAccumulator {
   release(batch: ProducerBatch): void {
     if (!this.#incomplete.delete(batch)) return;
     this.#memory.release(batch.reservedBytes);
-    if (!batch.isUnanswered) this.#memory.giveBack(batch.builder);
+    if (!batch.isUnanswered) this.#memory.recycle(batch.builder);
   }
 
   /** Removes a queued batch. Returns false if it is not queued. */

@@ -5,7 +5,7 @@ import type { ProducerRecord } from "../records/producer-record.ts";
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
 import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
-import { announce } from "./announce.ts";
+import { traceSend } from "./trace-send.ts";
 import {
   outgoingRecord,
   topicNameOf,
@@ -21,7 +21,7 @@ import { recordBytes, recordBytesAtMost } from "./record-bytes.ts";
 import { sendAllOf, type RecordSource } from "./send-all.ts";
 import { ManySend, SingleSend } from "./send-calls.ts";
 import type { AnyRecords, SendOptions } from "./send-records.ts";
-import { endWaiting, WaitingRecords, type WaitingRecord } from "./waiting-records.ts";
+import { failWaitingRecord, WaitingRecords, type WaitingRecord } from "./waiting-records.ts";
 
 export interface RecordIntakeOptions {
   readonly cluster: Cluster;
@@ -57,7 +57,7 @@ export class RecordIntake {
     this.#options = options;
     this.#clock = cluster.runtime.clock;
     this.waiting = new WaitingRecords(cluster.runtime.clock, settings.maxBlockMs, (topic) =>
-      topics.whyNot(topic),
+      topics.blockedError(topic),
     );
   }
 
@@ -67,7 +67,7 @@ export class RecordIntake {
     // The waiting records are tracked only if a signal can cancel them.
     const waiting: WaitingRecord[] | undefined = signal === undefined ? undefined : [];
     const sent = isMany(given) ? this.#sendMany(given, waiting) : this.#sendOne(given, waiting);
-    if (signal !== undefined && waiting !== undefined) this.#takeBack(waiting, signal, sent);
+    if (signal !== undefined && waiting !== undefined) this.#cancelOnAbort(waiting, signal, sent);
     return sent;
   }
 
@@ -125,7 +125,7 @@ export class RecordIntake {
     let context = plain;
     try {
       const topic = topicNameOf(given);
-      context = announce(given, plain, this.#clock);
+      context = traceSend(given, plain, this.#clock);
       if (this.isClosed) throw new ClosedError("the producer is closed and cannot send records.");
       let outgoing = outgoingRecord(given, context);
       if (given.partition !== undefined) outgoing = this.#withPartitionKnown(topic, outgoing);
@@ -135,7 +135,7 @@ export class RecordIntake {
       } else if (this.waiting.has(topic) || !this.#accept(topic, outgoing)) {
         const one = this.waiting.add(topic, outgoing);
         waiting?.push(one);
-        this.#askFor(topic);
+        this.#requestMetadata(topic);
       }
     } catch (error) {
       context.call.failed(context.index, toError(error));
@@ -184,7 +184,7 @@ export class RecordIntake {
         this.retryWaiting();
       },
       (error: unknown) => {
-        endWaiting(waiting, toError(error));
+        failWaitingRecord(waiting, toError(error));
         this.retryWaiting();
       },
     );
@@ -212,12 +212,12 @@ export class RecordIntake {
     const batch = this.#options.accumulator.append(queue, record, this.#clock);
     if (batch === undefined) {
       // Queued batches must be sent to free memory.
-      this.#options.accumulator.isRoomWanted = true;
+      this.#options.accumulator.isBufferExhausted = true;
       this.#options.wake();
       return false;
     }
     if (record.isPlaced) topic.produced(batch.sizeBytes - (batch === last ? lastBytes : 0));
-    topic.book.appended(batch);
+    topic.reportBuilder.appended(batch);
     topic.usedMs = batch.createdMs;
     // For the other records of a batch, the sender has already been woken.
     if (batch.count === 1 || this.#options.accumulator.isFull(queue)) this.#options.wake();
@@ -242,7 +242,7 @@ export class RecordIntake {
   }
 
   /** Requests the metadata of an unknown topic, and allows auto-creation. */
-  #askFor(topic: string): void {
+  #requestMetadata(topic: string): void {
     const { metadata, updates } = this.#options.cluster;
     if (metadata.topic(topic) !== undefined) return;
     void updates.update([topic], { allowAutoTopicCreation: true });
@@ -250,10 +250,14 @@ export class RecordIntake {
   }
 
   /** Cancels the records that are not in a batch yet when the signal aborts. */
-  #takeBack(waiting: readonly WaitingRecord[], signal: AbortSignal, sent: Promise<unknown>): void {
+  #cancelOnAbort(
+    waiting: readonly WaitingRecord[],
+    signal: AbortSignal,
+    sent: Promise<unknown>,
+  ): void {
     if (waiting.length === 0) return;
     const end = (): void => {
-      for (const one of waiting) endWaiting(one, toError(signal.reason));
+      for (const one of waiting) failWaitingRecord(one, toError(signal.reason));
       this.retryWaiting();
     };
     const forget = (): void => signal.removeEventListener("abort", end);
@@ -263,13 +267,13 @@ export class RecordIntake {
 
   /** Retries the waiting records after memory was freed or the metadata changed. */
   retryWaiting(): void {
-    this.#options.accumulator.isRoomWanted = false;
+    this.#options.accumulator.isBufferExhausted = false;
     if (this.waiting.isEmpty) return;
     this.waiting.retry((topic, record) => this.#accept(topic, record));
     for (const topic of this.waiting.topics) {
-      const refusal = this.#options.topics.refusalOf(topic);
-      if (refusal === undefined) this.#askFor(topic);
-      else this.waiting.fail(refusal, topic);
+      const fatalError = this.#options.topics.fatalErrorOf(topic);
+      if (fatalError === undefined) this.#requestMetadata(topic);
+      else this.waiting.fail(fatalError, topic);
     }
   }
 }

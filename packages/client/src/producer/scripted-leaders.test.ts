@@ -21,7 +21,7 @@ export interface Arrived {
 export type Fault = ErrorName | "hang-up" | "lost" | "silent";
 
 /** Number of recent batches per producer in which a leader detects duplicates. */
-const REMEMBERED_COUNT = 5;
+const DUPLICATE_WINDOW = 5;
 
 /** A leader's state for one producer. */
 interface KnownProducer {
@@ -122,7 +122,7 @@ function check(producer: KnownProducer, batch: RecordBatch): ErrorName | number 
   if (batch.producerEpoch < producer.epoch) return "INVALID_PRODUCER_EPOCH";
   if (batch.producerEpoch > producer.epoch) producer.batches.length = 0;
   producer.epoch = batch.producerEpoch;
-  const lately = producer.batches.slice(-REMEMBERED_COUNT);
+  const lately = producer.batches.slice(-DUPLICATE_WINDOW);
   const again = lately.find(
     ({ baseSequence, last }) => baseSequence === batch.baseSequence && last === batch.lastSequence,
   );

@@ -53,7 +53,7 @@ export class StreamSend implements SendCall {
    * Resolves when at most `openCount` records are pending. Unless `openCount` is 0, a failure also
    * resolves it.
    */
-  async left(openCount: number): Promise<void> {
+  async waitForPending(openCount: number): Promise<void> {
     const isEnough = (): boolean =>
       this.#openCount <= openCount || (openCount > 0 && this.#failure !== undefined);
     while (!isEnough()) {
@@ -84,17 +84,17 @@ export async function sendAllOf<T extends string | Topic>(
   const stop = (): void => call.stopReading?.();
   signal?.addEventListener("abort", stop);
   try {
-    await handOver(source, call, { isEnded, send: (record) => send(record, call) });
+    await submitAll(source, call, { isEnded, send: (record) => send(record, call) });
   } finally {
     signal?.removeEventListener("abort", stop);
   }
-  await call.left(0);
+  await call.waitForPending(0);
   if (call.failure !== undefined) throw call.failure;
   if (signal?.aborted === true) throw toError(signal.reason);
   return call.sentCount;
 }
 
-async function handOver<T extends string | Topic>(
+async function submitAll<T extends string | Topic>(
   source: RecordSource<T>,
   call: StreamSend,
   {
@@ -107,17 +107,17 @@ async function handOver<T extends string | Topic>(
     // A synchronous source avoids the cost of a promise per record.
     for (const record of source) {
       if (isEnded()) break;
-      if (call.begin()) await call.left(half);
-      const room = send(record);
-      if (room !== undefined) await room;
+      if (call.begin()) await call.waitForPending(half);
+      const backpressure = send(record);
+      if (backpressure !== undefined) await backpressure;
     }
     return;
   }
   for await (const record of stoppable(source, call, isEnded)) {
     if (isEnded()) break;
-    if (call.begin()) await call.left(half);
-    const room = send(record);
-    if (room !== undefined) await room;
+    if (call.begin()) await call.waitForPending(half);
+    const backpressure = send(record);
+    if (backpressure !== undefined) await backpressure;
   }
 }
 

@@ -27,7 +27,7 @@ export interface SenderOptions {
   /** The lane of this producer. One dedicated connection per broker keeps batches in order. */
   readonly lane: string;
   /** Called when a batch is released and its memory is free. */
-  readonly onRoom: () => void;
+  readonly onBufferAvailable: () => void;
   /** Called when a batch is sent for the first time. */
   readonly onFirstSend: (batch: ProducerBatch) => void;
 }
@@ -43,7 +43,7 @@ const BUSY_LINGER_MS = 5;
 export class Sender {
   readonly #options: SenderOptions;
   readonly #outcomes: BatchOutcomes;
-  readonly #trouble: ErrorReporter;
+  readonly #errorReporter: ErrorReporter;
   readonly #inFlight = new Map<number, number>();
   readonly #connecting = new Set<number>();
   #isWoken = false;
@@ -56,8 +56,8 @@ export class Sender {
 
   constructor(options: SenderOptions) {
     this.#options = options;
-    this.#trouble = new ErrorReporter(options.cluster.logger, "producer");
-    this.#outcomes = new BatchOutcomes({ ...options, trouble: this.#trouble });
+    this.#errorReporter = new ErrorReporter(options.cluster.logger, "producer");
+    this.#outcomes = new BatchOutcomes({ ...options, errorReporter: this.#errorReporter });
   }
 
   /** Schedules a check for ready batches at the end of this event-loop iteration. */
@@ -193,11 +193,11 @@ export class Sender {
   }
 
   /** Returns whether compression and ordering rules allow sending the partition's first batch. */
-  #mayLeave(queue: PartitionQueue, identity: ProducerIdentity | "none"): boolean {
+  #canSend(queue: PartitionQueue, identity: ProducerIdentity | "none"): boolean {
     const first = queue.batches[0]!;
     if (first.compressing === "due") void this.#compress(first);
     if (first.compressing !== "done") return false;
-    if (identity !== "none") return queue.sequences.mayLeave(first, identity);
+    if (identity !== "none") return queue.sequences.canSend(first, identity);
     // Without sequence numbers, a batch would overtake an earlier one that has to be split.
     if (queue.probe !== undefined) return false;
     const isOrdered = first.isHalf || this.#options.settings.maxInFlightRequestsPerConnection === 1;
@@ -211,18 +211,18 @@ export class Sender {
   ): void {
     const connection = this.#connection(leaderId, queues);
     const { maxInFlightRequestsPerConnection } = this.#options.settings;
-    const isTaking =
+    const isAccepting =
       connection !== undefined && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection;
-    this.#options.leaders.seen(leaderId, now.nowMs, isTaking);
+    this.#options.leaders.seen(leaderId, now.nowMs, isAccepting);
     if (connection === undefined) return;
-    let ready = queues.filter((queue) => this.#mayLeave(queue, now.identity));
+    let ready = queues.filter((queue) => this.#canSend(queue, now.identity));
     while (ready.length > 0 && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection) {
       void this.#send(leaderId, connection, this.#drain(ready, now.identity));
       ready = ready.filter(
         (queue) =>
           queue.batches.length > 0 &&
           this.#readyAtMs(queue, leaderId) <= now.nowMs &&
-          this.#mayLeave(queue, now.identity),
+          this.#canSend(queue, now.identity),
       );
     }
     // The batches that are now first in their queues have their own linger deadlines.
@@ -284,7 +284,7 @@ export class Sender {
 
   #closingReason(): ClosedBy {
     const { accumulator, settings } = this.#options;
-    if (accumulator.isRoomWanted) return "memory";
+    if (accumulator.isBufferExhausted) return "memory";
     if (accumulator.flushCount > 0) return "flush";
     return settings.lingerMs === undefined ? "idle" : "linger";
   }
@@ -310,7 +310,7 @@ export class Sender {
       this.#hasSentUnanswered ||= isUnanswered;
       const call = identity.addsPartitions ? olderProduceCall : produceCall;
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
-      this.#trouble.recovered();
+      this.#errorReporter.recovered();
       if (isUnanswered) this.#outcomes.unanswered(batches);
       else this.#outcomes.answered(batches, request, response);
     } catch (error) {

@@ -94,7 +94,7 @@ export class WaitingRecords {
       if (topic !== undefined && name !== topic) continue;
       this.#topics.delete(name);
       for (const waiting of queue) {
-        endWaiting(waiting, error);
+        failWaitingRecord(waiting, error);
         waiting.onEnd?.();
       }
     }
@@ -118,7 +118,7 @@ export class WaitingRecords {
       let first = queue.peek();
       for (; first !== undefined && first.deadlineMs <= nowMs; first = queue.peek()) {
         queue.shift();
-        endWaiting(first, this.#errorFor(topic));
+        failWaitingRecord(first, this.#errorFor(topic));
         first.onEnd?.();
       }
       if (first === undefined) this.#topics.delete(topic);
@@ -133,7 +133,7 @@ export class WaitingRecords {
 }
 
 /** Fails a waiting record. It stays in its queue, and is skipped when it reaches the head. */
-export function endWaiting(waiting: WaitingRecord, error: Error): void {
+export function failWaitingRecord(waiting: WaitingRecord, error: Error): void {
   if (waiting.isOver) return;
   waiting.isOver = true;
   waiting.record.call.failed(waiting.record.index, error);

@@ -42,7 +42,7 @@ export function partitionerNamed(text: string): PartitionerFactory | undefined {
 }
 
 /** Returns the error message for an unknown partitioner name. */
-export function noPartitioner(text: string): string {
+export function unknownPartitionerMessage(text: string): string {
   const names = Object.keys(partitioners);
   const nearest = nearestKey(text, names);
   const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;

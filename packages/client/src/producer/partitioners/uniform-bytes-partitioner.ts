@@ -48,8 +48,8 @@ export class UniformBytesPartitioner implements Partitioner {
   }
 
   #next(topic: PartitionerTopic): number {
-    const awake = topic.available.filter((partition) => !topic.isStalled(partition));
-    const candidates = awake.length > 0 ? awake : topic.available;
+    const responsive = topic.available.filter((partition) => !topic.isStalled(partition));
+    const candidates = responsive.length > 0 ? responsive : topic.available;
     const queued = candidates.map((partition) => topic.queuedCount(partition));
     const isKnown = queued.every((count) => count !== undefined);
     if (!this.#settings.partitionerAdaptivePartitioningEnable || !isKnown) {

@@ -12,7 +12,7 @@ const sends = diagnostics["naru:client:send"];
  * Publishes a record on the send diagnostics channel. Returns a context with the headers that
  * tracers added, and a call that reports the outcome to them.
  */
-export function announce(
+export function traceSend(
   record: ProducerRecord<string | Topic>,
   context: SendContext,
   clock: Clock,
