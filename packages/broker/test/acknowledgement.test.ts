@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { connect, orders } from "./broker-life.ts";
+import { connect, orders } from "./crash-workload.ts";
 import { batchOf } from "./test-client.ts";
 import { inWorld, type World } from "./world.ts";
 

@@ -4,7 +4,7 @@ import { suite, test } from "node:test";
 
 import { RecordBatchBuilder } from "@naru/protocol";
 
-import { DATA_DIR } from "./broker-life.ts";
+import { DATA_DIR } from "./crash-workload.ts";
 import { codecs } from "./test-client.ts";
 import { inWorld, type World } from "./world.ts";
 

@@ -9,7 +9,7 @@ import {
   decodeCreatePartitionsResponse,
   encodeCreatePartitionsRequest,
 } from "@naru/protocol/messages/create-partitions";
-import { connect } from "./broker-life.ts";
+import { connect } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
 import type { WireClient } from "./wire-client.ts";
 import { inWorld, type World } from "./world.ts";

@@ -2,8 +2,8 @@
 // data.
 import type { DiskErrorCode } from "@naru/runtime";
 import { SimulatedRandom, simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
-import { Promises, live, machineOf, startAt } from "./broker-life.ts";
-import { checkPromises } from "./kept-promises-rig.test.ts";
+import { Guarantees, runWorkload, machineOf, startAt } from "./crash-workload.ts";
+import { checkGuarantees } from "./kept-promises-rig.test.ts";
 
 /**
  * Cuts the power at disk call `call` of the workload, and verifies `outcomes` random post-crash
@@ -15,10 +15,10 @@ export async function crashAt(
 ): Promise<"crashed" | "lived on"> {
   const sim = simulatedRuntime({ seed: call });
   const machine = machineOf(sim, sim.node("broker").disk, "first life");
-  const promises = new Promises();
+  const guarantees = new Guarantees();
   machine.disk.crashAt(call);
   let hasLived = true;
-  await sim.run(live(sim, machine, promises)).catch((error: unknown) => {
+  await sim.run(runWorkload(sim, machine, guarantees)).catch((error: unknown) => {
     hasLived = false;
     if (!machine.disk.isCrashed) throw error;
   });
@@ -30,14 +30,14 @@ export async function crashAt(
       if (crashAgainAt !== undefined) {
         // Cuts the power again during recovery.
         after.disk.crashAt(crashAgainAt);
-        await sim.run(checkPromises(sim, after, promises)).catch((error: unknown) => {
+        await sim.run(checkGuarantees(sim, after, guarantees)).catch((error: unknown) => {
           if (!after.disk.isCrashed) throw error;
         });
         after.crash();
-        promises.isClean = false;
+        guarantees.isClean = false;
         after = turnedOn(after, `${chance} again`);
       }
-      await sim.run(checkPromises(sim, after, promises));
+      await sim.run(checkGuarantees(sim, after, guarantees));
     } catch (error) {
       throw new Error(`crash at disk call ${call}, outcome ${outcome}`, { cause: error });
     }
@@ -57,16 +57,16 @@ export async function failAt(
 ): Promise<"failed" | "lived on" | "not reached"> {
   const sim = simulatedRuntime({ seed: call });
   const machine = machineOf(sim, sim.node("broker").disk, "first life");
-  const promises = new Promises();
+  const guarantees = new Guarantees();
   machine.disk.failAt(call, code);
   let hasLived = true;
-  await sim.run(live(sim, machine, promises)).catch(() => {
+  await sim.run(runWorkload(sim, machine, guarantees)).catch(() => {
     hasLived = false;
   });
   const wasReached = machine.disk.callCount >= call;
   machine.crash();
   const after = machineOf(sim, machine.disk.crash(new SimulatedRandom(call)), "after");
-  await sim.run(checkPromises(sim, after, promises)).catch((error: unknown) => {
+  await sim.run(checkGuarantees(sim, after, guarantees)).catch((error: unknown) => {
     throw new Error(`${code} at disk call ${call}`, { cause: error });
   });
   if (!wasReached) return "not reached";
@@ -77,10 +77,10 @@ export async function failAt(
 export async function failSync(syncNumber: number): Promise<"failed" | "not reached"> {
   const sim = simulatedRuntime({ seed: syncNumber });
   const machine = machineOf(sim, sim.node("broker").disk, "first life");
-  const promises = new Promises();
+  const guarantees = new Guarantees();
   let syncCount = 0;
   machine.disk.failAt(({ kind }) => kind.startsWith("sync") && ++syncCount === syncNumber, "EIO");
-  await sim.run(live(sim, machine, promises)).catch((error: unknown) => {
+  await sim.run(runWorkload(sim, machine, guarantees)).catch((error: unknown) => {
     if (syncCount < syncNumber) throw error;
   });
   if (syncCount < syncNumber) return "not reached";
@@ -88,8 +88,8 @@ export async function failSync(syncNumber: number): Promise<"failed" | "not reac
   try {
     await sim.run(startAt(restarted).then((broker) => broker.close()));
     // The clean shutdown has declared everything durable, including the acks=1 records.
-    promises.isClean = true;
-    await sim.run(checkPromises(sim, restarted.crash(), promises));
+    guarantees.isClean = true;
+    await sim.run(checkGuarantees(sim, restarted.crash(), guarantees));
   } catch (cause) {
     throw new Error(`sync ${syncNumber} failed`, { cause });
   }

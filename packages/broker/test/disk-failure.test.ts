@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { orders } from "./broker-life.ts";
+import { orders } from "./crash-workload.ts";
 import { failAt } from "./crash-runs.ts";
 import { inWorld, isOfLog, type World } from "./world.ts";
 
@@ -75,13 +75,13 @@ describe("a full disk", () => {
     await inWorld(async ({ client, machine, send, lines }) => {
       await client.createTopic("orders");
       await send(orders, "before");
-      const makeRoom = machine.disk.failAt(isOfLog("orders-0", "append"), "ENOSPC");
+      const freeSpace = machine.disk.failAt(isOfLog("orders-0", "append"), "ENOSPC");
       assert.equal((await send(orders, "no room")).error, "KAFKA_STORAGE_ERROR");
       assert.equal((await send(orders, "no room", 1)).error, "KAFKA_STORAGE_ERROR");
       const { records, highWatermark } = await client.fetchAll(orders);
       assert.deepEqual([...records.values()], ["before"]);
       assert.equal(highWatermark, 1);
-      makeRoom();
+      freeSpace();
       assert.deepEqual(await send(orders, "after"), { error: "NONE", baseOffset: 1 });
       assert.deepEqual([...(await client.fetchAll(orders)).records.values()], ["before", "after"]);
       assert.ok(lines.some((line) => line.includes("orders-0") && line.includes("full")));
@@ -94,9 +94,9 @@ describe("a full disk", () => {
       await client.createTopic("orders", { configs: { "segment.ms": "1000" } });
       await send(orders, "old segment");
       await sim.clock.after(1_500);
-      const makeRoom = machine.disk.failAt(isOfLog("orders-0", "open"), "ENOSPC");
+      const freeSpace = machine.disk.failAt(isOfLog("orders-0", "open"), "ENOSPC");
       assert.equal((await send(orders, "no room")).error, "KAFKA_STORAGE_ERROR");
-      makeRoom();
+      freeSpace();
       assert.deepEqual(await send(orders, "new segment"), { error: "NONE", baseOffset: 1 });
       const again = await endAndRestart(world);
       const { records } = await again.client.fetchAll(orders);
@@ -107,9 +107,9 @@ describe("a full disk", () => {
 
   test("topic creation fails if the metadata log cannot be appended to", async () => {
     await inWorld(async ({ client, machine, broker }) => {
-      const makeRoom = machine.disk.failAt(isOfLog("__cluster_metadata-0", "append"), "ENOSPC");
+      const freeSpace = machine.disk.failAt(isOfLog("__cluster_metadata-0", "append"), "ENOSPC");
       assert.equal(await client.createTopic("orders"), "KAFKA_STORAGE_ERROR");
-      makeRoom();
+      freeSpace();
       assert.equal(await client.createTopic("orders"), "NONE");
       await broker.close();
     });
@@ -120,12 +120,12 @@ describe("a full disk", () => {
       const { client, machine, send, sim } = world;
       const inFolder = ({ path, kind }: { path: string; kind: string }): boolean =>
         path.endsWith("/orders-0") && kind === "makeFolder";
-      const makeRoom = machine.disk.failAt(inFolder, "ENOSPC");
+      const freeSpace = machine.disk.failAt(inFolder, "ENOSPC");
       assert.equal(await client.createTopic("orders"), "NONE");
       assert.equal((await send(orders, "too early")).error, "NOT_LEADER_OR_FOLLOWER");
       await client.createTopic("payments");
       assert.equal((await send({ topic: "payments", partition: 0 }, "elsewhere")).error, "NONE");
-      makeRoom();
+      freeSpace();
       await sim.clock.after(2_000);
       assert.deepEqual(await send(orders, "in time"), { error: "NONE", baseOffset: 0 });
       await world.broker.close();
@@ -141,12 +141,12 @@ describe("a full disk", () => {
         await client.createTopic("orders");
         for (const value of ["a", "b", "c"]) await send(orders, value);
         const ofCheckpoint = ({ path }: { path: string }): boolean => path.includes(name);
-        const makeRoom = machine.disk.failAt(ofCheckpoint, "ENOSPC");
+        const freeSpace = machine.disk.failAt(ofCheckpoint, "ENOSPC");
         await client.deleteRecords(orders, 2);
         await sim.clock.after(3_000);
         assert.ok(lines.some((line) => line.includes(name)));
         assert.equal((await send(orders, "d")).error, "NONE");
-        makeRoom();
+        freeSpace();
         await sim.clock.after(3_000);
         const text = Buffer.from(machine.disk.readWhole(`/data/${name}`, 10_000)).toString();
         assert.equal(text, "0\n1\norders 0 2\n");

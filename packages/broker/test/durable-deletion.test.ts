@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 import { segmentsIn } from "../src/log/segment-files.ts";
-import { orders } from "./broker-life.ts";
+import { orders } from "./crash-workload.ts";
 import { afterKill, fillSegments, inWorld, isOfLog, valuesOf, type World } from "./world.ts";
 
 const config = { "log.retention.check.interval.ms": 1_000, "log.segment.delete.delay.ms": 0 };

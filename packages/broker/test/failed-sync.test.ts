@@ -2,7 +2,7 @@
 // restart without a reboot must not treat them as durable.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { orders } from "./broker-life.ts";
+import { orders } from "./crash-workload.ts";
 import { JournalRig } from "./journal-rig.test.ts";
 import { afterKill, inWorld, isOfLog, valuesOf } from "./world.ts";
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 import { trimStoppedLog } from "../src/log/trim-stopped-log.ts";
 import { StoppedLogs } from "../src/server/data-folder/stopped-logs.ts";
-import { connect, machineOf, orders, startAt } from "./broker-life.ts";
+import { connect, machineOf, orders, startAt } from "./crash-workload.ts";
 import { JournalRig } from "./journal-rig.test.ts";
 import { loggerInto } from "./kept-promises-rig.test.ts";
 import { batchOf } from "./test-client.ts";

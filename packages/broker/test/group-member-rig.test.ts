@@ -16,7 +16,7 @@ const REST_MS_MAX = 25_000;
 const TOPIC = "orders";
 
 /** A retriable failure. The member reconnects before it retries. */
-export class AskAgain extends Error {}
+export class RetriableError extends Error {}
 
 export abstract class GroupMember implements Owner {
   readonly name: string;
@@ -37,7 +37,7 @@ export abstract class GroupMember implements Owner {
   /** `epoch` is the generation id in the classic protocol, and the member epoch otherwise. */
   protected abstract readonly identity: { readonly memberId: string; readonly epoch: number };
   protected abstract beat(client: TestClient): Promise<void>;
-  protected abstract sayGoodbye(client: TestClient): Promise<void>;
+  protected abstract leaveGroup(client: TestClient): Promise<void>;
 
   has(partition: string): boolean {
     return !this.isGone && this.owned.has(partition);
@@ -52,7 +52,7 @@ export abstract class GroupMember implements Owner {
         await this.beat(client);
         await this.#read(client);
       } catch (error) {
-        if (!isOfConnection(error)) throw error;
+        if (!isRetriable(error)) throw error;
         this.#client?.close();
         this.#client = undefined;
       }
@@ -98,8 +98,8 @@ export abstract class GroupMember implements Owner {
   async #connected(): Promise<TestClient> {
     if (this.#client !== undefined) return this.#client;
     const client = await this.world.connect();
-    const { error } = await this.world.within(new GroupClient(client.wire).find(GROUP));
-    if (error !== "NONE") throw new AskAgain(error);
+    const { error } = await this.world.withTimeout(new GroupClient(client.wire).find(GROUP));
+    if (error !== "NONE") throw new RetriableError(error);
     this.#client = client;
     return client;
   }
@@ -108,9 +108,9 @@ export abstract class GroupMember implements Owner {
     try {
       const client = await this.#connected();
       this.giveUpAll();
-      await this.sayGoodbye(client);
+      await this.leaveGroup(client);
     } catch (error) {
-      if (!isOfConnection(error)) throw error;
+      if (!isRetriable(error)) throw error;
     }
     this.die();
   }
@@ -122,7 +122,7 @@ export abstract class GroupMember implements Owner {
       if (topic !== TOPIC) continue;
       const { world } = this;
       const before = this.#positions.get(name) ?? (await this.#committedOffset(client, partition));
-      const read = await world.within(client.fetch({ topic, partition }, before));
+      const read = await world.withTimeout(client.fetch({ topic, partition }, before));
       if (read.error !== "NONE" || !this.owned.has(name)) continue;
       for (const value of read.records.values()) world.consumed.add(value);
       this.#positions.set(name, read.endOffset);
@@ -138,7 +138,7 @@ export abstract class GroupMember implements Owner {
     const { memberId, epoch } = this.identity;
     const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset }] }];
     const request = { groupId: GROUP, memberId, generationIdOrMemberEpoch: epoch, topics };
-    const response = await this.world.within(
+    const response = await this.world.withTimeout(
       client.wire.call(groupCodecs.commit, request as never, 9),
     );
     return errorByCode(response.topics[0]!.partitions[0]!.errorCode);
@@ -147,11 +147,11 @@ export abstract class GroupMember implements Owner {
   async #committedOffset(client: TestClient, partitionIndex: number): Promise<number> {
     const topics = [{ name: TOPIC, partitionIndexes: [partitionIndex] }];
     const request = { requireStable: true, groups: [{ groupId: GROUP, topics }] };
-    const response = await this.world.within(
+    const response = await this.world.withTimeout(
       client.wire.call(groupCodecs.fetch, request as never, 9),
     );
     const [group] = response.groups;
-    if (group?.errorCode !== 0) throw new AskAgain("the offsets are not available yet");
+    if (group?.errorCode !== 0) throw new RetriableError("the offsets are not available yet");
     return Math.max(group.topics[0]!.partitions[0]!.committedOffset, 0);
   }
 }
@@ -164,7 +164,7 @@ export function placeOf(
   return { topic: namesById.get(name.slice(0, at)), partition: Number(name.slice(at + 1)) };
 }
 
-function isOfConnection(error: unknown): boolean {
+function isRetriable(error: unknown): boolean {
   return (
     error instanceof Error && !(error instanceof RangeError || error.name === "AssertionError")
   );

@@ -12,7 +12,7 @@ import {
 } from "@naru/protocol/messages/consumer-protocol-assignment";
 import { encodeConsumerProtocolSubscription } from "@naru/protocol/messages/consumer-protocol-subscription";
 import { groupCodecs } from "./group-client.ts";
-import { AskAgain, GroupMember } from "./group-member-rig.test.ts";
+import { RetriableError, GroupMember } from "./group-member-rig.test.ts";
 import { GROUP, SESSION_MS, type GroupWorld } from "./group-world-rig.test.ts";
 import type { TestClient } from "./test-client.ts";
 
@@ -27,7 +27,8 @@ const REBALANCE_MS = 30_000;
 const VERSION = 1;
 
 /** Errors after which a member drops its partitions and rejoins. */
-const FORGOTTEN = /^(UNKNOWN_MEMBER_ID|FENCED_MEMBER_EPOCH|GROUP_ID_NOT_FOUND|ILLEGAL_GENERATION)$/;
+const REJOIN_ERRORS =
+  /^(UNKNOWN_MEMBER_ID|FENCED_MEMBER_EPOCH|GROUP_ID_NOT_FOUND|ILLEGAL_GENERATION)$/;
 
 export class ConsumerMember extends GroupMember {
   readonly #pattern: string | null;
@@ -62,14 +63,14 @@ export class ConsumerMember extends GroupMember {
       topicPartitions: listed(this.owned),
     });
     const error = errorByCode(response.errorCode);
-    if (FORGOTTEN.test(error)) {
+    if (REJOIN_ERRORS.test(error)) {
       this.giveUpAll();
       this.#epoch = 0;
       this.#highestEpoch = 0;
       this.#lives += 1;
       return;
     }
-    if (error !== "NONE") throw new AskAgain(error);
+    if (error !== "NONE") throw new RetriableError(error);
     const { memberEpoch, assignment } = response;
     assert.ok(memberEpoch >= this.#highestEpoch, `${this.name}: epoch fell to ${memberEpoch}`);
     this.#highestEpoch = memberEpoch;
@@ -82,7 +83,7 @@ export class ConsumerMember extends GroupMember {
     this.own(names, sentAtMs);
   }
 
-  protected async sayGoodbye(client: TestClient): Promise<void> {
+  protected async leaveGroup(client: TestClient): Promise<void> {
     await this.#send(client, { memberEpoch: -1 });
   }
 
@@ -92,7 +93,7 @@ export class ConsumerMember extends GroupMember {
   ): Promise<ReturnType<typeof decodeConsumerGroupHeartbeatResponse>> {
     const { memberId, epoch } = this.identity;
     const request = { groupId: GROUP, memberId, memberEpoch: epoch, ...what };
-    return this.world.within(client.wire.call(heartbeat, request, 1));
+    return this.world.withTimeout(client.wire.call(heartbeat, request, 1));
   }
 }
 
@@ -111,7 +112,7 @@ export class ClassicMember extends GroupMember {
   #memberId = "";
   #generationId = -1;
   /** The topic metadata of its last assignment as group leader. Undefined for a follower. */
-  #divided: string | undefined;
+  #assignedTopics: string | undefined;
 
   protected get identity(): { readonly memberId: string; readonly epoch: number } {
     return { memberId: this.#memberId, epoch: this.#generationId };
@@ -120,22 +121,24 @@ export class ClassicMember extends GroupMember {
   protected async beat(client: TestClient): Promise<void> {
     if (this.#generationId < 0) return this.#join(client);
     // The leader triggers a rebalance when the topic metadata changes.
-    if (this.#divided !== undefined && this.#divided !== shapeOf(this.world)) {
+    if (this.#assignedTopics !== undefined && this.#assignedTopics !== shapeOf(this.world)) {
       return this.#join(client);
     }
     const sentAtMs = this.world.nowMs;
     const { memberId, epoch: generationId } = this.identity;
     const request = { groupId: GROUP, memberId, generationId };
-    const response = await this.world.within(client.wire.call(groupCodecs.heartbeat, request, 4));
+    const response = await this.world.withTimeout(
+      client.wire.call(groupCodecs.heartbeat, request, 4),
+    );
     const error = errorByCode(response.errorCode);
     if (error === "NONE") return this.alive(sentAtMs);
     if (error === "REBALANCE_IN_PROGRESS") return this.#join(client);
     this.#failed(error);
   }
 
-  protected async sayGoodbye(client: TestClient): Promise<void> {
+  protected async leaveGroup(client: TestClient): Promise<void> {
     const request = { groupId: GROUP, members: [{ memberId: this.#memberId }] };
-    await this.world.within(client.wire.call(groupCodecs.leave, request, 5));
+    await this.world.withTimeout(client.wire.call(groupCodecs.leave, request, 5));
   }
 
   async #join(client: TestClient): Promise<void> {
@@ -148,7 +151,7 @@ export class ClassicMember extends GroupMember {
       protocolType: "consumer",
       protocols: [{ name: "range", metadata: subscription() }],
     };
-    const response = await this.#answered(client.wire.call(groupCodecs.join, request, 9));
+    const response = await this.#awaitRebalance(client.wire.call(groupCodecs.join, request, 9));
     const error = errorByCode(response.errorCode);
     if (error === "MEMBER_ID_REQUIRED") {
       this.#memberId = response.memberId;
@@ -158,7 +161,7 @@ export class ClassicMember extends GroupMember {
     this.#memberId = response.memberId;
     this.#generationId = response.generationId;
     const isLeader = response.leader === response.memberId;
-    this.#divided = isLeader ? shapeOf(this.world) : undefined;
+    this.#assignedTopics = isLeader ? shapeOf(this.world) : undefined;
     await this.#sync(client, response.members);
   }
 
@@ -175,7 +178,7 @@ export class ClassicMember extends GroupMember {
         assignment: assignmentOf(this.world, { place, count: members.length }),
       })),
     };
-    const response = await this.#answered(client.wire.call(groupCodecs.sync, request, 5));
+    const response = await this.#awaitRebalance(client.wire.call(groupCodecs.sync, request, 5));
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") return this.#failed(error);
     this.own(namesIn(this.world, response.assignment), sentAtMs);
@@ -185,9 +188,9 @@ export class ClassicMember extends GroupMember {
    * Awaits a JoinGroup or SyncGroup response. The timeout is long because these wait for other
    * members.
    */
-  async #answered<Response>(response: Promise<Response>): Promise<Response> {
+  async #awaitRebalance<Response>(response: Promise<Response>): Promise<Response> {
     const late = this.world.sim.clock.after(2 * REBALANCE_MS).then(() => {
-      throw new AskAgain("the rebalance timed out");
+      throw new RetriableError("the rebalance timed out");
     });
     return Promise.race([response, late]);
   }
@@ -198,7 +201,7 @@ export class ClassicMember extends GroupMember {
       this.#generationId = -1;
       return;
     }
-    if (!FORGOTTEN.test(error)) throw new AskAgain(error);
+    if (!REJOIN_ERRORS.test(error)) throw new RetriableError(error);
     this.giveUpAll();
     if (error === "UNKNOWN_MEMBER_ID") this.#memberId = "";
     this.#generationId = -1;

@@ -114,7 +114,7 @@ class GroupSimulation {
       const client = await this.#world.connect();
       const batch = batchOf(values, { timestamp: this.#world.nowMs });
       const place = { topic: "orders", partition };
-      const { error } = await this.#world.within(client.produce(place, batch));
+      const { error } = await this.#world.withTimeout(client.produce(place, batch));
       client.close();
       if (error !== "NONE") return;
     } catch {
@@ -159,8 +159,10 @@ class GroupSimulation {
 
   async #changed(ask: (client: TestClient) => Promise<string>): Promise<void> {
     const world = this.#world;
-    await world.insist(async (client) => (NO_ERROR.test(await ask(client)) ? true : undefined));
-    const topics = await world.insist(async (client) => {
+    await world.retryUntilDone(async (client) =>
+      NO_ERROR.test(await ask(client)) ? true : undefined,
+    );
+    const topics = await world.retryUntilDone(async (client) => {
       const response = await client.wire.call(codecs.metadata, { topics: null });
       return response.topics.filter(({ name }) => name === "orders" || name === "payments");
     });
@@ -177,7 +179,7 @@ class GroupSimulation {
     const endMs = world.nowMs + SETTLED_LIMIT_MS;
     while (!this.#isSettled()) {
       if (this.#broken !== undefined) throw this.#broken;
-      assert.ok(world.nowMs < endMs, `the group has not converged: ${this.#picture()}`);
+      assert.ok(world.nowMs < endMs, `the group has not converged: ${this.#describeState()}`);
       await world.sim.clock.after(STEP_MS);
     }
   }
@@ -198,7 +200,7 @@ class GroupSimulation {
     );
   }
 
-  #picture(): string {
+  #describeState(): string {
     const owners = this.#partitions().map((name) => `${name}: ${this.#ownersOf(name)}`);
     const who = this.#alive().map((member) => `${member.constructor.name} ${member.name}`);
     return `${owners.join()} of ${who.join()}, all consumed: ${this.#world.isAllConsumed}`;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { SimulatedRandom, simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import type { Broker } from "../src/server/broker.ts";
 import { startBroker } from "../src/server/start-broker.ts";
-import { DATA_DIR, connect, machineOf } from "./broker-life.ts";
+import { DATA_DIR, connect, machineOf } from "./crash-workload.ts";
 import type { TestClient } from "./test-client.ts";
 
 export const GROUP = "g";
@@ -88,7 +88,7 @@ export class GroupWorld {
       await broker?.close();
     } else {
       this.crashes += 1;
-      await this.#untilDiskIsAsked();
+      await this.#waitForDiskCalls();
       this.#machine.crash();
       disk = disk.crash(this.random.fork(`crash ${this.#lives}`));
     }
@@ -100,7 +100,7 @@ export class GroupWorld {
   /**
    * Waits for a few more disk calls, so that the crash tends to fall between a write and its sync.
    */
-  async #untilDiskIsAsked(): Promise<void> {
+  async #waitForDiskCalls(): Promise<void> {
     const { disk } = this.#machine;
     const last = disk.callCount + 1 + this.random.integer(DISK_CALLS_MAX);
     for (let tries = 0; disk.callCount < last && tries < TRIES_MAX; tries += 1) {
@@ -114,11 +114,11 @@ export class GroupWorld {
 
   async connect(): Promise<TestClient> {
     if (this.#broker === undefined) throw new Error("there is no broker");
-    return this.within(connect(this.sim, this.#broker));
+    return this.withTimeout(connect(this.sim, this.#broker));
   }
 
   /** Rejects if the response does not arrive in time. */
-  async within<Response>(response: Promise<Response>): Promise<Response> {
+  async withTimeout<Response>(response: Promise<Response>): Promise<Response> {
     const late = this.sim.clock.after(ANSWER_LIMIT_MS).then(() => {
       throw new Error("no response in time");
     });
@@ -126,13 +126,13 @@ export class GroupWorld {
   }
 
   /** Retries `ask` on a new connection until it returns a value. */
-  async insist<Response>(
+  async retryUntilDone<Response>(
     ask: (client: TestClient) => Promise<Response | undefined>,
   ): Promise<Response> {
     for (;;) {
       try {
         const client = await this.connect();
-        const response = await this.within(ask(client));
+        const response = await this.withTimeout(ask(client));
         client.close();
         if (response !== undefined) return response;
       } catch (error) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { connect } from "./broker-life.ts";
+import { connect } from "./crash-workload.ts";
 import { GroupClient, groupCodecs, type Joined } from "./group-client.ts";
 import { codecs } from "./test-client.ts";
 import { inWorld, type World } from "./world.ts";

@@ -2,43 +2,43 @@
 import assert from "node:assert/strict";
 import type { Logger } from "@naru/runtime";
 import type { SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
-import { connect, nameOf, orders, startAt, type Promises } from "./broker-life.ts";
+import { connect, nameOf, orders, startAt, type Guarantees } from "./crash-workload.ts";
 import { batchOf, type FetchedLog, type Place, type TestClient } from "./test-client.ts";
 
 /**
  * Starts a broker on the post-crash disk, and checks its data against the responses that clients
  * received.
  */
-export async function checkPromises(
+export async function checkGuarantees(
   sim: SimulatedRuntime,
   machine: SimulatedNode,
-  promises: Promises,
+  guarantees: Guarantees,
 ): Promise<void> {
   const lines: string[] = [];
   const broker = await startAt(machine, loggerInto(lines));
   const client = await connect(sim, broker);
   const topics = await client.topics();
-  for (const [name, count] of promises.topics) {
-    if (promises.askedToDelete.has(name) && !topics.has(name)) continue;
+  for (const [name, count] of guarantees.topics) {
+    if (guarantees.pendingDeletions.has(name) && !topics.has(name)) continue;
     assert.equal(topics.get(name), count, `topic ${name} was acknowledged`);
   }
-  for (const name of promises.deletedTopics)
+  for (const name of guarantees.deletedTopics)
     assert.ok(!topics.has(name), `deleted topic ${name} has reappeared`);
   for (const [topic, count] of topics) {
     for (let partition = 0; partition < count; partition += 1) {
-      await checkLog(client, { topic, partition }, promises);
+      await checkLog(client, { topic, partition }, guarantees);
     }
   }
-  if (promises.isClean) assert.deepEqual(recoveries(lines), [], "a clean stop needs no recovery");
-  else if (!promises.mayBeClean && hasRecords(topics, promises)) {
+  if (guarantees.isClean) assert.deepEqual(recoveries(lines), [], "a clean stop needs no recovery");
+  else if (!guarantees.mayBeClean && hasRecords(topics, guarantees)) {
     assert.notDeepEqual(recoveries(lines), [], "the startup logs the recovery");
   }
-  await checkProducer(client, promises, sim.clock.nowMs());
-  assert.ok(!promises.producerIds.has(await client.initProducerId()), "a producer id was reused");
+  await checkProducer(client, guarantees, sim.clock.nowMs());
+  assert.ok(!guarantees.producerIds.has(await client.initProducerId()), "a producer id was reused");
   await broker.close();
 }
 
-async function checkLog(client: TestClient, place: Place, promises: Promises): Promise<void> {
+async function checkLog(client: TestClient, place: Place, guarantees: Guarantees): Promise<void> {
   const name = nameOf(place);
   const log = await client.fetchAll(place);
   assert.equal(log.error, "NONE", name);
@@ -47,17 +47,17 @@ async function checkLog(client: TestClient, place: Place, promises: Promises): P
     assert.equal(offset, offsets[0]! + index, `${name} has a hole at ${offset}`);
   }
   assert.ok(
-    log.logStartOffset <= (promises.startsAsked.get(name) ?? 0),
+    log.logStartOffset <= (guarantees.requestedLogStarts.get(name) ?? 0),
     `${name} starts at ${log.logStartOffset}`,
   );
   // Records that retention may have deleted can be missing. The remaining records must be correct.
-  const isKept = (promises.startsAsked.get(name) ?? 0) < Number.MAX_SAFE_INTEGER;
+  const isKept = (guarantees.requestedLogStarts.get(name) ?? 0) < Number.MAX_SAFE_INTEGER;
   // An offset that was visible to consumers must never be reused for another record.
-  const seenEnd = Math.max(-1, ...(promises.durable.get(name)?.keys() ?? [])) + 1;
+  const seenEnd = Math.max(-1, ...(guarantees.durable.get(name)?.keys() ?? [])) + 1;
   assert.ok(log.highWatermark >= seenEnd, `${name} ends at ${log.highWatermark}, not ${seenEnd}`);
-  checkRecords(log, promises.durable.get(name), { what: `${name}, acks=all`, isKept });
-  if (!promises.isClean) return;
-  checkRecords(log, promises.written.get(name), { what: `${name}, clean stop`, isKept });
+  checkRecords(log, guarantees.durable.get(name), { what: `${name}, acks=all`, isKept });
+  if (!guarantees.isClean) return;
+  checkRecords(log, guarantees.written.get(name), { what: `${name}, clean stop`, isKept });
 }
 
 function checkRecords(
@@ -75,7 +75,7 @@ function checkRecords(
 /** Checks that the idempotent producer can retry its last batch and continue its sequence. */
 async function checkProducer(
   client: TestClient,
-  { producer }: Promises,
+  { producer }: Guarantees,
   timestamp: number,
 ): Promise<void> {
   if (producer === undefined || producer.batches.length === 0) return;
@@ -94,7 +94,7 @@ function recoveries(lines: readonly string[]): string[] {
   return lines.filter((line) => line.includes("opened after"));
 }
 
-function hasRecords(topics: ReadonlyMap<string, number>, { durable }: Promises): boolean {
+function hasRecords(topics: ReadonlyMap<string, number>, { durable }: Guarantees): boolean {
   return [...durable].some(([name, records]) => {
     return records.size > 0 && topics.has(name.slice(0, name.lastIndexOf("-")));
   });

@@ -11,7 +11,7 @@ import { until } from "@naru/harness/waiting";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { orders } from "./broker-life.ts";
+import { orders } from "./crash-workload.ts";
 import { batchOf, TestClient } from "./test-client.ts";
 import { isOfLog } from "./world.ts";
 

@@ -5,7 +5,7 @@ import { Kafka } from "@naru/client";
 import { silentLogger, type Disk } from "@naru/runtime";
 import { offsetFileName } from "../src/log/file-names.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
-import { orders } from "./broker-life.ts";
+import { orders } from "./crash-workload.ts";
 import { JOURNAL, JournalRig } from "./journal-rig.test.ts";
 import { afterKill, fillSegments, inWorld, valuesOf, type World } from "./world.ts";
 

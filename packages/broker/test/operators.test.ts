@@ -9,7 +9,7 @@ import {
   encodeDescribeClientQuotasRequest,
 } from "@naru/protocol/messages/describe-client-quotas";
 import { controllerCalls } from "../src/controller/controller-calls.ts";
-import { orders } from "./broker-life.ts";
+import { orders } from "./crash-workload.ts";
 import { inWorld } from "./world.ts";
 
 const describeQuotas = apiCall(

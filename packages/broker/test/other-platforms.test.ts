@@ -6,7 +6,7 @@ import { RecordBatchBuilder } from "@naru/protocol";
 import { DiskError, type DiskEntry, type DiskFile, type OpenOptions } from "@naru/runtime";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 
-import { DATA_DIR, Promises, live, machineOf } from "./broker-life.ts";
+import { DATA_DIR, Guarantees, runWorkload, machineOf } from "./crash-workload.ts";
 import { inWorld } from "./world.ts";
 
 /** Windows cannot replace an open file, or rename or remove a directory that contains one. */
@@ -53,7 +53,7 @@ class CaseInsensitiveDisk extends SimulatedDisk {
 test("retention, topic deletion and a restart obey the rules of Windows for open files", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const disk = new WindowsDisk({ clock: sim.clock });
-  await sim.run(live(sim, machineOf(sim, disk, "life 0"), new Promises()));
+  await sim.run(runWorkload(sim, machineOf(sim, disk, "life 0"), new Guarantees()));
   assert.notEqual(disk.stat(`${DATA_DIR}/orders-0`), undefined);
   assert.deepEqual(disk.refused, []);
 });

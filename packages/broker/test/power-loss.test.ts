@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { Promises, live, machineOf, startAt } from "./broker-life.ts";
+import { Guarantees, runWorkload, machineOf, startAt } from "./crash-workload.ts";
 import { crashAt } from "./crash-runs.ts";
 
 /**
@@ -27,7 +27,9 @@ test("the same seed produces the same trace for a broker and its clients", async
   const histories = [];
   for (let run = 0; run < 2; run += 1) {
     const sim = simulatedRuntime({ seed: "twice" });
-    await sim.run(live(sim, machineOf(sim, sim.node("broker").disk, "first life"), new Promises()));
+    await sim.run(
+      runWorkload(sim, machineOf(sim, sim.node("broker").disk, "first life"), new Guarantees()),
+    );
     histories.push({ hash: sim.trace.hash(), events: sim.trace.count });
   }
   assert.deepEqual(histories[0], histories[1]);
@@ -39,7 +41,7 @@ test("the same seed produces the same trace for a broker and its clients", async
 test("a crash loop leaves no extra files", { timeout: 60_000 }, async () => {
   const sim = simulatedRuntime({ seed: "crash loop" });
   let machine = machineOf(sim, sim.node("broker").disk, "first life");
-  await sim.run(live(sim, machine, new Promises()));
+  await sim.run(runWorkload(sim, machine, new Guarantees()));
   const before = filesOf(machine);
   for (let life = 0; life < 20; life += 1) {
     machine = machineOf(sim, machine.disk.crash(), `life ${life}`);

@@ -6,7 +6,7 @@ import {
   decodeDescribeProducersResponse,
   encodeDescribeProducersRequest,
 } from "@naru/protocol/messages/describe-producers";
-import { orders } from "./broker-life.ts";
+import { orders } from "./crash-workload.ts";
 import { batchOf, codecs, type TestClient } from "./test-client.ts";
 import { inWorld } from "./world.ts";
 

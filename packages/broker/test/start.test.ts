@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { startBroker } from "../src/server/start-broker.ts";
-import { DATA_DIR, machineOf, orders } from "./broker-life.ts";
+import { DATA_DIR, machineOf, orders } from "./crash-workload.ts";
 import { WireClient } from "./wire-client.ts";
 import { TestClient, codecs } from "./test-client.ts";
 import { inWorld } from "./world.ts";

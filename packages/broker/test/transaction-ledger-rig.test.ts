@@ -1,6 +1,6 @@
 // Tracks the known state of each simulated transaction, and checks what consumers see against it.
 import assert from "node:assert/strict";
-import { nameOf } from "./broker-life.ts";
+import { nameOf } from "./crash-workload.ts";
 import type { Place } from "./test-client.ts";
 
 /**

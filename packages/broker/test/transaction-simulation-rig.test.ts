@@ -5,7 +5,7 @@ import type { ErrorName } from "@naru/protocol";
 import { SimulatedRandom, simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import type { Broker } from "../src/server/broker.ts";
 import { startBroker } from "../src/server/start-broker.ts";
-import { DATA_DIR, connect, machineOf, nameOf } from "./broker-life.ts";
+import { DATA_DIR, connect, machineOf, nameOf } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
 import type { Place } from "./test-client.ts";
 import { TransactionLedger, type LedgerEntry } from "./transaction-ledger-rig.test.ts";
@@ -134,7 +134,7 @@ class Writer {
       if (random.next() < 0.2) {
         const zombie = client;
         client = await this.#next();
-        await this.#haunt(zombie);
+        await this.#assertFenced(zombie);
       } else {
         await this.#end(client, entry);
       }
@@ -161,31 +161,31 @@ class Writer {
       const place = places[random.integer(places.length)]!;
       const value = `${entry.number}/${index}`;
       if (isOld) assert.equal(await client.addPartition(place), "NONE");
-      await this.#untilTaken(() => client.produce(place, value));
+      await this.#retryUntilAccepted(() => client.produce(place, value));
       ledger.added(entry, place, { value, offset: client.baseOffset });
     }
     if (random.next() < 0.5) return;
     if (isOld) assert.equal(await client.addOffsets(this.#groupId), "NONE");
-    await this.#untilTaken(() => client.commitOffset(this.#groupId, entry.number));
+    await this.#retryUntilAccepted(() => client.commitOffset(this.#groupId, entry.number));
     entry.hasOffset = true;
   }
 
   async #end(client: TransactionalClient, entry: LedgerEntry): Promise<void> {
     const isAborted = this.#life.random.next() < 0.3;
     entry.knowledge = isAborted ? "aborted" : "asked to commit";
-    await this.#untilTaken(() => client.end(isAborted ? "abort" : "commit"));
+    await this.#retryUntilAccepted(() => client.end(isAborted ? "abort" : "commit"));
     if (!isAborted) entry.knowledge = "committed";
   }
 
   /** Asserts that a fenced producer can neither produce nor commit. */
-  async #haunt(zombie: TransactionalClient): Promise<void> {
+  async #assertFenced(zombie: TransactionalClient): Promise<void> {
     const isFenced = (error: ErrorName): void =>
       assert.match(error, /^(PRODUCER_FENCED|INVALID_PRODUCER_EPOCH|INVALID_TXN_STATE)$/);
     isFenced(await zombie.produce(places[0]!, "0/zombie"));
     isFenced(await zombie.end("commit"));
   }
 
-  async #untilTaken(ask: () => Promise<ErrorName>): Promise<void> {
+  async #retryUntilAccepted(ask: () => Promise<ErrorName>): Promise<void> {
     for (let tries = 1; ; tries += 1) {
       const error = await ask();
       if (error === "NONE") return;

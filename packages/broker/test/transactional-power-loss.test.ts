@@ -8,7 +8,7 @@ import {
 } from "@naru/runtime/simulated";
 import type { Broker } from "../src/server/broker.ts";
 import { startBroker } from "../src/server/start-broker.ts";
-import { DATA_DIR, connect, machineOf } from "./broker-life.ts";
+import { DATA_DIR, connect, machineOf } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
 import { TransactionalClient, readCommitted, stableOffset } from "./transactional-client.ts";
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
-import { connect } from "./broker-life.ts";
+import { connect } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
 import { codecs } from "./test-client.ts";
 import {

@@ -16,7 +16,7 @@ import {
   encodeListTransactionsRequest,
   type ListTransactionsRequestDraft,
 } from "@naru/protocol/messages/list-transactions";
-import { connect } from "./broker-life.ts";
+import { connect } from "./crash-workload.ts";
 import { groupCodecs } from "./group-client.ts";
 import { codecs } from "./test-client.ts";
 import {

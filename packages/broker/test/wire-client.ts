@@ -29,11 +29,11 @@ export class WireClient implements Receiver {
   isClosed = false;
   /** Resolves when the broker has closed the connection. */
   readonly closedByBroker: Promise<void>;
-  #tellClosed: () => void = () => {};
+  #resolveClosed: () => void = () => {};
 
   private constructor() {
     this.closedByBroker = new Promise((resolve) => {
-      this.#tellClosed = resolve;
+      this.#resolveClosed = resolve;
     });
   }
 
@@ -103,7 +103,7 @@ export class WireClient implements Receiver {
   closed(): void {
     this.isClosed = true;
     for (const call of this.#waiting.splice(0)) call.failed(new Error("the connection ended"));
-    this.#tellClosed();
+    this.#resolveClosed();
   }
 
   #send(api: ApiDefinition, version: number, body: (writer: Writer) => void): void {

@@ -10,7 +10,7 @@ import {
 import type { BrokerOptions } from "../src/server/broker-options.ts";
 import type { Broker } from "../src/server/broker.ts";
 import { startBroker } from "../src/server/start-broker.ts";
-import { DATA_DIR, connect, machineOf } from "./broker-life.ts";
+import { DATA_DIR, connect, machineOf } from "./crash-workload.ts";
 import { loggerInto } from "./kept-promises-rig.test.ts";
 import { batchOf, type Place, type TestClient } from "./test-client.ts";
 

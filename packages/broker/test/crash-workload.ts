@@ -15,16 +15,16 @@ const short: Place = { topic: "short", partition: 0 };
  * The guarantees given by the broker's responses, which must hold after any crash. Also tracks
  * requests with an unknown outcome.
  */
-export class Promises {
+export class Guarantees {
   readonly topics = new Map<string, number>();
   readonly deletedTopics = new Set<string>();
-  readonly askedToDelete = new Set<string>();
+  readonly pendingDeletions = new Set<string>();
   /** Records acknowledged with acks=all: `topic-partition` -> offset -> value. */
   readonly durable = new Map<string, Map<number, string>>();
   /** All acknowledged records, including acks=1. They must survive a clean shutdown. */
   readonly written = new Map<string, Map<number, string>>();
   /** The highest log start offset that DeleteRecords or retention may have set, by partition. */
-  readonly startsAsked = new Map<string, number>();
+  readonly requestedLogStarts = new Map<string, number>();
   readonly producerIds = new Set<number>();
   /** The idempotent producer and its batches, in the order sent. */
   producer: { readonly id: number; readonly batches: SentBatch[] } | undefined;
@@ -86,87 +86,87 @@ export function machineOf(
  * Runs the workload: two broker runs, each ending with a clean shutdown. A crash may interrupt it
  * at any point.
  */
-export async function live(
+export async function runWorkload(
   sim: SimulatedRuntime,
   machine: SimulatedNode,
-  promises: Promises,
+  guarantees: Guarantees,
 ): Promise<void> {
-  await firstLife(sim, await startAt(machine), promises);
+  await firstRun(sim, await startAt(machine), guarantees);
   // The second process needs a different random seed, or it would repeat topic ids.
   const again = startAt(machineOf(sim, machine.disk, "second life"));
-  promises.isClean = false;
+  guarantees.isClean = false;
   const broker = await again;
-  promises.mayBeClean = false;
-  await secondLife(sim, broker, promises);
+  guarantees.mayBeClean = false;
+  await secondRun(sim, broker, guarantees);
 }
 
-async function firstLife(
+async function firstRun(
   runtime: SimulatedRuntime,
   broker: Broker,
-  promises: Promises,
+  guarantees: Guarantees,
 ): Promise<void> {
   const [one, two] = await Promise.all([connect(runtime, broker), connect(runtime, broker)]);
   const now = (): number => runtime.clock.nowMs();
-  await create(one, promises, { name: "orders", partitions: 2 });
+  await create(one, guarantees, { name: "orders", partitions: 2 });
   await Promise.all([
-    create(one, promises, { name: "payments", configs: { "segment.ms": "1000" } }),
-    create(two, promises, {
+    create(one, guarantees, { name: "payments", configs: { "segment.ms": "1000" } }),
+    create(two, guarantees, {
       name: "short",
       configs: { "segment.ms": "400", "retention.ms": "3000" },
     }),
   ]);
-  await startProducer(one, promises);
+  await startProducer(one, guarantees);
   // Concurrent idempotent, acks=all and acks=1 writes over two connections.
   await Promise.all([
-    sendIdempotent(one, promises, { values: ["i0", "i1"], timestamp: now() }),
-    send(two, promises, ordersToo, { values: ["a0", "a1", "a2"], timestamp: now() }),
-    send(two, promises, short, { values: ["s0"], timestamp: now(), acks: 1 }),
-    send(two, promises, ordersToo, { values: ["a3"], timestamp: now(), acks: 1 }),
-    send(two, promises, ordersToo, { values: ["a4"], timestamp: now() }),
+    sendIdempotent(one, guarantees, { values: ["i0", "i1"], timestamp: now() }),
+    send(two, guarantees, ordersToo, { values: ["a0", "a1", "a2"], timestamp: now() }),
+    send(two, guarantees, short, { values: ["s0"], timestamp: now(), acks: 1 }),
+    send(two, guarantees, ordersToo, { values: ["a3"], timestamp: now(), acks: 1 }),
+    send(two, guarantees, ordersToo, { values: ["a4"], timestamp: now() }),
   ]);
-  await sendIdempotent(one, promises, { values: ["i2"], timestamp: now() });
-  await send(one, promises, payments, { values: ["p0", "p1"], timestamp: now() });
+  await sendIdempotent(one, guarantees, { values: ["i2"], timestamp: now() });
+  await send(one, guarantees, payments, { values: ["p0", "p1"], timestamp: now() });
   await one.setTopicConfig("orders", "segment.ms", "900");
   await runtime.clock.after(1_700);
   // Both partitions roll a segment now.
-  await send(one, promises, payments, { values: ["p2"], timestamp: now() });
-  await sendIdempotent(one, promises, { values: ["i3", "i4"], timestamp: now() });
-  await send(two, promises, short, { values: ["s1"], timestamp: now() });
-  promises.startsAsked.set(nameOf(ordersToo), 2);
+  await send(one, guarantees, payments, { values: ["p2"], timestamp: now() });
+  await sendIdempotent(one, guarantees, { values: ["i3", "i4"], timestamp: now() });
+  await send(two, guarantees, short, { values: ["s1"], timestamp: now() });
+  guarantees.requestedLogStarts.set(nameOf(ordersToo), 2);
   await two.deleteRecords(ordersToo, 2);
-  await create(two, promises, { name: "gone" });
-  await send(two, promises, { topic: "gone", partition: 0 }, { values: ["g"], timestamp: now() });
-  await remove(two, promises, "gone");
+  await create(two, guarantees, { name: "gone" });
+  await send(two, guarantees, { topic: "gone", partition: 0 }, { values: ["g"], timestamp: now() });
+  await remove(two, guarantees, "gone");
   // Retention deletes the first segment of `short`, and checkpoints are written.
-  promises.startsAsked.set(nameOf(short), Number.MAX_SAFE_INTEGER);
+  guarantees.requestedLogStarts.set(nameOf(short), Number.MAX_SAFE_INTEGER);
   await runtime.clock.after(5_000);
-  await send(two, promises, short, { values: ["s2"], timestamp: now() });
-  await sendIdempotent(one, promises, { values: ["i5"], timestamp: now() });
-  await close(broker, promises);
+  await send(two, guarantees, short, { values: ["s2"], timestamp: now() });
+  await sendIdempotent(one, guarantees, { values: ["i5"], timestamp: now() });
+  await close(broker, guarantees);
 }
 
-async function secondLife(
+async function secondRun(
   runtime: SimulatedRuntime,
   broker: Broker,
-  promises: Promises,
+  guarantees: Guarantees,
 ): Promise<void> {
   const client = await connect(runtime, broker);
   const timestamp = runtime.clock.nowMs();
-  await sendIdempotent(client, promises, { values: ["i6"], timestamp });
+  await sendIdempotent(client, guarantees, { values: ["i6"], timestamp });
   // Recreates a deleted topic. None of its old records may reappear.
-  await create(client, promises, { name: "gone" });
+  await create(client, guarantees, { name: "gone" });
   const gone = { topic: "gone", partition: 0 };
-  await send(client, promises, gone, { values: ["new g"], timestamp });
-  await send(client, promises, ordersToo, { values: ["a5"], timestamp, acks: 1 });
+  await send(client, guarantees, gone, { values: ["new g"], timestamp });
+  await send(client, guarantees, ordersToo, { values: ["a5"], timestamp, acks: 1 });
   await runtime.clock.after(1_600);
-  await send(client, promises, ordersToo, { values: ["a6"], timestamp });
-  await close(broker, promises);
+  await send(client, guarantees, ordersToo, { values: ["a6"], timestamp });
+  await close(broker, guarantees);
 }
 
-async function close(broker: Broker, promises: Promises): Promise<void> {
-  promises.mayBeClean = true;
+async function close(broker: Broker, guarantees: Guarantees): Promise<void> {
+  guarantees.mayBeClean = true;
   await broker.close();
-  promises.isClean = true;
+  guarantees.isClean = true;
 }
 
 export function connect(runtime: SimulatedRuntime, broker: Broker): Promise<TestClient> {
@@ -175,50 +175,50 @@ export function connect(runtime: SimulatedRuntime, broker: Broker): Promise<Test
 
 async function create(
   client: TestClient,
-  promises: Promises,
+  guarantees: Guarantees,
   topic: { name: string; partitions?: number; configs?: Record<string, string> },
 ): Promise<void> {
-  promises.deletedTopics.delete(topic.name);
+  guarantees.deletedTopics.delete(topic.name);
   const error = await client.createTopic(topic.name, topic);
   if (error !== "NONE") throw new Error(`CreateTopics ${topic.name}: ${error}`);
-  promises.askedToDelete.delete(topic.name);
-  promises.topics.set(topic.name, topic.partitions ?? 1);
+  guarantees.pendingDeletions.delete(topic.name);
+  guarantees.topics.set(topic.name, topic.partitions ?? 1);
 }
 
-async function remove(client: TestClient, promises: Promises, name: string): Promise<void> {
-  promises.askedToDelete.add(name);
+async function remove(client: TestClient, guarantees: Guarantees, name: string): Promise<void> {
+  guarantees.pendingDeletions.add(name);
   const error = await client.deleteTopic(name);
   if (error !== "NONE") throw new Error(`DeleteTopics ${name}: ${error}`);
-  promises.topics.delete(name);
-  promises.deletedTopics.add(name);
-  promises.durable.delete(`${name}-0`);
-  promises.written.delete(`${name}-0`);
+  guarantees.topics.delete(name);
+  guarantees.deletedTopics.add(name);
+  guarantees.durable.delete(`${name}-0`);
+  guarantees.written.delete(`${name}-0`);
 }
 
 async function send(
   client: TestClient,
-  promises: Promises,
+  guarantees: Guarantees,
   place: Place,
   records: { values: readonly string[]; timestamp: number; acks?: -1 | 1 },
 ): Promise<void> {
   const { values, timestamp, acks = -1 } = records;
   const { error, baseOffset } = await client.produce(place, batchOf(values, { timestamp }), acks);
   if (error !== "NONE") throw new Error(`Produce to ${nameOf(place)}: ${error}`);
-  promises.keep(place, { offset: baseOffset, values, acks });
+  guarantees.keep(place, { offset: baseOffset, values, acks });
 }
 
-async function startProducer(client: TestClient, promises: Promises): Promise<void> {
+async function startProducer(client: TestClient, guarantees: Guarantees): Promise<void> {
   const id = await client.initProducerId();
-  promises.producerIds.add(id);
-  promises.producer = { id, batches: [] };
+  guarantees.producerIds.add(id);
+  guarantees.producer = { id, batches: [] };
 }
 
 async function sendIdempotent(
   client: TestClient,
-  promises: Promises,
+  guarantees: Guarantees,
   records: { values: readonly string[]; timestamp: number },
 ): Promise<void> {
-  const { id, batches } = promises.producer!;
+  const { id, batches } = guarantees.producer!;
   const { values, timestamp } = records;
   const last = batches.at(-1);
   const baseSequence = last === undefined ? 0 : last.baseSequence + last.values.length;
@@ -228,5 +228,5 @@ async function sendIdempotent(
   const response = await client.produce(orders, batchOf(values, { timestamp, sequence }));
   if (response.error !== "NONE") throw new Error(`Produce to orders-0: ${response.error}`);
   sent.offset = response.baseOffset;
-  promises.keep(orders, { offset: response.baseOffset, values, acks: -1 });
+  guarantees.keep(orders, { offset: response.baseOffset, values, acks: -1 });
 }
