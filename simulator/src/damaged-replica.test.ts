@@ -326,10 +326,7 @@ describe("situations from public bug reports", () => {
 describe("when the last eligible replica is damaged", () => {
   const topic = { "min.insync.replicas": "1" };
 
-  /**
-   * Stops the brokers in turn, leaving two records on broker 2, four on broker 3 and six on broker
-   * 1.
-   */
+  /** Stops the brokers in turn, so that broker 2 has two records, 3 has four and 1 has six. */
   async function stagger(rig: OrdersRig): Promise<void> {
     for (const name of ["b2", "b3", "b1"]) {
       await rig.send(2);

@@ -5,7 +5,7 @@ import { parseMarkerName } from "../../packages/broker/src/log/journal/journal-m
 import type { Read } from "./checkers.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 
-const LOOK_MS = 200;
+const POLL_MS = 200;
 const SEGMENTS = /\.log$/;
 const JOURNAL = /^naru-journal$/;
 
@@ -36,7 +36,7 @@ export class ElectableReplicas {
   /** Polls the disks, and rejects at the first violation. */
   async watch(until: AbortSignal): Promise<void> {
     while (!until.aborted) {
-      await this.#cluster.sim.clock.after(LOOK_MS);
+      await this.#cluster.sim.clock.after(POLL_MS);
       const { topics } = this.#cluster.image;
       for (const record of this.#promised.values()) {
         const { isr, elr } = topics.byName(this.#topic)!.partitions.get(record.partition)!;

@@ -25,14 +25,14 @@ function join(
   });
 }
 
-function story(name: string, tell: (cluster: SimulatedCluster) => Promise<void>): void {
+function clusterTest(name: string, run: (cluster: SimulatedCluster) => Promise<void>): void {
   test(name, () => {
     const cluster = new SimulatedCluster(1);
-    return cluster.run(() => tell(cluster));
+    return cluster.run(() => run(cluster));
   });
 }
 
-story("a single node with a CONTROLLER listener accepts more brokers", async (cluster) => {
+clusterTest("a single node with a CONTROLLER listener accepts more brokers", async (cluster) => {
   const node = { runtime: cluster.machine("b1"), dataDir: "/data", insecureListen: true };
   const alone = await startBroker({ ...node, host: "b1", port: 9092 });
   const kafka = cluster.kafka("app");
@@ -55,7 +55,7 @@ story("a single node with a CONTROLLER listener accepts more brokers", async (cl
   );
 });
 
-story(
+clusterTest(
   "a controller listener on a public address requires insecureListen",
   async ({ sim: runtime }) => {
     const listeners = "PLAINTEXT://localhost:9092,CONTROLLER://:9093";
@@ -67,28 +67,31 @@ story(
   },
 );
 
-story("a node id in use is rejected, and no data directory is created", async (cluster) => {
+clusterTest("a node id in use is rejected, and no data directory is created", async (cluster) => {
   await cluster.startAll();
   await assert.rejects(join(cluster, "b4"), /Broker 1 is already running at b1:9092.*--node-id/);
   assert.equal(cluster.disk("b4").stat("/data"), undefined);
 });
 
-story("a data directory of another cluster is rejected and left unchanged", async (cluster) => {
-  await cluster.startAll();
-  await cluster.close();
-  cluster.replaceDisk(CONTROLLER);
-  await cluster.start(CONTROLLER);
-  const files = (): unknown =>
-    cluster
-      .disk("b1")
-      .list("/data")
-      .filter(({ name }) => name !== ".lock");
-  const before = files();
-  await assert.rejects(join(cluster, "b1"), /belong to different clusters.*--restore-from/);
-  assert.deepEqual(files(), before);
-});
+clusterTest(
+  "a data directory of another cluster is rejected and left unchanged",
+  async (cluster) => {
+    await cluster.startAll();
+    await cluster.close();
+    cluster.replaceDisk(CONTROLLER);
+    await cluster.start(CONTROLLER);
+    const files = (): unknown =>
+      cluster
+        .disk("b1")
+        .list("/data")
+        .filter(({ name }) => name !== ".lock");
+    const before = files();
+    await assert.rejects(join(cluster, "b1"), /belong to different clusters.*--restore-from/);
+    assert.deepEqual(files(), before);
+  },
+);
 
-story("a broker stops if its id was reused during a network partition", async (cluster) => {
+clusterTest("a broker stops if its id was reused during a network partition", async (cluster) => {
   await cluster.start(CONTROLLER);
   const first = await join(cluster, "b1");
   cluster.sim.links.partition(["b1"], [CONTROLLER, "b4"]);
@@ -97,14 +100,14 @@ story("a broker stops if its id was reused during a network partition", async (c
   await assert.rejects(first.closed, /another process has registered as broker 1/);
 });
 
-story("startup waits for an unreachable controller, and warns once", async (cluster) => {
+clusterTest("startup waits for an unreachable controller, and warns once", async (cluster) => {
   const lines: string[] = [];
   const logger = { ...silentLogger, warn: (line: string) => lines.push(line) };
   await assert.rejects(join(cluster, "b1", { logger }), /60000 ms \(initial.broker.registration/);
   assert.match(lines.join("\n"), /^No controller answers at controller:9093.*$/);
 });
 
-story(
+clusterTest(
   "a manually configured broker logs the settings that cannot take effect, with the fix",
   async (cluster) => {
     const lines: string[] = [];
@@ -126,7 +129,7 @@ story(
   },
 );
 
-story("a broker that restarts on another port is reached at the new one", async (cluster) => {
+clusterTest("a broker that restarts on another port is reached at the new one", async (cluster) => {
   await cluster.startAll();
   const kafka = cluster.kafka("app");
   await kafka.admin().createTopic({ name: "t", replicasAssignments: [[1, 2, 3]] });
@@ -140,16 +143,16 @@ story("a broker that restarts on another port is reached at the new one", async 
 });
 
 /** Defines a cluster test that captures warnings and errors. */
-function loggedStory(
+function loggedClusterTest(
   name: string,
-  tell: (cluster: SimulatedCluster, logger: Logger, lines: string[]) => Promise<void>,
+  run: (cluster: SimulatedCluster, logger: Logger, lines: string[]) => Promise<void>,
 ): void {
   test(name, () => {
     const lines: string[] = [];
     const keep = (line: string): void => void lines.push(line);
     const logger = { ...silentLogger, warn: keep, error: keep };
     const cluster = new SimulatedCluster(1, { logger });
-    return cluster.run(() => tell(cluster, logger, lines));
+    return cluster.run(() => run(cluster, logger, lines));
   });
 }
 
@@ -157,7 +160,7 @@ function count(lines: readonly string[], pattern: RegExp): number {
   return lines.filter((line) => pattern.test(line)).length;
 }
 
-loggedStory(
+loggedClusterTest(
   "running brokers and an emptied controller each log the repair once",
   async (cluster, _, lines) => {
     await cluster.startAll();
@@ -173,7 +176,7 @@ loggedStory(
   },
 );
 
-loggedStory(
+loggedClusterTest(
   "a listener name that the leader lacks is logged once",
   async (cluster, logger, lines) => {
     await cluster.startAll();
@@ -202,25 +205,28 @@ loggedStory(
   },
 );
 
-loggedStory("a duplicate advertised address is logged once", async (cluster, logger, lines) => {
-  await cluster.startAll();
-  await join(cluster, "b4", {
-    config: { "node.id": 4, "advertised.listeners": "PLAINTEXT://b1:9092" },
-    logger,
-  });
-  const admin = cluster.kafka("app").admin();
-  admin.createTopic({ name: "orders", replicasAssignments: [[4, 2]] }).catch(() => {});
-  await cluster.sim.clock.after(90_000);
-  assert.equal(count(lines, /controller: Brokers 4 and 1 both advertise b1:9092/), 1);
-  // Apache Kafka's controllers do not warn, so the brokers must.
-  assert.equal(count(lines, /b2: Brokers 4 and 1 both advertise b1:9092/), 1);
-  assert.equal(
-    count(lines, /b2: orders-0: the leader, broker 4, keeps returning .* at b1:9092/),
-    1,
-  );
-});
+loggedClusterTest(
+  "a duplicate advertised address is logged once",
+  async (cluster, logger, lines) => {
+    await cluster.startAll();
+    await join(cluster, "b4", {
+      config: { "node.id": 4, "advertised.listeners": "PLAINTEXT://b1:9092" },
+      logger,
+    });
+    const admin = cluster.kafka("app").admin();
+    admin.createTopic({ name: "orders", replicasAssignments: [[4, 2]] }).catch(() => {});
+    await cluster.sim.clock.after(90_000);
+    assert.equal(count(lines, /controller: Brokers 4 and 1 both advertise b1:9092/), 1);
+    // Apache Kafka's controllers do not warn, so the brokers must.
+    assert.equal(count(lines, /b2: Brokers 4 and 1 both advertise b1:9092/), 1);
+    assert.equal(
+      count(lines, /b2: orders-0: the leader, broker 4, keeps returning .* at b1:9092/),
+      1,
+    );
+  },
+);
 
-story("--controllers with a broker's port fails with the cause", async (cluster) => {
+clusterTest("--controllers with a broker's port fails with the cause", async (cluster) => {
   await cluster.startAll();
   const config = { "node.id": 4, "controller.quorum.bootstrap.servers": "b1:9092" };
   await assert.rejects(join(cluster, "b4", { config }), /b1:9092 is a broker's listener/);

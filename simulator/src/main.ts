@@ -7,9 +7,9 @@
 //   npm run simulate -- --streams            run a @naru/streams application on the cluster
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
 import { parseArgs } from "node:util";
-import { clusterLife } from "./cluster-life.ts";
+import { simulateCluster } from "./cluster-simulation.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
-import { streamsLife } from "./streams/streams-life.ts";
+import { simulateStreams } from "./streams/streams-simulation.ts";
 import { startWatchdog } from "./watchdog.ts";
 
 const SEEDS_PER_LINE = 25;
@@ -40,29 +40,29 @@ const logger = values.verbose ? { error: log, warn: log, info: log, debug: () =>
 const begin = isOne ? () => {} : startWatchdog();
 
 let [count, failed, hours] = [0, 0, 0];
-const tellSum = (): void =>
+const printSummary = (): void =>
   log(
     `${count} seeds from ${first}, ${hours.toFixed(1)} cluster-hours, ${failed} with broken promises.`,
   );
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
-  if (count > 0 && count % SEEDS_PER_LINE === 0) tellSum();
+  if (count > 0 && count % SEEDS_PER_LINE === 0) printSummary();
   const seed = first + count;
   const flags = (["streams", "job-queue", "no-hidden-damage"] as const).filter(
     (name) => values[name],
   );
   const command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
   begin(command);
-  const life = values.streams ? streamsLife : clusterLife;
-  const { findings, livedMs } = await (values["job-queue"] ? simulateJobQueues : life)({
+  const simulate = values.streams ? simulateStreams : simulateCluster;
+  const { findings, simulatedMs } = await (values["job-queue"] ? simulateJobQueues : simulate)({
     seed,
     skipsHiddenDamage: values["no-hidden-damage"],
-    ...(isOne && { tell: log }),
+    ...(isOne && { report: log }),
     ...(logger && { logger }),
   });
-  hours += livedMs / 3_600_000;
+  hours += simulatedMs / 3_600_000;
   if (findings.length === 0) continue;
   failed += 1;
   log([command, ...findings.slice(0, 5)].join("\n  "));
 }
-tellSum();
+printSummary();
 process.exit(failed === 0 && count > 0 ? 0 : 1);

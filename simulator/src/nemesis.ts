@@ -12,7 +12,7 @@ import { BROKERS, CONTROLLER, isDiskFull, type SimulatedCluster } from "./simula
 import { CLIENTS, type Stage } from "./workloads/workload.ts";
 
 /** The context that a fault receives. */
-interface Harm {
+interface FaultContext {
   readonly cluster: SimulatedCluster;
   readonly random: Random;
   /** The brokers in random order. */
@@ -50,7 +50,7 @@ const AFTERMATH_MS = HANG_MS + FENCING_MS;
 const SYNCED_FILES = [/./, /\.log$/, /numbers.*\.log$/, /naru-journal$|__cluster_metadata/];
 const DAMAGED_LOGS = ["numbers-0", "numbers-1", "transfers-2", "prices-0", "__consumer_offsets-0"];
 
-type Faults = Readonly<Record<string, (harm: Harm) => void | Promise<void>>>;
+type Faults = Readonly<Record<string, (context: FaultContext) => void | Promise<void>>>;
 
 /**
  * Faults that destroy data. Two in-sync replicas survive only one, so the next is injected only
@@ -60,19 +60,19 @@ const damages: Faults = {
   "disk replaced": ({ cluster, brokers: [one], undo }) => {
     cluster.replaceDisk(one);
     cluster.noteDamage(one);
-    undo(startWithoutRoom(cluster, one));
+    undo(startWithFullDisk(cluster, one));
   },
-  "partition directory lost": (harm) => damage(harm, removeDirectory),
-  "segment shortened": (harm) => damage(harm, shortenSegment),
-  "segment corrupted": (harm) => damage(harm, corruptSegment),
-  "journal lost": (harm) => damage(harm, removeJournal),
-  "older copy restored": async (harm) => {
-    const { cluster, random, brokers } = harm;
+  "partition directory lost": (context) => damage(context, removeDirectory),
+  "segment shortened": (context) => damage(context, shortenSegment),
+  "segment corrupted": (context) => damage(context, corruptSegment),
+  "journal lost": (context) => damage(context, removeJournal),
+  "older copy restored": async (context) => {
+    const { cluster, random, brokers } = context;
     cluster.kill(brokers[0]);
     const copy = copyDirectory(cluster.disk(brokers[0]));
     start(cluster, brokers[0]);
     await cluster.sim.clock.after(random.integer(2 * FENCING_MS));
-    await damage(harm, (disk) => restoreDirectory(disk, copy));
+    await damage(context, (disk) => restoreDirectory(disk, copy));
   },
 };
 
@@ -155,7 +155,7 @@ const faults: Faults = {
     cluster.kill(one);
     await acknowledgement();
     cluster.kill(other);
-    undo(startWithoutRoom(cluster, one));
+    undo(startWithFullDisk(cluster, one));
   },
   "away for days": async ({ cluster, brokers: [one] }) => {
     const { clock } = cluster.sim;
@@ -171,7 +171,7 @@ const faults: Faults = {
  * its partitions and restarts before the other brokers.
  */
 async function damage(
-  { cluster, random, brokers: [one, ...others] }: Harm,
+  { cluster, random, brokers: [one, ...others] }: FaultContext,
   change: (disk: Disk, log: string, random: Random) => Promise<void>,
 ): Promise<void> {
   const { clock } = cluster.sim;
@@ -187,14 +187,14 @@ async function damage(
   start(cluster, one);
 }
 
-interface NemesisOptions extends Pick<Harm, "acknowledgement"> {
+interface NemesisOptions extends Pick<FaultContext, "acknowledgement"> {
   readonly forMs: number;
   readonly membership?: Pick<MembershipWatch, "mayFenceUntilMs">;
 }
 
 /** Injects random faults for `forMs`, one or two at a time, and heals them after each round. */
 export async function nemesis(
-  { cluster, tell, cancelsMoves, faults: chosen = /./ }: Stage,
+  { cluster, report, cancelsMoves, faults: chosen = /./ }: Stage,
   { forMs, acknowledgement, membership = { mayFenceUntilMs: 0 } }: NemesisOptions,
 ): Promise<void> {
   const { clock, links } = cluster.sim;
@@ -219,7 +219,7 @@ export async function nemesis(
       if (name === "away for days") names.delete(name);
       const brokers = shuffledBrokers(random);
       const node = random.integer(NODES.length) === 0 ? CONTROLLER : brokers[0];
-      tell(`${name}: ${node} (${brokers.join()})`);
+      report(`${name}: ${node} (${brokers.join()})`);
       if (!(name in controllerSparingFaults)) membership.mayFenceUntilMs = Infinity;
       await faults[name]!({ ...tools, brokers, node });
       await clock.after(random.integer(pick(random, FAULT_MS_MAX)));
@@ -235,7 +235,7 @@ export async function nemesis(
       membership.mayFenceUntilMs,
       clock.monotonicMs() + AFTERMATH_MS,
     );
-    tell("healed");
+    report("healed");
   }
 }
 
@@ -259,7 +259,7 @@ function start(cluster: SimulatedCluster, name: string): void {
  * Starts a broker whose appends to topic segments fail. It fetches, but cannot catch up until the
  * returned function is called.
  */
-function startWithoutRoom(cluster: SimulatedCluster, name: string): () => void {
+function startWithFullDisk(cluster: SimulatedCluster, name: string): () => void {
   start(cluster, name);
   return cluster
     .disk(name)

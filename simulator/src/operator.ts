@@ -12,28 +12,30 @@ const SOON = { timeoutMs: 5_000 };
 const RATES = [1_000, 10_000, 1_000_000];
 const NO_THROTTLE = 1_000_000_000;
 
-interface Desk {
+interface OperatorContext {
   readonly admin: Admin;
   readonly random: Random;
   readonly partitions: readonly TopicPartition[];
 }
 
 /** Each partition keeps at least two replicas, so the guarantees of min.insync.replicas=2 hold. */
-const actions: Readonly<Record<string, (desk: Desk) => Promise<unknown>>> = {
-  move: (desk) => {
-    const partitions = desk.partitions.filter(() => desk.random.integer(3) === 0);
-    return reassign({ ...desk, partitions }, () => shuffledIds(desk).slice(desk.random.integer(2)));
+const actions: Readonly<Record<string, (context: OperatorContext) => Promise<unknown>>> = {
+  move: (context) => {
+    const partitions = context.partitions.filter(() => context.random.integer(3) === 0);
+    return reassign({ ...context, partitions }, () =>
+      shuffledIds(context).slice(context.random.integer(2)),
+    );
   },
-  drain: async (desk) => {
-    const [drained] = shuffledIds(desk);
-    await reassign(desk, () => shuffledIds(desk).filter((id) => id !== drained));
-    await desk.admin.electLeaders("preferred", undefined, SOON);
+  drain: async (context) => {
+    const [drained] = shuffledIds(context);
+    await reassign(context, () => shuffledIds(context).filter((id) => id !== drained));
+    await context.admin.electLeaders("preferred", undefined, SOON);
   },
-  cancel: async (desk) => {
-    const partitions = await desk.admin.listPartitionReassignments(undefined, SOON);
-    await reassign({ ...desk, partitions }, () => null);
+  cancel: async (context) => {
+    const partitions = await context.admin.listPartitionReassignments(undefined, SOON);
+    await reassign({ ...context, partitions }, () => null);
   },
-  throttle: (desk) => throttle(desk, RATES[desk.random.integer(RATES.length)]!),
+  throttle: (context) => throttle(context, RATES[context.random.integer(RATES.length)]!),
 };
 
 /**
@@ -41,7 +43,7 @@ const actions: Readonly<Record<string, (desk: Desk) => Promise<unknown>>> = {
  * every partition.
  */
 export async function operator(
-  { cluster, calm, tell, cancelsMoves }: Stage,
+  { cluster, calm, report, cancelsMoves }: Stage,
   topics: readonly NewTopic[],
 ): Promise<void> {
   const { clock } = cluster.sim;
@@ -50,35 +52,35 @@ export async function operator(
   const partitions = topics.flatMap(({ name: topic, numPartitions }) =>
     PARTITIONS.slice(0, numPartitions).map((partition) => ({ topic, partition })),
   );
-  const desk = { admin: kafka.admin(), random, partitions };
+  const context = { admin: kafka.admin(), random, partitions };
   const choices = Object.entries(actions).filter(
     ([name]) => name !== "cancel" || cancelsMoves === true,
   );
   while (!calm.aborted) {
     const [name, act] = choices[random.integer(choices.length)]!;
-    const outcome = await act(desk).then(() => "done", messageOf);
-    tell(`operator: ${name}, ${outcome}`);
+    const outcome = await act(context).then(() => "done", messageOf);
+    report(`operator: ${name}, ${outcome}`);
     await clock.after(random.integer(PAUSE_MS_MAX));
   }
   // A request that timed out may still take effect, so the result is checked after a delay.
   for (let isHome = false; !isHome;) {
     try {
-      await throttle(desk, NO_THROTTLE);
-      await reassign(desk, () => shuffledIds(desk));
+      await throttle(context, NO_THROTTLE);
+      await reassign(context, () => shuffledIds(context));
       await clock.after(PAUSE_MS_MAX);
-      const described = (await desk.admin.describeTopics(topics.map(({ name }) => name))).flatMap(
-        (topic) => topic.partitions,
-      );
+      const described = (
+        await context.admin.describeTopics(topics.map(({ name }) => name))
+      ).flatMap((topic) => topic.partitions);
       isHome = described.every(({ isr }) => isr.length === 3);
     } catch (error) {
-      tell(`operator: ${messageOf(error)}`);
+      report(`operator: ${messageOf(error)}`);
       await clock.after(PAUSE_MS_MAX);
     }
   }
 }
 
 function reassign(
-  { admin, partitions }: Desk,
+  { admin, partitions }: OperatorContext,
   targetOf: () => readonly number[] | null,
 ): Promise<void> {
   return admin.alterPartitionReassignments(
@@ -87,7 +89,7 @@ function reassign(
   );
 }
 
-function throttle({ admin, partitions }: Desk, rate: number): Promise<void> {
+function throttle({ admin, partitions }: OperatorContext, rate: number): Promise<void> {
   const both = (key: string, value: string): Record<string, string> => ({
     [`leader.replication.throttled.${key}`]: value,
     [`follower.replication.throttled.${key}`]: value,
@@ -103,6 +105,6 @@ function throttle({ admin, partitions }: Desk, rate: number): Promise<void> {
   );
 }
 
-function shuffledIds({ random }: Desk): number[] {
+function shuffledIds({ random }: OperatorContext): number[] {
   return shuffledBrokers(random).map((name) => Number(name.slice(1)));
 }

@@ -21,7 +21,7 @@ import { ClusterShareState } from "../../packages/broker/src/server/share/cluste
 import { SharePartitionState } from "../../packages/broker/src/share-partition/share-partition-state.ts";
 import { BrokerConnection } from "../../packages/connection/src/broker-connection.ts";
 import { SimulatedDiskFile } from "../../packages/runtime/src/simulated/simulated-disk-file.ts";
-import { clusterLife } from "./cluster-life.ts";
+import { simulateCluster } from "./cluster-simulation.ts";
 
 const SEEDS = 300;
 const SHARE_GROUP = { firstSeed: 3, hasShareGroup: true };
@@ -35,7 +35,7 @@ async function assertFound(
 ): Promise<void> {
   const faults = process.env["NARU_ALL_FAULTS"] === undefined ? showing : undefined;
   for (let seed = firstSeed; seed < firstSeed + SEEDS; seed += 1) {
-    const { findings } = await clusterLife({ seed, faults, hasShareGroup });
+    const { findings } = await simulateCluster({ seed, faults, hasShareGroup });
     const finding = findings.find((each) => expected.test(each));
     if (finding !== undefined) return context.diagnostic(`seed ${seed}: ${finding}`);
   }
@@ -246,7 +246,7 @@ describe("the simulator detects an injected bug", () => {
 
   test("a follower discards committed records", async (context) => {
     plant(context, [SavedRecords.prototype, "saveTail"], () => async () => undefined);
-    const { findings } = await clusterLife({ seed: 29 });
+    const { findings } = await simulateCluster({ seed: 29 });
     assert.match(findings.join(), /neither in the log nor in a saved file/);
   });
 

@@ -36,9 +36,9 @@ test("records acknowledged with acks=all survive a broker's power loss", async (
 });
 
 /** Defines a test on a cluster with topic "t": one partition on brokers 1, 2 and 3, led by 1. */
-function story(
+function clusterTest(
   name: string,
-  tell: (cluster: SimulatedCluster, kafka: Kafka) => Promise<void>,
+  run: (cluster: SimulatedCluster, kafka: Kafka) => Promise<void>,
 ): void {
   test(name, async () => {
     const cluster = new SimulatedCluster(1, { config: { "broker.session.timeout.ms": 60_000 } });
@@ -46,12 +46,12 @@ function story(
       await cluster.startAll();
       const kafka = cluster.kafka("app", { bootstrapServers: "b1:9092" });
       await kafka.admin().createTopic({ name: "t", replicasAssignments: [[1, 2, 3]] });
-      await tell(cluster, kafka);
+      await run(cluster, kafka);
     });
   });
 }
 
-story(
+clusterTest(
   "a leader waits for a proposed ISR member even if the AlterPartition response was lost",
   async (cluster, kafka) => {
     const { clock, links } = cluster.sim;
@@ -79,7 +79,7 @@ story(
   },
 );
 
-story(
+clusterTest(
   "a former leader counts toward the high watermark only after its tail is synced",
   async (cluster, kafka) => {
     const { clock } = cluster.sim;
@@ -100,7 +100,7 @@ story(
   },
 );
 
-story("a slow follower gets back in sync under steady load", async (cluster, kafka) => {
+clusterTest("a slow follower gets back in sync under steady load", async (cluster, kafka) => {
   await cluster.stop("b3");
   cluster.disk("b3").slowBy(100);
   const producer = kafka.producer();
@@ -113,7 +113,7 @@ story("a slow follower gets back in sync under steady load", async (cluster, kaf
 });
 
 // Seed 11000618 found a bug of this kind. A fetch session reports a high watermark only once.
-story(
+clusterTest(
   "a follower that has truncated learns the high watermark of an idle partition",
   async (cluster, kafka) => {
     const { clock, links } = cluster.sim;

@@ -3,7 +3,7 @@ import { isMainThread, parentPort, Worker } from "node:worker_threads";
 
 /** A seed takes a few seconds of CPU time. Using CPU time avoids false alarms on a busy machine. */
 const CPU_SECONDS_MAX = 120;
-const LOOK_MS = 5_000;
+const POLL_MS = 5_000;
 
 /**
  * Starts a thread that kills the process if a seed is stuck in a busy loop. Call the returned
@@ -29,7 +29,7 @@ function watch(): void {
     // `console.log` in a worker depends on the main thread, which is stuck.
     writeSync(1, `${seed.command}\n  hang: no end after ${CPU_SECONDS_MAX} s of processor time\n`);
     process.kill(process.pid, "SIGKILL");
-  }, LOOK_MS);
+  }, POLL_MS);
 }
 
 if (!isMainThread) watch();

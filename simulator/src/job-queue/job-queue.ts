@@ -1,7 +1,7 @@
 import type { ListenerOptions } from "@naru/listener";
 import { messageOf, silentLogger, waitAtMost } from "@naru/runtime";
 import { SimulatedRandom } from "@naru/runtime/simulated";
-import type { Life, LifeOptions } from "../cluster-life.ts";
+import type { SimulationResult, SimulationOptions } from "../cluster-simulation.ts";
 import { SimulatedCluster } from "../simulated-cluster.ts";
 import { Deployment } from "./deployment.ts";
 import { incidents, LATE_TOPIC, operations, type Episodes } from "./episodes.ts";
@@ -31,19 +31,22 @@ const variants = {
 type Variant = keyof typeof variants;
 
 /** Runs the schedule of one seed on every kind of listener. */
-export async function simulateJobQueues(options: LifeOptions): Promise<Life> {
-  const all = { findings: [] as string[], livedMs: 0 };
+export async function simulateJobQueues(options: SimulationOptions): Promise<SimulationResult> {
+  const all = { findings: [] as string[], simulatedMs: 0 };
   for (const variant of Object.keys(variants) as Variant[]) {
-    options.tell?.(variant);
-    const { findings, livedMs } = await simulateJobQueue(variant, options);
+    options.report?.(variant);
+    const { findings, simulatedMs } = await simulateJobQueue(variant, options);
     all.findings.push(...findings.map((finding) => `${variant}: ${finding}`));
-    all.livedMs += livedMs;
+    all.simulatedMs += simulatedMs;
   }
   return all;
 }
 
 /** Runs listeners on three brokers through random episodes, and then accounts for every job. */
-export async function simulateJobQueue(variant: Variant, options: LifeOptions): Promise<Life> {
+export async function simulateJobQueue(
+  variant: Variant,
+  options: SimulationOptions,
+): Promise<SimulationResult> {
   const { seed, logger = silentLogger } = options;
   const random = new SimulatedRandom(seed);
   const ledger = new Ledger();
@@ -71,10 +74,13 @@ export async function simulateJobQueue(variant: Variant, options: LifeOptions): 
   failure ??= cluster.failures[0];
   if (failure === undefined) ledger.close();
   else ledger.findings.add(failure);
-  return { findings: [...ledger.findings], livedMs: clock.monotonicMs() };
+  return { findings: [...ledger.findings], simulatedMs: clock.monotonicMs() };
 }
 
-async function runSchedule(deployment: Deployment, { seed, tell }: LifeOptions): Promise<void> {
+async function runSchedule(
+  deployment: Deployment,
+  { seed, report }: SimulationOptions,
+): Promise<void> {
   const { cluster, clock } = deployment.application;
   const play = async (name: string, episodes: Episodes): Promise<void> => {
     const random = new SimulatedRandom(seed).fork(name);
@@ -83,7 +89,7 @@ async function runSchedule(deployment: Deployment, { seed, tell }: LifeOptions):
       const [title, episode] = entries[random.integer(entries.length)]!;
       await deployment.send(random, 5);
       await clock.after(random.integer(10_000));
-      tell?.(`  ${(clock.monotonicMs() / 1_000).toFixed(1)} s: ${title}`);
+      report?.(`  ${(clock.monotonicMs() / 1_000).toFixed(1)} s: ${title}`);
       await episode(deployment, random.fork(String(index)));
     }
   };

@@ -39,13 +39,13 @@ export class SimulatedFiles {
 
 class SimulatedFile extends MemoryStorage {
   readonly #commits: Commit[];
-  readonly #checkRoom: () => void;
+  readonly #checkSpace: () => void;
   readonly #uncommitted: Write[] = [];
 
-  constructor(commits: Commit[], checkRoom: () => void) {
+  constructor(commits: Commit[], checkSpace: () => void) {
     super();
     this.#commits = commits;
-    this.#checkRoom = checkRoom;
+    this.#checkSpace = checkSpace;
     for (const write of commits.flatMap(({ writes }) => writes)) super.write(write);
     this.checkpoint = commits.at(-1)?.checkpoint;
   }
@@ -56,7 +56,7 @@ class SimulatedFile extends MemoryStorage {
   }
 
   override commit(checkpoint: Checkpoint): void {
-    this.#checkRoom();
+    this.#checkSpace();
     this.#commits.push({ writes: this.#uncommitted.splice(0), checkpoint });
     super.commit(checkpoint);
   }

@@ -44,7 +44,7 @@ export class Jobs implements Workload {
     const history = this.#history;
     const log = await readAll(kafka, TOPIC);
     const exempt = history.deliveries.filter(({ leaderEpoch }) => leaderEpoch === undefined);
-    this.#stage.tell(
+    this.#stage.report(
       `${log.length} jobs, ${history.deliveries.length} deliveries (${exempt.length} across a leader change), ` +
         `${history.lostFetchTimesMs.length} lost fetches`,
     );
@@ -99,7 +99,9 @@ export class Jobs implements Workload {
       }
       await kafka
         .close({ timeoutMs: 5_000 })
-        .catch((error: unknown) => this.#stage.tell(`closing a share consumer: ${String(error)}`));
+        .catch((error: unknown) =>
+          this.#stage.report(`closing a share consumer: ${String(error)}`),
+        );
     }
   }
 

@@ -66,7 +66,7 @@ export class Numbers implements Workload {
       this.#write(),
       following,
       watching,
-      this.#askEnds(),
+      this.#pollEndOffsets(),
       this.#work(),
       this.#copy(),
     ]);
@@ -100,7 +100,7 @@ export class Numbers implements Workload {
   }
 
   async #write(): Promise<void> {
-    const { cluster, calm, tell } = this.#stage;
+    const { cluster, calm, report } = this.#stage;
     const { clock, random } = cluster.sim;
     await using kafka = cluster.kafka("writer", patient);
     const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
@@ -113,7 +113,7 @@ export class Numbers implements Workload {
       this.#sent.push({ ...record, producer: "writer", offset: undefined });
       const sending = producer.send({ topic: TOPIC, ...record }).then(
         ({ offset }) => this.#acknowledged(number, { ...record, offset }),
-        (error: unknown) => tell(`${record.value} was not acknowledged: ${String(error)}`),
+        (error: unknown) => report(`${record.value} was not acknowledged: ${String(error)}`),
       );
       sends.push(sending);
     }
@@ -127,7 +127,7 @@ export class Numbers implements Workload {
     this.#acknowledgement = deferred();
   }
 
-  async #askEnds(): Promise<void> {
+  async #pollEndOffsets(): Promise<void> {
     const { cluster, calm } = this.#stage;
     await using kafka = cluster.kafka("reader", patient);
     const asked = PARTITIONS.map((partition) => ({

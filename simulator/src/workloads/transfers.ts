@@ -88,7 +88,7 @@ export class Transfers implements Workload {
         this.#findings.push(`fencing: the commit of ${values.join()} was acknowledged.`);
       return true;
     } catch (error) {
-      if (outcome !== "fenced") this.#stage.tell(`${values.join()} failed: ${String(error)}`);
+      if (outcome !== "fenced") this.#stage.report(`${values.join()} failed: ${String(error)}`);
       return false;
     } finally {
       this.#transactions.push({ values, outcome });

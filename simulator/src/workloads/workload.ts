@@ -23,7 +23,7 @@ export interface Stage {
    * so such a run has no disk damage.
    */
   readonly cancelsMoves?: boolean;
-  readonly tell: (line: string) => void;
+  readonly report: (line: string) => void;
 }
 
 /** A set of clients that run during the faults, and the checks of their guarantees. */

@@ -1,6 +1,6 @@
 import { messageOf, type Logger } from "@naru/runtime";
 import type { Findings } from "./checkers.ts";
-import { hiddenDamageLife } from "./hidden-damage-life.ts";
+import { simulateHiddenDamage } from "./hidden-damage-simulation.ts";
 import { MembershipWatch } from "./membership-watch.ts";
 import { nemesis, shuffledBrokers } from "./nemesis.ts";
 import { operator } from "./operator.ts";
@@ -19,7 +19,7 @@ const FAULTS_MS = 120_000;
  */
 const CALM_MS = 240_000;
 /** A run that takes longer is reported as a hang. */
-const LIFE_MS_MAX = 1_800_000;
+const RUN_MS_MAX = 1_800_000;
 /** Longer than the broker session timeout, and than the time to write transaction markers. */
 const SETTLE_MS = 12_000;
 const INTERNAL = ["__consumer_offsets", "__transaction_state"];
@@ -34,7 +34,7 @@ const NEAREST = {
 /** Forces background writes, because the workloads' records are below the default threshold. */
 const BACKGROUND_WRITES = { "naru.background.write.min.bytes": "0" };
 
-export interface LifeOptions extends Pick<Stage, "faults"> {
+export interface SimulationOptions extends Pick<Stage, "faults"> {
   readonly seed: number;
   /** Runs the usual workloads in the seeds that would test undetectable damage. */
   readonly skipsHiddenDamage?: boolean;
@@ -43,29 +43,29 @@ export interface LifeOptions extends Pick<Stage, "faults"> {
   readonly logger?: Logger;
   readonly config?: Readonly<Record<string, string>>;
   /** Receives a timestamped line for each injected fault and other notable event. */
-  readonly tell?: (line: string) => void;
+  readonly report?: (line: string) => void;
 }
 
-export interface Life {
+export interface SimulationResult {
   /** The invariant violations. */
   readonly findings: Findings;
   /** The simulated duration of the run. */
-  readonly livedMs: number;
+  readonly simulatedMs: number;
 }
 
 /**
  * Runs a cluster and its workloads under random faults. Then heals all faults, waits for the
  * workloads to finish, and checks the invariants.
  */
-export async function clusterLife({
+export async function simulateCluster({
   seed,
   skipsHiddenDamage,
   hasShareGroup = true,
   logger,
   config = {},
   faults,
-  tell = () => {},
-}: LifeOptions): Promise<Life> {
+  report = () => {},
+}: SimulationOptions): Promise<SimulationResult> {
   // In every third run, replicas are reassigned and consumers fetch from the broker in their rack.
   const hasMoves = seed % 3 === 1;
   const cluster = new SimulatedCluster(seed, {
@@ -74,29 +74,29 @@ export async function clusterLife({
   });
   const { clock } = cluster.sim;
   const isHidden = !skipsHiddenDamage && faults === undefined && seed % 30 === 29;
-  const life = isHidden
-    ? hiddenDamageLife(cluster)
-    : live(cluster, {
+  const run = isHidden
+    ? simulateHiddenDamage(cluster)
+    : runWorkloads(cluster, {
         hasMoves,
         hasShareGroup,
         cancelsMoves: hasMoves && faults === undefined && seed % 9 !== 4,
         faults,
-        tell: (line) => tell(`${Math.round(clock.monotonicMs())} ms: ${line}`),
+        report: (line) => report(`${Math.round(clock.monotonicMs())} ms: ${line}`),
       });
-  const hang = clock.after(LIFE_MS_MAX).then(() => ["hang: the run did not end."]);
+  const hang = clock.after(RUN_MS_MAX).then(() => ["hang: the run did not end."]);
   const findings = await cluster.sim
-    .run(Promise.race([life, hang]))
+    .run(Promise.race([run, hang]))
     .catch((error: unknown) => [String(error)]);
-  return { findings: [...cluster.failures, ...findings], livedMs: clock.monotonicMs() };
+  return { findings: [...cluster.failures, ...findings], simulatedMs: clock.monotonicMs() };
 }
 
-async function live(
+async function runWorkloads(
   cluster: SimulatedCluster,
   {
     hasMoves,
     hasShareGroup,
     ...given
-  }: Pick<Stage, "tell" | "faults" | "cancelsMoves"> &
+  }: Pick<Stage, "report" | "faults" | "cancelsMoves"> &
     Record<"hasMoves" | "hasShareGroup", boolean>,
 ): Promise<Findings> {
   const { clock } = cluster.sim;
@@ -125,7 +125,7 @@ async function live(
   for (const workload of workloads) await workload.prepare?.(kafka);
   const membership = new MembershipWatch(cluster);
   void membership.watch(settled.signal);
-  const trouble = async (): Promise<void> => {
+  const injectFaults = async (): Promise<void> => {
     await nemesis(stage, {
       forMs: FAULTS_MS,
       acknowledgement: () => numbers.acknowledgement,
@@ -138,7 +138,7 @@ async function live(
   const moves = hasMoves
     ? [operator(stage, [...topics, ...internal.map((name) => ({ name }))])]
     : [];
-  await Promise.all([trouble(), ...moves, ...workloads.map((workload) => workload.run())]);
+  await Promise.all([injectFaults(), ...moves, ...workloads.map((workload) => workload.run())]);
   await cluster.startAll();
   await cluster.inSync(kafka, [...new Set([...topics.map(({ name }) => name), ...COMPARED])]);
   await clock.after(SETTLE_MS);
@@ -158,12 +158,12 @@ async function live(
  * Verifies the log with each broker as the only leader in turn. In between, all machines lose power
  * one by one. The first two to fail must then recover without the last leader.
  */
-async function lastReads({ cluster, tell }: Stage, numbers: Numbers): Promise<Findings> {
+async function lastReads({ cluster, report }: Stage, numbers: Numbers): Promise<Findings> {
   const { clock, random } = cluster.sim;
   const [first, second, last] = shuffledBrokers(random);
   const findings: Findings = [];
   const readFrom = async (name: string): Promise<void> => {
-    tell(`last read from ${name}`);
+    report(`last read from ${name}`);
     await using kafka = cluster.kafka("judge", { bootstrapServers: `${name}:9092` });
     const read = numbers
       .checkLog(kafka)

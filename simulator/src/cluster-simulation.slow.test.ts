@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterLife } from "./cluster-life.ts";
+import { simulateCluster } from "./cluster-simulation.ts";
 
 /** Regression seeds. Each one exposed a different bug. */
-const mended = [
+const regressionSeeds = [
   18, 20, 115, 118, 10_154, 10_177, 10_184, 10_198, 10_667, 10_738, 8_000_062, 9_000_514,
   15_000_355, 3_242_871_546,
 ];
 
 test("no invariant is violated in the regression seeds", async () => {
-  for (const seed of mended) {
-    const { findings } = await clusterLife({ seed });
+  for (const seed of regressionSeeds) {
+    const { findings } = await simulateCluster({ seed });
     assert.deepEqual(findings, [], `npm run simulate -- --seed ${seed}`);
   }
 });

@@ -12,7 +12,7 @@ const SETTLE_MS = 12_000;
  * snapshot taken during the same process lifetime. Each acknowledged record must be in the log or
  * in a saved file.
  */
-export async function hiddenDamageLife(cluster: SimulatedCluster): Promise<Findings> {
+export async function simulateHiddenDamage(cluster: SimulatedCluster): Promise<Findings> {
   const { clock, random } = cluster.sim;
   const [victim, ...others] = shuffledBrokers(random);
   await cluster.startAll();

@@ -14,7 +14,7 @@ import {
   type ShopRecord,
 } from "./shop.ts";
 
-interface Harm {
+interface FaultContext {
   readonly cluster: SimulatedCluster;
   readonly machine: ShopMachine;
   readonly broker: string;
@@ -28,7 +28,7 @@ const FAULT_COUNT = 5;
 const SESSION_MS = 6_000;
 const SETTLE_MS_MAX = 120_000;
 
-const faults: Readonly<Record<string, (harm: Harm) => Promise<void> | void>> = {
+const faults: Readonly<Record<string, (context: FaultContext) => Promise<void> | void>> = {
   "killed and started at once": ({ machine }) => machine.kill(),
   "power cut": async ({ machine, random, last }) => {
     machine.kill();
@@ -66,15 +66,15 @@ const faults: Readonly<Record<string, (harm: Harm) => Promise<void> | void>> = {
  * Runs a streams application on three brokers under random faults, and returns the invariant
  * violations.
  */
-export async function streamsLife({
+export async function simulateStreams({
   seed,
-  tell = () => {},
+  report = () => {},
   logger,
 }: {
   seed: number;
-  tell?: (line: string) => void;
+  report?: (line: string) => void;
   logger?: Logger;
-}): Promise<{ findings: string[]; livedMs: number }> {
+}): Promise<{ findings: string[]; simulatedMs: number }> {
   const cluster = new SimulatedCluster(seed, { ...(logger && { logger }) });
   const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("streams");
@@ -111,7 +111,7 @@ export async function streamsLife({
         const name = pick(Object.keys(faults));
         const machine = pick(machines);
         const broker = pick(BROKERS);
-        tell(`${Math.round(clock.monotonicMs())} ms: ${name}: ${machine.name}, ${broker}`);
+        report(`${Math.round(clock.monotonicMs())} ms: ${name}: ${machine.name}, ${broker}`);
         await faults[name]!({
           cluster,
           machine,
@@ -134,7 +134,7 @@ export async function streamsLife({
       );
     })
     .catch((error: Error) => cluster.failures.push(String(error.stack)));
-  return { findings: cluster.failures, livedMs: clock.monotonicMs() };
+  return { findings: cluster.failures, simulatedMs: clock.monotonicMs() };
 }
 
 async function write(kafka: Kafka, random: Random): Promise<ShopRecord[]> {

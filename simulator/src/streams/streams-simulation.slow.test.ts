@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RunningTask } from "../../../packages/streams/src/instance/running-task.ts";
-import { streamsLife } from "./streams-life.ts";
+import { simulateStreams } from "./streams-simulation.ts";
 
 test("a streams application keeps its processing guarantees under faults", async () => {
   for (let seed = 1; seed <= 6; seed += 1)
-    assert.deepEqual((await streamsLife({ seed })).findings, [], `seed ${seed}`);
+    assert.deepEqual((await simulateStreams({ seed })).findings, [], `seed ${seed}`);
 });
 
 test("an injected bug is detected: state is checkpointed before its transaction commits", async (context) => {
@@ -19,7 +19,9 @@ test("an injected bug is detected: state is checkpointed before its transaction 
   for (let seed = 1; seed <= 100 && wrong.length === 0; seed += 3) {
     context.diagnostic(`seed ${seed}`);
     wrong.push(
-      ...(await streamsLife({ seed })).findings.filter((finding) => finding.startsWith("result ")),
+      ...(await simulateStreams({ seed })).findings.filter((finding) =>
+        finding.startsWith("result "),
+      ),
     );
   }
   assert.notDeepEqual(wrong, []);
