@@ -61,6 +61,8 @@ interface RequestOptions {
   readonly isLogin?: boolean;
   /** When the request entered the queue, in milliseconds since the epoch. */
   readonly queuedAtMs?: number;
+  /** Supplies the buffer for each response that arrives while this is the oldest request. */
+  readonly allocate?: (bytes: number) => Uint8Array;
 }
 
 /** As in the Java client, a session is renewed after 85% to 95% of its lifetime (KIP-368). */
@@ -86,6 +88,7 @@ interface Waiting {
   timer: Timer;
   /** For a request without a response. Called when the socket's write buffer has drained. */
   readonly onSent: (() => void) | undefined;
+  readonly allocate: RequestOptions["allocate"];
   onResponse(reader: Reader): void;
   fail(error: Error): void;
 }
@@ -101,7 +104,11 @@ const writer = new Writer();
 export class BrokerConnection implements Receiver {
   readonly address: BrokerAddress;
   readonly #options: ConnectionOptions;
-  readonly #frames = new FrameCollector((frame) => this.#onResponse(frame));
+  readonly #frames = new FrameCollector(
+    (frame) => this.#onResponse(frame),
+    undefined,
+    (bytes) => this.#waiting.values().next().value?.allocate?.(bytes),
+  );
   readonly #waiting = new Map<number, Waiting>();
   readonly #queue: RequestQueue | undefined;
   #connection: Connection | undefined;
@@ -208,6 +215,7 @@ export class BrokerConnection implements Receiver {
           this.#onTimeout(correlationId, timeoutMs),
         ),
         onSent: options.isUnanswered === true ? () => resolve(undefined as Response) : undefined,
+        allocate: options.allocate,
         onResponse: (reader) => {
           const answer = call.decode(reader, version);
           this.#recordThrottle(answer);

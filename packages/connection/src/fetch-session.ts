@@ -30,18 +30,16 @@ const EPOCH_MAX = 2_147_483_647;
 export class FetchSession {
   #sessionId = 0;
   #epoch = 0;
-  /** The partitions in the broker's session cache, keyed by `topicId partition`. */
-  #cached = new Map<string, FetchedFrom>();
+  /** The partitions in the broker's session cache. */
+  #cached: readonly FetchedFrom[] = [];
 
   /** Returns the session fields and partitions of the next fetch request. */
   next(partitions: readonly FetchedFrom[]): SessionPart {
-    const wanted = new Map(partitions.map((each) => [keyOf(each), each]));
     const before = this.#cached;
-    this.#cached = wanted;
+    this.#cached = [...partitions];
     const session = { sessionId: this.#sessionId, sessionEpoch: this.#epoch };
     if (this.#epoch === 0) return { ...session, topics: byTopic(partitions) };
-    const changed = partitions.filter((each) => !isSame(each, before.get(keyOf(each))));
-    const forgotten = [...before].filter(([key]) => !wanted.has(key)).map(([, each]) => each);
+    const { changed, forgotten } = difference(before, partitions);
     return {
       ...session,
       topics: byTopic(changed),
@@ -75,6 +73,26 @@ export class FetchSession {
 /** Builds a sessionless fetch request, which leaves no state on the broker. */
 export function singleRequest(partitions: readonly FetchedFrom[]): SessionPart {
   return { sessionId: 0, sessionEpoch: -1, topics: byTopic(partitions) };
+}
+
+function difference(
+  before: readonly FetchedFrom[],
+  after: readonly FetchedFrom[],
+): { changed: FetchedFrom[]; forgotten: FetchedFrom[] } {
+  const isAligned = ({ topicId, draft }: FetchedFrom, index: number): boolean =>
+    topicId === before[index]!.topicId && draft.partition === before[index]!.draft.partition;
+  // A follower lists the same partitions in the same order in almost every request.
+  if (before.length === after.length && after.every(isAligned)) {
+    return { changed: after.filter((each, index) => !isSame(each, before[index])), forgotten: [] };
+  }
+  const remaining = new Map(before.map((each) => [keyOf(each), each]));
+  const changed = after.filter((each) => {
+    const key = keyOf(each);
+    const previous = remaining.get(key);
+    remaining.delete(key);
+    return !isSame(each, previous);
+  });
+  return { changed, forgotten: [...remaining.values()] };
 }
 
 function keyOf({ topicId, draft }: FetchedFrom): string {

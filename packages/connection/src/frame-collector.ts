@@ -17,6 +17,7 @@ export class FrameCollector {
   readonly #onFrame: (frame: Uint8Array) => void;
   readonly #trustedBytesMax: number;
   readonly #size = new Uint8Array(SIZE_BYTES);
+  readonly #allocate: (bytes: number) => Uint8Array | undefined;
   #sizeBytes = 0;
   #hasBegun = false;
   /** The buffer of the incomplete frame. For a large frame, it may be shorter than the frame. */
@@ -25,7 +26,13 @@ export class FrameCollector {
   /** The frame's size prefix. */
   #announcedBytes = 0;
 
-  constructor(onFrame: (frame: Uint8Array) => void, trustedBytesMax = TRUSTED_BYTES_MAX) {
+  /** `allocate` may supply the buffer of the next frame, with exactly the requested size. */
+  constructor(
+    onFrame: (frame: Uint8Array) => void,
+    trustedBytesMax = TRUSTED_BYTES_MAX,
+    allocate: (bytes: number) => Uint8Array | undefined = () => undefined,
+  ) {
+    this.#allocate = allocate;
     this.#onFrame = onFrame;
     this.#trustedBytesMax = trustedBytesMax;
   }
@@ -63,7 +70,8 @@ export class FrameCollector {
         );
       }
       this.#sizeBytes = 0;
-      this.#frame = new Uint8Array(Math.min(size, this.#trustedBytesMax));
+      const bufferBytes = Math.min(size, this.#trustedBytesMax);
+      this.#frame = this.#allocate(bufferBytes) ?? new Uint8Array(bufferBytes);
       this.#frameBytes = 0;
       this.#announcedBytes = size;
       if (size === 0) this.#finish(this.#frame);

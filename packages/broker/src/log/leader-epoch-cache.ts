@@ -21,9 +21,11 @@ export interface EpochEndOffset {
 export const UNDEFINED_EPOCH_END: EpochEndOffset = { epoch: -1, endOffset: -1 };
 
 export class LeaderEpochCache {
-  #entries: EpochEntry[] = [];
   /** Counts changes, so that the checkpoint knows whether it is current. */
   version = 0;
+  #entries: readonly EpochEntry[] = [];
+  /** Copied from the last entry, because each fetch reads it for every partition. */
+  #latestEpoch = -1;
 
   get entries(): readonly EpochEntry[] {
     return this.#entries;
@@ -31,7 +33,7 @@ export class LeaderEpochCache {
 
   /** -1 when no epoch is known. */
   get latestEpoch(): number {
-    return this.#entries.at(-1)?.epoch ?? -1;
+    return this.#latestEpoch;
   }
 
   /**
@@ -42,11 +44,10 @@ export class LeaderEpochCache {
     const last = this.#entries.at(-1);
     if (epoch < 0 || (epoch === last?.epoch && startOffset >= last.startOffset)) return;
     // Newer epochs, and those with a later start, were of uncommitted records.
-    this.#entries = this.#entries.filter(
+    const kept = this.#entries.filter(
       (entry) => entry.epoch < epoch && entry.startOffset < startOffset,
     );
-    this.#entries.push({ epoch, startOffset });
-    this.version += 1;
+    this.#replace([...kept, { epoch, startOffset }]);
   }
 
   /** Corrects the cache by the log, which has a batch of `epoch` at `offset`. */
@@ -54,8 +55,7 @@ export class LeaderEpochCache {
     if (epoch < 0 || this.epochAt(offset) === epoch) return;
     this.#set(this.#entries.filter((entry) => entry.epoch <= epoch && entry.startOffset < offset));
     if (this.latestEpoch === epoch) return;
-    this.#entries = [...this.#entries, { epoch, startOffset: offset }];
-    this.version += 1;
+    this.#replace([...this.#entries, { epoch, startOffset: offset }]);
   }
 
   /**
@@ -99,26 +99,30 @@ export class LeaderEpochCache {
    * after it.
    */
   load(entries: readonly EpochEntry[]): void {
-    this.#entries = [];
+    const valid: EpochEntry[] = [];
     for (const { epoch, startOffset } of entries) {
-      const last = this.#entries.at(-1);
+      const last = valid.at(-1);
       const isOrdered =
         last === undefined || (epoch > last.epoch && startOffset > last.startOffset);
-      if (epoch < 0 || startOffset < 0 || !isOrdered) return;
-      this.#entries.push({ epoch, startOffset });
+      if (epoch < 0 || startOffset < 0 || !isOrdered) break;
+      valid.push({ epoch, startOffset });
     }
+    this.#replace(valid, this.version);
   }
 
   /** Restores an earlier value of `entries`. */
   restore(entries: readonly EpochEntry[]): void {
-    if (entries === this.#entries) return;
-    this.#entries = [...entries];
-    this.version += 1;
+    if (entries !== this.#entries) this.#replace([...entries]);
   }
 
   #set(entries: EpochEntry[]): void {
     if (entries.length === this.#entries.length && entries[0] === this.#entries[0]) return;
+    this.#replace(entries);
+  }
+
+  #replace(entries: readonly EpochEntry[], version = this.version + 1): void {
     this.#entries = entries;
-    this.version += 1;
+    this.#latestEpoch = entries.at(-1)?.epoch ?? -1;
+    this.version = version;
   }
 }

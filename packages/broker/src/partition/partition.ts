@@ -169,7 +169,8 @@ export class Partition {
   /** A follower has fetched: what all have may be more now, or it may be in sync again. */
   followerFetched(fetch: FollowerFetch): void {
     this.inSync.fetched(fetch, this.countedEndOffset);
-    this.#advance();
+    // Most partitions of a fetch are idle, and their high watermark cannot rise.
+    if (fetch.offset > this.highWatermark) this.#advance();
     if (!this.isr.includes(fetch.replicaId)) this.#onCaughtUp(this);
   }
 

@@ -17,6 +17,7 @@ import type { LeaderOffsets, Partition } from "../partition/partition.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
 import type { FollowerTruncation } from "./follower-truncation.ts";
 import { EARLIEST, LATEST, listOffsetsCall } from "./log-ends.ts";
+import { ResponseBuffer } from "./response-buffer.ts";
 import type { ThrottledFetches } from "./throttled-fetches.ts";
 
 // From version 15 on a follower names its broker epoch, by which a leader tells its lives apart.
@@ -83,6 +84,7 @@ export class ReplicaFetcher {
   readonly #options: FetcherOptions;
   readonly #followed = new Map<string, Followed>();
   readonly #session = new FetchSession();
+  readonly #buffer = new ResponseBuffer();
   #connection: BrokerConnection | undefined;
   #line = new AbortController();
   /** A Fetch that the leader may hold back until it has records. */
@@ -157,6 +159,7 @@ export class ReplicaFetcher {
     this.#connection?.close();
     this.#connection = undefined;
     this.#session.renew();
+    this.#buffer.release();
   }
 
   async #run(): Promise<void> {
@@ -254,7 +257,10 @@ export class ReplicaFetcher {
       maxBytes: config.replicaFetchResponseMaxBytes,
       ...this.#session.next(asked.map((each) => askFor(each, maxBytesOf(each)))),
     };
-    const request = connection.request(fetchCall, draft, { timeoutMs: this.#timeoutMs(asked) });
+    const request = connection.request(fetchCall, draft, {
+      timeoutMs: this.#timeoutMs(asked),
+      allocate: this.#buffer.allocate,
+    });
     const response = await request.finally(() => {
       this.#longPoll?.interrupt?.cancel();
       this.#longPoll = undefined;
@@ -264,6 +270,7 @@ export class ReplicaFetcher {
     if (error !== "NONE") throw new Error(`The Fetch request failed with ${error}.`);
     this.#failures.clear();
     this.#session.answered(response);
+    if (response.responses.length === 0) this.#buffer.release();
     const working: Promise<void>[] = [];
     for (const { topicId, partitions } of response.responses) {
       for (const answer of partitions) {

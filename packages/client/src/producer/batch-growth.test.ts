@@ -68,6 +68,7 @@ for (const options of [{}, { acks: 1 }, { acks: 1, retries: 0 }] as ProducerOpti
     const records = all.map((value) => ({ topic: "t", value }));
     await cluster.run(producer.send(records));
     assert.deepEqual(leaders.written.get(0), ["first", ...all]);
+    assert.equal(producer.report("t")!.records, 531);
 
     leaders.requests.length = 0;
     await cluster.run(producer.send(records));

@@ -51,10 +51,6 @@ export class PartitionSequences {
     return this.#isUnresolved;
   }
 
-  get hasInFlightBatches(): boolean {
-    return this.#inFlight.length > 0;
-  }
-
   /**
    * Returns whether the partition's first queued batch may be sent. A retry must be the oldest
    * unacknowledged batch. A new batch waits in these cases:

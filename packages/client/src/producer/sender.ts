@@ -271,7 +271,7 @@ export class Sender {
       bytes += accumulator.requestBytes(first);
       if (batches.length > 0 && bytes > settings.maxRequestSize) break;
       first.closedBy ??= first.hasGrown ? "full" : this.#closingReason();
-      if (first.attempts === 0) this.#options.onFirstSend(first);
+      if (first.attempts === 0 && !first.isHalf) this.#options.onFirstSend(first);
       accumulator.take(queue);
       if (identity !== "none" && first.identity === undefined) {
         queue.sequences.number(first, identity);

@@ -1,0 +1,23 @@
+/** Above the default of `replica.fetch.response.max.bytes`. */
+const KEPT_BYTES_MAX = 16_777_216;
+
+/**
+ * The memory for one fetcher's responses, which it handles one at a time. A buffer for each
+ * response would make V8 run a full garbage collection for every 64 MB that is replicated.
+ */
+export class ResponseBuffer {
+  #buffer = new Uint8Array();
+
+  /** Returns memory of this size, and invalidates the previous response. */
+  readonly allocate = (bytes: number): Uint8Array => {
+    if (bytes > KEPT_BYTES_MAX) return new Uint8Array(bytes);
+    if (bytes > this.#buffer.length)
+      this.#buffer = new Uint8Array(2 ** Math.ceil(Math.log2(bytes)));
+    return this.#buffer.subarray(0, bytes);
+  };
+
+  /** Frees the memory of an idle fetcher. */
+  release(): void {
+    this.#buffer = new Uint8Array();
+  }
+}
