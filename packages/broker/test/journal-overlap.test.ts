@@ -1,5 +1,5 @@
-// Goal: the journal's sync overlaps the segment writes, and a failed segment write is never replayed
-// over later records.
+// Goal: the journal's sync overlaps the segment writes, and a failed segment write is never
+// replayed over later records.
 // Method: three logs on a simulated disk, with a power loss before each disk call.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";

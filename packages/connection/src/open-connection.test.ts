@@ -43,6 +43,21 @@ test("a malformed or failed ApiVersions response is retriable", async () => {
   }
 });
 
+test("only the response to a request with `allocate` arrives in the caller's buffer", async () => {
+  const { sim, open } = await world();
+  const connection = await open();
+  const buffers: Uint8Array[] = [];
+  const allocate = (bytes: number): Uint8Array => buffers[buffers.push(new Uint8Array(bytes)) - 1]!;
+  const send = (options = {}) => connection.request(metadataCall, { topics: [] }, options);
+  const [before, own] = await sim.run(Promise.all([send(), send({ allocate }), send()]));
+  assert.deepEqual(own, before);
+  // A response starts with its correlation id, and ApiVersions had id 0.
+  assert.deepEqual(
+    buffers.map((buffer) => Buffer.from(buffer).readInt32BE()),
+    [2],
+  );
+});
+
 test("a request without a response resolves only after the socket has drained", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const accepted: Connection[] = [];

@@ -30,6 +30,18 @@ test("a large write waits for the disk without blocking, and a small one is imme
   assert.deepEqual([outcomes, rig.log.writtenEndOffset], [["NONE"], 2]);
 });
 
+test("a large write to a fully synced log is immediate, and the next one is not", async () => {
+  const rig = await openRig({ bytesMin: 1_000 });
+  await rig.append(batch());
+  await rig.clock.run(rig.log.sync());
+  rig.disk.slowBy(40_000);
+  for (let count = 0; count < 2; count += 1) {
+    rig.stage(batch({ valueBytes: 1_000 }));
+    await rig.clock.settle();
+  }
+  assert.deepEqual([rig.log.writtenEndOffset, rig.log.logEndOffset], [2, 3]);
+});
+
 test("after a stall, all writes run in the background for a minute", async () => {
   let nowMs = 0;
   const clock = Object.assign(new SimulatedClock(), { monotonicMs: () => nowMs });

@@ -403,10 +403,13 @@ export class LogWriter implements StagedLog {
   }
 
   #mayWriteInBackground(): boolean {
-    const { tail, activeSegment } = this.#core;
+    const { tail, activeSegment, flusher, writtenEndOffset } = this.#core;
+    const { backgroundBytesMin } = this.#turn;
     // The transaction index must have an aborted transaction before its marker counts as written.
-    if (tail.stagedBytes < this.#turn.backgroundBytesMin || this.#aborted.length > 0) return false;
-    return activeSegment.canAppendInBackground;
+    if (tail.stagedBytes < backgroundBytesMin || this.#aborted.length > 0) return false;
+    // Write-back cannot hold the lock of a file that has no unsynced data.
+    const isClean = flusher.isIdle && flusher.syncedEndOffset >= writtenEndOffset;
+    return activeSegment.canAppendInBackground && (!isClean || backgroundBytesMin === 0);
   }
 
   #startBackground(): void {

@@ -81,8 +81,9 @@ export const naruConfigs = {
     state: "has-effect",
     doc:
       "Minimum size of a write to a segment that runs on the thread pool, where a busy file system " +
-      "cannot block other requests. Smaller writes cost less CPU on the event loop. They move to " +
-      "the thread pool for a minute after they have blocked it for 100 ms.",
+      "cannot block other requests. Smaller writes, and writes to a fully synced segment, cost less " +
+      "CPU on the event loop. All writes move to the thread pool for a minute after one has blocked " +
+      "the event loop for 100 ms, and permanently with 0.",
   },
   "naru.decompressed.batch.max.bytes": {
     type: "int",
