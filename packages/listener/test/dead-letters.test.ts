@@ -159,15 +159,29 @@ test("a discard during a redrive fails with IN_USE, and the redrive completes", 
     await makeChain(kafka, 3);
     await sendDead(kafka, 5_000);
     const letters = deadLetters(kafka, DLT);
-    let other: Promise<void> | undefined;
-    const onProgress = (): void => {
-      other ??= assert.rejects(letters.discard({ limit: 1 }), { code: "IN_USE" });
-    };
+    const started = deferred<boolean>();
+    const discarding = letters.discard({ limit: 1, confirm: () => started.promise });
+    const other = assert.rejects(discarding, { code: "IN_USE" });
+    const onProgress = (): void => started.resolve(true);
     assert.equal((await letters.redrive({ onProgress })).count, 5_000);
     await other;
     assert.equal((await valuesIn(kafka, RETRY)).length, 5_000);
     await kafka.close();
   }));
+
+for (const others of [{}, { where: ({ record }: DeadLetter) => record.offset !== 5 }]) {
+  const pendingCount = "where" in others ? 1 : 0;
+  test(`discarding what another process has redriven leaves ${pendingCount} pending`, () =>
+    besideBroker(1, async (_sim, kafka) => {
+      await makeChain(kafka);
+      await sendDead(kafka, 10);
+      const letters = deadLetters(kafka, DLT);
+      const confirm = async (): Promise<boolean> => (await letters.redrive(others)).count > 0;
+      await letters.discard({ limit: 1, confirm });
+      assert.equal((await letters.summary()).count, pendingCount);
+      await kafka.close();
+    }));
+}
 
 test("an interrupted redrive repeats at most its last 500 records and loses none", () =>
   besideBroker(1, async (_sim, kafka) => {

@@ -33,7 +33,7 @@ export function before(end: number, ranges: readonly OffsetRange[]): OffsetRange
  * Returns undefined if the ranges do not fit into offset metadata.
  */
 export function progressOf(offset: number, done: readonly OffsetRange[]): Progress | undefined {
-  const [first, ...beyond] = unionOf([{ from: offset, to: offset }], done);
+  const [first, ...beyond] = unionOf([{ from: 0, to: offset }], done);
   const metadata = encodeOffsetMetadata(first!.to, beyond);
   const isWhole = decodeOffsetMetadata(first!.to, metadata).length === beyond.length;
   return isWhole ? { offset: first!.to, metadata } : undefined;
