@@ -51,7 +51,7 @@ export const flags = {
   },
   "to-datetime": {
     value: "String: datetime",
-    doc: "Reset to a time, as 'YYYY-MM-DDThh:mm:ss.sss' with an optional zone.",
+    doc: "Reset to a time, as 'YYYY-MM-DDThh:mm:ss.sss' with an optional zone. Default zone: UTC.",
   },
   "by-duration": { value: "String: duration", doc: "Reset to this long ago, as 'PnDTnHnMnS'." },
   "to-earliest": { doc: "Reset to the earliest offset." },

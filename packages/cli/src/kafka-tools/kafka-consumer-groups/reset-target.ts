@@ -15,16 +15,19 @@ export function targetOf(given: Given, nowMs: number): ResetTarget | undefined {
   return timestampMs === undefined ? undefined : { to: "time", timestampMs };
 }
 
+/** Parses `--to-datetime`. As in Kafka's tools, a time without a zone is in UTC. */
+export function datetimeMs(datetime: string): number {
+  const ms = datetime.includes("T") ? (timeMs(`${datetime}Z`) ?? timeMs(datetime)) : undefined;
+  if (ms !== undefined) return ms;
+  const reason = datetime.includes("T")
+    ? `Unparseable date: "${datetime}"`
+    : "Error parsing timestamp. It does not contain a 'T' according to ISO8601 format";
+  throw new Error(`java.text.ParseException: ${reason}`);
+}
+
 function timestamp(given: Given, nowMs: number): number | undefined {
   const datetime = given.text("to-datetime");
-  if (datetime !== undefined) {
-    const ms = datetime.includes("T") ? timeMs(datetime) : undefined;
-    if (ms !== undefined) return ms;
-    const reason = datetime.includes("T")
-      ? `Unparseable date: "${datetime}"`
-      : "Error parsing timestamp. It does not contain a 'T' according to ISO8601 format";
-    throw new Error(`java.text.ParseException: ${reason}`);
-  }
+  if (datetime !== undefined) return datetimeMs(datetime);
   const duration = given.text("by-duration");
   if (duration === undefined) return undefined;
   const ms = durationMs(duration);
