@@ -65,17 +65,11 @@ describe("an embedded broker", () => {
     assert.deepEqual(responses, ["NONE", "INVALID_TIMESTAMP"]);
   });
 
-  test("accepts a write right after startup (reports the latency)", async (context) => {
-    const startedMs = performance.now();
+  test("accepts a write right after startup", async (context) => {
     await using broker = await startBroker({ dataDir: await newFolder(context) });
-    const listensMs = performance.now() - startedMs;
     const client = await connect(broker);
     await client.createTopic("orders");
-    await send(client, "a");
-    const ackedMs = performance.now() - startedMs;
-    context.diagnostic(
-      `started in ${listensMs.toFixed(0)} ms, first acks=all after ${ackedMs.toFixed(0)} ms`,
-    );
+    assert.deepEqual(await send(client, "a"), { error: "NONE", baseOffset: 0 });
     client.close();
   });
 

@@ -1,6 +1,6 @@
 import type { Attributes } from "@opentelemetry/api";
 import { describeThrown, type Clock } from "@naru/runtime";
-import type { Delivery, RawRecord } from "../delivery/delivery.ts";
+import { recordsOf, type Delivery, type RawRecord } from "../delivery/delivery.ts";
 import type { Call } from "../delivery/attempts.ts";
 import { isHold } from "../hold-and-reject.ts";
 import type { ListenerSettings } from "../settings/listener-settings.ts";
@@ -94,10 +94,6 @@ function withSpans(
 function groupOf(topic: string, { groupId, topics }: Settings): string | undefined {
   const source = topics.names.findLast((name) => topic.startsWith(name)) ?? topic;
   return groupId === undefined ? undefined : groupId + topic.slice(source.length);
-}
-
-function recordsOf({ record, batch, nextOffset }: Delivery): readonly RawRecord[] {
-  return nextOffset === record.offset + 1 ? [record] : batch.records;
 }
 
 function recordAttributes({ attempt }: Delivery, records: readonly RawRecord[]): Attributes {

@@ -104,7 +104,7 @@ export class SimulatedPipe {
     while (this.#queue.length > 0 && this.#wireBytes < WINDOW_BYTES) {
       const first = this.#queue[0]!;
       // Copy as late as possible, to expose a writer that modifies its buffer too early.
-      const bytes = first.slice(0, this.#pieceBytes());
+      const bytes = new Uint8Array(first.subarray(0, this.#pieceBytes()));
       if (bytes.byteLength === first.byteLength) this.#queue.shift();
       else this.#queue[0] = first.subarray(bytes.byteLength);
       this.#queuedBytes -= bytes.byteLength;

@@ -19,6 +19,8 @@ const exceptions: Readonly<Partial<Record<ErrorName, readonly [name: string, mes
     "The request attempted to perform an operation on an invalid topic.",
   ],
   CLUSTER_AUTHORIZATION_FAILED: ["ClusterAuthorizationException", "Cluster authorization failed."],
+  TOPIC_AUTHORIZATION_FAILED: ["TopicAuthorizationException", "Topic authorization failed."],
+  GROUP_AUTHORIZATION_FAILED: ["GroupAuthorizationException", "Group authorization failed."],
   INVALID_GROUP_ID: ["InvalidGroupIdException", "The group id is invalid."],
 };
 

@@ -31,7 +31,10 @@ export const flags = {
     doc: "Delete only these internal topics. Default: all.",
   },
   "to-offset": { value: "Long", doc: "Reset to this offset." },
-  "to-datetime": { value: "String", doc: "Reset to this time: YYYY-MM-DDThh:mm:ss.sss. Default zone: UTC." },
+  "to-datetime": {
+    value: "String",
+    doc: "Reset to this time: YYYY-MM-DDThh:mm:ss.sss. Default zone: UTC.",
+  },
   "by-duration": { value: "String", doc: "Reset to this long ago: PnDTnHnMnS." },
   "to-earliest": { doc: "Reset to the start. This is the default." },
   "to-latest": { doc: "Reset to the end." },

@@ -24,10 +24,11 @@ export function leaveClassicGroup(
   const { step } = context;
   const errors = leavers.map((leaver) => leaveOne(step, group, leaver));
   step.reply(to, leaveResponse(leavers, errors));
-  if (!errors.includes("NONE")) return;
+  const leftCount = errors.filter((error) => error === "NONE").length;
+  if (leftCount === 0) return;
   if (group.state === "PreparingRebalance") completeIfAllJoined(step, group);
   else if (group.state !== "Empty") {
-    prepareRebalance(context, group, `${errors.length} members have left`);
+    prepareRebalance(context, group, `${leftCount} members have left`);
   }
 }
 
