@@ -1,7 +1,6 @@
-// How fast does one log take batches, and what does it cost? Appends and writes only: no network,
-// no sync.
+// Measures the append throughput and CPU cost of one log, without network or fsync.
 //   node --conditions=@naru/source bench/src/log-append.ts [seconds per line]
-// CPU-seconds per GB travel between machines, MB/s do not.
+// CPU-seconds per GB are comparable between machines. MB/s is not.
 import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
@@ -20,7 +19,7 @@ import {
 } from "../../packages/broker/src/log/log.ts";
 
 const seconds = Number(process.argv[2] ?? 2);
-/** Dirty pages beyond this end at the speed of the disk, which is not the question here. */
+/** With more dirty pages than this, writeback would limit throughput to the speed of the disk. */
 const BYTES_MAX = 1_500_000_000;
 const runtime = nodeRuntime();
 
@@ -110,9 +109,7 @@ async function measure(each: Case, parent: string): Promise<void> {
   console.log(`${each.name.padEnd(34)}${rate} MB/s ${cost} CPU-s/GB ${each1} us a batch`);
 }
 
-/**
- * Appends batch after batch, some in each turn of the event loop; returns how many bytes went in.
- */
+/** Appends `batchesPerTurn` batches per event-loop iteration. Returns the bytes appended. */
 async function run(
   log: Log,
   batch: Uint8Array,

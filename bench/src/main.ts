@@ -1,4 +1,4 @@
-/** Measures, side by side with the peers in one run. */
+/** Command-line entry point of the benchmarks. */
 import { parseArgs } from "node:util";
 import { removeAllFolders } from "@naru/harness/temp-directories";
 import { endAllProcesses } from "@naru/harness/processes";

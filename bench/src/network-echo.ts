@@ -1,7 +1,7 @@
-// What does the network part of the broker cost for each request, with an API that does nothing?
+// Measures the per-request cost of the broker's network layer, using a no-op API.
 //   node --conditions=@naru/source bench/src/network-echo.ts [seconds per line]
-// Requests of 100 bytes, answers of 50, clients in a process of their own. What counts is requests
-// per CPU-second of the server.
+// Requests are 100 bytes and responses 50. The clients run in a separate process. The main result
+// is requests per CPU-second of the server.
 import * as childProcess from "node:child_process";
 import * as net from "node:net";
 
@@ -13,14 +13,14 @@ import type { Api } from "../../packages/broker/src/network/api.ts";
 import { defaultNetworkLimits } from "../../packages/broker/src/network/network-limits.ts";
 import { SocketServer } from "../../packages/broker/src/network/socket-server.ts";
 
-/** Heartbeat: a key whose header is known, and an answer that costs nothing to make. */
+/** The API key of Heartbeat, used because the server needs a key with a known header version. */
 const KEY = 12;
 const answerText = "y".repeat(40);
 
 interface Load {
   readonly connections: number;
   readonly depth: number;
-  /** Does the handler answer by a promise? */
+  /** Whether the handler returns a promise. */
   readonly isAsync: boolean;
 }
 
@@ -96,7 +96,7 @@ function after(delayMs: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, delayMs));
 }
 
-/** Keeps `depth` requests in flight on each connection until it is ended. */
+/** Keeps `depth` requests in flight on each connection until the process is killed. */
 async function runClient(): Promise<void> {
   const [port, connections, depth] = process.argv.slice(3).map(Number);
   const request = oneRequest();

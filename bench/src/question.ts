@@ -1,6 +1,6 @@
 import type { Report } from "./measure/report.ts";
 
-/** One thing to find out by measuring. */
+/** A benchmark that can be selected by name on the command line. */
 export interface Question {
   /** The name on the command line and in the results page. */
   readonly name: string;
@@ -13,7 +13,7 @@ export interface Question {
 }
 
 export interface QuestionOptions {
-  /** How often everything is measured; medians and spread are over these. */
+  /** Number of times each measurement is repeated. Medians and ranges are computed over rounds. */
   readonly rounds: number;
   readonly isQuick: boolean;
 }

@@ -12,7 +12,7 @@ import { output } from "@naru/harness/processes";
 import type { Contestant, MeasuredBroker, StartOptions } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
 
-/** The JVM flags of Kafka's own scripts. */
+/** The JVM flags that Kafka's start scripts use. */
 const JVM_FLAGS = [
   "-server",
   "-XX:+UseG1GC",
@@ -22,35 +22,35 @@ const JVM_FLAGS = [
   "-XX:MaxInlineLevel=15",
 ];
 
-/** Server and tools run with the heaps that Kafka's scripts give them. */
+/** Heap sizes of the server and the tools, as in Kafka's scripts. */
 const SERVER_HEAP = "-Xms256M -Xmx1G";
 const TOOL_HEAP = "-Xmx512M";
 const TOOL_LIMIT_MS = 240_000;
 const CLUSTER_ID = randomUuid();
 
-/** The words after `java` that run one of Kafka's tools. */
+/** Returns the `java` arguments that run one of Kafka's tools. */
 export function toolWords(className: string, words: readonly string[]): string[] {
   return javaWords([className, ...words], { heap: TOOL_HEAP, tuning: tuning() });
 }
 
-/** Runs one of Kafka's tools, and gives what it has printed. */
+/** Runs one of Kafka's tools and returns its output. */
 export type RunTool = (className: string, words: readonly string[]) => Promise<string>;
 
-/** In a JVM of its own, as Kafka's scripts do. */
+/** Runs the tool in a new JVM, as Kafka's scripts do. */
 export const runTool: RunTool = (className, words) =>
   output("java", toolWords(className, words), { limitMs: TOOL_LIMIT_MS });
 
-/** The same as `toolWords` for a node with these properties. */
+/** Returns the `java` arguments that start a Kafka node from a properties file. */
 export function serverWords(properties: string): string[] {
   return kafkaNodeArguments(properties, { heap: SERVER_HEAP, tuning: tuning() });
 }
 
 function tuning(): string[] {
-  // A JVM that is killed leaves its native libraries and its counters among the temporary files.
+  // A killed JVM leaves its native libraries and performance counters in the temporary directory.
   return [...JVM_FLAGS, `-Djava.io.tmpdir=${newFolder("bench-java")}`, "-XX:-UsePerfData"];
 }
 
-/** One KRaft node, broker and controller in one. */
+/** A single KRaft node in combined mode (broker and controller). */
 export const apacheKafka: Contestant = {
   name: "Apache Kafka",
   version: `Apache Kafka ${kafkaVersion}: KRaft, ${SERVER_HEAP}, the flags of its own script; acks=all means page cache`,

@@ -1,4 +1,4 @@
-// What TLS costs in Node alone: a server that drops requests, and answers each with zeros.
+// Baseline for the cost of TLS in Node: a server that discards requests and responds with zeros.
 //
 //   node bare-tls-server.mjs PORT TLS_PORT PEM_FILE
 import * as fs from "node:fs";
@@ -8,7 +8,7 @@ import * as tls from "node:tls";
 const response = Buffer.alloc(72);
 response.writeInt32BE(response.length - 4);
 
-/** All requests of a connection have the size of its first one. */
+/** Serves one connection. Assumes that every request has the same size as the first. */
 function serve(socket) {
   let frameBytes;
   let receivedBytes = 0;

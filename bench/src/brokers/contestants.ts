@@ -35,7 +35,7 @@ export async function present(
   return found;
 }
 
-/** All of them running side by side; whoever has no turn is idle. */
+/** Starts all brokers. They run at the same time, and each is idle unless it is being measured. */
 export async function startAll(
   contestants: readonly Contestant[],
   settings: Readonly<Record<string, string>> = {},

@@ -1,10 +1,12 @@
-// The limit: the least that a broker in Node must do. It shows what Naru's rules cost.
+// A minimal broker in Node. Its throughput is an upper bound against which Naru's overhead is
+// shown.
 //
 //   node limit-server.mjs PORT FOLDER
 //
-// It frames requests. Of a Produce (version 12, one partition, one batch) it checks the CRC-32C,
-// appends once a turn to one file, and sends a fixed response. For a Fetch it sends the next
-// megabyte of that file. Plain JavaScript, for stripping types would add to its start.
+// For a Produce request (version 12, one partition, one batch), it checks the CRC-32C and sends a
+// fixed response. Batches are appended to a single file once per event-loop iteration. For a Fetch
+// request, it sends the next megabyte of that file. It is plain JavaScript because type stripping
+// would add to its startup time.
 import * as fs from "node:fs";
 import { createRequire } from "node:module";
 import * as net from "node:net";
@@ -15,9 +17,9 @@ const STAGING_BYTES = 1_048_576;
 const FETCH_BYTES = 1_048_576;
 const RESPONSE_BYTES = 72;
 const RESPONSES_MAX = 1_024;
-/** In a batch: the checksum, and the first byte that it covers. */
+/** Positions in a batch of the checksum and of the first byte that the checksum covers. */
 const [CRC_AT, COVERED_AT] = [17, 21];
-/** Partition, topic and request each end with an empty list of tags. */
+/** The partition, the topic and the request each end with an empty list of tagged fields. */
 const TAGS_BYTES = 3;
 
 const file = fs.openSync(`${process.argv[3]}/log`, "a+");
@@ -25,7 +27,7 @@ const staging = Buffer.allocUnsafeSlow(STAGING_BYTES);
 const responses = Buffer.alloc(RESPONSE_BYTES * RESPONSES_MAX);
 for (let at = 0; at < responses.length; at += RESPONSE_BYTES)
   responses.writeInt32BE(RESPONSE_BYTES - 4, at);
-/** The connections that have written in this turn. */
+/** Connections that have produced in this event-loop iteration and await responses. */
 const waiting = [];
 let [stagedBytes, fileBytes, fetchedBytes] = [0, 0, 0];
 let crc32c;
@@ -45,11 +47,11 @@ function endTurn() {
 
 function produce(connection, frameAt, end) {
   const { bytes } = connection;
-  // Over the header with its client id, the request's fields, the topic's name, the batch's length.
+  // Skip the header and client id, the request's fields, the topic name and the batch length.
   let at = frameAt + 14 + bytes.readInt16BE(frameAt + 12) + 9;
   at += bytes[at] + 5;
   while (bytes[at++] >= 0x80);
-  // Naru's own, which is the fastest that we know.
+  // Use Naru's CRC-32C, the fastest implementation known for Node.
   crc32c ??= createRequire(import.meta.url)("../../../packages/protocol/src/crc32c.ts").crc32c;
   if (crc32c(bytes.subarray(at + COVERED_AT, end - TAGS_BYTES)) !== bytes.readUInt32BE(at + CRC_AT))
     throw new Error("a batch has a wrong CRC.");
@@ -59,7 +61,7 @@ function produce(connection, frameAt, end) {
   if (connection.owedCount++ === 0) waiting.push(connection);
 }
 
-/** A connection has one Fetch under way, so its last response is sent. */
+/** Reuses the response buffer, which is safe because a connection has one Fetch in flight. */
 function fetch(connection) {
   const response = (connection.fetched ??= Buffer.alloc(RESPONSE_BYTES + FETCH_BYTES));
   if (fetchedBytes + FETCH_BYTES > fileBytes) fetchedBytes = 0;
@@ -83,7 +85,7 @@ function received(connection, count) {
   connection.filled = filled - at;
 }
 
-// A server's sockets cannot read into a given buffer, so their handles move to sockets that can.
+// Accepted sockets do not support `onread`, so each handle is moved to a new socket that does.
 net
   .createServer({ pauseOnConnect: true, noDelay: true }, (accepted) => {
     const handle = Reflect.get(accepted, "_handle");

@@ -4,7 +4,7 @@ import { freePort } from "@naru/harness/ports";
 import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
 
-/** A bare Node server that takes raw loads, and knows no topics. */
+/** A minimal Node server that supports only the raw loads and has no topics. */
 export const limit: Contestant = {
   name: "the limit",
   version: "the limit: a bare Node server (bench/src/brokers/limit-server.mjs)",

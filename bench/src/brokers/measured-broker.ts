@@ -1,16 +1,16 @@
 import type { Address } from "@naru/harness/wire/connection";
 
 export interface StartOptions {
-  /** A new one when left out. */
+  /** The data directory. Defaults to a new temporary directory. */
   readonly folder?: string;
-  /** A free one when left out. */
+  /** Defaults to a free port. */
   readonly port?: number;
   readonly settings?: Readonly<Record<string, string>>;
-  /** More variables of the environment, for Naru. */
+  /** Additional environment variables. Used only by Naru. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** A broker's process; it may still be starting. */
+/** A broker process, which may still be starting. */
 export interface MeasuredBroker extends Address {
   readonly pid: number;
   readonly bootstrap: string;
@@ -19,13 +19,13 @@ export interface MeasuredBroker extends Address {
   kill(): Promise<void>;
 }
 
-/** A broker that is measured, ours or a peer. */
+/** A broker implementation under test: Naru or one that it is compared with. */
 export interface Contestant {
   readonly name: string;
-  /** Name and version, for the head of a report. */
+  /** Name and version, for the report's header. */
   readonly version: string;
-  /** Why it cannot be measured on this machine. */
+  /** Returns the reason why the broker cannot run on this machine, if there is one. */
   missing(): Promise<string | undefined>;
-  /** Starts the process and returns at once. */
+  /** Starts the process without waiting for the broker to be ready. */
   spawn(options?: StartOptions): Promise<MeasuredBroker>;
 }

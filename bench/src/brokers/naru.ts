@@ -7,7 +7,7 @@ import { spawnBroker } from "./spawned-broker.ts";
 
 const repository = path.join(import.meta.dirname, "..", "..", "..");
 
-/** Ours, as users start it. `settings` are what makes this one differ from the default. */
+/** Returns Naru, started through `bin/naru` as users start it. `settings` override the defaults. */
 export function naru(
   name: string,
   settings: Readonly<Record<string, string>> = {},
@@ -35,7 +35,7 @@ export function naru(
 
 const bundled = new Set<string>();
 
-/** What is measured is what the sources say now. */
+/** Rebuilds the bundle once per checkout, so that the current sources are measured. */
 export function bundle(checkout = repository): void {
   if (bundled.has(checkout)) return;
   execFileSync(process.execPath, [path.join(checkout, "tools", "bundle.mjs")]);

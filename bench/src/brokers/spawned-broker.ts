@@ -4,7 +4,7 @@ import type { MeasuredBroker } from "./measured-broker.ts";
 
 const STOP_LIMIT_MS = 60_000;
 
-/** Starts a command that becomes a broker on this port of loopback. */
+/** Spawns a command that starts a broker on the given loopback port. */
 export function spawnBroker(
   command: readonly [string, ...string[]],
   options: { port: number; folder: string; env?: Readonly<Record<string, string>> },

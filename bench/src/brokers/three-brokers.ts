@@ -10,14 +10,14 @@ const START_LIMIT_MS = 180_000;
 
 export interface ThreeBrokers {
   readonly name: string;
-  /** The brokers 1, 2 and 3; then Naru's controller. Kafka's is inside its node 1. */
+  /** Brokers 1, 2 and 3, followed by Naru's controller. Kafka's controller runs in node 1. */
   readonly processes: readonly MeasuredBroker[];
   readonly kafka: Kafka;
-  /** Starts broker 3 again after its kill. */
+  /** Restarts broker 3 after it was killed. */
   restartThird(): Promise<void>;
 }
 
-/** Three replicas, two of them in sync, and otherwise the defaults. */
+/** Starts a cluster with replication factor 3, `min.insync.replicas=2` and otherwise defaults. */
 export async function startThreeBrokers(contestant: Contestant): Promise<ThreeBrokers> {
   const places = await placesOf(contestant);
   const processes = await Promise.all(places.map((place) => contestant.spawn(place)));

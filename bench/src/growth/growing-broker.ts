@@ -19,7 +19,7 @@ export interface Cost {
   readonly cpuMs: number;
   readonly memoryMb: number;
   readonly descriptorCount: number;
-  /** The longest event-loop iteration, by the clock and by the main thread's CPU time. */
+  /** The longest event-loop iteration, in wall-clock time and in main-thread CPU time. */
   readonly stallMs: number;
   readonly stallCpuMs: number;
 }
@@ -66,7 +66,7 @@ export class GrowingBroker implements AsyncDisposable {
       TURN_FILE: this.#stallFile,
       TURN_TICK_MS: "5",
     };
-    // The delayed removal of files would fall into a step only at the larger size.
+    // With the default delay, file deletion would run during a step only at the larger size.
     this.process = await naru("Naru", { "log.segment.delete.delay.ms": "3600000" }).spawn({
       ...options,
       env,
@@ -77,7 +77,7 @@ export class GrowingBroker implements AsyncDisposable {
     const { pid } = this.process;
     const peak = { memoryMb: 0, descriptorCount: 0 };
     const sample = (): void => {
-      // Linux 6.2 and later report the count as the size.
+      // Linux 6.2 and later report the number of descriptors as the directory's size.
       const count = fs.statSync(`/proc/${pid}/fd`).size || fs.readdirSync(`/proc/${pid}/fd`).length;
       peak.descriptorCount = Math.max(peak.descriptorCount, count);
       peak.memoryMb = Math.max(peak.memoryMb, memoryOf(pid).nowMb);

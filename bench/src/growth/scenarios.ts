@@ -5,16 +5,18 @@ import { WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, nameOf, readAll, textRecord } from "@naru/harness/wire/topic";
 import { STEP_LIMIT_MS, type GrowingBroker } from "./growing-broker.ts";
 
-/** Work on `size` things of one kind, in measured steps. */
+/** A workload on `size` resources of one kind, such as partitions, divided into measured steps. */
 export interface Scenario {
   readonly name: string;
-  /** N. The scenario also runs at 10 N. */
+  /** The base size N. The scenario also runs at 10 N. */
   readonly size: number;
   run(broker: GrowingBroker, size: number): Promise<void>;
 }
 
 const CONNECTION_COUNT = 50;
-/** More than the default `segment.ms`, so a current record rolls a segment of this age. */
+/**
+ * Exceeds the default `segment.ms`, so a current record rolls a segment whose records are this old.
+ */
 const OLD_MS = 8 * 86_400_000;
 const configs = { "retention.ms": "-1" };
 const frequentRetention = { "log.retention.check.interval.ms": "1000" };
@@ -58,7 +60,7 @@ async function groups(broker: GrowingBroker, size: number): Promise<void> {
   const admin = broker.kafka.admin();
   await admin.createTopics(["kept", "read", "unread"].map((name) => ({ name })));
   await admin.listConsumerGroupOffsets("creates-the-offsets-topic");
-  /** Waits for the last groups, which cover all partitions of the offsets topic. */
+  /** Waits until the last 200 groups, which cover all offsets partitions, have `count` offsets. */
   const untilOffsetCount = async (count: number): Promise<void> => {
     for (const index of range(size).slice(-200)) {
       await until(`${count} offsets`, STEP_LIMIT_MS, async () => {

@@ -3,7 +3,7 @@ import java.io.InputStreamReader;
 import java.util.Arrays;
 
 /**
- * Runs Kafka's tools one after the other in one JVM, so that they start at once and are compiled.
+ * Runs Kafka's tools sequentially in one JVM, which avoids repeated startup and JIT warm-up.
  * A line of input is a class and its arguments. A line "done" follows the tool's output.
  */
 public class WarmTools {

@@ -5,7 +5,7 @@ import type { RepeatedRequest } from "./repeated-requests.ts";
 
 const CORRELATION_ID = 1;
 
-/** Asks once to learn the answer; throws when an error is in it. */
+/** Sends a request once and returns it with its response. Throws if the response has an error. */
 export async function askedOnce<Draft, Response>(
   connection: WireConnection,
   call: Call<Draft, Response>,
@@ -20,7 +20,7 @@ export async function askedOnce<Draft, Response>(
   connection.send(request);
   const frame = await connection.frame();
   if (frame === undefined) throw new Error(`${call.api.name} ${version}: no answer.`);
-  // The connection reads on into the same memory.
+  // Copy the frame, because the connection reuses its read buffer.
   const answer = new Uint8Array(frame);
   const reader = new Reader(answer);
   reader.int32("correlationId");

@@ -19,7 +19,7 @@ const LEAVE_VERSION = 5;
 const SESSION_MS = 300_000;
 const PROTOCOL = "range";
 
-/** Members that start all at once, each on a connection of its own. */
+/** Starts all members at once, each on its own connection, and waits until the group is stable. */
 export async function stableClassicGroup(
   address: Address,
   group: GroupToMake,
@@ -46,7 +46,7 @@ async function endOf(members: readonly ClassicMember[]): Promise<void> {
 }
 
 class ClassicMember {
-  /** The generation in which it has its partitions; 0 while it has none. */
+  /** The generation in which the member received its assignment, or 0 if it has none. */
   syncedGeneration = 0;
   syncedAtMs = 0;
   readonly #connection: WireConnection;
@@ -59,7 +59,7 @@ class ClassicMember {
     this.#group = group;
   }
 
-  /** As a consumer does: joins, syncs, beats, and joins again whenever it is told to. */
+  /** Joins, syncs and heartbeats like a consumer, and rejoins when a heartbeat returns an error. */
   async run(isOver: () => boolean): Promise<void> {
     while (!isOver()) {
       const members = await this.#join();
@@ -94,7 +94,7 @@ class ClassicMember {
     return { groupId, memberId: this.#memberId, generationId: this.#generationId };
   }
 
-  /** The ids of all members, where this one leads. */
+  /** Joins the group. Returns all member ids if this member is the leader. */
   async #join(): Promise<readonly string[]> {
     for (;;) {
       const response = await this.#connection.response(groupCalls.join, JOIN_VERSION, {

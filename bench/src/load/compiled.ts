@@ -2,7 +2,7 @@ import * as path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
 
-/** Other people's packages are loaded as they are installed, with their native parts. */
+/** Leaves third-party packages unbundled, so that their native addons load. */
 function packagesOf(checkout: string | undefined): Plugin {
   return {
     name: "packages",
@@ -10,7 +10,7 @@ function packagesOf(checkout: string | undefined): Plugin {
       building.onResolve({ filter: /^[@a-z]/ }, ({ path: name, resolveDir, kind }) => {
         if (!name.startsWith("@naru/")) return { external: true };
         if (checkout === undefined || resolveDir === checkout) return undefined;
-        // The harness belongs to the load, and earlier checkouts do not have it.
+        // The harness is part of the load generator, and older checkouts do not have it.
         if (name.startsWith("@naru/harness/")) return undefined;
         return building.resolve(name, { resolveDir: checkout, kind });
       });
@@ -19,8 +19,9 @@ function packagesOf(checkout: string | undefined): Plugin {
 }
 
 /**
- * `run.ts` of a folder here, compiled as users' programs are: loading sources costs memory. Our
- * packages come from `checkout`, if one is named.
+ * Bundles `run.ts` of a subdirectory and returns the output's path. Applications run compiled code,
+ * and loading TypeScript sources would use more memory. Naru's packages are resolved in `checkout`,
+ * if it is given.
  */
 export async function compiled(
   folder: string,

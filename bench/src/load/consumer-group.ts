@@ -19,7 +19,7 @@ const LEAVE_EPOCH = -1;
 type Heartbeat = Parameters<typeof groupCalls.heartbeat.encode>[1];
 type OwnedTopics = NonNullable<Heartbeat["topicPartitions"]>;
 
-/** Members that start all at once, each on a connection of its own (KIP-848). */
+/** Starts all KIP-848 members at once, each on its own connection, and waits for a stable group. */
 export async function stableConsumerGroup(
   address: Address,
   group: GroupToMake,
@@ -61,7 +61,7 @@ class ConsumerMember {
     this.#group = group;
   }
 
-  /** Joins, and then tells what it owns until everybody has what they are to have. */
+  /** Joins, then reports the owned partitions in heartbeats until `isOver` returns true. */
   async run(isOver: () => boolean): Promise<void> {
     await this.#ask({
       ...this.#identity,
@@ -75,9 +75,9 @@ class ConsumerMember {
     }
   }
 
-  /** As it is when nothing changes: who, and in which epoch. */
+  /** Returns a steady-state heartbeat, which has only the group id, member id and epoch. */
   async heartbeat(): ReturnType<typeof askedOnce> {
-    // The last of what it owns is told before.
+    // Acknowledge the latest assignment first.
     await this.#ask({ ...this.#identity, topicPartitions: this.#owned });
     return askedOnce(this.#connection, groupCalls.heartbeat, {
       version: VERSION,

@@ -3,7 +3,7 @@ import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 
 const CLASS = "org.apache.kafka.tools.ConsumerPerformance";
 
-/** Kafka's own kafka-consumer-perf-test: records a second while it fetches, joining not counted. */
+/** Runs kafka-consumer-perf-test. Returns records per second, excluding the time to join. */
 export async function consumerPerfTest(
   broker: MeasuredBroker,
   { topic, records }: { readonly topic: string; readonly records: number },

@@ -1,6 +1,6 @@
 import { WarmTools } from "./warm-tools.ts";
 
-/** The process of JavaClient.java. */
+/** A JVM that runs JavaClient.java. */
 export class JavaClient implements AsyncDisposable {
   readonly #jvm = new WarmTools("JavaClient.java");
 

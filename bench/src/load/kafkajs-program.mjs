@@ -1,5 +1,5 @@
-// One program of KafkaJS with one of the packages that have its interface; prints its figures as
-// JSON. It is JavaScript, so that Node's stripping of types takes none of the measured memory.
+// Runs a KafkaJS program with any KafkaJS-compatible package, and prints the results as JSON. It is
+// plain JavaScript, so that type stripping does not add to the measured memory.
 //
 //   node kafkajs-program.mjs PACKAGE CASE BOOTSTRAP TOPIC COUNT
 import { createRequire } from "node:module";
@@ -14,7 +14,7 @@ const configOf = (config) => (isConfluent ? { kafkaJS: config } : config);
 const kafka = new Kafka(configOf({ brokers: [bootstrap], logLevel: logLevel.NOTHING }));
 const value = Buffer.alloc(100, "x");
 
-/** Not `maxRSS`, which begins at the memory of the parent process. */
+/** Returns the peak RSS. `maxRSS` is unsuitable because it starts at the parent process's value. */
 function peakMb() {
   const status = require("node:fs").readFileSync("/proc/self/status", "utf8");
   return Number(/VmHWM:\s*(\d+)/.exec(status)[1]) / 1_024;

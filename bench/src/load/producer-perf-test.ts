@@ -8,9 +8,9 @@ export interface ProducerLoad {
   readonly topic: string;
   readonly records: number;
   readonly recordBytes: number;
-  /** Keys of the producer's configuration. */
+  /** Producer configuration properties. */
   readonly producer: Readonly<Record<string, string>>;
-  /** Records go in transactions that are committed when they are this old. */
+  /** If set, records are sent in transactions of this duration. */
   readonly transactionMs?: number;
 }
 
@@ -19,11 +19,11 @@ export interface ProducerFigures {
   readonly userSeconds: number;
   readonly systemSeconds: number;
   readonly latencyMs: { readonly p50: number; readonly p99: number };
-  /** Inside commitTransaction, all of them together. */
+  /** Total time spent in `commitTransaction`. */
   readonly commitMs: number;
 }
 
-/** Kafka's own kafka-producer-perf-test, and what it cost the broker. */
+/** Runs kafka-producer-perf-test, and returns its results with the broker's CPU time. */
 export async function producerPerfTest(
   broker: MeasuredBroker,
   load: ProducerLoad,

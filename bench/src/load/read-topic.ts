@@ -12,7 +12,7 @@ export interface ReadFigures {
   readonly cpuSeconds: number;
 }
 
-/** Reads `bytes` of a topic from its start in a process of its own. */
+/** Reads `bytes` bytes from the beginning of a topic, in a child process. */
 export async function readTopic(
   broker: MeasuredBroker,
   options: { topic: string; partitions: number; bytes: number },

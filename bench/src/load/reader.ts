@@ -1,5 +1,5 @@
-// Reads a topic from its start to its end as fast as it can: one Fetch in flight, all partitions in
-// it, with the limits of Kafka's own consumer. A process of its own; prints how long it took.
+// Reads a topic from the beginning as fast as possible, and prints the elapsed time. Keeps one
+// Fetch request for all partitions in flight, with the Java consumer's default size limits.
 //   node --conditions=@naru/source bench/src/load/reader.ts PORT TOPIC PARTITIONS BYTES
 import { once } from "node:events";
 import * as net from "node:net";
@@ -22,7 +22,7 @@ const [port, topic, partitions, bytesWanted] = [
   Number(process.argv[5]),
 ];
 
-/** One frame after another, all in the same memory. */
+/** Reused for every response frame. */
 const buffer = Buffer.allocUnsafeSlow(BUFFER_BYTES);
 const nextOffsets = Array.from({ length: partitions }, () => 0);
 let received = 0;
@@ -33,7 +33,7 @@ const socket = net.connect({
   host: "127.0.0.1",
   noDelay: true,
   onread: {
-    // Asked for again as soon as the callback has returned: by then an answer must have been taken.
+    // Node calls this right after `callback` returns, so `callback` must consume a full response.
     buffer: () => buffer.subarray(received),
     callback(length) {
       received += length;

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import * as net from "node:net";
 import type { Address } from "@naru/harness/wire/connection";
 
-/** A request as bytes, and the answer that it must get each time. */
+/** An encoded request and its expected response. */
 export interface RepeatedRequest {
   readonly request: Uint8Array;
   readonly answer: Uint8Array;
@@ -12,13 +12,13 @@ export interface Repetition {
   readonly connections: number;
   /** Requests in flight on each connection. */
   readonly depth: number;
-  /** Of all connections together. */
+  /** Total requests across all connections. */
   readonly count: number;
 }
 
 const LENGTH_BYTES = 4;
 
-/** Sends requests over and over, dealt out to the connections in turn; gives the seconds. */
+/** Distributes the requests among the connections and repeats them. Returns the elapsed seconds. */
 export async function repeatRequests(
   address: Address,
   requests: readonly RepeatedRequest[],
@@ -38,7 +38,7 @@ export async function repeatRequests(
   return (performance.now() - startMs) / 1000;
 }
 
-/** One connection: its requests in a circle, so its answers come in a circle, too. */
+/** One connection that cycles through its requests and checks each response. */
 class RequestStream {
   readonly #socket: net.Socket;
   readonly #requests: readonly RepeatedRequest[];

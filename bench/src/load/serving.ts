@@ -6,12 +6,12 @@ const LIMIT_MS = 60_000;
 const STEP_MS = 2;
 const CALL_LIMIT_MS = 10_000;
 
-/** Waits until the broker has taken its first record in a topic that it has to create. */
+/** Waits until the broker has created a topic and acknowledged a record in it. */
 export async function untilServing(address: Address): Promise<void> {
   await untilAcknowledged(address, "warm-up");
 }
 
-/** Tries without pause to connect. */
+/** Retries connecting until the broker accepts a connection. */
 export async function untilListening(address: Address): Promise<void> {
   for (const endMs = performance.now() + LIMIT_MS; ; await after(STEP_MS)) {
     try {
@@ -23,7 +23,7 @@ export async function untilListening(address: Address): Promise<void> {
   }
 }
 
-/** Tries without pause to produce one record in a topic that it creates, until acknowledged. */
+/** Produces one record, creating the topic if necessary, and retries until it is acknowledged. */
 export async function untilAcknowledged(address: Address, topic: string): Promise<void> {
   const endMs = performance.now() + LIMIT_MS;
   let last = "no connection";
@@ -34,11 +34,11 @@ export async function untilAcknowledged(address: Address, topic: string): Promis
         last = await tryToProduce(connection, topic);
         if (last === "NONE") return;
         if (last === "closed") break;
-        // The first try has created the topic. A pause behind it would count as the broker's.
+        // The first attempt creates the topic. A delay here would count as broker startup time.
         if (tries > 1) await after(STEP_MS);
       }
     } catch {
-      // Nobody listens yet.
+      // The broker is not listening yet.
     }
     await after(STEP_MS);
   }

@@ -22,7 +22,7 @@ interface ShareLoad {
   readonly maxBytes: number;
   /** Selects `record_limit` instead of `batch_optimized`. */
   readonly isLimited: boolean;
-  /** The load ends after this time, or shortly before this many records. */
+  /** The load ends after `durationMs`, or shortly before `recordCount` records are consumed. */
   readonly durationMs: number;
   readonly recordCount: number;
 }

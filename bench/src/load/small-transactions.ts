@@ -5,7 +5,9 @@ import { type Address, WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, nameOf } from "@naru/harness/wire/topic";
 import { transactionalProducer } from "@naru/harness/wire/transactions";
 
-/** Those of transaction.version 2: Produce adds the partition, EndTxn brings the next epoch. */
+/**
+ * The versions of transaction.version=2: Produce adds the partition, and EndTxn bumps the epoch.
+ */
 const PRODUCE_VERSION = 12;
 const END_VERSION = 5;
 const TIMEOUT_MS = 10_000;
@@ -23,19 +25,19 @@ export interface SmallTransactions {
   readonly topic: string;
   readonly recordBytes: number;
   readonly producers: number;
-  /** Of each producer. */
+  /** Transactions per producer. */
   readonly transactions: number;
 }
 
 export interface SmallTransactionFigures {
   readonly seconds: number;
-  /** From EndTxn to its answer. */
+  /** Latency of each EndTxn request. */
   readonly commitMs: readonly number[];
-  /** From the first Produce to the answer to EndTxn. */
+  /** Duration of each transaction, from its first Produce request to the EndTxn response. */
   readonly wholeMs: readonly number[];
 }
 
-/** Producers that write one record and commit, over and over, each to a partition of its own. */
+/** Runs producers that each commit single-record transactions to their own partition. */
 export async function smallTransactions(
   address: Address,
   load: SmallTransactions,
@@ -102,7 +104,7 @@ class SmallProducer {
     this.#connection[Symbol.dispose]();
   }
 
-  /** Again for as long as the transaction before is not complete, or the topic too new. */
+  /** Retries while the previous transaction is still completing or the new topic is not ready. */
   async #write(): Promise<void> {
     const header = { ...this.#who, baseSequence: 0, isTransactional: true };
     const records = batchOf([{ timestamp: Date.now(), key: null, value: this.#value }], header);

@@ -1,16 +1,16 @@
 import type { RepeatedRequest } from "./repeated-requests.ts";
 
-/** How often members of both protocols ask while their group finds its balance. */
+/** Heartbeat interval of both group protocols while the group rebalances. */
 export const HEARTBEAT_MS = 20;
 export const STABLE_LIMIT_MS = 30_000;
 
-/** A group whose members all have what they are to have. */
+/** A group in which every member has its final assignment. */
 export interface StableGroup {
-  /** From the first request to the last answer that a member needed. */
+  /** Time from the first request until the last member had its final assignment. */
   readonly ms: number;
-  /** One of each member. */
+  /** One heartbeat request per member. */
   readonly heartbeats: readonly RepeatedRequest[];
-  /** All members leave. */
+  /** Makes all members leave the group. */
   end(): Promise<void>;
 }
 

@@ -12,7 +12,7 @@ interface TopicOptions {
   readonly configs?: Readonly<Record<string, string>>;
 }
 
-/** Makes a topic, and waits until this broker serves all of it. Disposing deletes it. */
+/** Creates a topic and waits until the broker serves all its partitions. Disposal deletes it. */
 export async function temporaryTopic(
   address: Address,
   options: TopicOptions,
@@ -25,7 +25,7 @@ export async function temporaryTopic(
     partitionIndex,
     timestamp: -1,
   }));
-  // Kafka names the leaders before they have made their logs.
+  // Kafka reports partition leaders before they have created their logs.
   await until(`the partitions of ${topic}`, SERVED_LIMIT_MS, async () => {
     const draft = { replicaId: -1, topics: [{ name: topic, partitions: ends }] };
     const { topics } = await connection.response(calls.listOffsets, 5, draft);
@@ -39,7 +39,7 @@ export async function temporaryTopic(
   };
 }
 
-/** Makes a topic for one measurement, and removes it again. */
+/** Runs `use` with a temporary topic, and deletes the topic afterwards. */
 export async function withTopic<Result>(
   address: Address,
   options: TopicOptions,

@@ -18,7 +18,7 @@ export class WarmTools {
     return this.#java.pid;
   }
 
-  /** Gives what the tool has printed. No word may hold a space. */
+  /** Runs a tool and returns its output. Arguments must not contain spaces. */
   readonly run = async (className: string, words: readonly string[]): Promise<string> => {
     this.#java.write(`${[className, ...words].join(" ")}\n`);
     const lines: string[] = [];

@@ -1,10 +1,10 @@
-/** What a load has done in one turn. */
+/** The work that a load completed in one trial. */
 export interface Work {
-  /** Requests of a raw load, records of Kafka's tools. */
+  /** Number of requests for a raw load, or of records for Kafka's tools. */
   readonly count: number;
   readonly bytes: number;
   readonly seconds: number;
-  /** Of the load itself. */
+  /** CPU time of the load generator, not of the broker. */
   readonly cpuSeconds: number;
   readonly latencyMs?: { readonly average: number; readonly p99: number };
 }

@@ -1,7 +1,7 @@
-// Is loaded into a measured process by `--import`. At each SIGUSR2 it prints the longest time since
-// the last one in which the event loop did not come round, by the clock and by its thread's
-// processor time. Both are up to one tick too high.
-// Plain JavaScript, for stripping types would add to the memory that is measured.
+// Preloaded into a measured process with `--import`. On each SIGUSR2, it prints the longest
+// event-loop stall since the previous signal, in wall-clock time and in thread CPU time. Both
+// values can be up to one timer interval too high. It is plain JavaScript because type stripping
+// would add to the measured memory.
 import { writeFileSync } from "node:fs";
 
 /** If set, the result goes to this file. */

@@ -1,5 +1,5 @@
-// Is loaded into a measured process by `--import`, and costs nothing until a SIGUSR2. The next
-// SIGUSR2 writes the longest delay of the event loop in between, in ms, to LOOP_DELAY_FILE.
+// Preloaded into a measured process with `--import`. A SIGUSR2 starts monitoring the event loop.
+// The next one stops it, and writes the longest delay in ms to LOOP_DELAY_FILE.
 import { renameSync, writeFileSync } from "node:fs";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 

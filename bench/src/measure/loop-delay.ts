@@ -5,7 +5,7 @@ import { until } from "@naru/harness/waiting";
 
 const LIMIT_MS = 10_000;
 
-/** Watches the event loop of a Node process that is started with `env`. */
+/** Measures the event-loop delay of a Node process that was started with `env`. */
 export class LoopDelay {
   readonly #file = path.join(newFolder("bench-loop"), "longest");
   readonly env = {

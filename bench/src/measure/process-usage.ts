@@ -1,10 +1,10 @@
 import * as fs from "node:fs";
 
-/** Linux counts processor time in hundredths of a second (USER_HZ). */
+/** Linux reports CPU time in hundredths of a second (USER_HZ). */
 const TICKS_PER_SECOND = 100;
 const USER_TIME_AT = 11;
 
-/** User and system seconds that a process has used, all its threads together. */
+/** Returns the user and system CPU seconds of a process, summed over its threads. */
 export function cpuSecondsOf(pid: number): number {
   const { user, system } = cpuPartsOf(pid);
   return user + system;
@@ -12,13 +12,13 @@ export function cpuSecondsOf(pid: number): number {
 
 export function cpuPartsOf(pid: number): { user: number; system: number } {
   const stat = fs.readFileSync(`/proc/${pid}/stat`, "utf8");
-  // The name in brackets may hold spaces.
+  // The command name in parentheses may contain spaces.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   const seconds = (at: number): number => Number(fields[at]) / TICKS_PER_SECOND;
   return { user: seconds(USER_TIME_AT), system: seconds(USER_TIME_AT + 1) };
 }
 
-/** Memory that a process holds now, and the most it ever held, in MB. */
+/** Returns the current and peak RSS of a process, in MB. */
 export function memoryOf(pid: number): { nowMb: number; peakMb: number } {
   const status = fs.readFileSync(`/proc/${pid}/status`, "utf8");
   const megabytes = (name: string): number =>
@@ -26,10 +26,10 @@ export function memoryOf(pid: number): { nowMb: number; peakMb: number } {
   return { nowMb: megabytes("VmRSS"), peakMb: megabytes("VmHWM") };
 }
 
-/** Starts counting a process's processor time, to the nanosecond. The function gives seconds. */
+/** Returns a function that reports a process's CPU seconds since this call, with ns resolution. */
 export function countCpu(pid: number): () => number {
   const before = threadSeconds(pid);
-  // A thread that ends meanwhile is missed. The brokers keep theirs.
+  // Threads that exit in between are not counted. Broker threads are long-lived.
   return () =>
     [...threadSeconds(pid)].reduce((sum, [id, now]) => sum + now - (before.get(id) ?? 0), 0);
 }
@@ -41,13 +41,13 @@ function threadSeconds(pid: number): Map<string, number> {
       const figures = fs.readFileSync(`/proc/${pid}/task/${id}/schedstat`, "utf8");
       seconds.set(id, Number.parseInt(figures, 10) / 1e9);
     } catch {
-      // It has just ended.
+      // The thread has just exited.
     }
   }
   return seconds;
 }
 
-/** Seconds in which the machine's processors have worked, for processes or for the kernel. */
+/** Returns the CPU seconds used by the whole machine, in user and kernel mode. */
 export function machineCpuSeconds(): number {
   const [line = ""] = fs.readFileSync("/proc/stat", "utf8").split("\n");
   const [user, nice, system, , , irq, softIrq] = line.split(/ +/).slice(1).map(Number);

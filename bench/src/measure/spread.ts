@@ -1,4 +1,4 @@
-/** Values of one figure over the rounds. */
+/** The values of one metric across all rounds. */
 export class Spread {
   readonly #values: number[] = [];
 
@@ -13,7 +13,7 @@ export class Spread {
     return sorted.length % 2 === 1 ? upper : (sorted[middle - 1]! + upper) / 2;
   }
 
-  /** `median (min-max)`, in three digits that count. */
+  /** Formats as `median (min-max)`, with three significant digits. */
   toString(): string {
     if (this.#values.length === 0) return "-";
     const range = `${short(Math.min(...this.#values))}-${short(Math.max(...this.#values))}`;
@@ -21,7 +21,7 @@ export class Spread {
   }
 }
 
-/** Three digits that count. */
+/** Formats a number with three significant digits. */
 export function short(value: number): string {
   if (value === 0) return "0";
   const digits = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))));
@@ -32,7 +32,7 @@ export function short(value: number): string {
   });
 }
 
-/** Makes a Spread for each key that is asked for. */
+/** A map that creates a Spread on the first access to each key. */
 export class Spreads {
   readonly #byKey = new Map<string, Spread>();
 
@@ -44,7 +44,7 @@ export class Spreads {
   }
 }
 
-/** The value below which this share of all values lies. */
+/** Returns a percentile of the values. `share` is between 0 and 1. */
 export function percentile(values: readonly number[], share: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? Number.NaN;

@@ -17,12 +17,12 @@ interface Case {
   readonly kind: string;
   readonly name: string;
   readonly records: number;
-  /** Slow clients get fewer, or a round would take minutes. */
+  /** Lower record counts for slow clients, which would otherwise take minutes per round. */
   readonly fewer: Partial<Record<ClientName, number>>;
   readonly only?: readonly ClientName[];
 }
 
-/** Java's own tools, where they do the same. */
+/** The row for Kafka's perf tools, in the cases that they support. */
 const JAVA = "java";
 
 const cases: readonly Case[] = [
@@ -60,7 +60,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-/** Clients in JavaScript beside each other: a process each, taking turns. */
+/** Compares JavaScript clients. Each runs in its own process, in interleaved order. */
 export const clientsQuestion: Question = {
   name: "clients",
   about: "JavaScript clients: throughput and CPU with acks=all, 100 B values and 6 partitions",

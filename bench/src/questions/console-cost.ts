@@ -44,7 +44,7 @@ export const consoleCostQuestion: Question = {
   },
 };
 
-/** The disk is left out, for it would hide a difference. */
+/** Starts a broker that acknowledges from the page cache, since fsync would hide the overhead. */
 async function start(flags: readonly string[]): Promise<MeasuredBroker> {
   const [folder, port] = [newFolder("bench-naru"), await freePort()];
   const words = [

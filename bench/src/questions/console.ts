@@ -17,8 +17,8 @@ const searches = [
 ] as const;
 
 /**
- * In the page: the time of the frame after the first row of a table, and the kB that came until
- * then.
+ * Runs in the page. Resolves to the time of the frame after the first table row appears, and the kB
+ * transferred until then.
  */
 const UNTIL_DRAWN = `window.drawn = new Promise((resolve) => {
   const bytes = () => performance.getEntries().reduce((sum, e) => sum + (e.transferSize ?? 0), 0);
@@ -70,7 +70,7 @@ export const consoleQuestion: Question = {
     };
     const few = await row("overview", () => draw(""));
     await createManyTopics(kafka, { count: 10_000 });
-    // A change has the console look at once.
+    // A change made through the console triggers an immediate refresh of its topic list.
     await client.post("createTopic", { topic: "last" });
     report.table([
       ["first view", "ms", "kB"],

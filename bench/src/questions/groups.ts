@@ -23,12 +23,12 @@ const MEMBERS = 10;
 const COMMITTED_PARTITIONS = 6;
 const COMMIT_VERSION = 9;
 const LOAD = { connections: 10, depth: 20 };
-/** A commit on disk waits for a sync. */
+/** Lower than the heartbeat count, because a durable commit waits for an fsync. */
 const COMMITS = 20_000;
 const HEARTBEATS = 100_000;
 const PER = 100_000;
 
-/** Waiting that a setting asks for says nothing about a coordinator. */
+/** Disables the configured rebalance delays, so that only the coordinator's work is measured. */
 const settings = {
   "group.initial.rebalance.delay.ms": "0",
   "group.consumer.assignment.interval.ms": "0",

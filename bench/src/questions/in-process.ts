@@ -53,7 +53,7 @@ export const inProcessQuestion: Question = {
   },
 };
 
-/** So that what is counted is in use. */
+/** Forces a garbage collection, so that only live memory is measured. */
 function collectGarbage(): void {
   setFlagsFromString("--expose-gc");
   (runInNewContext("gc") as () => void)();

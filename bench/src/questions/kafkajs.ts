@@ -10,7 +10,7 @@ const READ_RECORDS = 1_000_000;
 const LIMIT_MS = 180_000;
 const columns = ["records/s", "records/CPU-s", "peak MB", "p50 ms", "p99 ms"];
 
-/** Confluent's client gets fewer records where it is slow, or a round would take minutes. */
+/** `fewer` is the record count for Confluent's client, which would take minutes per round. */
 const cases = [
   { kind: "1", name: "each send awaited", topic: "written", records: 4_000, fewer: 100 },
   {
@@ -30,7 +30,7 @@ const cases = [
   { kind: "eachBatch", name: "eachBatch", topic: "read", records: READ_RECORDS, fewer: 200_000 },
 ];
 
-/** The packages with KafkaJS's interface, each with its defaults, a process each, taking turns. */
+/** Compares KafkaJS-compatible packages with their defaults, each in its own process. */
 export const kafkajsQuestion: Question = {
   name: "kafkajs",
   about: "KafkaJS, @naru/kafkajs and Confluent's client with 100 B values and 6 partitions",

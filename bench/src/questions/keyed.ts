@@ -34,7 +34,7 @@ const LEGEND =
   "divided by the row's.";
 
 const NARU_WARM_UP_TURNS = 8;
-/** A cluster is warm when none of its last turns beats the best earlier one by this factor. */
+/** A cluster is warm when no recent trial beats the best earlier one by this factor. */
 const RISE = 1.05;
 const FLAT_TURNS = 12;
 
@@ -45,17 +45,17 @@ interface Plan {
   readonly client: "Naru" | "Java";
   readonly partitionCounts: readonly number[];
   readonly turnMs: number;
-  /** Maximum number of warm-up turns for Apache Kafka, whose JVM compiles slowly. */
+  /** Maximum number of warm-up trials for Apache Kafka, whose JIT compiler takes longer. */
   readonly kafkaWarmUpTurnsMax: number;
   readonly rounds: number;
 }
 
-/** One row for each partition count: a cluster, and the configuration of its topics. */
+/** A cluster and a topic configuration. The report has one row per variant and partition count. */
 interface Variant {
   readonly name: string;
   readonly cluster: Cluster;
   readonly configs: Readonly<Record<string, string>>;
-  /** Without it, the load uses Naru's client. */
+  /** The Java client. If undefined, the load uses Naru's client. */
   readonly java: JavaClient | undefined;
 }
 
@@ -132,7 +132,7 @@ async function stop({ kafka, processes }: Cluster): Promise<void> {
   await Promise.all(processes.map(remove));
 }
 
-/** Loads a cluster until its rate stops rising. Returns false if it still rose at the end. */
+/** Runs load until the cluster's throughput levels off. Returns false if it was still rising. */
 async function warmUp(
   variant: Variant,
   { turnsMax, turnMs }: { readonly turnsMax: number; readonly turnMs: number },
@@ -192,7 +192,7 @@ async function takeTurn(
   { cluster, load }: Target,
   durationMs: number,
 ): Promise<Record<(typeof COLUMNS)[number], number>> {
-  // The unsynced writes of the previous turn would slow down the syncs of this one.
+  // Unsynced writes from the previous trial would slow down the fsyncs of this one.
   await promisify(execFile)("sync");
   const brokers = cluster.processes.map(({ pid }) => countCpu(pid));
   const client = countCpu(load.pid);

@@ -21,14 +21,16 @@ const INTERVAL_MS = 100;
 const limits = { limitMs: 180_000 };
 const runtime = nodeRuntime();
 
-/** Records a second. */
+/** Throughput in records per second. */
 interface Rates {
   readonly whole?: number;
-  /** Without the warm-up: a tool's second half, or all that the lab and the benchmark count. */
+  /**
+   * Excludes the warm-up: the second half of a perf tool's run, or a result that already omits it.
+   */
   readonly warm: number;
 }
 
-/** Whether the lab's load and the look-alikes are as fast as the tools that they stand for. */
+/** Compares the throughput of the lab's load generator and Naru's perf tools with Kafka's tools. */
 export const labQuestion: Question = {
   name: "lab",
   about: "The lab's load generator compared with Kafka's perf tools, on 6 partitions",
@@ -75,7 +77,7 @@ export const labQuestion: Question = {
   },
 };
 
-/** Loads by name that follow each other on one fresh topic. */
+/** Named loads that run in sequence on one new topic. */
 type Turn = Record<string, () => Promise<Rates>>;
 
 function turnsOn(
@@ -130,7 +132,7 @@ async function produce(whose: Whose, broker: MeasuredBroker, payload: string): P
   return { whole: Number(whole?.[1]), warm: Number(warm?.[1]) };
 }
 
-/** Joining the group is not counted. */
+/** Runs a consumer perf tool. The rates exclude the time to join the group. */
 async function consume(whose: Whose, broker: MeasuredBroker): Promise<Rates> {
   const flags = ["--show-detailed-stats", `--reporting-interval=${INTERVAL_MS}`, "--hide-header"];
   const lines = (await perfTool(whose, "Consumer", broker, flags)).match(/^\d{4}-.*/gm) ?? [];

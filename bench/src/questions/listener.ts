@@ -21,11 +21,11 @@ interface Measuring {
   readonly broker: MeasuredBroker;
   readonly rounds: number;
   readonly spreads: Spreads;
-  /** The compiled program. */
+  /** Path of the compiled listener program. */
   readonly program: string;
 }
 
-/** What a call costs, what order by key is worth, and what waiting costs. */
+/** Measures listeners: CPU per handler call, throughput with key ordering, and idle cost. */
 export const listenerQuestion: Question = {
   name: "listener",
   about: "Listeners compared with KafkaJS's eachMessage: CPU, key ordering and idle cost",

@@ -9,7 +9,7 @@ import type { Question } from "../question.ts";
 
 const { network } = nodeRuntime();
 const LOGINS_PER_ROUND = 1_200;
-/** Two of each kind show how much names of one kind differ. */
+/** Two existing and two unknown users. Each pair shows the noise within its category. */
 const names = ["known-1", "known-2", "other-1", "other-2"];
 const steps = ["SCRAM, first message", "SCRAM, last message", "PLAIN"];
 
@@ -23,7 +23,7 @@ export const loginTimeQuestion: Question = {
       settings: { "connection.failed.authentication.delay.ms": "0" },
     });
     const spreads = new Spreads();
-    // Round 0 warms up and counts for nothing.
+    // Round 0 is a warm-up and is discarded.
     for (let round = 0; round <= rounds; round += 1) {
       const logins = new Spreads();
       for (let count = 0; count < LOGINS_PER_ROUND; count += 1) {
@@ -41,7 +41,7 @@ export const loginTimeQuestion: Question = {
   },
 };
 
-/** The microseconds of each step. */
+/** Authenticates with a wrong password, and returns the duration of each step in microseconds. */
 async function guess(address: string, name: string): Promise<number[]> {
   const times: number[] = [];
   const timed = async (talk: RawSession, message: string): Promise<string> => {

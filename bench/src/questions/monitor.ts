@@ -59,7 +59,7 @@ export const monitorQuestion: Question = {
   },
 };
 
-/** A record into each partition, and a commit of each group in its hundred. */
+/** Produces a record to every partition, and commits offsets for each group's 100 partitions. */
 async function moveAll(kafka: Kafka, offset: number): Promise<void> {
   await using producer = kafka.producer({ batchSize: 256, enableIdempotence: false });
   await producer.send(places.map((place) => ({ ...place, value: "x" })));

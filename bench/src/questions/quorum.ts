@@ -17,7 +17,10 @@ const PRODUCED_MB = 256;
 const MOVED_MB = 1_024;
 const THROTTLE_MB = 50;
 const VALUE = new Uint8Array(1_024);
-/** Brokers 1 to 3 are Java's, 4 to 6 ours. Each list of replicas leads in all its rotations. */
+/**
+ * Replica lists by setup. Brokers 1 to 3 are Apache Kafka, and 4 to 6 are Naru. Each rotation of a
+ * list becomes one partition's assignment.
+ */
 const teams: Readonly<Record<string, readonly (readonly number[])[]>> = {
   "Apache Kafka": [
     [1, 2, 3],
@@ -39,7 +42,7 @@ export const quorumQuestion: Question = {
   ask: (report, { rounds }) =>
     withBrokers(report, 3, async (nodes) => {
       const spreads = new Spreads();
-      // Round 0 warms up and counts for nothing.
+      // Round 0 is a warm-up and is discarded.
       for (let round = 0; round <= rounds; round += 1) {
         for (const [name, lists] of round % 2 === 0
           ? Object.entries(teams)
@@ -80,7 +83,7 @@ export const moveQuestion: Question = {
     }),
 };
 
-/** One controller of Apache Kafka, so many Java brokers, and as many of ours. */
+/** Runs `measure` on one Apache Kafka controller, `count` Java brokers and `count` Naru brokers. */
 async function withBrokers(
   report: Report,
   count: number,
@@ -116,7 +119,7 @@ async function newTopic(
 ): Promise<string> {
   const topic = `measured-${(topicCount += 1)}`;
   await createEverywhere(nodes, topic, assignment, configs);
-  // A follower may rest for a second before its first fetch.
+  // Wait for replication to start, since a follower's first fetch can be delayed by a second.
   await nodes.kafka
     .producer()
     .send(assignment.map((_, partition) => ({ topic, partition, value: VALUE })));

@@ -8,7 +8,7 @@ import { Spreads } from "../measure/spread.ts";
 import type { Question } from "../question.ts";
 
 const LOGS = 32;
-/** Of 256 KB each. */
+/** Batches per log. Each is 256 KB. */
 const BATCHES = 256;
 const THREADS = ["1", "2"];
 
@@ -21,7 +21,7 @@ export const recoveryQuestion: Question = {
     await fill(first);
     await first.kill();
     const spreads = new Spreads();
-    // Round 0 also syncs what was written, and counts for nothing.
+    // Round 0 is discarded, because it also syncs the data that `fill` wrote.
     for (let round = 0; round <= rounds; round += 1) {
       for (const threads of round % 2 === 0 ? THREADS : THREADS.toReversed()) {
         const startMs = performance.now();

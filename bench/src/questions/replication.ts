@@ -25,7 +25,7 @@ export const replicationQuestion: Question = {
     }
     for (const cluster of clusters)
       note(cluster, { "idle, MB": sum(cluster, (pid) => memoryOf(pid).nowMb) });
-    // Round 0 warms up and counts for nothing. Kills come last, since they leave a cold process.
+    // Round 0 is a warm-up and is discarded. Failover runs last, since a restarted broker is cold.
     for (let round = 0; round <= rounds; round += 1) {
       for (const cluster of round % 2 === 0 ? clusters : clusters.toReversed()) {
         const figures = await produce(cluster);

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import * as path from "node:path";
 import type { Question } from "../question.ts";
 
-/** A measurement of one part of ours, which runs as a script of its own. */
+/** Wraps a standalone script that measures one component of Naru. */
 function scriptQuestion(name: string, about: string): Question {
   return {
     name,

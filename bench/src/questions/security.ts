@@ -21,21 +21,21 @@ import type { Question } from "../question.ts";
 import { ONE_RECORD } from "../table/loads.ts";
 import { inTurns } from "../table/setting.ts";
 
-/** Turns are short and many: the machine's speed changes within seconds. */
+/** Many short trials, because the machine's speed varies within seconds. */
 const TURNS_A_ROUND = 8;
 const SMALL_TURN_MS = 100;
 const LARGE_TURN_MB = 16;
 const LARGE_REQUESTS_A_MB = 4;
 const LARGE_RECORD = { recordCount: 1, recordBytes: 2 ** 20 / LARGE_REQUESTS_A_MB };
 const WARM_ROUNDS = 3;
-/** The JVM needs many more requests than those rounds have until it has compiled its code. */
+/** The JVM's JIT compiler needs far more requests than the warm-up rounds send. */
 const KAFKA_WARM_MS = 25_000;
 const BARE = "bare Node";
 const KAFKA = "Apache Kafka";
 const columns = ["unbatched requests a CPU-second", "CPU ms a MB", "with TLS", "TLS more"] as const;
 const authorizer = {
   "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-  // Only topics get ACLs, so the node and the making of ACLs need no superuser.
+  // Only topics have ACLs, so neither the broker nor CreateAcls needs a super user.
   "allow.everyone.if.no.acl.found": "true",
 };
 
@@ -43,7 +43,7 @@ interface Side {
   readonly name: string;
   readonly broker: MeasuredBroker;
   readonly address: Address;
-  /** undefined on a broker without authorizer and TLS. */
+  /** Undefined if the broker runs without an authorizer and TLS. */
   readonly tlsPort: number | undefined;
 }
 
@@ -94,7 +94,7 @@ async function startBare(keys: TestKeys): Promise<Side> {
   return { name: BARE, broker, address: broker, tlsPort };
 }
 
-/** Ours by its command, else Apache Kafka; with keys it has ACLs and a second listener for TLS. */
+/** Starts Naru if `command` is given, else Apache Kafka. `keys` enables ACLs and a TLS listener. */
 async function start(name: string, command?: string, keys?: TestKeys): Promise<Side> {
   const [port, controllerPort, tlsPort] = [
     await freePort(),
@@ -119,7 +119,7 @@ async function start(name: string, command?: string, keys?: TestKeys): Promise<S
       : spawnBroker([command, "start", ...words], { port, folder });
   await using kafka = new Kafka({ bootstrapServers: `127.0.0.1:${port}`, logger: silentLogger });
   await until(name, 120_000, () => kafka.admin().describeCluster());
-  // A tenth of them names the measured topic by a prefix, for other users.
+  // A tenth of these ACLs match the measured topic by prefix, but for other users.
   const others = Array.from({ length: 9_999 }, (_, index) =>
     grant(`user${index}`, ["write"], { topic: index % 10 === 0 ? "measured-" : `topic${index}` }),
   );
@@ -162,7 +162,7 @@ async function oneRound(sides: readonly Side[], keys: TestKeys, spreads: Spreads
   }
 }
 
-/** The broker's CPU-seconds for a request, with five in flight. The handshake does not count. */
+/** Returns the broker's CPU-seconds per request, with five in flight, excluding the handshake. */
 async function secondsEach(
   { broker, address, tlsPort }: Side,
   requests: RawRequests,

@@ -106,7 +106,10 @@ class Subject {
     await this.#broker.kill();
   }
 
-  /** Includes connecting, finding the coordinator and initializing the group's state. */
+  /**
+   * Measures the time to a new group's first record. Includes connecting, finding the coordinator
+   * and initializing the group's state.
+   */
   async #join(row: string): Promise<void> {
     const name = `group-${this.#groupCount++}`;
     const set = { "share.auto.offset.reset": "earliest" };

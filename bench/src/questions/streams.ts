@@ -18,7 +18,7 @@ const KEYS_ON_DISK = 1_000_000;
 const guarantees = ["at_least_once", "exactly_once_v2"];
 const wordCounts = topic("word-counts", { key: serdes.string, value: serdes.long });
 
-/** Word count beside Kafka Streams, with state on disk. */
+/** Compares word count with Kafka Streams, using on-disk state stores. */
 export const streamsQuestion: Question = {
   name: "streams",
   about: "Word count compared with Kafka Streams, with both processing guarantees",
@@ -73,7 +73,10 @@ export const streamsQuestion: Question = {
   },
 };
 
-/** Our word count alone: Java holds results back for 30 s, and its tasks for 45 s after a kill. */
+/**
+ * Measures only Naru. Kafka Streams buffers results for 30 s, and takes 45 s to reassign tasks
+ * after a kill.
+ */
 export const streamsRestartQuestion: Question = {
   name: "streams-restart",
   about: "Word count with a million keys on disk: latency, and recovery after kill -9",
@@ -124,7 +127,7 @@ export const streamsRestartQuestion: Question = {
   },
 };
 
-/** A broker with the topics of word count, and a client that writes lines and reads counts. */
+/** A broker with the word count topics, and a client that produces lines and consumes counts. */
 class WordCountBench implements AsyncDisposable {
   readonly stateDir = newFolder("bench-streams");
   readonly bootstrap: string;
@@ -184,7 +187,7 @@ class WordCountBench implements AsyncDisposable {
     );
   }
 
-  /** Reads counts until they add up to so many words. */
+  /** Consumes counts until they add up to `total` words. */
   async counted(total: number, program: RunningProcess): Promise<void> {
     const counts = new Map<string | null, number>();
     for (let sum = 0; sum < total;) {
@@ -196,7 +199,7 @@ class WordCountBench implements AsyncDisposable {
     }
   }
 
-  /** The time from sending a new word to reading its count. */
+  /** Returns the time from producing a new word to consuming its count. */
   async resultMs(word: string): Promise<number> {
     const beganMs = performance.now();
     await this.#producer.send({ topic: "lines", key: word, value: word });

@@ -89,7 +89,7 @@ function byPerfTest(load: Record<"transactionMs" | "records" | "recordBytes", nu
   const columns = ["records/s", RATE, "records each", "ms in each commit", "CPU-s", COST] as const;
   return {
     name: `transactions of ${transactionMs} ms, ${records.toLocaleString("en")} x ${recordBytes} B`,
-    // Then each transaction leaves one marker in the topic, by which they can be counted.
+    // With one partition, each transaction writes one marker, so the end offset gives their count.
     partitions: 1,
     columns,
     async measure(broker) {

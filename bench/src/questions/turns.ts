@@ -4,20 +4,20 @@ import { memoryOf } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
 
-/** What each case finds when it is its broker's turn. */
+/** The topic that is created for each trial. */
 export const MEASURED_TOPIC = "measured";
 
-/** One table of a report: the same measurement of each broker. */
+/** One measurement that runs against each broker and produces one table in the report. */
 export interface Case {
   readonly name: string;
-  /** Of the topic that is made for one turn. */
+  /** Partition count of the topic that is created for each trial. */
   readonly partitions: number;
   readonly columns: readonly string[];
-  /** A figure for each column. */
+  /** Returns a value for each column. */
   measure(broker: MeasuredBroker, round: number): Promise<Record<string, number>>;
 }
 
-/** Asks every case of every broker in turns, and reports figures and memory. */
+/** Runs every case against every broker in interleaved order, and reports results and memory. */
 export async function askInTurns(
   report: Report,
   what: {
@@ -28,7 +28,7 @@ export async function askInTurns(
 ): Promise<void> {
   const { running, cases, rounds } = what;
   const spreads = new Spreads();
-  // Round 0 warms up and counts for nothing.
+  // Round 0 is a warm-up and is discarded.
   for (let round = 0; round <= rounds; round += 1) {
     for (const each of cases) {
       for (const { contestant, broker } of round % 2 === 0 ? running : running.toReversed()) {

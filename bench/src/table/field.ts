@@ -17,26 +17,26 @@ const CALM_STEP_MS = 30;
 const CALM_STEPS_MAX = 12;
 const CALM_CORES = 0.15;
 
-/** Deleted topics go at once, and a group forms without a wait. */
+/** Deletes segment files immediately, and disables the initial rebalance delay. */
 const settings = { "log.segment.delete.delay.ms": "0", "group.initial.rebalance.delay.ms": "0" };
 
-/** A contestant in one load. */
+/** A broker and the topic that it uses for one load. */
 interface Player {
   readonly name: string;
   readonly broker: MeasuredBroker;
   readonly topic: string;
 }
 
-/** The brokers side by side, from the first load to the last. Whoever has no turn is idle. */
+/** The brokers under test. All keep running across loads, and only one is loaded at a time. */
 export class Field {
   readonly brokers = new Map<string, MeasuredBroker>();
-  /** undefined without Java. */
+  /** Undefined if Apache Kafka is not part of the run. */
   readonly tools: WarmTools | undefined;
-  /** Every load so far. */
+  /** The results of all loads so far. */
   readonly measured: Measured[] = [];
   readonly #setting: Setting;
   readonly #delays = { broker: new LoopDelay(), idle: new LoopDelay() };
-  /** It shows what delays the machine itself causes. */
+  /** An idle Node process, as a baseline for event-loop delays caused by the machine. */
   readonly #idle = new RunningProcess(process.execPath, ["--eval", "process.stdin.resume()"], {
     env: this.#delays.idle.env,
   });
@@ -57,12 +57,12 @@ export class Field {
     return field;
   }
 
-  /** A topic's name that no broker has seen. */
+  /** Returns an unused topic name. */
   newTopic(): string {
     return `measured-${(this.#topicCount += 1)}`;
   }
 
-  /** Each contestant has a turn that warms it up, and then one in every round. */
+  /** Runs a load against each broker: one warm-up trial, then one trial per round. */
   async measure(load: Load): Promise<Measured> {
     const { rounds, longRounds, progress } = this.#setting;
     progress(load.name);
@@ -84,7 +84,7 @@ export class Field {
     return measured;
   }
 
-  /** Waits a little for those who still compile, collect garbage or delete files. */
+  /** Waits briefly for JIT compilation, garbage collection and file deletion to finish. */
   async calm(): Promise<void> {
     const pids = [...this.brokers.values(), this.tools].flatMap((each) => each?.pid ?? []);
     for (let step = 0; step < CALM_STEPS_MAX; step += 1) {
@@ -121,7 +121,7 @@ export class Field {
     return players;
   }
 
-  /** In a turn of its own, since watching the event loop costs processor time. */
+  /** Runs a separate trial, because monitoring the event loop uses CPU time. */
   async #longestTurnMs(load: Load, player: Player): Promise<number> {
     const ends = [
       this.#delays.broker.watch(player.broker.pid),
@@ -143,7 +143,7 @@ async function takeTurn(load: Load, player: Player, measured: Measured): Promise
   measured.add(player.name, work, { broker, machine: machineCpuSeconds() - machineSeconds });
 }
 
-/** Kills a broker, and deletes its folder. */
+/** Kills a broker and deletes its data directory. */
 export async function remove(broker: MeasuredBroker): Promise<void> {
   await broker.kill();
   removeFolder(broker.folder);

@@ -1,6 +1,6 @@
 import { Spread } from "../measure/spread.ts";
 
-/** The names under which contestants stand in a figure. */
+/** The contestant names that are used as keys in a Figure. */
 export const OURS = "Naru";
 export const OURS_AGAIN = "Naru again";
 export const BEFORE = "Naru before";
@@ -8,11 +8,11 @@ export const KAFKA = "Kafka";
 export const KAFKA_FLUSHING = "Kafka, flush.messages=1";
 export const LIMIT = "the limit";
 
-/** One quantity: the values of each contestant, a value a round. */
+/** One metric, with one value per contestant and round. */
 export class Figure {
   readonly #values = new Map<string, number[]>();
 
-  /** The ratios of two figures, round by round. */
+  /** Divides one figure by another, round by round. */
   static ratio(dividend: Figure, divisor: Figure): Figure {
     const ratios = new Figure();
     for (const [name, values] of dividend.#values) {
@@ -26,7 +26,7 @@ export class Figure {
     this.#values.set(name, [...(this.#values.get(name) ?? []), value]);
   }
 
-  /** The values of these contestants together. Without any, the median is NaN. */
+  /** Returns the combined values of the named contestants. The median is NaN if there are none. */
   of(...names: readonly string[]): Spread {
     const spread = new Spread();
     for (const value of names.flatMap((name) => this.#values.get(name) ?? [])) spread.add(value);

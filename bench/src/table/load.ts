@@ -3,35 +3,35 @@ import type { Work } from "../load/work.ts";
 import { Figure } from "./figure.ts";
 import type { Row } from "./row.ts";
 
-/** Where a load runs, and for how long. */
+/** The target and relative length of one trial of a load. */
 export interface Turn {
   readonly broker: MeasuredBroker;
   readonly topic: string;
-  /** 1 for a turn that counts, less for one that warms up. */
+  /** Scales the trial's length: 1 for a measured trial, less for a warm-up. */
   readonly share: number;
 }
 
-/** What the contestants take turns at, each on a topic of its own. */
+/** A workload that runs against each contestant, on a separate topic. */
 export interface Load {
   readonly name: string;
   /** Default: 1. */
   readonly partitions?: number;
-  /** Who takes part beside Naru and Kafka. */
+  /** Additional contestants besides Naru and Kafka. */
   readonly others?: readonly string[];
-  /** Whether the processor time of the whole machine is counted, too, until all is on disk. */
+  /** Whether to also measure the whole machine's CPU time, including writeback to disk. */
   readonly countsMachine?: boolean;
-  /** Its turns are long: the quick table has only one of them. */
+  /** Whether trials take long. The quick table runs only one round of such a load. */
   readonly isLong?: boolean;
   prepare?(turn: Turn): Promise<unknown>;
   run(turn: Turn): Promise<Work>;
 }
 
-/** A turn of a raw load lasts so long. */
+/** Duration of one trial of a raw load. */
 export const TURN_MS = 500;
 const BOUND_SHARE = 0.9;
 const MB = 2 ** 20;
 
-/** What the turns of one load came to. */
+/** The results of all trials of one load. */
 export class Measured {
   readonly name: string;
   readonly perSecond = new Figure();
@@ -43,7 +43,7 @@ export class Measured {
   readonly mbPerMachineSecond = new Figure();
   readonly averageMs = new Figure();
   readonly p99Ms = new Figure();
-  /** Cores that the broker and the load kept busy. */
+  /** Average number of cores used by the broker and by the load generator. */
   readonly brokerCores = new Figure();
   readonly loadCores = new Figure();
   readonly memoryMb = new Figure();
@@ -53,7 +53,7 @@ export class Measured {
     this.name = name;
   }
 
-  /** A row of one of its figures, without an aim. */
+  /** Returns a table row for one of the figures, without a target. */
   row(unit: string, figure: Figure): Row {
     const loadCores = this.loadCores.ours.median;
     const isLoadBound = loadCores > BOUND_SHARE && loadCores > this.brokerCores.ours.median;
@@ -69,7 +69,7 @@ export class Measured {
     this.mbPerSecond.add(name, megabytes / seconds);
     this.mbPerCpuSecond.add(name, megabytes / cpuSeconds.broker);
     this.cpuMsPerMb.add(name, (cpuSeconds.broker * 1e3) / megabytes);
-    // The machine's time is counted in coarse ticks, and cannot be less than the broker's.
+    // Machine CPU time has coarse resolution, so the broker's time is used as a lower bound.
     const machineSeconds = Math.max(cpuSeconds.machine - work.cpuSeconds, cpuSeconds.broker);
     this.mbPerMachineSecond.add(name, megabytes / machineSeconds);
     this.brokerCores.add(name, cpuSeconds.broker / seconds);

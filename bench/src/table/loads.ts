@@ -14,7 +14,7 @@ import { type Load, TURN_MS } from "./load.ts";
 
 const MB = 2 ** 20;
 
-/** Batches of 16 KiB, as Kafka's producer fills them. */
+/** Shapes for 16 KiB batches, the default `batch.size` of Kafka's producer. */
 export const SMALL_RECORDS: BatchShape = { recordCount: 148, recordBytes: 100 };
 export const LARGE_RECORDS: BatchShape = { recordCount: 15, recordBytes: 1_024 };
 export const ONE_RECORD: BatchShape = { recordCount: 1, recordBytes: 100 };
@@ -22,7 +22,7 @@ export const ONE_RECORD: BatchShape = { recordCount: 1, recordBytes: 100 };
 interface Concurrency {
   /** Default: 4. */
   readonly connections?: number;
-  /** Default: 5, as Kafka's producer. */
+  /** Requests in flight per connection. Default: 5, as in Kafka's producer. */
   readonly depth?: number;
 }
 
@@ -34,7 +34,7 @@ export function rawProduce(
   return {
     name,
     partitions,
-    // Every partition is written once, so that a new topic's files are open.
+    // Write to every partition once, so that the new topic's files are open.
     prepare: ({ broker, topic }) =>
       rawLoad(broker, produceRequests(topic, options), {
         connections: 1,
@@ -46,7 +46,7 @@ export function rawProduce(
   };
 }
 
-/** Writes `writtenMb`, and reads the first `readMb` of them over and over. */
+/** Returns a load that produces `writtenMb` MB, then repeatedly fetches the first `readMb` MB. */
 export function rawFetch(
   name: string,
   options: BatchShape & { readonly writtenMb: number; readonly readMb: number },
@@ -87,7 +87,7 @@ export function rawCommits(name: string, groupCount: number): Load {
   };
 }
 
-/** kafka-producer-perf-test. */
+/** Returns a load that runs kafka-producer-perf-test. */
 export function toolProduce(
   name: string,
   tools: WarmTools,

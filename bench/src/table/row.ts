@@ -1,10 +1,10 @@
 import { short } from "../measure/spread.ts";
 import { BEFORE, type Figure, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
 
-/** Our two brokers may differ by this share before their row is called noisy. */
+/** A row is marked noisy if the two identical Naru brokers differ by more than this fraction. */
 const NOISY_SHARE = 0.2;
 
-/** A bound on ours divided by the peer's; with `isAbsolute`, on ours itself. */
+/** A bound on Naru's value divided by the peer's, or with `isAbsolute`, on Naru's value itself. */
 export type Aim = ({ readonly atLeast: number } | { readonly atMost: number }) & {
   readonly isAbsolute?: true;
 };
@@ -16,7 +16,7 @@ export interface Row {
   /** Default: Kafka. */
   readonly peer?: string;
   readonly aim?: Aim;
-  /** The load needed a whole core, so the broker had time to spare. */
+  /** Whether the load generator saturated a core, and so was the bottleneck. */
   readonly isLoadBound?: boolean;
 }
 
@@ -40,7 +40,7 @@ export function cellsOf(row: Row): string[] {
   ];
 }
 
-/** "-" without an aim, or without the peer that it needs. */
+/** Returns "-" if the row has no target, or if the peer was not measured. */
 export function verdictOf({ figure, peer = KAFKA, aim }: Row): Verdict {
   const isAbsolute = aim?.isAbsolute === true;
   const found = figure.ours.median / (isAbsolute ? 1 : figure.of(peer).median);
@@ -65,7 +65,7 @@ function fraction(ratio: number): string {
   return ratio > 0 && ratio < 0.1 ? `1/${Math.round(1 / ratio)}` : short(ratio);
 }
 
-/** Whether ours and the peer's lie no farther apart than our two brokers do. */
+/** Returns whether Naru and the peer differ by no more than the two identical Naru brokers do. */
 function isSame(figure: Figure, peer: string): boolean {
   return Math.abs(figure.ours.median - figure.of(peer).median) <= noiseOf(figure);
 }

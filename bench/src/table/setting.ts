@@ -1,21 +1,23 @@
 import type { Contestant } from "../brokers/measured-broker.ts";
 
-/** How the table is measured. */
+/** The configuration of one run of the table. */
 export interface Setting {
-  /** By their names in a figure, ours first. Those that are missing here are left out. */
+  /** Keyed by their names in a Figure, with Naru first. Unavailable brokers are omitted. */
   readonly contestants: ReadonlyMap<string, Contestant>;
-  /** The checkout of "Naru before". */
+  /** Path of the baseline checkout ("Naru before"), from NARU_BENCH_BESIDE. */
   readonly before: string | undefined;
   readonly rounds: number;
-  /** Of what takes seconds each time. */
+  /** Number of rounds for measurements that take several seconds each. */
   readonly longRounds: number;
-  /** The sizes of a growing row that are measured. */
+  /** Selects the sizes to measure in the growth rows. */
   readonly sizesOf: <Size>(all: readonly Size[]) => readonly Size[];
-  /** Says what is measured now. */
+  /** Prints the name of the current measurement. */
   readonly progress: (what: string) => void;
 }
 
-/** All of them once a round. Every second round goes backwards, so that a drift hits all alike. */
+/**
+ * Repeats `all` once per round. Alternate rounds are reversed, so that drift affects all equally.
+ */
 export function inTurns<Each>(all: readonly Each[], rounds: number): Each[] {
   return Array.from({ length: rounds }, (_, round) =>
     round % 2 === 0 ? all : all.toReversed(),

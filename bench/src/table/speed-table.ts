@@ -19,7 +19,7 @@ import { cellsOf, head, type Row, verdictOf } from "./row.ts";
 import type { Setting } from "./setting.ts";
 import { warmUp } from "./warm-up.ts";
 
-/** The parts that share running brokers. "start" comes before them. */
+/** The parts that share a set of running brokers. The "start" part runs before them. */
 const loadedParts: Readonly<
   Record<string, (field: Field, setting: Setting) => AsyncIterable<Row>>
 > = {
@@ -41,13 +41,13 @@ fetches have 2 with 1, commits 20 with 1.`;
 
 export interface TableOptions {
   readonly isQuick: boolean;
-  /** In place of the usual number. */
+  /** Overrides the default number of rounds. */
   readonly rounds: number | undefined;
   readonly parts: readonly string[];
   readonly hasKafka: boolean;
 }
 
-/** Asks every question of broker and client that has an aim, and reports them as one table. */
+/** Runs every broker and client measurement that has a target, and reports them in one table. */
 export async function speedTable(report: Report, options: TableOptions): Promise<void> {
   const setting = await settingOf(report, options);
   const rows = options.parts.includes("start") ? await startRows(setting) : [];
@@ -99,7 +99,9 @@ async function settingOf(report: Report, options: TableOptions): Promise<Setting
   };
 }
 
-/** What is watched under every load. */
+/**
+ * Returns rows for the highest memory use and the longest event-loop iteration across all loads.
+ */
 function worstRows(loads: readonly Measured[]): Row[] {
   return (
     [

@@ -14,7 +14,7 @@ import {
   toolProduce,
 } from "./loads.ts";
 
-/** The rate still rises while a pass beats the best one before it by this factor. */
+/** Throughput is still rising if a pass beats the best earlier pass by this factor. */
 const RISE = 1.05;
 const FLAT_PASSES = 3;
 const PASSES_MAX = 30;
@@ -28,8 +28,8 @@ const rawLoads: readonly Load[] = [
 ];
 
 /**
- * Loads a broker until its requests a CPU-second no longer rise: V8 compiles as it goes, as the JVM
- * does. Gives a sentence for the report.
+ * Runs load until the broker's requests per CPU-second level off, since both V8 and the JVM compile
+ * just in time. Returns a line for the report.
  */
 export async function warmUp(field: Field, name: string): Promise<string> {
   const broker = field.brokers.get(name)!;
@@ -37,7 +37,7 @@ export async function warmUp(field: Field, name: string): Promise<string> {
   const rates: number[] = [];
   const isFlat = (): boolean =>
     Math.max(...rates.slice(-FLAT_PASSES)) < RISE * Math.max(...rates.slice(0, -FLAT_PASSES));
-  // Ours is compiled after a few seconds, and a pass that rises by chance would only cost time.
+  // Naru is warm after a few seconds, so later increases are noise and would only waste time.
   const passesMax = name === KAFKA ? PASSES_MAX : OUR_PASSES_MAX;
   while (rates.length < passesMax && !isFlat()) rates.push(await pass(field, broker));
   const seconds = Math.round((performance.now() - startMs) / 1_000);
@@ -46,7 +46,7 @@ export async function warmUp(field: Field, name: string): Promise<string> {
   return `${name} was warmed up for ${seconds} s: its rate became ${rise} times the first${end}.`;
 }
 
-/** Kafka's tool speaks newer versions than the raw loads, and its own JVM gets warm, too. */
+/** Adds Kafka's perf tool, which uses newer API versions than the raw loads. Also warms its JVM. */
 function toolLoad(tools: WarmTools): Load {
   const producer = { acks: "1", "batch.size": "4096" };
   return toolProduce("tool", tools, {
@@ -57,7 +57,7 @@ function toolLoad(tools: WarmTools): Load {
   });
 }
 
-/** The geometric mean of the loads' requests a CPU-second. */
+/** Runs each load once, and returns the geometric mean of the requests per CPU-second. */
 async function pass(field: Field, broker: MeasuredBroker): Promise<number> {
   const loads = field.tools === undefined ? rawLoads : [...rawLoads, toolLoad(field.tools)];
   await using stack = new AsyncDisposableStack();

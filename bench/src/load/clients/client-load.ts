@@ -1,17 +1,17 @@
-/** What a client of the comparison does, in its own ways. Keys have 8 bytes, values 100. */
+/** An adapter for one of the compared clients. Keys are 8 bytes and values are 100 bytes. */
 export interface MeasuredClient {
-  /** One record a call: resolves when it is acknowledged by all. */
+  /** Sends one record with `acks=all`, and resolves when it is acknowledged. */
   send(key: string, value: Buffer): Promise<unknown>;
-  /** Many records in one call. */
+  /** Sends several records in one call. */
   sendMany(keys: readonly string[], value: Buffer): Promise<unknown>;
-  /** Reads from the start by batches where it can, until `take` has seen enough. */
+  /** Consumes from the beginning, in batches if supported, until `take` returns true. */
   consume(take: Take): Promise<void>;
-  /** The same, record by record; only of clients whose batches are another way. */
+  /** Like `consume`, but one record at a time. Only for clients with a separate API for that. */
   consumeEach?(take: Take): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Is shown each value; true when that was the last one. */
+/** Called with each consumed value. Returns true to stop consuming. */
 export type Take = (value: Buffer | string | null) => boolean;
 
 export type OpenClient = (bootstrap: string, topic: string) => Promise<MeasuredClient>;
@@ -31,12 +31,12 @@ export async function loadClient(name: ClientName): Promise<OpenClient> {
   return (await modules[name]()).open;
 }
 
-/** What one process found out. */
+/** The measurements of one client process. */
 export interface ClientFigures {
   readonly seconds: number;
   readonly cpuSeconds: number;
   readonly rssMb: number;
-  /** Of single sends, in milliseconds. */
+  /** Latency of single sends, in milliseconds. */
   readonly p50?: number;
   readonly p99?: number;
 }

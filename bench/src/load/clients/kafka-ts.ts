@@ -8,7 +8,7 @@ export const open: OpenClient = async (bootstrap, topic) => {
     bootstrapServers: [{ host, port: Number(port) }],
   });
   const producer = kafka.createProducer({});
-  // It takes and gives text alone.
+  // kafka-ts supports only string values.
   const text = "x".repeat(100);
   return {
     send: (key, value) =>

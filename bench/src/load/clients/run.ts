@@ -1,4 +1,4 @@
-// One client and one case in a process of its own; prints ClientFigures as JSON.
+// Runs one case with one client in its own process, and prints ClientFigures as JSON.
 //   node --conditions=@naru/source bench/src/load/clients/run.ts CLIENT CASE BOOTSTRAP TOPIC COUNT
 import { memoryOf } from "../../measure/process-usage.ts";
 import { percentile } from "../../measure/spread.ts";
@@ -27,17 +27,17 @@ const open = await loadClient(name as ClientName);
 const client = await open(bootstrap, topic);
 const figures = await measure(client);
 console.log(JSON.stringify(figures));
-// A group of one needs no goodbye, which takes some clients seconds.
+// Consumers exit without leaving their single-member group, which takes some clients seconds.
 if (isProducing) await client.close();
 process.exit(0);
 
 async function measure(measured: MeasuredClient): Promise<ClientFigures> {
   const latencies: number[] = [];
-  // Connections and compiled code are there before the clock runs.
+  // Warm up the connections and the JIT compiler before timing starts.
   if (isProducing) await produce(measured, Math.min(count / 2, 20_000), latencies);
   latencies.length = 0;
   let [cpu, startMs] = [process.cpuUsage(), performance.now()];
-  // Reading counts from the first record on, as in Java's tool: joining the group is left out.
+  // As in Java's tool, timing starts at the first record, which excludes joining the group.
   const onFirst = (): void => {
     [cpu, startMs] = [process.cpuUsage(), performance.now()];
   };
@@ -83,7 +83,7 @@ async function produce(
   await Promise.all(Array.from({ length: workers }, work));
 }
 
-/** Looks at each value, as a program would. */
+/** Returns a callback that counts records and accesses each value, as an application would. */
 function counting(onFirst: () => void): Take {
   let read = 0;
   let bytes = 0;
@@ -95,7 +95,7 @@ function counting(onFirst: () => void): Take {
   };
 }
 
-/** From `send` to the consumer's code, at a calm pace; the first ones warm up. */
+/** Measures the latency from `send` to the consumer at a low rate. The first fifth is warm-up. */
 async function live(measured: MeasuredClient, latencies: number[]): Promise<void> {
   const own = `${process.pid} `;
   const progress = { seen: 0 };
@@ -107,7 +107,7 @@ async function live(measured: MeasuredClient, latencies: number[]): Promise<void
     if (progress.seen > count / 5) latencies.push(performance.now() - sentAtMs);
     return progress.seen === count;
   });
-  // The group has formed once a first record has come.
+  // Send until the first record arrives, which shows that the consumer has joined its group.
   while (progress.seen === 0) {
     await measured.send("first", Buffer.from(`${own}${performance.now()}`));
     await new Promise((resolve) => setTimeout(resolve, 50));

@@ -1,4 +1,5 @@
-// Starts brokers in memory, and prints the milliseconds to each one's first record as JSON.
+// Starts in-memory brokers, and prints each one's time to the first record as JSON, in
+// milliseconds.
 import { startBroker } from "@naru/broker";
 import { untilAcknowledged } from "../serving.ts";
 

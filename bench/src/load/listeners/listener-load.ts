@@ -1,15 +1,15 @@
-/** A program of the comparison. */
+/** The programs that the listener benchmark compares. */
 export type ListenerKind =
-  /** A handler that does nothing. */
+  /** A Naru listener with an empty handler. */
   | "naru"
-  /** The same with KafkaJS's `eachMessage`. */
+  /** An empty handler in KafkaJS's `eachMessage`. */
   | "kafkajs"
-  /** A handler that waits, with keys side by side. */
+  /** A handler that sleeps, with different keys processed concurrently. */
   | "by-key"
-  /** Many listeners without records. */
+  /** Many listeners on topics that receive no records. */
   | "idle";
 
-/** What one process found out. */
+/** The measurements of one listener process. */
 export interface ListenerFigures {
   readonly seconds: number;
   readonly cpuSeconds: number;

@@ -1,4 +1,4 @@
-// One program with listeners, in a process of its own; prints ListenerFigures as JSON.
+// Runs one listener program in its own process, and prints ListenerFigures as JSON.
 //   node --conditions=@naru/source bench/src/load/listeners/run.ts KIND BOOTSTRAP TOPIC COUNT
 import { Kafka } from "@naru/client";
 import { KafkaListeners, type ListenerOptions } from "@naru/listener";
@@ -51,7 +51,7 @@ async function listen(options: ListenerOptions, work: () => Promise<void>): Prom
 }
 
 async function eachMessage(): Promise<void> {
-  // Not where others are measured.
+  // Imported lazily, so that KafkaJS does not affect the other programs' measurements.
   const { default: kafkaJs } = await import("kafkajs");
   const kafka = new kafkaJs.Kafka({ brokers: [bootstrap], logLevel: kafkaJs.logLevel.NOTHING });
   const reader = kafka.consumer({ groupId });
@@ -66,7 +66,7 @@ async function eachMessage(): Promise<void> {
   );
 }
 
-/** `count` listeners with four retry topics each, that nobody writes to. */
+/** Runs `count` listeners, each with four retry topics, on topics that receive no records. */
 async function idle(): Promise<void> {
   const kafka = new Kafka({ bootstrapServers: bootstrap });
   const listeners = new KafkaListeners(kafka);
@@ -82,7 +82,9 @@ async function idle(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, IDLE_MS));
 }
 
-/** Counts from the first call on: a broker lets the first member of a group wait for others. */
+/**
+ * Resolves after `count` calls. Timing starts at the first, to exclude the initial rebalance delay.
+ */
 function called(start: (countOne: () => void) => Promise<unknown>): Promise<void> {
   return new Promise((resolve, reject) => {
     let calls = 0;

@@ -24,7 +24,8 @@ function forward(
   { delayMs, firstMs }: { readonly delayMs: number; readonly firstMs: number },
 ): void {
   const queue: { readonly dueMs: number; readonly chunk: Buffer | undefined }[] = [];
-  // Node's timers can be a millisecond early, which is a whole one-way delay at 2 ms.
+  // Node's timers can fire a millisecond early, which is the whole one-way delay of a 2 ms round
+  // trip.
   const deliver = (): void => {
     while (queue.length > 0 && queue[0]!.dueMs <= performance.now()) {
       const { chunk } = queue.shift()!;

@@ -9,7 +9,7 @@ const value = Buffer.alloc(1_024, "x");
 const keys = Array.from({ length: recordsPerSend }, () => "key");
 const open = await loadClient(name as ClientName);
 
-// The first pass compiles the code. It has its own topic, and is not reported.
+// The first pass warms up the JIT compiler. It has its own topic, and is not reported.
 await measure(`${topic}-warm-up`);
 console.log(JSON.stringify(await measure(topic)));
 process.exit(0);

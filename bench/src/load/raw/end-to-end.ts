@@ -11,8 +11,9 @@ const REQUESTS_PER_SECOND_MAX = 1_000;
 const LATEST = -1;
 
 /**
- * Writes records at a steady rate, whatever the broker answers, while a Fetch waits for them. A
- * latency is the time from the write of a request to the response that brings its records.
+ * Measures end-to-end latency. Produces at a fixed rate, without waiting for responses, while a
+ * consumer long-polls. Each latency runs from writing a Produce request to receiving the Fetch
+ * response that contains its records.
  */
 export async function endToEnd(
   address: Address,

@@ -10,21 +10,21 @@ export interface RawLoadOptions {
   readonly connections: number;
   /** Requests in flight on each connection. */
   readonly depth: number;
-  /** No more are sent after this time, or after so many. */
+  /** Sending stops after `ms` milliseconds or `count` requests, whichever comes first. */
   readonly ms?: number;
   readonly count?: number;
-  /** The certificate to trust, on a listener with TLS. */
+  /** The certificate to trust. If set, the connections use TLS. */
   readonly ca?: string | undefined;
-  /** Called when all connections stand, before the first request. */
+  /** Called when all connections are established, before the first request. */
   readonly onConnected?: () => void;
 }
 
-/** All connections read into it: a response is dealt with before the next read. */
+/** Shared by all connections, because each read is processed before the next one starts. */
 const readBuffer = Buffer.allocUnsafeSlow(1_048_576);
 
 /**
- * Repeats prepared requests in a circle, and reads of each response only its length and its error
- * code. Rejects at the first error.
+ * Sends prepared requests round-robin, and parses only the length and the error code of each
+ * response. Rejects on the first error.
  */
 export async function rawLoad(
   address: Address,
@@ -55,7 +55,7 @@ export async function rawLoad(
   }
 }
 
-/** What the connections of one load share. */
+/** State shared by the connections of one load. */
 interface Run {
   readonly requests: RawRequests;
   sentCount: number;
@@ -67,10 +67,10 @@ class RawStream {
   readonly socket: net.Socket;
   readonly #run: Run;
   readonly #done = Promise.withResolvers<void>();
-  /** The beginning of the response that is being read, up to its error code. */
+  /** The start of the current response, up to and including its error code. */
   readonly #head: Buffer;
   #headBytes = 0;
-  /** Of that response, behind its head. */
+  /** Bytes of the current response that remain to be skipped after `#head`. */
   #restBytes = 0;
   #underWay = 0;
 

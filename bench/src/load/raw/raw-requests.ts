@@ -4,7 +4,7 @@ import { requestFrame } from "@naru/harness/wire/connection";
 import { groupCalls } from "@naru/harness/wire/group-calls";
 import { batchOf } from "@naru/harness/wire/topic";
 
-/** The last versions that name a topic by its name. */
+/** The last versions that identify a topic by name rather than by id. */
 export const PRODUCE_VERSION = 12;
 export const FETCH_VERSION = 12;
 const COMMIT_VERSION = 9;
@@ -14,9 +14,9 @@ const TIMEOUT_MS = 30_000;
 /** Prepared requests of one kind, each for one partition. */
 export interface RawRequests {
   readonly frames: readonly Uint8Array[];
-  /** Where a response's frame has the partition's error code. */
+  /** Position of the partition's error code in a response frame. */
   readonly errorAt: number;
-  /** The bytes of values in a request. Where it is 0, those of the responses count. */
+  /** Payload bytes per request. If 0, throughput is computed from the response bytes. */
   readonly valueBytes: number;
 }
 
@@ -40,12 +40,12 @@ export function produceRequests(
   return { frames, errorAt: errorAt(topic, 0), valueBytes: recordCount * recordBytes };
 }
 
-/** A megabyte from each of these offsets. */
+/** Returns one Fetch request of 1 MiB for each offset. */
 export function fetchRequests(topic: string, offsets: readonly number[]): RawRequests {
   const frames = offsets.map((offset) =>
     requestFrame(calls.fetch, FETCH_VERSION, fetchFrom(topic, offset), 0),
   );
-  // Throttle time, error code and session id stand before the topics.
+  // The throttle time, error code and session id precede the topics.
   return { frames, errorAt: errorAt(topic, 10), valueBytes: 0 };
 }
 
@@ -57,7 +57,7 @@ export function fetchFrom(
   return { maxWaitMs: 500, minBytes: 1, maxBytes: FETCH_BYTES, topics: [{ topic, partitions }] };
 }
 
-/** An offset of partition 0 for each group. */
+/** Returns one OffsetCommit request per group, each for partition 0. */
 export function commitRequests(topic: string, groupIds: readonly string[]): RawRequests {
   const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: "" }];
   const frames = groupIds.map((groupId) => {
@@ -67,7 +67,10 @@ export function commitRequests(topic: string, groupIds: readonly string[]): RawR
   return { frames, errorAt: errorAt(topic, 4), valueBytes: frames[0]!.length };
 }
 
-/** Length, correlation id and tags; the fields in front; one topic; one partition and its index. */
+/**
+ * Returns the position of the partition's error code. It follows the length, the response header,
+ * `fieldBytes` of top-level fields, the topic and the partition index.
+ */
 function errorAt(topic: string, fieldBytes: number): number {
   return 9 + fieldBytes + (2 + topic.length) + 5;
 }

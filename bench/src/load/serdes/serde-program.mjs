@@ -68,7 +68,7 @@ const { id } = await registry.request("POST", `/subjects/${topic}-value/versions
   schema,
 });
 
-/** Each returns a serializer and a deserializer. All validate JSON in both directions. */
+/** Factories that return a serializer and a deserializer. All validate JSON in both directions. */
 const libraries = {
   naru() {
     const create = { AVRO: naru.avro, JSON: naru.jsonSchema, PROTOBUF: naru.protobuf }[format];

@@ -1,5 +1,5 @@
-// Word count until standard input ends: run.ts OPTIONS-AS-JSON. Its last line has the pauses of the
-// event loop in milliseconds: p50, p99 and the longest.
+// Runs word count until standard input closes: run.ts OPTIONS-AS-JSON. The last line of output has
+// the event-loop delay in milliseconds: p50, p99 and maximum.
 import { once } from "node:events";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { Kafka } from "@naru/client";

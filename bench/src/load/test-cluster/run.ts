@@ -1,6 +1,6 @@
-// What a test process does, and nothing else, so that its memory can be measured. Prints one line
-// of JSON: the resident MB with the first cluster, and the milliseconds of each to its first
-// record.
+// Starts test clusters in a separate process, so that its memory can be measured. Prints one line
+// of JSON with the RSS in MB while the first cluster runs, and each cluster's time to its first
+// record in milliseconds.
 import { Kafka } from "@naru/client";
 import { startCluster } from "@naru/testing";
 

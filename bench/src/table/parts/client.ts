@@ -19,10 +19,10 @@ const LIMIT_MS = 120_000;
 const peers = clientNames.filter((name) => name !== "naru");
 
 interface Case {
-  /** As `load/clients/run.ts` calls it. */
+  /** The CASE argument of `load/clients/run.ts`. */
   readonly kind: string;
   readonly records: number;
-  /** Slow clients get fewer, or a round would take minutes. */
+  /** Lower record counts for slow clients, which would otherwise take minutes per round. */
   readonly fewer?: Readonly<Record<string, number>>;
 }
 
@@ -39,7 +39,10 @@ const consume: Case = {
   fewer: { kafkajs: 300_000, platformatic: 600_000, "kafka-ts": 300_000 },
 };
 
-/** Our client beside the others, a process each: acks=all, 100 B, on Kafka if it is there. */
+/**
+ * Compares Naru's client with the others, each in its own process, with acks=all and 100 B values.
+ * The broker is Apache Kafka if it is available.
+ */
 export async function* clientRows(field: Field, setting: Setting): AsyncGenerator<Row> {
   const program = await compiled("clients");
   const programs = new Map([OURS, OURS_AGAIN, ...peers].map((name) => [name, program]));
@@ -115,7 +118,7 @@ function fill(broker: MeasuredBroker, topic: string): Promise<unknown> {
   return rawLoad(broker, requests, { connections: 1, depth: 5, count });
 }
 
-/** Java's producer has one call for each record, and its tool awaits none. */
+/** Returns the rate of Kafka's perf tool. The Java producer calls `send` per record, unawaited. */
 async function javaRate(
   each: Case,
   { field, broker, topic }: { field: Field; broker: MeasuredBroker; topic: string },

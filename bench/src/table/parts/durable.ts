@@ -4,7 +4,7 @@ import type { Measured } from "../load.ts";
 import { LARGE_RECORDS, rawCommits, rawProduce, toolProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
 
-/** Ours acknowledges from the disk, Kafka from the page cache unless it is told to flush. */
+/** Measures acks=all. Naru acknowledges after fsync. Kafka does so only with `flush.messages=1`. */
 export async function* durableRows(field: Field): AsyncGenerator<Row> {
   const options = { others: [KAFKA_FLUSHING], countsMachine: true };
   const raw = rawProduce("acks=all, raw, 1 KB, 6 partitions", {

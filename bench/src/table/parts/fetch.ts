@@ -3,7 +3,9 @@ import { LIMIT } from "../figure.ts";
 import { LARGE_RECORDS, rawFetch, SMALL_RECORDS } from "../loads.ts";
 import type { Row } from "../row.ts";
 
-/** Ours holds the newest records in memory (`naru.hot.tail.bytes`), and reads older ones. */
+/**
+ * Naru serves the newest records from memory (`naru.hot.tail.bytes`), and older ones from files.
+ */
 const NEWEST = { writtenMb: 16, readMb: 15 };
 const OLDER = { writtenMb: 130, readMb: 60 };
 

@@ -41,7 +41,7 @@ const growths: readonly Growth[] = [
   },
 ];
 
-/** The same requests at growing sizes: none may cost more than twice what the smallest does. */
+/** Runs each load at increasing sizes. The target is at most twice the smallest size's cost. */
 export async function* growthRows(field: Field, setting: Setting): AsyncGenerator<Row> {
   for (const growth of growths) {
     const costs: Figure[] = [];

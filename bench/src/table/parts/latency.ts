@@ -4,7 +4,7 @@ import type { Row } from "../row.ts";
 
 const TURN_MS = 1_000;
 
-/** From a producer's request to the consumer's response. */
+/** Measures end-to-end latency, from the Produce request to the Fetch response. */
 export async function* latencyRows(field: Field): AsyncGenerator<Row> {
   const aim = { atMost: 2 / 3 };
   for (const acks of [1, -1]) {

@@ -8,7 +8,7 @@ const toolSizes = [
   { size: "100 B", recordBytes: 100, records: 400_000 },
 ];
 
-/** Batches, with acks=1. */
+/** Measures batched produce with acks=1. */
 export async function* produceRows(field: Field): AsyncGenerator<Row> {
   const load = rawProduce("produce, raw, batches of 16 KiB with records of 100 B", SMALL_RECORDS);
   const raw = await field.measure({ ...load, others: [LIMIT] });
@@ -29,7 +29,7 @@ export async function* produceRows(field: Field): AsyncGenerator<Row> {
   }
 }
 
-/** One record a request, with acks=1. */
+/** Measures produce with one record per request and acks=1. */
 export async function* smallRequestRows(field: Field): AsyncGenerator<Row> {
   for (const { depth, atLeast } of [
     { depth: 1, atLeast: 0.8 },

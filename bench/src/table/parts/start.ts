@@ -19,7 +19,7 @@ import { ONE_RECORD } from "../loads.ts";
 import type { Row } from "../row.ts";
 import { inTurns, type Setting } from "../setting.ts";
 
-/** A broker is idle once it has collected the garbage of its start. */
+/** Time for a broker to finish its post-startup garbage collection and become idle. */
 const CALM_MS = 10_000;
 const IDLE_MS = 3_000;
 const SETTLE_MS = 1_000;
@@ -44,10 +44,10 @@ class Figures {
   readonly manyConnectionsMb = new Figure();
 }
 
-/** Starts and idling. No load runs meanwhile. */
+/** Measures startup time and idle cost, while no load is running. */
 export async function startRows(setting: Setting): Promise<Row[]> {
   const found = new Figures();
-  // Naru keeps the code that it has compiled a second after its very first start.
+  // Populate Naru's compile cache, which is written one second after the first start.
   for (const [name, contestant] of setting.contestants) {
     if (name === KAFKA) continue;
     const broker = await contestant.spawn();
@@ -114,7 +114,10 @@ async function timed(
   return { broker, ms: sinceMs() };
 }
 
-/** Kafka's new folder includes `kafka-storage format`, which a user must run first. */
+/**
+ * Measures three starts: with a new directory, after a clean shutdown, and after a kill. Kafka's
+ * first start includes `kafka-storage format`, which a user must run first.
+ */
 async function threeStarts(
   name: string,
   contestant: Contestant,
@@ -154,7 +157,7 @@ async function connected({ name, broker }: Started, found: Figures): Promise<voi
   for (const socket of sockets) socket.destroy();
 }
 
-/** Gives the broker a record in each of 1,000 partitions, and starts it again. */
+/** Produces a record to each of 1,000 partitions, and measures the broker's restart. */
 async function grown(
   { name, contestant, broker }: Started,
   found: Figures,
