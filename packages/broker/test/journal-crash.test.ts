@@ -1,10 +1,11 @@
-// Goal: with the journal, no power loss takes an acknowledged record or brings back a removed one.
-// Method: the power fails before each disk call of a script in turn.
+// Goal: with the journal, a power loss never loses an acknowledged record or restores a removed
+// one.
+// Method: each script runs repeatedly, with a power loss before each of its disk calls.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { JOURNAL, TOPIC_IDS, crashAtEveryCall } from "./journal-rig.test.ts";
 
-describe("a power loss at any disk call keeps the promises", () => {
+describe("a power loss at any disk call loses no acknowledged record and restores no removed one", () => {
   test("while the journal and the markers are created", async () => {
     await crashAtEveryCall((rig) => rig.untilJournaling(), { prepare: (rig) => rig.start() });
   });
@@ -117,7 +118,7 @@ describe("a power loss at any disk call keeps the promises", () => {
     );
   });
 
-  test("when the journal wraps around over frames of an earlier lap", async () => {
+  test("when the journal wraps around and overwrites older frames", async () => {
     await crashAtEveryCall(
       async (rig) => {
         await rig.rounds(5, { valueBytes: 2_000 });
@@ -127,7 +128,7 @@ describe("a power loss at any disk call keeps the promises", () => {
     );
   });
 
-  test("during a periodic checkpoint beside writes", async () => {
+  test("during a periodic checkpoint with concurrent writes", async () => {
     await crashAtEveryCall(async (rig) => {
       const end = rig.log(0).logEndOffset;
       await Promise.all([rig.logs.checkpointRecoveryPoints(), rig.rounds(3)]);
@@ -135,7 +136,7 @@ describe("a power loss at any disk call keeps the promises", () => {
     });
   });
 
-  test("during a clean stop, which leaves no file of the journal", async () => {
+  test("during a clean shutdown, which removes all journal files", async () => {
     await crashAtEveryCall(async (rig) => {
       await rig.stop();
       assert.deepEqual(rig.journalFiles(), []);

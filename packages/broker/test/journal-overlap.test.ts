@@ -98,7 +98,7 @@ describe("after a segment write has failed", () => {
     ["the journal", 10],
     ["a segment sync", 140_000],
   ] as const) {
-    test(`a power loss keeps records acknowledged at the same offset through ${path}`, async () => {
+    test(`a power loss keeps a retry that was acknowledged at the same offset through ${path}`, async () => {
       await crashAtEveryCall(async (rig) => {
         const { others } = await failOneWrite(rig);
         await retry(rig, () => rig.produce(0, { valueBytes }));

@@ -1,5 +1,5 @@
-// The logs of one data directory with a small journal, on a simulated disk, and a model of what a
-// crash must and must not leave.
+// Fixtures for the journal tests: the logs of one data directory with a small journal on a
+// simulated disk, and a model of the records that must and must not survive a crash.
 import assert from "node:assert/strict";
 import { batchesIn, readRecords } from "@naru/protocol";
 import {
@@ -26,10 +26,10 @@ const PARTITIONS = [0, 1, 2];
 export const isJournalSync = ({ kind, path }: DiskCall): boolean =>
   kind === "sync" && path === JOURNAL;
 
-/** What one partition has promised. Every value is unique. */
+/** The expected state of one partition. Every record value is unique. */
 class Promises {
   topicId: string = TOPIC_IDS[0];
-  /** Values by offset that are written, and that are acknowledged. */
+  /** The written values and the acknowledged values, by offset. */
   readonly written = new Map<number, string>();
   readonly acknowledged = new Map<number, string>();
   readonly removed = new Set<string>();
@@ -40,12 +40,12 @@ export interface RigOptions {
   readonly journalBytes?: number;
 }
 
-/** One machine through all its crashes. */
+/** A simulated machine that can crash and restart its broker process. */
 export class JournalRig {
   readonly sim = simulatedRuntime({ seed: 1 });
   readonly promises = PARTITIONS.map(() => new Promises());
   disk = new SimulatedDisk({ clock: this.sim.clock, latencyMsMax: 3 });
-  /** Of the present process. */
+  /** The log lines and failures of the current process. */
   lines: string[] = [];
   failures: unknown[] = [];
   logs!: Logs;
@@ -78,7 +78,7 @@ export class JournalRig {
       runtime,
       logger,
       folder: this.#folder,
-      // Room for two of the three logs, so that entries come from the tail and from files.
+      // The tail fits two of the three logs, so that entries come from both the tail and the files.
       tail: new HotTail(32_768),
       turn: new WriteTurn(runtime.clock),
       recoveryThreads: 1,
@@ -113,7 +113,7 @@ export class JournalRig {
     this.#folder.release();
   }
 
-  /** Cuts the power. Without a seed, everything that was not synced is lost. */
+  /** Simulates a power loss. Without a seed, all unsynced data is lost. */
   losePower(seed?: number): void {
     const pessimist = Object.assign(new SimulatedRandom(0), { integer: () => 0 });
     this.disk = this.disk.crash(seed === undefined ? pessimist : new SimulatedRandom(seed));
@@ -139,7 +139,7 @@ export class JournalRig {
     this.promises[partition]!.written.set(offset, value);
   }
 
-  /** Like acks=all: the record and all before it are acknowledged. */
+  /** Appends and syncs one record, like acks=all. This also acknowledges all earlier records. */
   async produce(partition: number, shape?: { valueBytes?: number; key?: string }): Promise<void> {
     await this.write(partition, { ...shape, expectsSync: true });
     const { written, acknowledged } = this.promises[partition]!;
@@ -156,7 +156,10 @@ export class JournalRig {
     for (let done = 0; done < count; done += 1) await this.round(shape);
   }
 
-  /** The matching records may be gone once `work` has begun, and must be when it has ended. */
+  /**
+   * Runs `work`, which removes the matching records. They may be missing once it starts, and must
+   * be missing once it completes.
+   */
   async removing(
     partition: number,
     isRemoved: (offset: number) => boolean,
@@ -219,7 +222,9 @@ export class JournalRig {
     return found;
   }
 
-  /** Checks a started process: no loss, nothing back, and no sign of damage. */
+  /**
+   * Checks that no acknowledged record is lost, no removed record is back, and nothing is corrupt.
+   */
   async check(): Promise<void> {
     for (const [partition, { acknowledged, removed }] of this.promises.entries()) {
       const found = await this.read(partition);
@@ -242,13 +247,13 @@ export class JournalRig {
     return names.filter((name) => name.startsWith("naru-journal"));
   }
 
-  /** Runs `work` until it ends or the power fails. Returns whether the power is still on. */
+  /** Runs `work` until it completes or the disk crashes. Returns true if there was no crash. */
   async untilCrash(work: () => Promise<void>): Promise<boolean> {
     const { disk } = this;
     const ended = work().catch((error: unknown) => {
       if (!disk.isCrashed) throw error;
     });
-    // The calls of a machine that is off throw, also from timers, until none is left.
+    // After a crash, disk calls throw, including those from timers. Run until no such call remains.
     const quiet = Promise.race([ended, this.sim.clock.after(1_000)]).then(() =>
       this.sim.clock.after(100),
     );
@@ -271,8 +276,8 @@ export class JournalRig {
 }
 
 /**
- * Runs `script` once for each of its disk calls, with a power loss before that call, and checks the
- * recovery from three outcomes of each loss. `prepare` runs before it without a fault.
+ * Runs `script` once for each of its disk calls, with a power loss before that call. Checks
+ * recovery from three outcomes of each loss. `prepare` runs first, without faults.
  */
 export async function crashAtEveryCall(
   script: (rig: JournalRig) => Promise<void>,

@@ -14,7 +14,7 @@ function rigTest(name: string, script: (rig: JournalRig) => Promise<void>, optio
   });
 }
 
-/** Counts the syncs of files during `work`, by the ending of their names. */
+/** Counts the journal syncs and segment syncs during `work`. */
 async function syncsOf(rig: JournalRig, work: () => Promise<unknown>) {
   const counts = { journal: 0, segments: 0 };
   const end = rig.disk.failAt((call) => {
@@ -34,18 +34,18 @@ function change(rig: JournalRig, path: string, position: number, bytes: Uint8Arr
 }
 
 describe("group commit", () => {
-  rigTest("one sync serves all logs", async (rig) => {
+  rigTest("one journal sync makes all logs durable", async (rig) => {
     await rig.startJournaling();
     assert.deepEqual(await syncsOf(rig, () => rig.rounds(3)), { journal: 3, segments: 0 });
   });
 
-  rigTest("a log that is written alone needs no journal", async (rig) => {
+  rigTest("no journal is created while only one log is written", async (rig) => {
     await rig.start();
     for (let count = 0; count < 5; count += 1) await rig.produce(0);
     assert.deepEqual(rig.journalFiles(), []);
   });
 
-  rigTest("a log that stays alone goes back to its own syncs", async (rig) => {
+  rigTest("a log returns to segment syncs once it is the only one written", async (rig) => {
     await rig.startJournaling();
     for (let count = 0; count < 40; count += 1) await rig.produce(0);
     assert.deepEqual(await syncsOf(rig, () => rig.produce(0)), { journal: 0, segments: 1 });
@@ -60,7 +60,7 @@ describe("group commit", () => {
     assert.equal(log.isInJournal, false);
   });
 
-  rigTest("the journal keeps its size under any load", async (rig) => {
+  rigTest("the journal stays within its size limit under sustained load", async (rig) => {
     await rig.startJournaling();
     const syncs = await syncsOf(rig, () => rig.rounds(60, { valueBytes: 6_000 }));
     assert.ok(syncs.journal >= 60);
@@ -94,7 +94,7 @@ describe("group commit", () => {
 });
 
 describe("a failing disk", () => {
-  rigTest("without space for a journal, logs sync their segments until there is", async (rig) => {
+  rigTest("logs sync their segments until there is space for a journal", async (rig) => {
     await rig.start();
     const free = rig.disk.failAt(
       ({ kind, path }) => kind === "append" && path === JOURNAL,
@@ -109,7 +109,7 @@ describe("a failing disk", () => {
   });
 
   rigTest(
-    "a journal that cannot grow leaves the syncs to the logs",
+    "logs fall back to segment syncs when the journal cannot grow",
     async (rig) => {
       await rig.startJournaling();
       rig.disk.failAt(({ kind, path }) => kind === "append" && path === JOURNAL, "ENOSPC");
@@ -160,8 +160,8 @@ describe("a failing disk", () => {
   });
 });
 
-describe("the replay", () => {
-  rigTest("runs although the new process has no journal", async (rig) => {
+describe("journal replay", () => {
+  rigTest("runs even if the journal is disabled after the restart", async (rig) => {
     await rig.startJournaling();
     rig.losePower();
     await rig.start({ journalBytes: 0 });
@@ -169,7 +169,7 @@ describe("the replay", () => {
     assert.match(rig.lines.join(), /naru-journal: restored \d+ bytes/);
   });
 
-  rigTest("fills a hole of zeros in the middle of a segment", async (rig) => {
+  rigTest("repairs a zeroed range in the middle of a segment", async (rig) => {
     await rig.startJournaling();
     const position = rig.log(0).sizeBytes;
     await rig.rounds(3, { valueBytes: 600 });
@@ -179,7 +179,7 @@ describe("the replay", () => {
     await rig.check();
   });
 
-  rigTest("changes no log that another program has loaded, and keeps the journal", async (rig) => {
+  rigTest("skips logs that another program has loaded, and keeps the journal", async (rig) => {
     await rig.startJournaling();
     rig.losePower();
     for (const partition of [0, 1, 2]) await tidyLeftovers(rig.disk, `/data/t-${partition}`);

@@ -16,8 +16,8 @@ import { endpointsOf } from "./node-endpoints.ts";
 import type { FetchBroker as Broker } from "./fetch-read.ts";
 
 /**
- * The memory that a session may spend on partitions which do not exist or are refused. Anybody can
- * make up any number of them, with long names, and each request could add more.
+ * Maximum memory that a session may use for unknown or unauthorized partitions. Without a limit,
+ * any client could grow its session indefinitely by requesting made-up topics with long names.
  */
 const UNKNOWN_BYTES_MAX = 65_536;
 const SESSION_ENTRY_BYTES = 200;
@@ -27,14 +27,14 @@ const unknownCodes: readonly number[] = [
   codeOf("TOPIC_AUTHORIZATION_FAILED"),
 ];
 
-/** A response with an error of the whole request. The client then begins a new fetch session. */
+/** Returns a response with a top-level error, after which the client starts a new fetch session. */
 export function refusedFetch(error: ErrorName, sessionId = 0): FetchResponseDraft {
   return { throttleTimeMs: 0, errorCode: codeOf(error), sessionId, responses: [] };
 }
 
 /**
- * One Fetch request. When its partitions have less than `minBytes` to read, it waits until enough
- * has been appended or `maxWaitMs` is over, and reads again.
+ * Handles one Fetch request, like Kafka's DelayedFetch. If fewer than `minBytes` are available, it
+ * waits until enough data is appended or `maxWaitMs` expires, and then reads again.
  */
 export class FetchCall implements PartitionWaiter {
   readonly #broker: Broker;
@@ -44,10 +44,7 @@ export class FetchCall implements PartitionWaiter {
   readonly #sessions: FetchSessionCache;
   readonly #follower: FetchingFollower | undefined;
   readonly #minBytes: number;
-  /**
-   * The partitions that this request waits for, with the readable bytes that each had when last
-   * read.
-   */
+  /** The partitions that this request waits on, with the last seen readable byte count of each. */
   readonly #watched = new Map<Partition, number>();
   #arrivedBytes = 0;
   #timer: Timer | undefined;
@@ -70,14 +67,14 @@ export class FetchCall implements PartitionWaiter {
     this.#plan = options.plan;
     this.#sessions = options.sessions;
     this.#follower = followerOf(options.request);
-    // A `minBytes` above the most that a response holds could never be reached.
+    // Cap `minBytes` at the maximum response size, or it could never be satisfied.
     const { minBytes, maxBytes } = options.request;
     this.#minBytes = Math.min(minBytes, maxBytes, broker.fetchMaxBytes());
   }
 
   start(): EventualResponse<FetchResponseDraft> {
     const read = this.#read();
-    // A DeferredResponse can be awaited, so a promise of one becomes a promise of the response.
+    // A DeferredResponse is thenable, so the returned promise resolves to the final response.
     if (read instanceof Promise) return read.then((done) => this.#respondOrWait(done));
     return this.#respondOrWait(read);
   }
@@ -87,13 +84,14 @@ export class FetchCall implements PartitionWaiter {
     const readableBytes = readableBytesOf(partition, this.#follower);
     this.#watched.set(partition, readableBytes);
     this.#arrivedBytes += readableBytes - seen;
-    // Followers count no bytes, and those that serve consumers wait for the high watermark, too.
+    // Byte counts apply only on a leader. With rack-aware fetching, a follower's request must also
+    // wake up for a new high watermark, which its consumers need.
     const awaitsBytes =
       partition.isLeader && (this.#follower === undefined || !this.#broker.selectsReplicaByRack);
     if (awaitsBytes && this.#arrivedBytes < this.#minBytes) return;
     if (this.#isReading || this.#isOver) return;
     this.#isReading = true;
-    // At the end of the turn, so that one read includes what other partitions append in it.
+    // Defer to the end of the event-loop iteration, so that one read covers all of its appends.
     this.#broker.clock.atEndOfTurn(() => this.#tryAgain("when-enough"));
   }
 
@@ -119,9 +117,10 @@ export class FetchCall implements PartitionWaiter {
       this.#watched.set(partition, readableBytes);
       partition.addWaiter(this);
     }
-    // Records that were appended during a read from a cold disk do not wake this request again.
+    // Catch up on records that were appended during an asynchronous read, before the waiter was
+    // registered.
     for (const { partition } of read.partitions) this.progressed(partition);
-    // Last, because `onClosed` calls back at once when the client is gone already.
+    // Registered last, because `onClosed` fires synchronously if the client has disconnected.
     this.#context.onClosed(() => this.#end(undefined));
     return this.#later;
   }
@@ -133,7 +132,7 @@ export class FetchCall implements PartitionWaiter {
   #tryAgain(reason: "when-enough" | "time-is-over"): void {
     if (this.#isOver) return;
     if (reason === "time-is-over") this.#stopWaiting();
-    // Errors are caught here, because this runs in a callback of the clock.
+    // Catch errors here, because this runs in a timer callback.
     try {
       const read = this.#read();
       if (read instanceof Promise) {
@@ -157,8 +156,8 @@ export class FetchCall implements PartitionWaiter {
     this.#isReading = false;
     if (this.#isOver) return read.release();
     if (reason === "when-enough" && !this.#isEnough(read)) {
-      // The new records belong to an open transaction, which read_committed does not see yet. The
-      // count of arrived bytes stays, so that the transaction's end wakes this request.
+      // The new records may belong to an open transaction, which read_committed cannot see yet.
+      // Keep `#arrivedBytes`, so that the transaction marker wakes this request.
       read.release();
       return;
     }
@@ -183,7 +182,7 @@ export class FetchCall implements PartitionWaiter {
     read.countThrottled();
     const { session, epoch } = this.#plan;
     if (session !== undefined && session.epoch !== epoch) {
-      // A later request of the session was answered while this one waited.
+      // A later request advanced the session's epoch while this one was waiting.
       return refusedFetch("INVALID_FETCH_SESSION_EPOCH", session.id);
     }
     const response: FetchResponseDraft = {
@@ -197,7 +196,10 @@ export class FetchCall implements PartitionWaiter {
     return response;
   }
 
-  /** Evicts a session with too many unknown partitions. Its client then sends full requests. */
+  /**
+   * Returns the session id for the response. Evicts a session with too many unknown partitions,
+   * after which its client sends full requests.
+   */
   #keptSessionId({ responses }: FetchRead): number {
     const { kind, session } = this.#plan;
     if (session === undefined) return 0;

@@ -6,24 +6,20 @@ import type { FetchSessionCache } from "./fetch-session-cache.ts";
 
 const CLOSE_SESSION_EPOCH = -1;
 const NEW_SESSION_EPOCH = 0;
-/** The first version in which a Fetch names topics by id only (KIP-516). */
+/** The first Fetch version that identifies topics by id instead of by name (KIP-516). */
 export const FIRST_VERSION_WITH_TOPIC_IDS = 13;
 
 /** The partitions that one Fetch reads, and the fetch session that it belongs to. */
 export interface FetchPlan {
   readonly kind: "sessionless" | "full" | "incremental";
   readonly session: FetchSession | undefined;
-  /**
-   * The session's epoch after this request. The session has another one once a later request came.
-   */
+  /** The session's epoch after this request. A later request advances the session past it. */
   readonly epoch: number;
-  /** A copy: the session's next request may change its partitions while this one still waits. */
+  /** A copy, because the session's next request may change its partitions while this one waits. */
   readonly partitions: readonly FetchedPartition[];
 }
 
-/**
- * Finds or creates the fetch session of a request (KIP-227), or returns the error of its session.
- */
+/** Finds or creates the fetch session of a request (KIP-227), or returns a session error. */
 export function planFetch(
   request: FetchRequest,
   version: number,

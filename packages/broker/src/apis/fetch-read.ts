@@ -19,7 +19,7 @@ import {
 import type { ApiBroker } from "./api-broker.ts";
 import { preferredReadReplica } from "./preferred-read-replica.ts";
 
-/** The broker as a Fetch sees it. */
+/** The parts of the broker that the Fetch handler uses. */
 export type FetchBroker = Pick<
   ApiBroker,
   "clock" | "replicas" | "image" | "fetchMaxBytes" | "leaderThrottle" | "selectsReplicaByRack"
@@ -35,7 +35,7 @@ export interface PartitionRead {
   readonly response: PartitionResponse;
 }
 
-/** A partition that was read, with the bytes that the reader could have read just before. */
+/** A partition that was read, with its readable byte count just before the read. */
 export interface ReadPartition {
   readonly partition: Partition;
   readonly readableBytes: number;
@@ -44,13 +44,16 @@ export interface ReadPartition {
 
 type FetchCaller = Caller & { readonly receivedMs: number };
 
-/** The follower that sends this Fetch; undefined for a consumer. */
+/** Identifies the follower that sent a Fetch request. */
 export interface FetchingFollower {
   readonly replicaId: number;
   readonly brokerEpoch: number;
 }
 
-/** Version 15 has moved the replica's id into a state that also has its broker epoch. */
+/**
+ * Returns the follower that sent the request, or undefined for a consumer. Version 15 moved the
+ * replica id into `replicaState`, which also has the broker epoch.
+ */
 export function followerOf({
   replicaId,
   replicaState,
@@ -59,7 +62,9 @@ export function followerOf({
   return id < 0 ? undefined : { replicaId: id, brokerEpoch: replicaState.replicaEpoch };
 }
 
-/** What may arrive for this reader: consumers see no more than the high watermark. */
+/**
+ * Returns a running count of the bytes visible to a reader. Consumers stop at the high watermark.
+ */
 export function readableBytesOf(
   partition: Partition,
   follower: FetchingFollower | undefined,
@@ -68,23 +73,21 @@ export function readableBytesOf(
 }
 
 /**
- * One pass over the partitions of a Fetch: reads each until the request's bytes are used up. The
- * first batch found is returned even if it is larger than all limits, so that a reader always gets
- * on.
+ * One read pass over the partitions of a Fetch request, until `maxBytes` is reached. The first
+ * batch is returned even if it exceeds all limits, so that the reader always makes progress.
  */
 export class FetchRead {
   readonly responses: PartitionRead[] = [];
-  /** The partitions that this broker serves, which a Fetch can wait for. */
+  /** The local partitions that were read, which a delayed Fetch can wait on. */
   readonly partitions: ReadPartition[] = [];
   bytes = 0;
   /**
-   * A partition has news that must not wait for more records: an error, a diverging epoch, a better
-   * replica, or a high watermark for a follower that serves consumers.
+   * Whether the response must be sent without waiting for more records. Set for an error, a
+   * diverging epoch, a preferred read replica, or a new high watermark for a follower that serves
+   * consumers.
    */
   mustRespond = false;
-  /**
-   * Some partition has another leader, and this version of the response has room for its address.
-   */
+  /** Whether a partition reports its current leader, so the response needs `nodeEndpoints`. */
   hasMoved = false;
   readonly #broker: FetchBroker;
   readonly #version: number;
@@ -92,10 +95,10 @@ export class FetchRead {
   readonly #caller: FetchCaller;
   readonly #follower: FetchingFollower | undefined;
   readonly #reads: ReadResult[] = [];
-  /** The rack of a consumer that may be sent to a follower, else empty. */
+  /** The consumer's rack if it may be redirected to a follower. Otherwise empty. */
   readonly #rack: string;
   readonly #listenerName: string;
-  /** The bytes that were read of throttled replicas. */
+  /** Bytes read for throttled replicas that are in sync, and for those that are catching up. */
   #inSyncBytes = 0;
   #catchUpBytes = 0;
   #bytesLeft: number;
@@ -115,7 +118,7 @@ export class FetchRead {
     this.#bytesLeft = Math.min(options.request.maxBytes, broker.fetchMaxBytes());
   }
 
-  /** Reads the partitions. Returns a promise only when bytes come from a cold disk. */
+  /** Reads the partitions. Returns a promise only if a cold read must wait for the disk. */
   run(partitions: Iterable<FetchedPartition>): this | Promise<this> {
     try {
       const run = this.#runFrom(partitions[Symbol.iterator]());
@@ -125,7 +128,7 @@ export class FetchRead {
     }
   }
 
-  /** Releases the memory of the bytes that were read. Call it once they are sent, or not needed. */
+  /** Releases the read buffers. Call it once the response is sent or discarded. */
   release(): void {
     for (const read of this.#reads.splice(0)) read.release();
   }
@@ -175,7 +178,9 @@ export class FetchRead {
     return this;
   }
 
-  /** Asked at each read, so that a request which waits does not outlast its permission. */
+  /**
+   * Checks authorization on every read, so that a revoked ACL also applies to a waiting request.
+   */
   #isRefused({ topic, topicId }: FetchedPartition): boolean {
     if (this.#follower !== undefined)
       return !may(this.#caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
@@ -207,8 +212,8 @@ export class FetchRead {
     const error = this.#mayRead(partition, asked);
     if (error === "NONE") return partition;
     this.#fail(response, error);
-    // A client with a newer leader epoch than this broker's must not be told that this broker
-    // leads.
+    // If the client's leader epoch is newer than this broker's, the local leader information is
+    // stale and must not be returned.
     if (error !== "UNKNOWN_LEADER_EPOCH") {
       const { leaderId: leader, leaderEpoch } = partition;
       this.#tellLeader(response, { leader, leaderEpoch });
@@ -241,16 +246,16 @@ export class FetchRead {
   }
 
   #mayRead(partition: Partition, asked: FetchedPartition): ErrorName {
-    // Kafka takes any negative leader epoch for "not given".
+    // Kafka treats any negative leader epoch as absent.
     const epoch = Math.max(NO_EPOCH, asked.currentLeaderEpoch);
     const error = checkLeaderEpoch(partition, epoch);
     if (error !== "NONE" || this.#follower === undefined) return error;
     if (partition.inSync.isFollower(this.#follower.replicaId)) return "NONE";
-    // The error that Kafka sends to a replica that is not assigned.
+    // The same errors that Kafka returns to a replica that is not assigned to the partition.
     return epoch === NO_EPOCH ? "NOT_LEADER_OR_FOLLOWER" : "UNKNOWN_LEADER_EPOCH";
   }
 
-  /** undefined when the log could not be read; the response then has the error. */
+  /** Reads from the log. On failure, sets the error in the response and returns undefined. */
   #readLog(
     partition: Partition,
     asked: FetchedPartition,
@@ -277,7 +282,7 @@ export class FetchRead {
     }
   }
 
-  /** The bytes that the leader's throttle leaves for this partition. */
+  /** Returns the bytes that the leader's replication throttle allows for this partition. */
   #allowedBytes(partition: Partition): number {
     const { leaderThrottle } = this.#broker;
     if (this.#follower === undefined || !leaderThrottle.covers(partition)) return Infinity;
@@ -286,8 +291,9 @@ export class FetchRead {
   }
 
   /**
-   * Everything before the offset is on the follower. That counts only when it comes from the
-   * present life of a registered broker: anybody can send a replica's id.
+   * Records that the follower has replicated everything before the fetch offset. Ignores the
+   * request unless its broker epoch matches the current registration, because any client can send a
+   * replica id.
    */
   #countFollower(
     { replicaId, brokerEpoch }: FetchingFollower,
@@ -320,7 +326,7 @@ export class FetchRead {
     { partition, asked, response }: PartitionRead & { partition: Partition },
   ): void {
     if (read === undefined) return;
-    // Noted first, so that its memory is released whatever fails from here on.
+    // Track the read first, so that its buffers are released even if a later step fails.
     this.#reads.push(read);
     if (read.error !== "NONE") {
       this.#fail(response, read.error);
@@ -334,7 +340,8 @@ export class FetchRead {
     this.#bytesLeft -= read.bytes;
     if (this.#follower === undefined) return;
     const { leaderThrottle, selectsReplicaByRack } = this.#broker;
-    // Kafka leaves a new high watermark to the next response, and the follower's consumers wait.
+    // Unlike Kafka, send a new high watermark immediately, because the follower's consumers need
+    // it.
     const told = asked.toldHighWatermark;
     if (selectsReplicaByRack && told >= 0 && told < partition.highWatermark)
       this.mustRespond = true;
@@ -343,7 +350,10 @@ export class FetchRead {
     else this.#catchUpBytes += read.bytes;
   }
 
-  /** False when the transaction index could not be read; the response then has the error. */
+  /**
+   * Adds the aborted transactions to the response. If the transaction index cannot be read, sets
+   * the error and returns false.
+   */
   #tellAborted(
     partition: Partition,
     asked: FetchedPartition,
@@ -362,9 +372,9 @@ export class FetchRead {
   }
 
   /**
-   * Whether the reader's log diverges from ours, so that it must truncate before it reads on.
-   * Checked before the offset, which may lie beyond our log end for that very reason (KIP-320,
-   * KIP-595).
+   * Returns whether the reader's log diverges from the local log, so that it must truncate first.
+   * This is checked before the offset range, because a diverged reader's offset may be past the log
+   * end offset (KIP-320, KIP-595).
    */
   #diverges(partition: Partition, asked: FetchedPartition, response: PartitionResponse): boolean {
     if (asked.lastFetchedEpoch < 0) return false;

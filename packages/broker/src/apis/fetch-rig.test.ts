@@ -1,4 +1,4 @@
-// What the tests of Fetch share: a client that asks through bytes and may be left waiting.
+// Fixtures for the Fetch tests: a client that encodes its requests and supports delayed responses.
 import { Reader, Writer, batchesIn } from "@naru/protocol";
 import {
   decodeFetchRequest,
@@ -51,7 +51,7 @@ export function requestOf(
   };
 }
 
-/** Asks as a client of one version does, through bytes; does not let time pass. */
+/** Sends Fetch requests through the encoder and decoder of a given API version. */
 export class Client {
   readonly #rig: RecordRig;
   readonly #api: ReturnType<typeof fetchApi>;
@@ -63,7 +63,9 @@ export class Client {
     this.#api = fetchApi(rig, new FetchSessionCache({ clock, random, slots: 2 }));
   }
 
-  /** `response` resolves when the broker answers; `at` tells when that was. */
+  /**
+   * Sends a request without advancing the clock. `answeredAtMs` returns the time of the response.
+   */
   start(
     draft: FetchRequestDraft,
     version = NEWEST_WITH_NAMES,

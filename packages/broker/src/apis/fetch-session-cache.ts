@@ -1,12 +1,12 @@
 import type { Clock, Random } from "@naru/runtime";
 import { FetchSession, type FetchedPartition } from "./fetch-session.ts";
 
-/** A session that was unused for this long may be evicted for a new one; Kafka's constant. */
+/** A session that is idle for this long may be evicted. Kafka uses the same value. */
 const EVICTION_MS = 120_000;
 
 /**
- * All fetch sessions of the broker, bounded by `max.incremental.fetch.session.cache.slots`. When it
- * is full a client without a session is served all the same, with full requests.
+ * The broker's fetch sessions, limited by `max.incremental.fetch.session.cache.slots`. When the
+ * cache is full, new clients fall back to full fetch requests without a session.
  */
 export class FetchSessionCache {
   readonly #clock: Clock;
@@ -25,7 +25,7 @@ export class FetchSessionCache {
     return this.#sessions.size;
   }
 
-  /** The session, which counts as used now. */
+  /** Returns a session and marks it as most recently used. */
   use(id: number): FetchSession | undefined {
     const session = this.#sessions.get(id);
     if (session === undefined) return undefined;
@@ -39,7 +39,7 @@ export class FetchSessionCache {
     this.#sessions.delete(id);
   }
 
-  /** A new session, or undefined when there is no room for one. */
+  /** Creates a session. Returns undefined if the cache is full and nothing can be evicted. */
   create(
     partitions: Map<string, FetchedPartition>,
     usesTopicIds: boolean,
@@ -54,7 +54,8 @@ export class FetchSessionCache {
   }
 
   /**
-   * Makes room: the session unused for longest, or an old one with fewer partitions than the new.
+   * Evicts the least recently used session if it is idle, or else an old session with fewer
+   * partitions than the new one. Returns whether a session was evicted.
    */
   #evictOne(newSize: number, nowMs: number): boolean {
     for (const oldest of this.#sessions.values()) {
@@ -76,7 +77,9 @@ export class FetchSessionCache {
     return true;
   }
 
-  /** Random, so that a client's session id from before a restart is not another client's now. */
+  /**
+   * Ids are random, so that an id from before a restart does not match another client's session.
+   */
   #freeId(): number {
     for (;;) {
       const id = this.#random.integer(0x7fff_fffe) + 1;

@@ -66,7 +66,7 @@ function open(cache: FetchSessionCache, count = 2): FetchPlan & { id: number } {
 }
 
 describe("fetch sessions", () => {
-  test("epoch 0 opens one, and the next request names only what changed", () => {
+  test("epoch 0 creates a session, and the next request lists only changed partitions", () => {
     const { cache } = setUp(10);
     const { id, kind } = open(cache);
     assert.equal(kind, "full");
@@ -86,7 +86,7 @@ describe("fetch sessions", () => {
     );
   });
 
-  test("a forgotten partition is not read any more; forgetting the last one ends the session", () => {
+  test("a forgotten partition is no longer read, and forgetting the last one closes the session", () => {
     const { cache } = setUp(10);
     const { id } = open(cache);
     const next = planFetch(request({ id, epoch: 1 }, [], [0]), VERSION, cache);
@@ -101,7 +101,7 @@ describe("fetch sessions", () => {
     assert.equal(cache.size, 0);
   });
 
-  test("a request that is still read keeps its partitions while the next one changes them", () => {
+  test("an in-progress request keeps its partitions when the next request changes the session", () => {
     const { cache } = setUp(10);
     const { id } = open(cache);
     const older = planFetch(request({ id, epoch: 1 }, []), VERSION, cache);
@@ -119,11 +119,11 @@ describe("fetch sessions", () => {
         [1, 2],
       ],
     );
-    assert.notEqual(older.epoch, older.session?.epoch, "the session went on");
+    assert.notEqual(older.epoch, older.session?.epoch, "the session's epoch has advanced");
     assert.equal(newer.epoch, newer.session?.epoch);
   });
 
-  test("an unknown id, a wrong epoch and a change to topic ids are told apart", () => {
+  test("an unknown id, a wrong epoch and a switch to topic ids each return their own error", () => {
     const { cache } = setUp(10);
     const { id } = open(cache);
     assert.equal(
@@ -140,7 +140,7 @@ describe("fetch sessions", () => {
     );
   });
 
-  test("epoch -1 closes a session and reads without one", () => {
+  test("epoch -1 closes the session and performs a sessionless fetch", () => {
     const { cache } = setUp(10);
     const { id } = open(cache);
     const plan = planFetch(
@@ -162,7 +162,7 @@ describe("fetch sessions", () => {
     assert.equal(cache.use(first.id), undefined);
   });
 
-  test("a partition is in the response when it has records, an error, or another high watermark", () => {
+  test("a partition is included only if it has records, an error or a changed high watermark", () => {
     const { cache } = setUp(10);
     const { session, partitions } = open(cache, 1);
     const [asked] = partitions.values();

@@ -10,32 +10,32 @@ export interface FetchedPartition {
   readonly topicId: string;
   readonly index: number;
   fetchOffset: number;
-  /** Where the log of a follower begins; -1 from consumers. */
+  /** The follower's log start offset, or -1 for a consumer. */
   logStartOffset: number;
   maxBytes: number;
   currentLeaderEpoch: number;
   lastFetchedEpoch: number;
   /**
-   * The high watermark and log start that the client was last told; -1 before the first response.
+   * The high watermark and log start offset last sent to the client, or -1 before the first
+   * response.
    */
   toldHighWatermark: number;
   toldLogStartOffset: number;
 }
 
 /**
- * A fetch session (KIP-227): the partitions that a client follows, so that a request names only
- * what changed, and a response holds only what is new.
+ * A fetch session (KIP-227). It caches a client's partitions, so that requests and responses need
+ * to list only the partitions that changed.
  */
 export class FetchSession {
   readonly id: number;
   readonly usesTopicIds: boolean;
   readonly createdMs: number;
   lastUsedMs: number;
-  /** The epoch that the next request must carry: 1, 2, ... and after 2^31-1 again 1. */
+  /** The epoch expected in the next request. Wraps from 2^31-1 to 1. */
   epoch = 1;
   /**
-   * In the order in which they are read. A partition that returned records moves to the end, so
-   * that none starves.
+   * The partitions in read order. One that returned records moves to the end, so that none starves.
    */
   readonly partitions: Map<string, FetchedPartition>;
 
@@ -73,7 +73,9 @@ export class FetchSession {
     }
   }
 
-  /** Whether the client needs this partition's part of the response; remembers what it was told. */
+  /**
+   * Returns whether an incremental response must include the partition, and records what is sent.
+   */
   isNews(partition: FetchedPartition, response: PartitionResponse): boolean {
     const hasRecords = bytesOf(response.records) > 0;
     if (hasRecords) {
@@ -88,7 +90,7 @@ export class FetchSession {
       response.preferredReadReplica !== undefined ||
       partition.toldHighWatermark !== response.highWatermark ||
       partition.toldLogStartOffset !== response.logStartOffset;
-    // After an error the next response without one is always sent.
+    // Reset after an error, so that the next successful response is always included.
     partition.toldHighWatermark = response.errorCode === 0 ? response.highWatermark : -1;
     partition.toldLogStartOffset = response.logStartOffset ?? -1;
     return isNews;
@@ -99,7 +101,7 @@ export class FetchSession {
   }
 }
 
-/** The partitions of a request, in its order. When it names one twice, the last entry counts. */
+/** Returns a request's partitions in order. For a duplicate partition, the last entry wins. */
 export function partitionsOf(request: FetchRequest): Map<string, FetchedPartition> {
   const partitions = new Map<string, FetchedPartition>();
   for (const { topic, topicId, partitions: asked } of request.topics) {

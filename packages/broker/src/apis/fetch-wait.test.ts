@@ -25,14 +25,14 @@ describe("read_committed", () => {
   async function withTransactions(): Promise<RecordRig> {
     const rig = await recordRig({ orders: 1 });
     const origin = "coordinator";
-    await rig.append("orders", of(1, 0), { origin }); // 0
-    await rig.append("orders", of(2, 0), { origin }); // 1
-    await rig.append("orders", marker("ABORT", { producerId: 1 }), { origin }); // 2
-    await rig.append("orders", batch()); // 3
+    await rig.append("orders", of(1, 0), { origin }); // offset 0
+    await rig.append("orders", of(2, 0), { origin }); // offset 1
+    await rig.append("orders", marker("ABORT", { producerId: 1 }), { origin }); // offset 2
+    await rig.append("orders", batch()); // offset 3
     return rig;
   }
 
-  test("ends before the first transaction that is open", async () => {
+  test("stops before the first open transaction", async () => {
     const rig = await withTransactions();
     const client = new Client(rig);
     const response = await client.one({}, { isolationLevel: READ_COMMITTED });
@@ -43,7 +43,7 @@ describe("read_committed", () => {
     assert.equal(all.abortedTransactions, null);
   });
 
-  test("names the transactions that were aborted", async () => {
+  test("returns the aborted transactions in the fetched range", async () => {
     const rig = await withTransactions();
     await rig.append("orders", marker("COMMIT", { producerId: 2 }), { origin: "coordinator" });
     const client = new Client(rig);
@@ -74,8 +74,8 @@ describe("read_committed", () => {
   });
 });
 
-describe("a Fetch that waits", () => {
-  test("is answered after its time when nothing comes", async () => {
+describe("a delayed Fetch", () => {
+  test("completes after maxWaitMs if no records arrive", async () => {
     const rig = await recordRig({ orders: 1 });
     const startedMs = rig.clock.monotonicMs();
     const waiting = new Client(rig).start(requestOf([{}], { maxWaitMs: 500 }));
@@ -86,7 +86,7 @@ describe("a Fetch that waits", () => {
     assert.deepEqual(offsetsOf(onlyOf(await waiting.response)), []);
   });
 
-  test("is answered in the turn in which records become readable", async () => {
+  test("completes as soon as records become readable", async () => {
     const rig = await recordRig({ orders: 2 });
     const asked = [{}, { partition: 1 }];
     const waiting = new Client(rig).start(requestOf(asked, { maxWaitMs: 60_000 }));
@@ -98,8 +98,8 @@ describe("a Fetch that waits", () => {
     );
   });
 
-  test("is woken by a sync that ends just after it has read", async () => {
-    // 1. Appended with acks=all. 2. The Fetch finds nothing to read and waits. 3. The sync ends.
+  test("is woken by a sync that completes just after its first read", async () => {
+    // The append uses acks=all, so the Fetch finds nothing readable and waits until the sync ends.
     const rig = await recordRig({ orders: 1 });
     rig
       .partition("orders")
@@ -111,7 +111,7 @@ describe("a Fetch that waits", () => {
     assert.deepEqual(offsetsOf(onlyOf(await waiting.response)), [0]);
   });
 
-  test("waits for minBytes over all its partitions", async () => {
+  test("counts minBytes across all its partitions", async () => {
     const rig = await recordRig({ orders: 2 });
     const bytes = batch({ valueBytes: 100 });
     const minBytes = 2 * bytes.length;
@@ -135,7 +135,7 @@ describe("a Fetch that waits", () => {
     assert.ok(waiting.answeredAtMs() !== undefined);
   });
 
-  test("is answered at once when the partition gets another leader", async () => {
+  test("completes immediately when the broker stops leading the partition", async () => {
     const rig = await recordRig({ orders: 1 });
     const waiting = new Client(rig).start(requestOf([{}], { maxWaitMs: 60_000 }));
     rig.partition("orders").retire();
@@ -144,7 +144,7 @@ describe("a Fetch that waits", () => {
     assert.equal(errorByCode(response.errorCode), "NOT_LEADER_OR_FOLLOWER");
   });
 
-  test("ends when its client disconnects", async () => {
+  test("is cancelled when its client disconnects", async () => {
     const rig = await recordRig({ orders: 1 });
     const waiting = new Client(rig).start(requestOf([{}], { maxWaitMs: 60_000 }));
     await rig.clock.settle();
@@ -163,7 +163,7 @@ describe("a Fetch that waits", () => {
 });
 
 describe("a fetch session (KIP-227)", () => {
-  test("names only changed partitions, in requests and responses", async () => {
+  test("lists only changed partitions in requests and responses", async () => {
     const rig = await recordRig({ orders: 2, payments: 1 });
     await rig.append("orders", batch());
     const client = new Client(rig);
@@ -175,7 +175,7 @@ describe("a fetch session (KIP-227)", () => {
     const next = (epoch: number, asked: readonly Asked[], more: Partial<FetchRequestDraft> = {}) =>
       client.fetch(requestOf(asked, { sessionId, sessionEpoch: epoch, ...more }), NEWEST);
 
-    // The client has read everything, and nothing is new.
+    // The client has read everything, so the response is empty.
     assert.deepEqual((await next(1, [{ offset: 1 }])).responses, []);
     await rig.append("payments", batch());
     const news = await next(2, []);
@@ -189,12 +189,12 @@ describe("a fetch session (KIP-227)", () => {
     await rig.append("payments", batch());
     assert.deepEqual((await next(3, [], { forgottenTopicsData })).responses, []);
 
-    // A new log start offset is told, too.
+    // A changed log start offset is also reported.
     rig.partition("orders").log.raiseLogStartOffset(1);
     assert.equal((await next(4, [])).responses.length, 1);
   });
 
-  test("refuses an unknown session, and a request out of its order", async () => {
+  test("rejects an unknown session id, a wrong epoch and a switch from topic ids to names", async () => {
     const rig = await recordRig({ orders: 1 });
     const client = new Client(rig);
     const { sessionId } = await client.fetch(requestOf([{}], { sessionEpoch: 0 }), NEWEST);
@@ -209,9 +209,9 @@ describe("a fetch session (KIP-227)", () => {
   });
 });
 
-describe("two requests of one session that overlap", () => {
+describe("overlapping requests in one session", () => {
   async function overlapping(): Promise<{ slow: FetchResponse; fast: FetchResponse }> {
-    // A read from the disk takes time, unlike one from the hot tail.
+    // Disable the hot tail, so that reads go to the disk and are asynchronous.
     const config = { maxMessageBytes: 900_000 };
     const rig = await recordRig({ orders: 3 }, { tailBytes: 0, config });
     const large = batch({ valueBytes: 300_000 });
@@ -228,7 +228,7 @@ describe("two requests of one session that overlap", () => {
     );
   }
 
-  test("the later one is answered, the older one gets INVALID_FETCH_SESSION_EPOCH", async () => {
+  test("the newer request succeeds and the older one gets INVALID_FETCH_SESSION_EPOCH", async () => {
     const { slow, fast } = await overlapping();
     assert.equal(errorByCode(slow.errorCode), "INVALID_FETCH_SESSION_EPOCH");
     assert.equal(fast.errorCode, 0);
@@ -239,7 +239,7 @@ describe("two requests of one session that overlap", () => {
   });
 });
 
-describe("a Fetch that fails while it waits", () => {
+describe("a delayed Fetch that fails", () => {
   async function waiting(): Promise<{
     rig: RecordRig;
     fetch: ReturnType<Client["start"]>;
@@ -251,7 +251,7 @@ describe("a Fetch that fails while it waits", () => {
     return { rig, fetch };
   }
 
-  test("because of the transaction index has the error at that partition", async () => {
+  test("returns KAFKA_STORAGE_ERROR for a partition whose transaction index cannot be read", async () => {
     const { rig, fetch } = await waiting();
     rig.partition("orders").log.abortedTransactions = () => {
       throw new DiskError("cannot be read", { code: "EIO", path: "/x" });
@@ -262,7 +262,7 @@ describe("a Fetch that fails while it waits", () => {
     assert.equal(rig.failures.length, 1);
   });
 
-  test("because of a bug is answered like a handler that throws", async () => {
+  test("rejects on an unexpected exception, like a handler that throws", async () => {
     for (const isWoken of [false, true]) {
       const { rig, fetch } = await waiting();
       const partition = rig.partition("orders");

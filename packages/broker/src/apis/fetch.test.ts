@@ -16,7 +16,7 @@ import {
 import { LEADER_EPOCH, recordRig } from "./record-rig.test.ts";
 
 describe("Fetch", () => {
-  test("reads in every version, by name and by id", async () => {
+  test("reads records in every API version, by topic name or topic id", async () => {
     const rig = await recordRig({ orders: 1 });
     await rig.append("orders", batch());
     const client = new Client(rig);
@@ -27,7 +27,7 @@ describe("Fetch", () => {
     }
   });
 
-  test("returns whole batches, from the one that holds the offset on", async () => {
+  test("returns whole batches, starting with the batch that contains the fetch offset", async () => {
     const rig = await recordRig({ orders: 1 });
     for (let index = 0; index < 3; index += 1) await rig.append("orders", batch({ records: 2 }));
     const client = new Client(rig);
@@ -35,7 +35,7 @@ describe("Fetch", () => {
     assert.deepEqual(offsetsOf(await client.one({ offset: 6 })), []);
   });
 
-  test("returns the first batch even when it is larger than all limits, and then no other", async () => {
+  test("returns only the first batch when that batch exceeds all size limits", async () => {
     const rig = await recordRig({ orders: 2 });
     const bytes = batch({ valueBytes: 1_000 });
     for (const partition of [0, 1]) {
@@ -51,7 +51,7 @@ describe("Fetch", () => {
     );
   });
 
-  test("applies the limits of bytes over all partitions", async () => {
+  test("applies the request's and the broker's size limits across all partitions", async () => {
     const rig = await recordRig({ orders: 3 });
     const bytes = batch({ valueBytes: 1_000 });
     for (const partition of [0, 1, 2]) await rig.append("orders", bytes, { partition });
@@ -68,7 +68,7 @@ describe("Fetch", () => {
     assert.equal(await count({}), 1);
   });
 
-  test("reads from the disk what the hot tail no longer holds", async () => {
+  test("reads from disk when the records are no longer in the hot tail", async () => {
     const rig = await recordRig(
       { orders: 1 },
       { tailBytes: 0, config: { maxMessageBytes: 900_000 } },
@@ -82,7 +82,7 @@ describe("Fetch", () => {
   });
 });
 
-describe("Fetch refuses", () => {
+describe("Fetch rejects", () => {
   test("offsets outside the log", async () => {
     const rig = await recordRig({ orders: 1 });
     for (let index = 0; index < 3; index += 1) await rig.append("orders", batch());
@@ -98,7 +98,7 @@ describe("Fetch refuses", () => {
     }
   });
 
-  test("unknown partitions, and those of other leaders, whom it names", async () => {
+  test("unknown partitions, and partitions that another broker leads", async () => {
     const rig = await recordRig({ orders: 1 });
     const client = new Client(rig);
     const errorOf = async (asked: Asked, version = NEWEST_WITH_NAMES): Promise<string> =>
@@ -112,7 +112,7 @@ describe("Fetch refuses", () => {
     assert.equal(await errorOf({}), "NOT_LEADER_OR_FOLLOWER");
   });
 
-  test("leader epochs that are older or newer than its own", async () => {
+  test("a leader epoch that is older or newer than the partition's", async () => {
     const rig = await recordRig({ orders: 1 });
     const client = new Client(rig);
     const fenced = requestOf([{ epoch: LEADER_EPOCH - 1 }]);
@@ -125,9 +125,9 @@ describe("Fetch refuses", () => {
     const newer = await client.one({ epoch: LEADER_EPOCH + 1 });
     assert.equal(errorByCode(newer.errorCode), "UNKNOWN_LEADER_EPOCH");
     assert.equal((await client.one({ epoch: LEADER_EPOCH })).errorCode, 0);
-    // A negative epoch counts as "not given".
+    // A negative epoch is treated as absent.
     assert.equal((await client.one({ epoch: -5 })).errorCode, 0);
-    // Requests have a leader epoch since version 9, responses the leader's address since 16.
+    // Requests have the leader epoch from version 9. Responses have the leader's address from 16.
     for (let version = 9; version <= NEWEST; version += 1) {
       const response = await client.fetch(requestOf([{ epoch: LEADER_EPOCH - 1 }]), version);
       assert.equal(onlyOf(response).currentLeader.leaderId, version >= 16 ? 1 : -1);
@@ -135,7 +135,7 @@ describe("Fetch refuses", () => {
     }
   });
 
-  test("a client that claims to be a replica", async () => {
+  test("a replica id that is not assigned to the partition", async () => {
     const rig = await recordRig({ orders: 1 });
     await rig.append("orders", batch());
     const client = new Client(rig);
@@ -161,7 +161,7 @@ describe("Fetch refuses", () => {
 });
 
 describe("a reader whose log diverges (KIP-320)", () => {
-  test("gets the epoch and offset where it diverged, also when it is past the log's end", async () => {
+  test("gets the diverging epoch and its end offset, even when fetching past the log end offset", async () => {
     const rig = await recordRig({ orders: 1 });
     await rig.append("orders", batch());
     await rig.append("orders", batch());
@@ -180,8 +180,7 @@ describe("a reader whose log diverges (KIP-320)", () => {
         { offset: 9, lastFetchedEpoch: LEADER_EPOCH },
         { epoch: LEADER_EPOCH, endOffset: 2 },
       ],
-      // The reader knows an epoch that this log never had: it gets the largest one below it
-      // (KIP-279).
+      // The reader's epoch is not in this log, so it gets the largest epoch below it (KIP-279).
       [
         { offset: 2, lastFetchedEpoch: 5 },
         { epoch: LEADER_EPOCH, endOffset: 2 },
@@ -197,7 +196,7 @@ describe("a reader whose log diverges (KIP-320)", () => {
     }
   });
 
-  test("gets OFFSET_OUT_OF_RANGE when its epoch is newer than all of the log", async () => {
+  test("gets OFFSET_OUT_OF_RANGE when its last fetched epoch is newer than every epoch in the log", async () => {
     const rig = await recordRig({ orders: 1 });
     await rig.append("orders", batch());
     const response = await new Client(rig).one({ offset: 1, lastFetchedEpoch: 99 });

@@ -1,13 +1,14 @@
-// Fetch, api key 1, versions 4-18.
+// Fetch, API key 1, versions 4-18.
 //   v4   isolation level, aborted transactions
 //   v5   log start offset
 //   v7   fetch sessions (KIP-227)
-//   v9   current leader epoch, fenced
+//   v9   current leader epoch, for fencing
 //   v11  rack of the consumer, preferred read replica; followers serve consumers (KIP-392)
 //   v12  flexible versions; last fetched epoch and diverging epoch (KIP-595)
 //   v13  topic ids instead of names (KIP-516)
 //   v15  replica state; v16 node endpoints; v17 directory id; v18 the follower's high watermark
-// A follower's Fetch has its broker's id: it reads up to the end of the log, and says what it has.
+// A follower's request carries its broker id. It reads up to the log end offset, and its fetch
+// offset reports its replication progress.
 import {
   decodeFetchRequest,
   encodeFetchResponse,
@@ -22,7 +23,7 @@ import { followerOf } from "./fetch-read.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
 import type { FetchBroker as Broker } from "./fetch-read.ts";
 
-/** Reads batches from this broker's replicas, and waits for them when asked to. */
+/** Creates the Fetch API, which reads batches from local replicas and supports long polling. */
 export function fetchApi(
   broker: Broker,
   sessions: FetchSessionCache,

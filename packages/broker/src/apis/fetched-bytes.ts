@@ -1,4 +1,4 @@
-/** How many bytes the records field of a Fetch response holds. */
+/** Returns the size in bytes of the records field of a Fetch response. */
 export function bytesOf(records: Uint8Array | readonly Uint8Array[] | null | undefined): number {
   if (records === null || records === undefined) return 0;
   if (ArrayBuffer.isView(records)) return records.length;

@@ -1,7 +1,7 @@
 import type { SegmentList } from "./segment-list.ts";
 import type { AbortedTransaction } from "./transaction-index.ts";
 
-/** The aborted transactions with records in this range of offsets, `endOffset` exclusive. */
+/** Returns the aborted transactions that overlap an offset range. `endOffset` is exclusive. */
 export function abortedTransactions(
   segments: SegmentList,
   { startOffset, endOffset }: { startOffset: number; endOffset: number },
@@ -10,7 +10,7 @@ export function abortedTransactions(
   for (let index = segments.indexAt(startOffset); index < segments.count; index += 1) {
     for (const entry of segments.all[index]!.transactionIndex.entries) {
       if (entry.lastOffset >= startOffset && entry.firstOffset < endOffset) aborted.push(entry);
-      // Later entries are of transactions that began above the range.
+      // All later entries belong to transactions that began after the range.
       if (entry.lastStableOffset >= endOffset) return aborted;
     }
   }

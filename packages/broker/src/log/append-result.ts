@@ -5,47 +5,48 @@ export interface RecordError {
   readonly message: string | null;
 }
 
-/** Why a batch is not appended. */
+/** The reason why a batch was rejected. */
 export interface AppendError extends ApiError {
   readonly error: Exclude<ErrorName, "NONE">;
   readonly recordErrors?: readonly RecordError[];
 }
 
 /**
- * Batches that passed the leader's checks. A thread can return it, as structured clone keeps all of
- * it.
+ * Batches that passed the leader's validation. It is plain data, so a worker thread can return it.
  */
 export interface ValidAppend {
   readonly error: "NONE";
   /** The batches to store: as they were produced, or recompressed with the topic's codec. */
   readonly batches: Uint8Array;
-  /** The largest record timestamp: what the header should say on a topic with CreateTime. */
+  /** The largest record timestamp, which the batch header must have on a CreateTime topic. */
   readonly maxTimestamp: number | undefined;
 }
 
 /**
- * The immediate result of an append. `onWritten` is called at the end of the turn, when the bytes
- * are in the file.
+ * The synchronous result of an append. `onWritten` is called at the end of the event-loop
+ * iteration, once the bytes are in the file.
  */
 export interface AppendResult {
   readonly error: ErrorName;
   readonly message: string | null;
   readonly recordErrors: readonly RecordError[];
-  /** -1 with an error. */
+  /** -1 if the append failed. */
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** -1 when the records keep the producer's timestamps. For a duplicate, its largest timestamp. */
+  /**
+   * The LogAppendTime, or -1 with CreateTime. For a duplicate, the original's largest timestamp.
+   */
   readonly logAppendTimeMs: number;
   readonly logStartOffset: number;
-  /** The batch was appended before. The offsets are those of the first append. */
+  /** Whether the batch is a duplicate. If so, the offsets are those of the original append. */
   readonly duplicate: boolean;
-  /** By how much the log has grown; 0 for a duplicate. */
+  /** Bytes added to the log. 0 for a duplicate. */
   readonly storedBytes: number;
 }
 
 const NO_RECORD_ERRORS: readonly RecordError[] = [];
 
-/** The result of an append that was refused. */
+/** Returns the result of a rejected append. */
 export function refusedAppend(
   refusal: { error: ErrorName; message?: string | null; recordErrors?: readonly RecordError[] },
   logStartOffset: number,
@@ -63,7 +64,7 @@ export function refusedAppend(
   };
 }
 
-/** The result of an append that was accepted, now or, for a duplicate, the first time. */
+/** Returns the result of an accepted append, or of a duplicate of one. */
 export function acceptedAppend(
   offsets: { first: number; last: number },
   options: Pick<AppendResult, "logAppendTimeMs" | "logStartOffset" | "duplicate" | "storedBytes">,

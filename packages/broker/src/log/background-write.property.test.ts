@@ -56,7 +56,7 @@ test("after a stall, all writes run in the background for a minute", async () =>
   assert.equal(await bytesMinAfter(1), 1_000);
 });
 
-test("the memory of a superseded write is not reused before it has landed", async () => {
+test("the buffers of a superseded write are not reused until it completes", async () => {
   const rig = await openRig({ tailBytes: 16_384 });
   rig.disk.slowBy(100);
   for (const text of "abcdef") await rig.append(batch({ text, valueBytes: 15_000 }));
@@ -66,7 +66,7 @@ test("the memory of a superseded write is not reused before it has landed", asyn
   assert.deepEqual(rig.disk.readWhole(SEGMENT, 1_000_000).subarray(0, before.length), before);
 });
 
-test("appends are rejected until a write that was taken back has landed", async () => {
+test("appends are rejected until a rolled-back background write completes", async () => {
   const rig = await openRig();
   rig.disk.slowBy(100);
   await rig.append(batch());
@@ -88,10 +88,10 @@ const steps = fc.array(
 );
 
 // The log's state in memory must equal what a recovery rebuilds from its files.
-test("a log holds exactly the accepted appends, whatever happens during a write", async () => {
+test("a log contains exactly the accepted appends after rolls, truncation or a full disk during writes", async () => {
   await fc.assert(
     fc.asyncProperty(steps, fc.nat(), async (script, seed) => {
-      // A small tail reuses its buffers soon.
+      // A small hot tail forces early buffer reuse.
       const rig = await openRig({ seed, tailBytes: 65_536 });
       const { log, clock, disk } = rig;
       const accepted = new Map<number, number>();

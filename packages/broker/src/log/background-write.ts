@@ -1,15 +1,15 @@
 /**
  * A write of a log's staged bytes on the thread pool.
  *
- * An append to the page cache usually takes microseconds. But ext4 locks a file while write-back
+ * An append to the page cache usually takes microseconds. But ext4 locks a file while writeback
  * allocates its blocks, and under heavy load an append can wait half a second for that lock.
  *
- * The log may need its bytes in the file at once, for example to roll. It then writes all of them
- * again at the same position, which supersedes this write:
+ * The log may need the bytes in the file immediately, for example to roll a segment. It then
+ * rewrites them synchronously at the same position, which supersedes this write. The states are:
  *
- *   running      the log takes over the result
- *   superseded   the file has the bytes, and this write changes nothing when it lands
- *   abandoned    the batches were taken back, and this write is cut off when it lands
+ *   running      the log applies the result when the write completes
+ *   superseded   the file already has the bytes, so the write has no effect
+ *   abandoned    the batches were rolled back, so the file is truncated when the write completes
  */
 import { deferred } from "@naru/runtime";
 import type { EpochEntry } from "./leader-epoch-cache.ts";
@@ -21,7 +21,7 @@ export class BackgroundWrite {
   readonly segment: Segment;
   readonly views: readonly Uint8Array[];
   readonly bytes: number;
-  /** The log as it is after this write. */
+  /** The log end offset and leader epochs after this write. */
   readonly endOffset: number;
   readonly epochs: readonly EpochEntry[];
   /** The number of appends that wait for this write. */

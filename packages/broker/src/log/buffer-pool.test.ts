@@ -11,7 +11,7 @@ function overlap(a: Uint8Array, b: Uint8Array): boolean {
   return a.buffer === b.buffer && start < end;
 }
 
-test("buffers that are out are large enough and share no byte", () => {
+test("borrowed buffers are large enough and never overlap", () => {
   const sizes = fc.constantFrom(1, 16_384, 16_385, 200_000, MB, MB + 1, 5 * MB);
   const steps = fc.array(fc.record({ take: sizes, give: fc.nat(20) }), { minLength: 60 });
   fc.assert(
@@ -30,7 +30,7 @@ test("buffers that are out are large enough and share no byte", () => {
   );
 });
 
-test("the memory of a large buffer serves small ones, and then a large one again", () => {
+test("a released large buffer is split into small ones, which are merged again when released", () => {
   const pool = new BufferPool({ freeBytesMax: MB });
   const large = pool.take(MB);
   pool.give(large);
@@ -42,7 +42,7 @@ test("the memory of a large buffer serves small ones, and then a large one again
   assert.equal(pool.take(MB).buffer, large.buffer);
 });
 
-test("a block whose parts are all free is dropped when the pool has no room for it", () => {
+test("a fully released block is dropped if it would exceed freeBytesMax", () => {
   const pool = new BufferPool({ freeBytesMax: 0 });
   const small = pool.take(16_384);
   pool.give(small);

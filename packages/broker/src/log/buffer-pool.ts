@@ -1,23 +1,29 @@
-/** The smallest buffer: an idle log holds little. */
+/** The minimum buffer size. It is small, so that an idle log uses little memory. */
 const SMALLEST_BYTES = 16_384;
-/** Smaller buffers are halves, quarters and so on of one of this size. */
+/** Smaller buffers are made by repeatedly halving a block of this size. */
 const BLOCK_BYTES = 1_048_576;
-/** The largest buffer that is kept. Larger ones are allocated for one use. */
+/** The maximum size of a pooled buffer. Larger buffers are allocated for a single use. */
 const LARGEST_POOLED_BYTES = 4_194_304;
 
 /**
- * Buffers by powers of two. The first touch of fresh memory costs more than the read that fills it,
- * so nothing on the path of a record allocates: it borrows here and gives back.
+ * A pool of buffers whose sizes are powers of two. The page faults of newly allocated memory cost
+ * more than the read that fills it, so the hot path borrows buffers instead of allocating them.
  *
- * A buffer is cut in two when smaller ones are needed, and two free halves are one again (buddy
- * allocation). So the same memory serves a thousand quiet logs and then a busy one; a buffer that
- * was dropped for its size would stay until the next full garbage collection.
+ * The pool uses buddy allocation: it splits a buffer when a smaller one is needed, and merges two
+ * free halves. The same memory can thus serve a thousand quiet logs and later a single busy one.
+ * Dropping buffers of an unused size instead would hold their memory until the next full garbage
+ * collection.
  */
 export class BufferPool {
-  /** Its owner may change it. Halves are kept beyond it, until their whole block is free. */
+  /**
+   * The limit on free memory, which the owner may change. Split buffers are kept even above the
+   * limit, until their whole block is free.
+   */
   freeBytesMax: number;
   #freeBytes = 0;
-  /** By size. The last one is taken first: the processor's cache may still have it. */
+  /**
+   * Free buffers by size. Each list is LIFO, since a recent buffer may still be in the CPU cache.
+   */
   readonly #free = new Map<number, Uint8Array[]>();
   readonly #halves = new WeakMap<Uint8Array, { whole: Uint8Array; other: Uint8Array }>();
 
@@ -25,7 +31,7 @@ export class BufferPool {
     this.freeBytesMax = options.freeBytesMax;
   }
 
-  /** A buffer of at least `bytes`. Its content is left over from the last use. */
+  /** Returns a buffer of at least `bytes` bytes. The buffer is not zeroed. */
   take(bytes: number): Uint8Array {
     const size = sizeFor(bytes);
     const buffer = this.#free.get(size)?.at(-1);
@@ -33,7 +39,7 @@ export class BufferPool {
     return size < BLOCK_BYTES ? this.#cut(this.take(2 * size)) : this.#allocate(size);
   }
 
-  /** Takes back a buffer that `take` gave. */
+  /** Returns a buffer from `take` to the pool. */
   give(buffer: Uint8Array): void {
     const size = buffer.length;
     const half = this.#halves.get(buffer);
@@ -42,7 +48,7 @@ export class BufferPool {
     if (half !== undefined || hasRoom) this.#add(buffer);
   }
 
-  /** Returns the first half, and keeps the second. */
+  /** Splits a buffer. Returns the first half, and adds the second to the free list. */
   #cut(whole: Uint8Array): Uint8Array {
     const first = whole.subarray(0, whole.length / 2);
     const second = whole.subarray(whole.length / 2);
@@ -53,13 +59,13 @@ export class BufferPool {
   }
 
   #allocate(size: number): Uint8Array {
-    // Free buffers of sizes that nobody asks for any more must leave room for this one.
+    // Drop free buffers of other sizes, so that the pool can keep the new one when it is released.
     for (const [freeSize, buffers] of this.#free) {
       if (freeSize < BLOCK_BYTES) continue;
       while (buffers.length > 0 && this.#freeBytes + size > this.freeBytesMax)
         this.#freeBytes -= buffers.pop()!.length;
     }
-    // Not zeroed, and a plain array: `slice` of a Buffer would be a view.
+    // Use a plain Uint8Array, because `slice` on a Buffer returns a view instead of a copy.
     return new Uint8Array(Buffer.allocUnsafeSlow(size).buffer);
   }
 
@@ -70,7 +76,7 @@ export class BufferPool {
     this.#freeBytes += buffer.length;
   }
 
-  /** Returns whether the buffer was free. */
+  /** Removes a buffer from its free list. Returns false if it was not free. */
   #remove(buffer: Uint8Array): boolean {
     const buffers = this.#free.get(buffer.length) ?? [];
     const at = buffers.lastIndexOf(buffer);

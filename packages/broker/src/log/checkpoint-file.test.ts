@@ -10,7 +10,7 @@ import {
   writeOffsetCheckpoint,
 } from "./checkpoint-file.ts";
 
-test("offsets are read back as they were written, in Kafka's words", async () => {
+test("offsets round-trip through a checkpoint file in Kafka's format", async () => {
   const disk = new SimulatedDisk();
   const offsets = [
     { topic: "orders", partition: 0, offset: 4711 },
@@ -22,14 +22,14 @@ test("offsets are read back as they were written, in Kafka's words", async () =>
   assert.deepEqual(readOffsetCheckpoint(disk, "/checkpoint"), { offsets, damage: undefined });
 });
 
-test("a file that is not there has no offsets and no damage", () => {
+test("a missing file has no offsets and is not reported as corrupt", () => {
   assert.deepEqual(readOffsetCheckpoint(new SimulatedDisk(), "/none"), {
     offsets: [],
     damage: undefined,
   });
 });
 
-test("a file that Kafka has made and not written yet has no offsets and no damage", () => {
+test("an empty file, as Kafka creates it, has no offsets and is not reported as corrupt", () => {
   const disk = new SimulatedDisk();
   disk.open("/checkpoint", { mode: "new" }).close();
   assert.deepEqual(readOffsetCheckpoint(disk, "/checkpoint"), { offsets: [], damage: undefined });
@@ -43,14 +43,14 @@ for (const [text, damage] of [
   ["0\n1\norders 0 5x\n", /an integer/],
   ["\0\0\0\0", /version/],
 ] as const) {
-  test(`${JSON.stringify(text)} is damaged`, () => {
+  test(`${JSON.stringify(text)} is reported as corrupt`, () => {
     const parsed = parseCheckpoint(text, 3);
     assert.deepEqual(parsed.lines, []);
     assert.match(parsed.damage ?? "", damage);
   });
 }
 
-test("a crash at any call of a replacement leaves the old file or the new one", async () => {
+test("a crash at any disk call of replaceFile leaves either the old or the new file", async () => {
   for (let call = 1; call < 12; call += 1) {
     const disk = new SimulatedDisk({ random: new SimulatedRandom(call) });
     await replaceFile(disk, "/data", Buffer.from("old"));

@@ -1,16 +1,16 @@
 /**
- * Kafka's checkpoint files: text, one entry a line.
+ * Kafka's checkpoint files: text, with one entry per line.
  *
  *   0                       version
- *   2                       how many entries follow
- *   orders 0 4711           <topic> <partition> <offset>  (offset checkpoints of a data folder)
+ *   2                       number of entries
+ *   orders 0 4711           <topic> <partition> <offset>  (offset checkpoints of a data directory)
  *   orders 1 0
  *
- * `leader-epoch-checkpoint` has `<epoch> <startOffset>` a line instead.
+ * In `leader-epoch-checkpoint`, each entry is `<epoch> <startOffset>` instead.
  *
- * There is no checksum. A file is replaced whole: written beside, synced, renamed, and its folder
- * synced, so that a crash leaves the old one or the new one. A damaged file does not stop the
- * start: every offset in it can be found again, from the log or by starting lower.
+ * There is no checksum. Files are replaced atomically, so that a crash leaves either the old or the
+ * new version. A corrupt file does not prevent startup, because each offset can be rebuilt from the
+ * log or safely replaced by a lower one.
  */
 import type { Disk } from "@naru/runtime";
 
@@ -18,7 +18,7 @@ const VERSION = "0";
 /** 64 MiB: about a million partitions. */
 const FILE_BYTES_MAX = 67_108_864;
 
-/** An offset of a partition, as offset checkpoints hold them. */
+/** One entry of an offset checkpoint file. */
 export interface PartitionOffset {
   readonly topic: string;
   readonly partition: number;
@@ -26,15 +26,14 @@ export interface PartitionOffset {
 }
 
 /**
- * What a checkpoint file holds; `damage` says why it could not be read, and then there are no
- * lines.
+ * The entries of a checkpoint file. If it is corrupt, `damage` has the reason and `lines` is empty.
  */
 export interface CheckpointLines {
   readonly lines: readonly (readonly string[])[];
   readonly damage: string | undefined;
 }
 
-/** Reads the text of a checkpoint whose lines have `columns` words. */
+/** Parses a checkpoint file whose entries have `columns` fields. */
 export function parseCheckpoint(text: string, columns: number): CheckpointLines {
   const [version, count, ...rest] = text.split("\n");
   const lines = rest.filter((line) => line !== "").map((line) => line.split(/\s+/));
@@ -56,8 +55,8 @@ export function formatCheckpoint(lines: readonly (readonly (string | number)[])[
 }
 
 /**
- * The offsets in a checkpoint of a data folder. None when the file is missing or empty: Kafka
- * creates empty files, and writes to them a minute later.
+ * Reads an offset checkpoint file. A missing or empty file has no offsets, because Kafka creates
+ * these files empty and first writes to them a minute later.
  */
 export function readOffsetCheckpoint(
   disk: Disk,
@@ -73,7 +72,7 @@ export function readOffsetCheckpoint(
   return { offsets, damage };
 }
 
-/** Replaces an offset checkpoint; once resolved it outlives a crash. */
+/** Replaces an offset checkpoint file. Resolves when the new content is durable. */
 export async function writeOffsetCheckpoint(
   disk: Disk,
   path: string,
@@ -89,12 +88,14 @@ export function readCheckpointLines(disk: Disk, path: string, columns: number): 
   return parseCheckpoint(Buffer.from(bytes).toString("utf8"), columns);
 }
 
-/** The whole file, or undefined where there is none. */
+/** Reads a whole file. Returns undefined if it does not exist. */
 export function readIfThere(disk: Disk, path: string, maxBytes: number): Uint8Array | undefined {
   return disk.stat(path) === undefined ? undefined : disk.readWhole(path, maxBytes);
 }
 
-/** Writes beside, syncs, renames, syncs the folder. */
+/**
+ * Replaces a file atomically: writes and syncs a temporary file, renames it, syncs the directory.
+ */
 export async function replaceFile(disk: Disk, path: string, bytes: Uint8Array): Promise<void> {
   const temporary = `${path}.tmp`;
   const file = disk.open(temporary, { mode: "any" });

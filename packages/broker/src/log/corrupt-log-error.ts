@@ -1,6 +1,6 @@
 /**
- * A file of a partition holds something that a crash cannot explain: records that had been made
- * durable have changed. The partition is not opened, so that nothing acknowledged is dropped
+ * Corruption in a partition's files that a crash cannot explain, because the affected records were
+ * already durable. The partition is not opened, so that acknowledged records are never dropped
  * silently.
  */
 export class CorruptLogError extends Error {
@@ -8,9 +8,9 @@ export class CorruptLogError extends Error {
   readonly code = "CORRUPT_LOG";
   readonly retriable = false;
   readonly path: string;
-  /** What an operator can do. */
+  /** Repair instructions for the operator. */
   readonly hint: string;
-  /** An offset in the first damaged segment. Undefined when cutting the log is no repair. */
+  /** An offset in the first corrupt segment. Undefined if truncation cannot repair the log. */
   readonly segmentOffset: number | undefined;
 
   constructor(message: string, options: { path: string; hint: string; segmentOffset?: number }) {

@@ -1,5 +1,5 @@
-// What the crash tests share: a scripted life of a log with the files that a broker keeps beside
-// it, a model of what may be expected, and the check of everything after a start.
+// Fixtures for the log's crash tests: a scripted workload that also writes the broker's checkpoint
+// files, a model of the expected state, and the checks that run after recovery.
 import assert from "node:assert/strict";
 
 import { RecordBatch, batchesIn } from "@naru/protocol";
@@ -19,13 +19,13 @@ const config = {
   fileDeleteDelayMs: 10,
 };
 
-/** What the outside world knows of the log. */
+/** The expected state of the log, recorded while the workload runs. */
 export class Model {
-  /** Every batch that was ever handed out, by base offset: a truncated one may be replaced. */
+  /** Every appended batch by base offset. After a truncation, an offset can have several. */
   readonly written = new Map<number, Buffer[]>();
-  /** Batches whose sync was reported: they must be there, unless truncated or deleted. */
+  /** Batches reported as synced. They must survive a crash, unless truncated or deleted. */
   readonly synced = new Map<number, Buffer>();
-  /** Below it everything may be gone. */
+  /** Records below this offset may have been deleted. */
   floor = 0;
   epoch = 0;
 
@@ -42,7 +42,7 @@ export class Model {
       this.synced.set(each.baseOffset, Buffer.from(each.batchBytes));
   }
 
-  /** What was truncated does not come back. */
+  /** Records a completed truncation. The truncated batches must not reappear. */
   truncated(offset: number): void {
     for (const [baseOffset, copies] of this.written) {
       const kept = copies.filter((copy) => RecordBatch.at(copy).lastOffset < offset);
@@ -50,7 +50,7 @@ export class Model {
     }
   }
 
-  /** From the moment on that a truncation begins, nothing beyond it is promised. */
+  /** Records the start of a truncation. Batches at or above `offset` may be lost from then on. */
   truncating(offset: number): void {
     for (const [baseOffset, bytes] of this.synced) {
       if (RecordBatch.at(bytes).lastOffset >= offset) this.synced.delete(baseOffset);
@@ -58,7 +58,7 @@ export class Model {
   }
 }
 
-/** Opens the log as a broker does: with what its checkpoints and its marker say. */
+/** Opens the log as a broker does, using the checkpoint files and the clean shutdown marker. */
 export async function openLog(disk: SimulatedDisk): Promise<LogRig> {
   const offsetIn = (path: string): number =>
     readOffsetCheckpoint(disk, path).offsets[0]?.offset ?? 0;
@@ -91,8 +91,8 @@ export async function closeCleanly(rig: LogRig): Promise<void> {
 }
 
 /**
- * Appends of several producers, transactions, rolls, snapshots, DeleteRecords, retention,
- * truncation, restarts.
+ * Runs the workload: appends from several producers, transactions, rolls, snapshots, DeleteRecords,
+ * retention, truncation and restarts.
  */
 export async function liveThrough(disk: SimulatedDisk, model: Model): Promise<void> {
   let rig = await openLog(disk);
@@ -145,7 +145,7 @@ async function put(
 ): Promise<void> {
   const result = rig.stage(bytes, { leaderEpoch: model.epoch, origin });
   assert.equal(result.error, "NONE");
-  // What a crash leaves may hold it from here on, so it is noted before it is written.
+  // Record the batch before it is written, because it may survive any crash from now on.
   const copy = Buffer.from(bytes);
   const noted = RecordBatch.at(copy);
   noted.baseOffset = result.firstOffset;
@@ -175,7 +175,7 @@ async function truncate(rig: LogRig, model: Model, offset: number): Promise<void
   await checkpoint(rig);
 }
 
-/** Runs `work` until it is done or the machine goes off; true when it was done. */
+/** Runs `work` until it completes or the disk crashes. Returns true if it completed. */
 export async function untilCrash(work: () => Promise<void>): Promise<boolean> {
   try {
     await work();
@@ -190,7 +190,7 @@ function isFromCrash(error: unknown): boolean {
   return error instanceof Error && error.cause instanceof CrashError;
 }
 
-/** Opens what a crash left, checks everything, and that the log's life goes on. */
+/** Recovers the log after a crash, verifies it, and checks that it can append and restart. */
 export async function checkAfterCrash(disk: SimulatedDisk, model: Model): Promise<void> {
   const rig = await openLog(disk);
   await checkLog(rig, model);
@@ -208,13 +208,13 @@ export async function checkLog(rig: LogRig, model: Model): Promise<void> {
   const all = await rig.batches(rig.log.logStartOffset);
   let expected: number | undefined;
   for (const each of all) {
-    assert.ok(each.crcIsValid, "every batch is whole");
-    if (expected !== undefined) assert.equal(each.baseOffset, expected, "offsets have no hole");
+    assert.ok(each.crcIsValid, "every batch has a valid CRC");
+    if (expected !== undefined) assert.equal(each.baseOffset, expected, "offsets have no gap");
     expected = each.nextOffset;
     const copies = model.written.get(each.baseOffset) ?? [];
     assert.ok(
       copies.some((copy) => copy.equals(each.batchBytes)),
-      "nothing is there that was not appended",
+      "the log contains only appended batches",
     );
     assert.equal(
       log.epochAt(each.baseOffset),
@@ -229,7 +229,7 @@ export async function checkLog(rig: LogRig, model: Model): Promise<void> {
     assert.ok(present.has(baseOffset), `the synced batch at offset ${baseOffset} is there`);
     assert.ok(bytes.equals(present.get(baseOffset)!.batchBytes));
   }
-  assert.ok(log.logStartOffset <= model.floor, "nothing was deleted that nobody asked for");
+  assert.ok(log.logStartOffset <= model.floor, "only the requested records were deleted");
   for (const each of all) await checkLookup(rig, each);
   checkProducers(rig, all);
 }
@@ -247,8 +247,8 @@ async function checkLookup(rig: LogRig, each: RecordBatch): Promise<void> {
 }
 
 /**
- * Producers and transactions are what the log says; what is no longer in it may be remembered as
- * well.
+ * Checks that the producer state and the aborted transactions match the log's batches. State from
+ * batches that are no longer in the log is also allowed.
  */
 function checkProducers({ log }: LogRig, all: readonly RecordBatch[]): void {
   const fresh = new ProducerState();
@@ -274,7 +274,7 @@ function checkProducers({ log }: LogRig, all: readonly RecordBatch[]): void {
         ({ producerId, firstOffset }) =>
           producerId === each.producerId && firstOffset <= each.firstOffset,
       ),
-      "an aborted transaction is told of",
+      "every aborted transaction is reported",
     );
   }
 }

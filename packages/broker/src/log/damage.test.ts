@@ -10,7 +10,7 @@ import { CorruptLogError } from "./log.ts";
 
 const ACTIVE = `${FOLDER}/00000000000000000000.log`;
 
-/** A log of ten batches in one segment, which was not closed; its bytes are those of `ACTIVE`. */
+/** Writes ten batches without closing the log. By default, all of them are in `ACTIVE`. */
 async function tenBatches(
   config: RigOptions["config"] = {},
 ): Promise<{ disk: SimulatedDisk; bytes: Buffer }> {
@@ -28,14 +28,14 @@ function replace(disk: SimulatedDisk, path: string, bytes: Uint8Array): void {
   file.append([bytes]);
 }
 
-/** The starts of the batches, and the end of the last. */
+/** Returns the start position of each batch, followed by the end of the last. */
 function boundaries(bytes: Buffer): number[] {
   const at = [0];
   while (at.at(-1)! < bytes.length) at.push(RecordBatch.at(bytes, at.at(-1)).endPosition);
   return at;
 }
 
-test("a log that ends anywhere in its last two batches ends after the last whole one", async () => {
+test("recovery truncates a log that was cut within its last two batches to the last complete batch", async () => {
   const { disk, bytes } = await tenBatches();
   const starts = boundaries(bytes);
   for (let length = bytes.length; length >= starts.at(-3)!; length -= 1) {
@@ -53,16 +53,16 @@ test("a log that ends anywhere in its last two batches ends after the last whole
 for (const [what, tail] of [
   ["zeros", (): Uint8Array => Buffer.alloc(480)],
   [
-    "noise",
+    "random bytes",
     (): Uint8Array => Buffer.from(Array.from({ length: 300 }, (_, at) => (at * 73 + 41) % 256)),
   ],
   [
-    "its own last batch once more",
+    "a copy of the last batch",
     (bytes: Buffer): Uint8Array => bytes.subarray(boundaries(bytes).at(-2)),
   ],
   ["half a batch", (bytes: Buffer): Uint8Array => bytes.subarray(0, 40)],
 ] as const) {
-  test(`${what} behind the last batch is cut off`, async () => {
+  test(`recovery truncates ${what} after the last batch`, async () => {
     const { disk, bytes } = await tenBatches();
     replace(disk, ACTIVE, Buffer.concat([bytes, tail(bytes)]));
     const rig = await LogRig.open({ disk });
@@ -71,9 +71,9 @@ for (const [what, tail] of [
   });
 }
 
-// The first 12 bytes (offset, length) and the leader epoch and magic lie outside the CRC. A damaged
-// epoch or a larger offset cannot be told from a right one; everything else is seen.
-test("any flipped bit of the last two batches ends the log before its batch, or changes no record", async () => {
+// The CRC does not cover the offset, length, leader epoch or magic. A corrupt epoch or an increased
+// offset is undetectable. All other corruption is detected.
+test("a bit flip in the last two batches either truncates the log there or changes no record", async () => {
   const { disk, bytes } = await tenBatches();
   const starts = boundaries(bytes);
   for (let at = starts.at(-3)!; at < bytes.length; at += 1) {
@@ -98,7 +98,7 @@ test("any flipped bit of the last two batches ends the log before its batch, or 
   }
 });
 
-test("damage below the recovery point is not cut off: the partition does not open", async () => {
+test("corruption below the recovery point fails the open instead of truncating the log", async () => {
   const { disk, bytes } = await tenBatches({ segmentBytes: 300 });
   const flipped = Buffer.from(disk.readWhole(ACTIVE, 10_000));
   flipped[boundaries(flipped)[1]! + 70]! ^= 4;
@@ -115,14 +115,14 @@ test("damage below the recovery point is not cut off: the partition does not ope
     return true;
   });
   assert.equal(disk.usedBytes, before);
-  // Above it, it is the trace of a crash.
+  // Above the recovery point, the same corruption is treated as the result of a crash.
   const rig = await LogRig.open({ disk, recoveryPoint: 2 });
   assert.equal(rig.log.logEndOffset, 2);
   assert.ok(rig.log.recovery.segmentsRemoved > 0);
   assert.ok(bytes.length > 300);
 });
 
-test("a torn end after a clean stop is damage too", async () => {
+test("a torn tail after a clean shutdown is reported as corruption", async () => {
   const { disk, bytes } = await tenBatches();
   const rig = await LogRig.open({ disk });
   await rig.log.close({ clean: true });
@@ -130,13 +130,13 @@ test("a torn end after a clean stop is damage too", async () => {
   await assert.rejects(LogRig.open({ disk, cleanShutdown: true }), { code: "CORRUPT_LOG" });
 });
 
-/** Offset 18, no key, the value "old": as Kafka wrote them before 0.10, and before 0.11. */
+/** Messages in the formats before Kafka 0.10 and 0.11, with offset 18, no key and value "old". */
 const oldMessages = [
   "00000000000000120000001149a5aa880000ffffffff000000036f6c64",
   "00000000000000120000001900acdd0f01000000000000000005ffffffff000000036f6c64",
 ];
 
-test("a message of magic 0 or 1 is not taken for damage", async () => {
+test("a message with magic 0 or 1 is reported as an old format instead of being truncated", async () => {
   for (const message of oldMessages) {
     const { disk, bytes } = await tenBatches();
     const before = bytes.subarray(0, boundaries(bytes)[9]);
@@ -145,8 +145,8 @@ test("a message of magic 0 or 1 is not taken for damage", async () => {
   }
 });
 
-// A sector of the disk may end anywhere in a batch's header, and what is behind it may be zeros.
-test("a batch that a power loss has left as zeros from any byte on is cut off", async () => {
+// A sector boundary can fall anywhere in a batch, and the unwritten part may read as zeros.
+test("recovery truncates a batch that a power loss has zeroed from any byte onward", async () => {
   const { disk, bytes } = await tenBatches();
   const at = boundaries(bytes)[9]!;
   for (let from = at; from < bytes.length; from += 1) {
@@ -159,14 +159,14 @@ test("a batch that a power loss has left as zeros from any byte on is cut off", 
   }
 });
 
-/** What may happen to a file: each gives its new bytes, or undefined for no file. */
+/** Kinds of file corruption. Each returns the new content, or undefined to delete the file. */
 const damages: Record<string, (bytes: Buffer) => Buffer | undefined> = {
   deleted: () => undefined,
   emptied: () => Buffer.alloc(0),
   zeroed: (bytes) => Buffer.alloc(bytes.length),
   "cut to an odd length": (bytes) => bytes.subarray(0, Math.max(0, bytes.length - 5)),
-  noise: (bytes) => Buffer.from(bytes.map((_, at) => (at * 151 + 77) % 256)),
-  "twice as long": (bytes) => Buffer.concat([bytes, bytes]),
+  scrambled: (bytes) => Buffer.from(bytes.map((_, at) => (at * 151 + 77) % 256)),
+  duplicated: (bytes) => Buffer.concat([bytes, bytes]),
 };
 const suffixes = [
   ".index",
@@ -179,7 +179,7 @@ const suffixes = [
 for (const isClean of [true, false]) {
   for (const [damage, apply] of Object.entries(damages)) {
     for (const suffix of suffixes) {
-      test(`${suffix} ${damage} before ${isClean ? "a clean" : "an unclean"} start: rebuilt from the log`, async () => {
+      test(`${suffix} is rebuilt from the log when ${damage} before ${isClean ? "a clean" : "an unclean"} start`, async () => {
         await damagedFileIsRebuilt({ isClean, suffix, apply });
       });
     }
@@ -213,7 +213,7 @@ async function damagedFileIsRebuilt(options: {
   assert.ok((await again.readAll()).subarray(0, bytes.length).equals(bytes));
 }
 
-/** What the indexes, the producers and the epochs answer. */
+/** Returns the results of index lookups, the producer state and the leader epochs. */
 async function probe(rig: LogRig): Promise<unknown> {
   const responses: unknown[] = [
     rig.log.producers(),

@@ -5,7 +5,7 @@ import { LogRig, batch, marker } from "./log-rig.test.ts";
 
 const config = { segmentBytes: 600, indexIntervalBytes: 100 };
 
-/** A log with some history: producers, a transaction, several segments. */
+/** Creates a log with several producers, an open transaction and several segments. */
 async function aLog(): Promise<LogRig> {
   const rig = await LogRig.open({ config });
   for (let count = 0; count < 8; count += 1) {
@@ -17,7 +17,7 @@ async function aLog(): Promise<LogRig> {
   return rig;
 }
 
-/** All that an append may change. */
+/** Returns all state that an append can change. */
 async function stateOf({
   log,
   readAll,
@@ -30,10 +30,11 @@ async function stateOf({
   return [offsets, log.producers(), log.abortedTransactions(0, logEndOffset), await readAll()];
 }
 
-// Goal: a full disk leaves the log as it was, tells everyone of that turn, and appending goes on
-// later. Method: a turn with data, a marker and a roll; each of its disk calls fails with ENOSPC in
-// turn.
-test("a full disk at any call of a turn leaves the log as it was before the turn's write", async () => {
+// Goal: a full disk leaves the log unchanged, fails every append of that event-loop iteration, and
+// later appends succeed.
+// Method: stage data, a marker and a roll in one iteration. Each disk call fails with ENOSPC, one
+// per run.
+test("a full disk at any disk call of a write rolls the log back to its previous state", async () => {
   let call = 0;
   let failedTurns = 0;
   for (let isDone = false; !isDone;) {
@@ -62,11 +63,11 @@ test("a full disk at any call of a turn leaves the log as it was before the turn
       ...results.map(({ error }) => error).filter((error) => error !== "NONE"),
       ...outcomes,
     ];
-    assert.equal(told.length, 3, "each append is answered once");
+    assert.equal(told.length, 3, "each append completes exactly once");
     if (told.every((outcome) => outcome === "KAFKA_STORAGE_ERROR")) {
       failedTurns += 1;
       assert.deepEqual(await state(), before, `call ${call}`);
-      // Once there is room, the same records are accepted.
+      // Once disk space is available, the same records are accepted.
       const retried = await rig.append(batch({ producerId: 5, sequence: 8 }), { leaderEpoch: 4 });
       assert.deepEqual([retried.error, retried.outcome, retried.firstOffset], ["NONE", "NONE", 9]);
     }
@@ -83,7 +84,7 @@ test("a full disk at any call of a turn leaves the log as it was before the turn
   assert.ok(failedTurns > 1);
 });
 
-test("a full disk at a roll refuses the batch that needed it, and the old segment goes on", async () => {
+test("a full disk during a roll rejects only the batch that triggered it, and a retry succeeds", async () => {
   for (let call = 1; call < 12; call += 1) {
     const rig = await aLog();
     const stop = rig.disk.failAt(rig.disk.callCount + call, "ENOSPC");
@@ -103,7 +104,7 @@ test("a full disk at a roll refuses the batch that needed it, and the old segmen
   }
 });
 
-test("nothing is staged after a failed write in the same turn", async () => {
+test("after a failed write, further appends in the same event-loop iteration are rejected", async () => {
   const rig = await LogRig.open();
   const stop = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
   const outcomes: string[] = [];
@@ -117,7 +118,7 @@ test("nothing is staged after a failed write in the same turn", async () => {
   assert.equal((await rig.append(batch())).firstOffset, 0);
 });
 
-test("a full disk is logged once, and so is its end", async () => {
+test("a full disk is logged once, and so is its recovery", async () => {
   const lines: string[] = [];
   const say = (line: string): void => void lines.push(line);
   const rig = await LogRig.open({ logger: { error: say, warn: say, info: say, debug: say } });
@@ -130,7 +131,7 @@ test("a full disk is logged once, and so is its end", async () => {
   assert.match(lines[1]!, /space is available again/);
 });
 
-test("a duplicate of a staged batch is answered after that batch is written", async () => {
+test("a duplicate of a staged batch succeeds only after the original is written", async () => {
   const rig = await LogRig.open();
   const records = batch({ producerId: 5, sequence: 0 });
   rig.stage(records);
@@ -144,7 +145,7 @@ test("a duplicate of a staged batch is answered after that batch is written", as
 });
 
 for (const kind of ["append", "sync", "truncate"] as const) {
-  test(`a disk that fails a ${kind} stops the broker, once, and nothing is appended any more`, async () => {
+  test(`an I/O error in ${kind} is reported once as a disk failure, and later appends are rejected`, async () => {
     const rig = await aLog();
     rig.disk.failAt((call) => call.kind === kind, "EIO");
     if (kind === "truncate") rig.disk.failAt((call) => call.kind === "append", "ENOSPC");
@@ -164,12 +165,12 @@ for (const kind of ["append", "sync", "truncate"] as const) {
       ["EIO"],
     );
     assert.equal(rig.stage(batch()).error, "KAFKA_STORAGE_ERROR");
-    assert.ok((await rig.readAll()).length > 0, "what there is can still be read");
+    assert.ok((await rig.readAll()).length > 0, "existing records are still readable");
   });
 }
 
-// After a failed sync the next one may succeed without the lost pages: it must never be tried.
-test("a sync that failed is not tried again", async () => {
+// After a failed fsync, a retry can succeed even though the dirty pages were lost.
+test("a failed sync is never retried", async () => {
   const rig = await aLog();
   const stop = rig.disk.failAt((call) => call.kind === "sync", "EIO");
   await assert.rejects(rig.log.sync());
@@ -178,7 +179,7 @@ test("a sync that failed is not tried again", async () => {
   assert.ok(rig.log.syncedEndOffset < rig.log.writtenEndOffset);
 });
 
-test("a disk that cannot be read stops the broker", async () => {
+test("a read error is reported as a disk failure", async () => {
   const rig = await LogRig.open({ tailBytes: 0 });
   await rig.append(batch());
   rig.disk.failAt(({ kind }) => kind === "readAt", "EIO");

@@ -1,9 +1,10 @@
 /**
- * The batches that a producer snapshot leaves out.
+ * Reloads a producer's recent batches that a producer snapshot omits.
  *
- * A producer may repeat any of its last five batches, and Kafka's snapshot holds only the last one.
- * After a restart or a truncation the others would be refused as out of order, and clients would
- * write them again under a new epoch. So they are read from the log when one of them is repeated.
+ * A producer may retry any of its last five batches, but Kafka's snapshot format stores only the
+ * last one. After a restart or truncation, a retry of an earlier batch would be rejected as out of
+ * order, and the client would duplicate it under a new epoch. These batches are therefore read from
+ * the log on demand.
  */
 import { batchesIn, RecordBatch } from "@naru/protocol";
 
@@ -13,26 +14,26 @@ import { RECENT_BATCHES_MAX, recentBatchOf } from "./producer-entry.ts";
 import type { ProducerEntry, RecentBatch } from "./producer-entry.ts";
 
 const READ_BYTES = 1_048_576;
-/** The search for one producer ends when it has read so much. */
+/** Maximum bytes to read in the search for one producer's batches. */
 const SEARCH_BYTES_MAX = 268_435_456;
 const FIRST_SPAN_OFFSETS = 64;
 
 /**
- * Completes the recent batches of this batch's producer, once. Returns undefined when the batch
- * cannot be one of those that are missing.
+ * Loads the missing recent batches of this batch's producer, at most once. Returns undefined if the
+ * batch cannot be a retry of a missing one.
  */
 export function recallEarlierBatches(core: LogCore, bytes: Uint8Array): Promise<void> | undefined {
   const batch = RecordBatch.at(bytes);
   const entry = core.parts.producers.entry(batch.producerId);
   if (entry?.mayLack(batch) !== true) return undefined;
   return (entry.recalled ??= recall(core, entry).catch((error: unknown) => {
-    // A segment went away under the read: the next repetition searches again.
+    // A segment may have been deleted during the read. The next retry searches again.
     entry.recalled = undefined;
     throw error;
   }));
 }
 
-/** Reads spans of offsets from the oldest known batch backwards, each twice as long. */
+/** Scans backwards from the oldest known batch, doubling the offset range at each step. */
 async function recall(core: LogCore, entry: ProducerEntry): Promise<void> {
   const oldest = entry.recentBatches[0]!;
   const budget = { bytes: SEARCH_BYTES_MAX };
@@ -45,12 +46,12 @@ async function recall(core: LogCore, entry: ProducerEntry): Promise<void> {
     if (earlier.length >= RECENT_BATCHES_MAX - 1 || hasSequenceZero) break;
     to = from;
   }
-  // A new epoch, or five new batches, may have come meanwhile.
+  // Skip the update if a new epoch or five new batches arrived during the scan.
   if (entry.recentBatches[0]?.lastOffset !== oldest.lastOffset) return;
   entry.recentBatches = [...earlier, ...entry.recentBatches].slice(-RECENT_BATCHES_MAX);
 }
 
-/** The producer's last batches among those that end at `from` or later, and before `to`. */
+/** Returns the producer's last batches whose last offsets are in the range [from, to). */
 async function lastBatches(
   core: LogCore,
   { producerId, producerEpoch }: ProducerEntry,

@@ -33,13 +33,13 @@ export class EpochCheckpoint {
     this.#writtenVersion = options.cache.version;
   }
 
-  /** Whether the file has the cache's present state. */
+  /** Whether the file matches the cache. */
   get isCurrent(): boolean {
     return this.#writtenVersion === this.#cache.version;
   }
 
   /**
-   * The epochs in the file; undefined when it is missing or damaged, and the log has to be read.
+   * Reads the file. Returns undefined if it is missing or corrupt, so the epochs must be rebuilt.
    */
   read(): EpochEntry[] | undefined {
     const { lines, damage } = readCheckpointLines(this.#disk, this.#path, 2);
@@ -53,7 +53,7 @@ export class EpochCheckpoint {
     }));
   }
 
-  /** Resolves when the file has the cache's present state, or the disk is full. */
+  /** Resolves when the file matches the cache, or if the disk is full. */
   async write(): Promise<void> {
     this.#underWay ??= this.#writeUntilCurrent().finally(() => {
       this.#underWay = undefined;
@@ -61,7 +61,7 @@ export class EpochCheckpoint {
     await this.#underWay;
   }
 
-  /** Resolves when no write is under way, also after a failed one. */
+  /** Resolves when no write is in progress. Never rejects. */
   async settled(): Promise<void> {
     await this.#underWay?.catch(() => {});
   }

@@ -1,17 +1,18 @@
 /**
- * The names inside a partition folder. All files of one segment carry its base offset, 20 digits:
+ * The file names in a partition directory. A segment's files start with its 20-digit base offset:
  *
  *   00000000000000000042.log        record batches
  *   00000000000000000042.index      offset -> position
  *   00000000000000000042.timeindex  timestamp -> offset
- *   00000000000000000042.txnindex   aborted transactions, only where there are some
+ *   00000000000000000042.txnindex   aborted transactions, if there are any
  *   00000000000000000042.snapshot   producer state before offset 42
  *   leader-epoch-checkpoint, partition.metadata
  *
- * and these endings say that a file is on its way in or out:
+ * These additional suffixes mark temporary states:
  *
- *   .deleted  to be removed          .cleaned  half-written by the cleaner
- *   .swap     complete, takes the place of the segments in its offset range
+ *   .deleted  scheduled for deletion
+ *   .cleaned  being written by the cleaner
+ *   .swap     complete, and replaces the segments in its offset range
  */
 export const LOG_SUFFIX = ".log";
 export const INDEX_SUFFIX = ".index";
@@ -22,7 +23,7 @@ export const DELETED_SUFFIX = ".deleted";
 export const CLEANED_SUFFIX = ".cleaned";
 export const SWAP_SUFFIX = ".swap";
 
-/** The endings of a segment's files. The log comes last, so that a log always has its indexes. */
+/** The suffixes of a segment's files. The log comes last, so that a log always has its indexes. */
 export const SEGMENT_SUFFIXES = [
   INDEX_SUFFIX,
   TIME_INDEX_SUFFIX,
@@ -33,12 +34,12 @@ export const SEGMENT_SUFFIXES = [
 const OFFSET_DIGITS = 20;
 const offsetName = /^(\d{20})(\.[a-z]+)/;
 
-/** `00000000000000000042.log` for 42 and `.log`. */
+/** Returns the file name for an offset, such as `00000000000000000042.log`. */
 export function offsetFileName(offset: number, suffix: string): string {
   return String(offset).padStart(OFFSET_DIGITS, "0") + suffix;
 }
 
-/** Base offset and first ending of a name that starts with an offset; undefined for any other. */
+/** Parses the base offset and first suffix of a file name. Returns undefined for other files. */
 export function parseOffsetFileName(name: string): { offset: number; suffix: string } | undefined {
   const match = offsetName.exec(name);
   if (match === null) return undefined;
@@ -46,7 +47,7 @@ export function parseOffsetFileName(name: string): { offset: number; suffix: str
   return Number.isSafeInteger(offset) ? { offset, suffix: match[2]! } : undefined;
 }
 
-/** The folder of a partition that is being deleted, as Kafka names it, at most 255 characters. */
+/** Returns Kafka's name for a partition directory that awaits deletion, at most 255 characters. */
 export function deletedFolderName(topic: string, partition: number, uniqueId: string): string {
   const suffix = `-${partition}.${uniqueId}-delete`;
   return topic.slice(0, 255 - suffix.length) + suffix;

@@ -6,7 +6,7 @@ import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/si
 import { LogRig, batch } from "./log-rig.test.ts";
 import type { RigOptions } from "./log-rig.test.ts";
 
-/** A disk whose syncs take time, and what it was asked to sync. */
+/** Opens a log on a disk with latency, and records the names of the synced files. */
 async function slowDisk(
   config: RigOptions["config"] = {},
 ): Promise<{ rig: LogRig; syncs: string[] }> {
@@ -23,7 +23,7 @@ async function slowDisk(
 
 const LOG_FILE = "00000000000000000000.log";
 
-test("callbacks are called after their sync, and only for the bytes that it covers", async () => {
+test("a callback runs after its sync, with the offset that the sync covered", async () => {
   const { rig } = await slowDisk();
   const told: number[] = [];
   rig.stage(batch());
@@ -36,7 +36,7 @@ test("callbacks are called after their sync, and only for the bytes that it cove
   assert.deepEqual([told, rig.log.syncedEndOffset], [[1], 1]);
 });
 
-test("one sync is under way at a time, and the next covers all that came meanwhile", async () => {
+test("only one sync is in flight, and the next one covers all writes made in the meantime", async () => {
   const { rig, syncs } = await slowDisk();
   const told: number[] = [];
   for (let count = 0; count < 50; count += 1) {
@@ -49,7 +49,7 @@ test("one sync is under way at a time, and the next covers all that came meanwhi
   assert.deepEqual(told, [1, ...Array.from({ length: 49 }, () => 50)]);
 });
 
-test("a request during the sync that covers it needs no other sync", async () => {
+test("requests that the in-flight sync already covers do not start another sync", async () => {
   const { rig, syncs } = await slowDisk();
   rig.stage(batch());
   await rig.turn();
@@ -73,7 +73,7 @@ test("a sealed segment and its indexes are synced before the segments after it",
   assert.equal(rig.log.recoveryPoint, 4);
 });
 
-test("the recovery point waits until the epoch checkpoint is written", async () => {
+test("the recovery point does not advance until the leader epoch checkpoint is written", async () => {
   const { rig } = await slowDisk();
   const stop = rig.disk.failAt(
     ({ kind, path }) => kind === "append" && path.includes("epoch"),
@@ -89,7 +89,7 @@ test("the recovery point waits until the epoch checkpoint is written", async () 
   assert.equal(rig.log.recoveryPoint, 1);
 });
 
-test("flush.ms syncs after so long", async () => {
+test("the log is synced once flush.ms has elapsed", async () => {
   const { rig } = await slowDisk({ flushMs: 1000 });
   rig.stage(batch());
   await rig.clock.advance(900);
@@ -102,7 +102,7 @@ test("flush.ms syncs after so long", async () => {
   assert.equal(rig.log.syncedEndOffset, 1);
 });
 
-test("a truncation during a sync does not leave the log synced beyond its end", async () => {
+test("a truncation during a sync caps the synced offset at the new log end offset", async () => {
   const { rig } = await slowDisk();
   for (let count = 0; count < 6; count += 1) rig.stage(batch());
   await rig.turn();
@@ -117,7 +117,7 @@ test("a truncation during a sync does not leave the log synced beyond its end", 
   assert.deepEqual([rig.log.syncedEndOffset, rig.log.recoveryPoint], [2, 2]);
 });
 
-test("a log that is deleted while it syncs and writes an epoch stops no broker", async () => {
+test("deleting a log during a sync and an epoch checkpoint write is not a disk failure", async () => {
   const { rig } = await slowDisk({ segmentBytes: 200 });
   for (let count = 0; count < 4; count += 1) rig.stage(batch({ valueBytes: 50 }));
   await rig.turn();
@@ -132,7 +132,7 @@ test("a log that is deleted while it syncs and writes an epoch stops no broker",
   assert.deepEqual(rig.disk.list("/data"), []);
 });
 
-test("segments that are deleted while they wait for their sync stop no broker", async () => {
+test("deleting segments that are waiting to be synced is not a disk failure", async () => {
   const { rig } = await slowDisk({ segmentBytes: 200, retentionMs: 1, fileDeleteDelayMs: 0 });
   for (let count = 0; count < 8; count += 1) rig.stage(batch({ valueBytes: 50 }));
   await rig.turn();
@@ -146,7 +146,7 @@ test("segments that are deleted while they wait for their sync stop no broker", 
   assert.deepEqual(rig.failures, []);
 });
 
-test("a log may be closed in the turn of an append", async () => {
+test("a log can be closed in the same event-loop iteration as an append", async () => {
   for (const clean of [true, false]) {
     const { rig } = await slowDisk();
     const told: string[] = [];
@@ -165,7 +165,7 @@ test("a log may be closed in the turn of an append", async () => {
   }
 });
 
-test("a callback that throws fails the log, and does not hold up other callbacks", async () => {
+test("a callback that throws fails the log, and the other callbacks still run", async () => {
   const { rig } = await slowDisk();
   const told: number[] = [];
   rig.stage(batch());
@@ -178,7 +178,7 @@ test("a callback that throws fails the log, and does not hold up other callbacks
   assert.deepEqual(told, [1]);
   assert.equal(rig.failures.length, 1);
   assert.match(rig.failures[0]!.message, /a bug/);
-  // The next sync works, too.
+  // Later syncs still complete.
   rig.log.syncSoon((offset) => told.push(offset));
   await rig.clock.advance(100);
   assert.deepEqual(told, [1, 1]);

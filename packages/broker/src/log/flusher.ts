@@ -2,7 +2,7 @@ import type { FileLimits } from "./file-limits.ts";
 import type { Segment } from "./segment.ts";
 import { SyncQueuePlace, type SyncQueue } from "./sync-queue.ts";
 
-/** What a flusher needs of its log. */
+/** The parts of a log that its flusher uses. */
 export interface FlushedLog {
   readonly writtenEndOffset: number;
   readonly activeSegment: Segment;
@@ -12,12 +12,12 @@ export interface FlushedLog {
   /** Writes the leader epochs, which must be durable before the recovery point moves. */
   writeEpochs(): Promise<void>;
   readonly epochsAreWritten: boolean;
-  /** Called after a sync that included a closed segment. */
+  /** Called after a sync that included a rolled segment. */
   segmentSynced(): void;
   failed(error: unknown): void;
 }
 
-/** The size of a segment at some time. */
+/** A snapshot of a segment's size. */
 interface SegmentEnd {
   readonly segment: Segment;
   readonly sizeBytes: number;
@@ -30,30 +30,32 @@ interface Waiter {
 }
 
 /**
- * Syncs the segments of one log. One sync is in flight, and the next one covers everything that was
- * written meanwhile. Segments are synced in order, so that the durable part has no hole.
+ * Syncs the segments of one log. At most one sync is in flight, and the next one covers everything
+ * written in the meantime. Segments are synced in order, so that the durable part has no gap.
  *
  * Invariant: recoveryPoint <= syncedEndOffset <= writtenEndOffset.
  *
- * After a failed sync nobody knows which bytes since the last good one are durable. The sync is not
- * repeated, its waiters get no success, and the broker stops.
+ * After a failed sync, it is unknown which bytes are durable. The sync is not retried, its waiters
+ * fail, and the broker shuts down.
  */
 export class Flusher {
   readonly #log: FlushedLog;
   readonly #place: SyncQueuePlace;
   #syncedEndOffset: number;
   #recoveryPoint: number;
-  /** Segments that are closed for appends and not synced yet. */
+  /** Rolled segments that have not been synced yet. */
   #sealed: Segment[] = [];
-  /** The active segment as the last sync, and the one in flight, found it. */
+  /**
+   * The active segment's size at the start of the last completed sync, and of the in-flight one.
+   */
   #syncedSegment: SegmentEnd | undefined;
   #coveredSegment: SegmentEnd | undefined;
   #waiters: Waiter[] = [];
-  /** The end offset that the sync in flight covers; -1 when there is none. */
+  /** The end offset that the in-flight sync covers, or -1 if no sync is in flight. */
   #covers = -1;
   #failure: unknown;
   #isStopped = false;
-  /** When `stalledMs` first saw the sync that is in flight. */
+  /** The time at which `stalledMs` first observed the in-flight sync. */
   #seenMs: number | undefined;
 
   constructor(log: FlushedLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
@@ -71,7 +73,9 @@ export class Flusher {
     return this.#recoveryPoint;
   }
 
-  /** undefined until the first sync, and after a truncation. */
+  /**
+   * The synced size of the active segment. Undefined before the first sync and after a truncation.
+   */
   get syncedSegment(): SegmentEnd | undefined {
     return this.#syncedSegment;
   }
@@ -84,24 +88,24 @@ export class Flusher {
     return this.#covers === -1;
   }
 
-  /** Whether a segment that was closed for appends waits for its sync. */
+  /** Whether a rolled segment is waiting to be synced. */
   get hasSealed(): boolean {
     return this.#sealed.length > 0;
   }
 
-  /** Returns how long one and the same sync has been in flight. Call it periodically. */
+  /** Returns how long the current sync has been in flight. Call it periodically. */
   stalledMs(nowMs: number): number {
     if (this.isIdle) return 0;
     this.#seenMs ??= nowMs;
     return nowMs - this.#seenMs;
   }
 
-  /** Notes that `segment` was closed for appends, and must be synced. */
+  /** Queues a rolled segment for the next sync. */
   rolled(segment: Segment): void {
     this.#sealed.push(segment);
   }
 
-  /** Notes a truncation: the log ends at `offset` now. */
+  /** Records that the log was truncated to `offset`. */
   truncated(offset: number): void {
     this.#syncedEndOffset = Math.min(this.#syncedEndOffset, offset);
     this.#recoveryPoint = Math.min(this.#recoveryPoint, offset);
@@ -113,7 +117,7 @@ export class Flusher {
     }));
   }
 
-  /** Notes that the log is empty now and begins at `offset`. */
+  /** Records that the log was emptied and now starts at `offset`. */
   restarted(offset: number): void {
     this.truncated(offset);
     this.#syncedEndOffset = offset;
@@ -121,7 +125,7 @@ export class Flusher {
     this.#sealed = [];
   }
 
-  /** Calls back once everything that is written now is durable, or `failed` when the sync fails. */
+  /** Calls `callback` once all data written so far is durable, or `failed` if the sync fails. */
   syncSoon(callback: (syncedEndOffset: number) => void, failed?: (error: unknown) => void): void {
     if (this.#failure !== undefined) {
       failed?.(this.#failure);
@@ -131,14 +135,12 @@ export class Flusher {
     if (this.#covers === -1) void this.#run();
   }
 
-  /** The same as a promise. */
+  /** Like `syncSoon`, but returns a promise of the synced end offset. */
   sync(): Promise<number> {
     return new Promise((resolve, reject) => this.syncSoon(resolve, reject));
   }
 
-  /**
-   * Called when the log closes. A sync under way no longer matters, and its waiters get `failed`.
-   */
+  /** Called when the log closes. Fails all waiters, and ignores errors from an in-flight sync. */
   stop(reason: unknown): void {
     this.#isStopped = true;
     this.#failure ??= reason;
@@ -189,13 +191,15 @@ export class Flusher {
   }
 
   #tell(): void {
-    // Their offsets never decrease.
+    // Waiters are sorted by offset.
     const firstLater = this.#waiters.findIndex(({ offset }) => offset > this.#syncedEndOffset);
     const told = this.#waiters.splice(0, firstLater === -1 ? this.#waiters.length : firstLater);
     for (const { callback } of told) this.#call(() => callback(this.#syncedEndOffset));
   }
 
-  /** An exception of a callback is a bug: it fails the log, and does not end this loop. */
+  /**
+   * An exception from a callback is a bug. It fails the log, but the remaining callbacks still run.
+   */
   #call(callback: () => void): void {
     try {
       callback();

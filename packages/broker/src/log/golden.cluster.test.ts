@@ -1,5 +1,5 @@
-// Partition folders that Apache Kafka 4.3.1 wrote (conformance/programs/golden-logs/make.sh), on a
-// simulated disk.
+// Loads partition directories written by Apache Kafka 4.3.1
+// (conformance/programs/golden-logs/make.sh) from a simulated disk.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -15,7 +15,7 @@ const YEAR_MS = 31_536_000_000;
 const golden = `${import.meta.dirname}/testdata/golden`;
 const real = nodeRuntime().disk;
 
-/** A copy of a golden folder, and its files as Kafka left them. */
+/** Copies a golden directory to a simulated disk. Also returns the original file contents. */
 function copyOf(
   name: string,
   clock: SimulatedClock,
@@ -35,7 +35,7 @@ async function open(
   name: string,
   options: RigOptions & { without?: RegExp } = {},
 ): Promise<LogRig & { files: Map<string, Buffer> }> {
-  // The records are from when the folder was made: the clock must not be before that.
+  // The clock must not be earlier than the timestamps of the golden records.
   const clock = new SimulatedClock({ startMs: 1_798_000_000_000 });
   const { disk, files } = copyOf(name, clock);
   for (const file of files.keys()) {
@@ -51,7 +51,7 @@ function text(bytes: Uint8Array | null): string {
   return Buffer.from(bytes ?? []).toString();
 }
 
-test("every record of Kafka's folder is read back, in every codec", async () => {
+test("every record that Kafka wrote can be read, with every codec", async () => {
   const rig = await open("clicks-0");
   assert.equal(rig.log.segmentCount, 5);
   assert.equal(rig.log.recovery.segmentsVerified, 0);
@@ -68,7 +68,7 @@ test("every record of Kafka's folder is read back, in every codec", async () => 
   }
 });
 
-test("indexes that we build from Kafka's log are Kafka's own, byte for byte", async () => {
+test("indexes rebuilt from Kafka's log are byte-for-byte identical to Kafka's", async () => {
   const rig = await open("clicks-0", {
     config: { indexIntervalBytes: 256 },
     cleanShutdown: false,
@@ -82,7 +82,7 @@ test("indexes that we build from Kafka's log are Kafka's own, byte for byte", as
   }
 });
 
-test("Kafka's transactions are known: from its snapshots, and from the log alone", async () => {
+test("producer state loaded from Kafka's snapshots equals the state rebuilt from its log", async () => {
   const fromSnapshot = await open("paid-0");
   const fromLog = await open("paid-0", { cleanShutdown: false, without: /snapshot$/ });
   assert.ok(fromSnapshot.log.producers().length > 0);
@@ -90,12 +90,12 @@ test("Kafka's transactions are known: from its snapshots, and from the log alone
   assert.equal(fromLog.log.lastStableOffset, fromLog.log.logEndOffset);
 });
 
-test("a producer that Kafka knew goes on where it was", async () => {
+test("producers' last sequence numbers are restored from Kafka's directory", async () => {
   const rig = await open("clicks-0");
   for (const producer of rig.log.producers()) assert.equal(producer.lastSequence, 29 % 30);
 });
 
-test("time passes: a topic with delete is trimmed, a compacted one is never", async () => {
+test("retention deletes expired segments with cleanup.policy=delete, but not with compact", async () => {
   const clicks = await open("clicks-0", { config: { retentionMs: 604_800_000 } });
   const prices = await open("prices-0", {
     config: {

@@ -7,13 +7,13 @@ import type { SimulatedDisk } from "@naru/runtime/simulated";
 import { Model, checkAfterCrash, newDisk, openLog, untilCrash } from "./crash-rig.test.ts";
 import { FOLDER, LogRig, batch, marker } from "./log-rig.test.ts";
 
-// Several segments that go at once must go in order: a crash in between may leave some of them, but
-// never a hole between two that are left.
+// Segments must be deleted in order. A crash may leave some of them, but never a gap between two
+// remaining segments.
 for (const [name, change] of [
   ["deleting the oldest segments", deleteOldest],
   ["truncating over several segments", truncateOverSeveral],
 ] as const) {
-  test(`a crash while ${name} leaves no hole`, async () => {
+  test(`a crash while ${name} leaves no gap`, async () => {
     for (let call = 1; ; call += 1) {
       const disk = newDisk("hole");
       const model = new Model();
@@ -28,8 +28,8 @@ for (const [name, change] of [
   });
 }
 
-// A killed process leaves what it wrote in the page cache; power may fail after the next start.
-test("what a start finds after a kill is durable once it is open", async () => {
+// A killed process leaves its writes in the page cache, and power may fail after the restart.
+test("records recovered after a kill are durable once the log is open", async () => {
   const disk = newDisk("kill");
   await disk.syncFolder("/");
   const model = new Model();
@@ -47,7 +47,7 @@ test("what a start finds after a kill is durable once it is open", async () => {
   }
 });
 
-// The records of a segment are synced before it rolls, and its indexes only afterwards.
+// A segment's records can be synced before it rolls, but its indexes are synced only afterwards.
 test("a segment that ends at the recovery point keeps its aborted transactions", async () => {
   const disk = newDisk("roll");
   await disk.syncFolder("/");

@@ -15,7 +15,7 @@ function fill(tail: LogTail, from: number, count: number): void {
   tail.written();
 }
 
-test("all tails together stay within their budget, the oldest bytes of any go first", () => {
+test("all tails share one memory budget, and the oldest bytes of any log are evicted first", () => {
   const hot = new HotTail(200_000);
   const quiet = new LogTail(hot);
   const busy = new LogTail(hot);
@@ -25,7 +25,7 @@ test("all tails together stay within their budget, the oldest bytes of any go fi
     fill(busy, offset, 10);
     assert.ok(hot.bytes <= 200_000, `${hot.bytes} bytes`);
   }
-  assert.equal(quiet.startOffset(10), 10, "nothing of the quiet log is left");
+  assert.equal(quiet.startOffset(10), 10, "the quiet log is fully evicted");
   assert.ok(busy.startOffset(1000) > 0 && busy.startOffset(1000) < 1000);
 });
 
@@ -42,7 +42,7 @@ test("bytes that are not written to the file cannot be evicted", () => {
   assert.deepEqual([hot.bytes, tail.startOffset(50)], [0, 50]);
 });
 
-test("staged bytes can be dropped, and others appended in their place", () => {
+test("staged bytes can be dropped and replaced by new appends", () => {
   const tail = new LogTail(new HotTail(1_000_000));
   fill(tail, 0, 3);
   for (let offset = 3; offset < 40; offset += 1) tail.stage(BATCH, offset);
@@ -53,7 +53,7 @@ test("staged bytes can be dropped, and others appended in their place", () => {
   assert.equal(read.bytes, BATCH.length * 4);
 });
 
-test("a chunk that is being sent is used again only once it was sent", () => {
+test("a chunk that is being sent is not reused until it is released", () => {
   const hot = new HotTail(16_384);
   const tail = new LogTail(hot);
   fill(tail, 0, 1);
@@ -64,7 +64,7 @@ test("a chunk that is being sent is used again only once it was sent", () => {
   assert.equal(hot.pool.take(16_384), read.chunks[0]!.buffer);
 });
 
-test("a turn runs its callbacks, writes each log, and then settles each log", async () => {
+test("WriteTurn runs its callbacks, then writes every log, then settles every log", async () => {
   const clock = new SimulatedClock();
   const turn = new WriteTurn(clock);
   const events: string[] = [];
@@ -84,7 +84,7 @@ test("a turn runs its callbacks, writes each log, and then settles each log", as
 });
 const MB = 1_048_576;
 
-/** Writes so many batches to a new log, deletes it, and gives the memory that they lay in. */
+/** Writes `count` batches to a new tail, clears it, and returns the buffer that held each batch. */
 function buffersOfLog(hot: HotTail, shape: { count: number; bytes: number }): ArrayBufferLike[] {
   const tail = new LogTail(hot);
   const batch = new Uint8Array(shape.bytes);
@@ -97,7 +97,7 @@ function buffersOfLog(hot: HotTail, shape: { count: number; bytes: number }): Ar
   return buffers;
 }
 
-test("a log gets the buffers of a deleted one, also after buffers of another size", () => {
+test("a new log reuses a deleted log's buffers, even if the pool held buffers of another size", () => {
   const hot = new HotTail(48 * MB);
   buffersOfLog(hot, { count: 12, bytes: 4 * MB });
   const first = buffersOfLog(hot, { count: 48, bytes: MB });

@@ -1,14 +1,15 @@
 import { BufferPool } from "./buffer-pool.ts";
 import type { TailChunk } from "./tail-chunk.ts";
 
-/** Free buffers that are kept beyond the tail's budget: enough for the reads of a busy moment. */
+/** Free memory that the pool keeps beyond the tail's budget, for bursts of reads. */
 const SPARE_BYTES = 16_777_216;
 
 /**
- * The newest bytes of all logs, held in memory within one budget: what was appended is written to
- * the file from here and sent to readers from here. The oldest chunk of any log is evicted first. A
- * chunk that is being sent lives until it is sent, and one that is not written yet cannot be
- * evicted.
+ * An in-memory cache of the newest bytes of all logs, with one shared budget. Appended batches are
+ * written to their files from here, and served to readers from here.
+ *
+ * The oldest chunk of any log is evicted first. Chunks with unwritten bytes cannot be evicted, and
+ * an evicted chunk's buffer is not reused while it is being sent.
  */
 export class HotTail {
   readonly pool = new BufferPool({ freeBytesMax: SPARE_BYTES });
@@ -21,7 +22,7 @@ export class HotTail {
     this.#budgetBytes = budgetBytes;
   }
 
-  /** Memory of the chunks that are in a tail now. */
+  /** Total size of the cached chunks. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -53,7 +54,8 @@ export class HotTail {
   }
 
   /**
-   * Evicts chunks until the tail is within its budget. Called for a new chunk, and after a write.
+   * Evicts chunks until the tail is within its budget. Called after adding a chunk and after a
+   * write.
    */
   makeRoom(): void {
     if (this.#bytes <= this.#budgetBytes) return;
@@ -64,8 +66,8 @@ export class HotTail {
   }
 
   /**
-   * The pool keeps what the tail does not use of its budget. Buffers of a deleted log would else be
-   * garbage, beside which the next log allocates its own.
+   * Updates the size, and lets the pool keep the unused part of the budget. Otherwise a deleted
+   * log's buffers would await garbage collection while the next log allocates new ones.
    */
   #count(moreBytes: number): void {
     this.#bytes += moreBytes;

@@ -3,10 +3,10 @@ import type { Disk, DiskFile } from "@naru/runtime";
 const FIRST_ENTRIES = 64;
 
 /**
- * Entries of one size in a file of a segment. The active segment's are held in memory and written
- * when the segment is sealed: after a crash they are rebuilt from the log anyway. A sealed
- * segment's stay in the file and are read entry by entry, so that it holds no memory (a binary
- * search is about twenty cached reads of a microsecond each).
+ * An index file with fixed-size entries. The active segment's entries are kept in memory and
+ * written when the segment is sealed, because recovery rebuilds them from the log anyway. A sealed
+ * index uses no memory and is read one entry at a time. A binary search takes about twenty cached
+ * reads of a microsecond each.
  */
 export class IndexFile {
   path: string;
@@ -29,7 +29,7 @@ export class IndexFile {
     return this.#count;
   }
 
-  /** The size of the entries in the file. */
+  /** The total size of the entries. */
   get bytes(): number {
     return this.#count * this.#entryBytes;
   }
@@ -38,13 +38,13 @@ export class IndexFile {
     return this.#memory === undefined;
   }
 
-  /** Starts without entries, whatever the file holds. */
+  /** Starts an empty in-memory index, ignoring the file's content. */
   startEmpty(): void {
     this.#memory = Buffer.alloc(FIRST_ENTRIES * this.#entryBytes);
     this.#count = 0;
   }
 
-  /** Takes the first `count` entries of the file as they are. */
+  /** Uses the first `count` entries of the existing file as a sealed index. */
   useFile(count: number): void {
     this.#memory = undefined;
     this.#count = count;
@@ -57,11 +57,11 @@ export class IndexFile {
     const memory = Buffer.alloc(Math.max(FIRST_ENTRIES * this.#entryBytes, bytes * 2));
     if (bytes > 0) this.#open().readAt(memory.subarray(0, bytes), 0);
     this.#memory = memory;
-    // The file is not needed until `seal`, and every active segment would keep its own open.
+    // The file is not needed until `seal`, so save a descriptor for each active segment.
     this.close();
   }
 
-  /** The bytes of entry `index` with where it starts in them; valid until the next call. */
+  /** Returns the bytes of an entry. They are valid until the next call. */
   entry(index: number): Buffer {
     const at = index * this.#entryBytes;
     if (this.#memory !== undefined) return this.#memory.subarray(at, at + this.#entryBytes);
@@ -69,7 +69,7 @@ export class IndexFile {
     return this.#scratch;
   }
 
-  /** Room for one more entry, to be filled in by the caller. */
+  /** Appends an entry, and returns its bytes for the caller to fill in. */
   add(): Buffer {
     let memory = this.#memory!;
     const at = this.#count * this.#entryBytes;
@@ -83,7 +83,7 @@ export class IndexFile {
     return memory.subarray(at, at + this.#entryBytes);
   }
 
-  /** Drops the entries from `count` on, in memory; `seal` writes what is left. */
+  /** Truncates the index to `count` entries in memory. `seal` updates the file. */
   keep(count: number): void {
     if (count >= this.#count) return;
     this.reopen();
@@ -99,7 +99,7 @@ export class IndexFile {
     try {
       if (this.#count > 0) file.append([memory.subarray(0, this.bytes)]);
     } catch (error) {
-      // Part of a time index would pass for a whole one, and make the segment expire early.
+      // A partial time index would look valid, and could make the segment expire early.
       file.truncate(0);
       throw error;
     }

@@ -13,8 +13,8 @@ const increasing = (max: number, min = 1): fc.Arbitrary<number[]> =>
     .uniqueArray(fc.integer({ min, max }), { maxLength: 200 })
     .map((all) => all.toSorted((a, b) => a - b));
 
-// Goal: binary search, in memory and in a sealed file with or without a preallocated tail, agrees
-// with a plain scan.
+// Goal: binary search agrees with a linear scan, both in memory and in a sealed file with or
+// without preallocated zeros at its end.
 test("the offset index finds the last entry at or below any offset", () => {
   const cases = fc.record({
     offsets: increasing(5000),
@@ -59,7 +59,7 @@ test("the time index finds the last entry at or below any timestamp", () => {
       const index = new TimeIndex(disk, "/a.timeindex", BASE);
       index.startEmpty();
       for (const [at, time] of times.entries()) index.append(time, BASE + at);
-      // One that is not larger is no news.
+      // A timestamp that is not larger than the last one is ignored.
       index.append(times.at(-1) ?? -1, BASE + 900);
       const below = times.filter((time) => time <= target).length;
       const expected =
@@ -77,13 +77,13 @@ test("the time index finds the last entry at or below any timestamp", () => {
         assert.deepEqual(again.lookup(target), expected);
         return;
       }
-      // Zeros alone are an entry only where there is room for one.
+      // An all-zero file counts as one entry only if it is exactly one entry long.
       assert.equal(again.file.count, times.length + zeros === 1 ? 1 : 0);
     }),
   );
 });
 
-test("an index of an odd length, or that ends before its segment begins, is refused", () => {
+test("an index with a partial entry, or with an offset below its base offset, is rejected", () => {
   const disk = new SimulatedDisk();
   // Relative offset -1 at position 100.
   const before = Buffer.from("ffffffff00000064", "hex");

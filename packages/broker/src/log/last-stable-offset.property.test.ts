@@ -41,7 +41,7 @@ test("the last stable offset never passes an open transaction", async () => {
         const oldest = Math.min(log.highWatermark, ...open.values());
         assert.ok(log.lastStableOffset <= oldest, `${log.lastStableOffset} <= ${oldest}`);
         if (kind !== "highWatermark") continue;
-        assert.equal(log.lastStableOffset, oldest, "and it is no further back than it must be");
+        assert.equal(log.lastStableOffset, oldest, "the last stable offset is as high as possible");
       }
     }),
     { numRuns: 60 },

@@ -14,21 +14,21 @@ function cacheOf(...entries: [number, number][]): LeaderEpochCache {
   return cache;
 }
 
-test("an epoch is noted once, with its start offset", () => {
+test("an epoch is recorded once, with its first start offset", () => {
   assert.deepEqual(entriesOf(cacheOf([1, 0], [1, 5], [2, 7], [2, 9])), [
     [1, 0],
     [2, 7],
   ]);
 });
 
-test("an epoch replaces the one before when both have the same start offset", () => {
+test("an epoch replaces the previous one if both have the same start offset", () => {
   assert.deepEqual(entriesOf(cacheOf([1, 0], [2, 7], [3, 7])), [
     [1, 0],
     [3, 7],
   ]);
 });
 
-test("epochs and offsets increase, whatever is assigned", () => {
+test("epochs and start offsets strictly increase after any sequence of assignments", () => {
   const any = fc.array(fc.tuple(fc.nat({ max: 20 }), fc.nat({ max: 50 })), { maxLength: 30 });
   fc.assert(
     fc.property(any, (assigned) => {
@@ -44,7 +44,7 @@ test("epochs and offsets increase, whatever is assigned", () => {
   );
 });
 
-// The log is the truth: any checkpoint, even an old or damaged one, ends up with the log's epochs.
+// The log is authoritative. Even a stale or corrupt checkpoint ends up with the log's epochs.
 test("replaying a log's batches corrects any cache", () => {
   const cases = fc.record({
     found: fc.array(fc.tuple(fc.nat({ max: 20 }), fc.nat({ max: 50 })), { maxLength: 10 }),
@@ -62,7 +62,7 @@ test("replaying a log's batches corrects any cache", () => {
   );
 });
 
-test("a file whose entries are out of order is used up to the first that is", () => {
+test("loading stops at the first checkpoint entry that is out of order", () => {
   const cache = new LeaderEpochCache();
   cache.load([
     { epoch: 1, startOffset: 0 },

@@ -1,11 +1,11 @@
 /**
- * Which leader epoch began at which offset. Followers use it to find where their log diverges from
- * the leader's (KIP-101, KIP-279).
+ * Maps each leader epoch to its start offset. Followers use it to find where their log diverges
+ * from the leader's (KIP-101, KIP-279).
  *
  * Invariant: epochs and start offsets both increase from entry to entry.
  *
- * The file, `leader-epoch-checkpoint`, may lag behind, because the log has every epoch with a
- * record. Only an epoch in which nothing was appended is in the file alone.
+ * `leader-epoch-checkpoint` may lag behind the cache, because epochs can be rebuilt from the log's
+ * batches. Only an epoch without any records exists solely in that file.
  */
 export interface EpochEntry {
   readonly epoch: number;
@@ -17,11 +17,11 @@ export interface EpochEndOffset {
   readonly endOffset: number;
 }
 
-/** "No such epoch": Kafka answers -1 for both. */
+/** The result for an unknown epoch. Kafka also returns -1 for both fields. */
 export const UNDEFINED_EPOCH_END: EpochEndOffset = { epoch: -1, endOffset: -1 };
 
 export class LeaderEpochCache {
-  /** Counts changes, so that the checkpoint knows whether it is current. */
+  /** Incremented on every change, so that the checkpoint can detect whether it is stale. */
   version = 0;
   #entries: readonly EpochEntry[] = [];
   /** Copied from the last entry, because each fetch reads it for every partition. */
@@ -36,21 +36,18 @@ export class LeaderEpochCache {
     return this.#latestEpoch;
   }
 
-  /**
-   * Notes that `epoch` began at `startOffset`, unless it is known. Contradicting entries are
-   * removed.
-   */
+  /** Records the start offset of a new epoch, and removes any conflicting entries. */
   assign(epoch: number, startOffset: number): void {
     const last = this.#entries.at(-1);
     if (epoch < 0 || (epoch === last?.epoch && startOffset >= last.startOffset)) return;
-    // Newer epochs, and those with a later start, were of uncommitted records.
+    // Entries with a newer epoch or a later start offset belonged to uncommitted records.
     const kept = this.#entries.filter(
       (entry) => entry.epoch < epoch && entry.startOffset < startOffset,
     );
     this.#replace([...kept, { epoch, startOffset }]);
   }
 
-  /** Corrects the cache by the log, which has a batch of `epoch` at `offset`. */
+  /** Reconciles the cache with the log, which has a batch of `epoch` at `offset`. */
   confirm(epoch: number, offset: number): void {
     if (epoch < 0 || this.epochAt(offset) === epoch) return;
     this.#set(this.#entries.filter((entry) => entry.epoch <= epoch && entry.startOffset < offset));
@@ -59,8 +56,8 @@ export class LeaderEpochCache {
   }
 
   /**
-   * The largest epoch at or below `epoch` with the offset at which it ended. An epoch from before
-   * the first that is known ended where that one began; one above the latest is undefined.
+   * Returns the largest epoch at or below `epoch`, with its end offset. An epoch before the first
+   * known epoch ends at that epoch's start offset. An epoch above the latest is undefined.
    */
   endOffsetFor(epoch: number, logEndOffset: number): EpochEndOffset {
     if (epoch < 0) return UNDEFINED_EPOCH_END;
@@ -71,7 +68,7 @@ export class LeaderEpochCache {
     return { epoch: this.#entries[higher - 1]?.epoch ?? epoch, endOffset };
   }
 
-  /** The epoch of the record at `offset`; -1 when it is from before the first known epoch. */
+  /** Returns the epoch of the record at `offset`, or -1 if it precedes the first known epoch. */
   epochAt(offset: number): number {
     return this.#entries.findLast((entry) => entry.startOffset <= offset)?.epoch ?? -1;
   }
@@ -81,7 +78,9 @@ export class LeaderEpochCache {
     this.#set(this.#entries.filter((entry) => entry.startOffset < offset));
   }
 
-  /** Removes epochs that ended before `offset`. The epoch of `offset` begins there now. */
+  /**
+   * Removes epochs that ended before `offset`, and makes the epoch containing `offset` start there.
+   */
   truncateFromStart(offset: number): void {
     const holds = this.#entries.findLastIndex((entry) => entry.startOffset <= offset);
     if (holds === -1) return;
@@ -94,10 +93,7 @@ export class LeaderEpochCache {
     this.#set([]);
   }
 
-  /**
-   * Loads the entries of a checkpoint. The first one that breaks the invariant is dropped, with all
-   * after it.
-   */
+  /** Loads the entries of a checkpoint file, up to the first one that violates the invariant. */
   load(entries: readonly EpochEntry[]): void {
     const valid: EpochEntry[] = [];
     for (const { epoch, startOffset } of entries) {

@@ -8,7 +8,7 @@ import { FOLDER, LogRig, batch } from "./log-rig.test.ts";
 
 const config = { segmentBytes: 250, indexIntervalBytes: 60 };
 
-/** Four segments from offset 0, 3, 6 and 9 on, not closed cleanly. */
+/** Writes four segments, with base offsets 0, 3, 6 and 9, without closing the log. */
 async function fourSegments(): Promise<{ disk: SimulatedDisk; bytes: Buffer; names: string[] }> {
   const rig = await LogRig.open({ config });
   for (let count = 0; count < 10; count += 1) await rig.append(batch());
@@ -29,13 +29,13 @@ async function reopened(disk: SimulatedDisk): Promise<LogRig> {
   return await LogRig.open({ disk, config, recoveryPoint: 10 });
 }
 
-test("deleted files, and those that the cleaner had not completed, are removed", async () => {
+test(".deleted files and the files of an incomplete compaction are removed at startup", async () => {
   const { disk, bytes, names } = await fourSegments();
   put(disk, "00000000000000000000.log.deleted", bytes);
   put(disk, "00000000000000000003.index.deleted", Buffer.alloc(8));
   put(disk, "00000000000000000003.log.cleaned", bytes);
   put(disk, "00000000000000000003.timeindex.cleaned", Buffer.alloc(12));
-  // The cleaning was not complete, so its renamed files from there on are removed, too.
+  // The compaction was incomplete, so `.swap` files at later offsets are also removed.
   put(disk, "00000000000000000006.log.swap", bytes.subarray(0, 30));
   const rig = await reopened(disk);
   assert.deepEqual(await rig.readAll(), bytes);
@@ -43,9 +43,9 @@ test("deleted files, and those that the cleaner had not completed, are removed",
   assert.equal(rig.log.recovery.leftovers.length, 5);
 });
 
-test("a completed cleaned segment replaces the segments that it was made of", async () => {
+test("a complete .swap segment replaces its source segments", async () => {
   const { disk, bytes } = await fourSegments();
-  // Offsets 0 to 5 in one segment: 0, 1 and 2 were cleaned away but for the first.
+  // One segment for offsets 0 to 5, from which compaction removed offsets 1 and 2.
   const cleaned = Buffer.concat([
     bytes.subarray(0, bytes.length / 10),
     bytes.subarray((bytes.length / 10) * 3, (bytes.length / 10) * 6),
@@ -58,7 +58,7 @@ test("a completed cleaned segment replaces the segments that it was made of", as
   assert.ok(!namesIn(disk).some((name) => name.endsWith(".swap")));
 });
 
-test("indexes without a log, and snapshots beyond the end, are removed", async () => {
+test("orphaned indexes and snapshots beyond the log end offset are removed", async () => {
   const { disk, bytes } = await fourSegments();
   put(disk, "00000000000000000500.index", Buffer.alloc(8));
   put(disk, "00000000000000000500.timeindex", Buffer.alloc(12));
@@ -72,28 +72,28 @@ test("indexes without a log, and snapshots beyond the end, are removed", async (
   );
 });
 
-test("an unknown file is left alone", async () => {
+test("an unknown file is not deleted", async () => {
   const { disk } = await fourSegments();
   put(disk, "notes.txt", Buffer.from("do not delete"));
   await reopened(disk);
   assert.ok(namesIn(disk).includes("notes.txt"));
 });
 
-test("the oldest segments may be missing: the log begins with the first that is there", async () => {
+test("if the oldest segment is missing, the log starts at the first remaining one", async () => {
   const { disk } = await fourSegments();
   rename(disk, "00000000000000000000.log", "00000000000000000000.log.deleted");
   const rig = await reopened(disk);
   assert.equal(rig.log.logStartOffset, 3);
 });
 
-test("a log that ends before its start offset begins again there, empty", async () => {
+test("a log that ends before its log start offset is reset to an empty log at that offset", async () => {
   const { disk } = await fourSegments();
   const rig = await LogRig.open({ disk, config, recoveryPoint: 10, logStartOffset: 50 });
   const { logStartOffset, logEndOffset, segmentCount } = rig.log;
   assert.deepEqual([logStartOffset, logEndOffset, segmentCount], [50, 50, 1]);
 });
 
-test("a folder of another topic is not opened", async () => {
+test("a directory with a different topic id is not opened", async () => {
   const { disk } = await fourSegments();
   const path = `${FOLDER}/partition.metadata`;
   disk.open(path, { mode: "any" }).truncate(0);
@@ -104,7 +104,7 @@ test("a folder of another topic is not opened", async () => {
   );
 });
 
-test("a deleted log is renamed at once and removed later", async () => {
+test("a deleted log's directory is renamed immediately and removed after a delay", async () => {
   const rig = await LogRig.open();
   await rig.append(batch());
   await rig.log.delete();
@@ -115,7 +115,7 @@ test("a deleted log is renamed at once and removed later", async () => {
   assert.deepEqual(rig.disk.list("/data"), []);
 });
 
-test("a broker that stops leaves the files of a deleted log to the next start", async () => {
+test("the delayed removal of a deleted log can be cancelled at shutdown", async () => {
   const rig = await LogRig.open();
   const removals = new Set<Timer>();
   await rig.log.delete(removals);
@@ -128,5 +128,5 @@ test("a broker that stops leaves the files of a deleted log to the next start", 
   const other = await LogRig.open();
   await other.log.delete(removals);
   await other.clock.advance(61_000);
-  assert.equal(removals.size, 1, "a timer that went off is not kept");
+  assert.equal(removals.size, 1, "a timer that has fired is removed");
 });

@@ -1,15 +1,14 @@
 /**
- * Tidies a partition folder after Kafka or Naru was stopped in the middle of an operation. Before
- * anything else is read, in this order:
+ * Cleans up a partition directory after Kafka or Naru stopped in the middle of an operation. These
+ * steps run before the log is loaded:
  *
- *   1. `.deleted` and `.cleaned` are removed. A `.swap` from the offset of the first `.cleaned` on
- *      is of a cleaning that was not complete: removed as well.
- *   2. A `.swap` log is complete and takes the place of the segments whose base offsets it spans:
- *      these are removed.
- *   3. `.swap` endings are taken off.
- *   4. Indexes without a log are removed. (Snapshots are looked through once the log is known.)
+ * 1. Delete `.deleted` and `.cleaned` files. Also delete `.swap` files at or after the offset of
+ *    the first `.cleaned` file, because their compaction did not complete.
+ * 2. For each remaining `.swap` log, delete the segments whose base offsets it covers.
+ * 3. Remove the `.swap` suffixes.
+ * 4. Delete indexes that have no log. Stray snapshots are deleted later, once the log is loaded.
  *
- * Every step can be repeated after a crash in its middle.
+ * Every step can be repeated safely after a crash.
  */
 import { batchBaseOffset, batchLastOffset } from "@naru/protocol";
 import type { Disk } from "@naru/runtime";
@@ -26,7 +25,7 @@ import {
 import { isLogStartMarker } from "./log-start-marker.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
-/** Tidies the folder; returns the names of what was removed or renamed. */
+/** Cleans up the directory. Returns the names of the deleted and renamed files. */
 export async function tidyLeftovers(disk: Disk, folder: string): Promise<string[]> {
   const touched: string[] = [];
   const remove = async (name: string): Promise<void> => {
@@ -65,14 +64,14 @@ function unfinished(all: readonly string[]): string[] {
   );
 }
 
-/** Files of the segments whose place the swapped logs take. */
+/** Returns the files of the segments that the `.swap` logs replace. */
 function replaced(disk: Disk, folder: string, swaps: readonly string[]): string[] {
   const gone: string[] = [];
   for (const swap of swaps.filter((name) => name.endsWith(LOG_SUFFIX + SWAP_SUFFIX))) {
     const path = `${folder}/${swap}`;
     const file = disk.open(path, { mode: "existing" });
     const base = offsetOf(swap);
-    // A swapped log without records still replaces the segment of the same name.
+    // An empty `.swap` log still replaces the segment with the same base offset.
     let lastOffset = base;
     walkHeaders(file, { from: 0, to: file.bytes }, (bytes, position) => {
       lastOffset = Math.max(

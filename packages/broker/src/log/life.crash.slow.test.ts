@@ -13,13 +13,13 @@ import {
   untilCrash,
 } from "./crash-rig.test.ts";
 
-// Goal: whenever the machine goes off, nothing that was reported durable is missing or changed, and
-// all that was built from the log agrees with it.
-// Method: the same life again and again, each time ended one disk call later; what is not synced
-// may be lost, in several ways for each.
+// Goal: after a power loss at any point, no record reported as durable is missing or changed, and
+// all state derived from the log is consistent with it.
+// Method: repeat the workload, crashing one disk call later each time. Each crash is checked with
+// several random losses of unsynced data.
 test("a crash at any disk call loses nothing that was synced", async () => {
   const calls = await callsOfAWholeLife();
-  assert.ok(calls > 300, `the life is long enough: ${calls} calls`);
+  assert.ok(calls > 300, `the workload is long enough: ${calls} calls`);
   for (let call = 1; call <= calls; call += 1) {
     const disk = newDisk("life");
     await disk.syncFolder("/");
@@ -35,8 +35,8 @@ test("a crash at any disk call loses nothing that was synced", async () => {
   }
 });
 
-// Goal: recovery can be interrupted anywhere and begun again.
-test("a crash at any disk call of a recovery is recovered from", async () => {
+// Goal: recovery can be interrupted at any point and restarted.
+test("a crash at any disk call during recovery loses nothing that was synced", async () => {
   const calls = await callsOfAWholeLife();
   for (let call = 7; call <= calls; call += 11) {
     const disk = newDisk("life");
@@ -49,7 +49,7 @@ test("a crash at any disk call of a recovery is recovered from", async () => {
       left.crashAt(second);
       const isDone = await untilCrash(async () => {
         const rig = await openLog(left);
-        // Records that a start has recovered count as durable from then on.
+        // Once recovery completes, the recovered records must be durable.
         model.sawSynced(await rig.readAll());
       });
       await checkAfterCrash(left.crash(new SimulatedRandom(`${call}, ${second}`)), model).catch(

@@ -13,14 +13,14 @@ import {
   untilCrash,
 } from "./crash-rig.test.ts";
 
-// Goal: whenever the machine goes off, nothing that was reported durable is missing or changed, and
-// all that was built from the log agrees with it.
-// Method: the same life again and again, each time ended some disk calls later; what is not synced
-// may be lost, in several ways for each.
-test("a crash at a disk call loses nothing that was synced", async () => {
+// Goal: after a power loss at any point, no record reported as durable is missing or changed, and
+// all state derived from the log is consistent with it.
+// Method: repeat the workload, crashing a few disk calls later each time, with a random loss of
+// unsynced data.
+test("a crash at a sampled disk call loses nothing that was synced", async () => {
   const calls = await callsOfAWholeLife();
-  assert.ok(calls > 300, `the life is long enough: ${calls} calls`);
-  // Every third call, here; `life.crash.slow.test.ts` takes them all.
+  assert.ok(calls > 300, `the workload is long enough: ${calls} calls`);
+  // Samples every third call. `life.crash.slow.test.ts` covers all of them.
   for (let call = 1; call <= calls; call += 3) {
     const disk = newDisk("life");
     await disk.syncFolder("/");

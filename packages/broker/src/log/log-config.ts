@@ -13,7 +13,7 @@ export interface LogConfig {
   readonly cleanupCompact: boolean;
   readonly maxMessageBytes: number;
   readonly maxDecompressedMessageBytes: number;
-  /** How batches are stored; undefined keeps them as their producers sent them. */
+  /** The topic's compression. Undefined keeps the producer's codec. */
   readonly compression: TopicCompression | undefined;
   readonly messageTimestampType: "CreateTime" | "LogAppendTime";
   readonly messageTimestampBeforeMaxMs: number;
@@ -27,7 +27,7 @@ export interface LogConfig {
   readonly minCleanableDirtyRatio: number;
 }
 
-/** Kafka's defaults, for tests and for folders whose topic is not known yet. */
+/** Kafka's defaults, for tests and for log directories whose topic is not known yet. */
 export const defaultLogConfig: LogConfig = {
   segmentBytes: 1_073_741_824,
   segmentMs: 604_800_000,

@@ -20,7 +20,7 @@ import { Segment } from "./segment.ts";
 import type { SegmentContext } from "./segment.ts";
 import type { SyncQueue } from "./sync-queue.ts";
 
-/** The parts of a log that were built while it was opened. */
+/** The components of a log, which are created when it is opened. */
 export interface LogParts {
   readonly runtime: Runtime;
   readonly logger: Logger;
@@ -46,9 +46,9 @@ export interface LogParts {
 }
 
 /**
- * The shared state of an open log: its offsets, its segments, and its failure.
+ * The shared state of an open log: its offsets, segments and failure status.
  *
- * Invariants, the first two checked with every write:
+ * Invariants (the first two are checked on every write):
  *   logStartOffset <= highWatermark <= writtenEndOffset <= logEndOffset
  *   recoveryPoint <= syncedEndOffset <= writtenEndOffset
  *   the tail holds everything from writtenEndOffset to logEndOffset
@@ -62,23 +62,21 @@ export class LogCore {
   readonly journaled: JournaledLog;
   config: LogConfig;
   logStartOffset: number;
-  /** One past the last record, staged ones included. */
+  /** The next offset to assign. It includes staged records, which are not in the file yet. */
   logEndOffset: number;
   /** One past the last record that is in the file. */
   writtenEndOffset: number;
   highWatermark: number;
-  /** Up to here every key has one record; undefined before the first cleaning. */
+  /** The first dirty offset, below which the log is compacted. Undefined before the first pass. */
   cleanedOffset: number | undefined;
-  /** Another replica may still need the tombstones and transaction markers. */
+  /** Whether compaction must keep tombstones and markers, because another replica may need them. */
   keepsTombstones = false;
-  /** The error after which nothing is appended to this log any more. */
+  /** The fatal error, if any. A failed log accepts no more appends. */
   failure: DiskError | undefined;
-  /** Timers of files that are to be removed. */
+  /** Timers for delayed file deletions. */
   readonly removals = new Set<Timer>();
   isTruncating = false;
-  /**
-   * Counts truncations. Work that spans an await compares it, to learn that the log was truncated.
-   */
+  /** Incremented on each truncation, so that asynchronous work can detect one across an await. */
   truncationCount = 0;
   isClosed = false;
   #exclusive: Promise<unknown> = Promise.resolve();
@@ -136,7 +134,7 @@ export class LogCore {
     await fileLimits.shortSyncs.run(() => runtime.disk.syncFolder(folder));
   }
 
-  /** Closes the active segment, which has nothing staged, and goes on in a new one. */
+  /** Rolls to a new active segment. The old one must have no staged bytes. */
   startSegment(baseOffset: number, { writesIndexes }: { writesIndexes: boolean }): void {
     const { context, producers, snapshots } = this.parts;
     const old = this.activeSegment;
@@ -156,7 +154,10 @@ export class LogCore {
     this.parts.producers.logStartMoved(offset);
   }
 
-  /** Makes the log start offset durable. Resolves to false if not even an empty file fits. */
+  /**
+   * Makes the log start offset durable. Resolves to false if the disk is too full even for a
+   * marker.
+   */
   async syncLogStart(): Promise<boolean> {
     const { checkpointLogStart, startMarker } = this.parts;
     if (!(await unlessDiskFull(checkpointLogStart))) {
@@ -177,7 +178,7 @@ export class LogCore {
     this.parts.onSegmentSynced();
   }
 
-  /** Throws when the offsets are out of order, which would be a bug in Naru. */
+  /** Asserts the offset invariants. A violation is a bug in Naru. */
   checkOffsets(): void {
     const { logStartOffset, highWatermark, writtenEndOffset, logEndOffset } = this;
     const { recoveryPoint } = this.flusher;
@@ -212,8 +213,8 @@ export class LogCore {
   }
 
   /**
-   * Runs operations that change the set of segments, one after the other. A failure stops the
-   * broker.
+   * Serializes operations that change the set of segments. A disk error fails the log, which shuts
+   * down the broker.
    */
   async exclusively<Result>(work: () => Promise<Result>): Promise<Result> {
     const before = this.#exclusive;
@@ -221,7 +222,7 @@ export class LogCore {
       await before;
       return await work();
     })();
-    // The next operation waits for the end of this one, and does not need its error.
+    // The next operation waits for this one, and ignores its error.
     this.#exclusive = mine.catch(() => {});
     try {
       return await mine;

@@ -12,7 +12,7 @@ export interface Gap {
   readonly endOffset: number;
 }
 
-/** Answers where the records of a log are in its segment files. */
+/** Queries about the position of records in a log's segment files. */
 export class LogLayout {
   readonly #core: LogCore;
 
@@ -25,7 +25,7 @@ export class LogLayout {
     return this.#core.segments.first.baseOffset;
   }
 
-  /** Returns the lowest end that the log can have during a truncation to `offset`. */
+  /** Returns the lowest log end offset that a truncation to `offset` can pass through. */
   endAfterTruncation(offset: number): number {
     if (offset <= this.firstOffset) return 0;
     return Math.min(offset, locate(this.#core, offset)?.batch.baseOffset ?? offset);
@@ -41,7 +41,7 @@ export class LogLayout {
     return this.#core.parts.startMarker.offset ?? 0;
   }
 
-  /** Returns the gap after each closed segment that is cut short or lacks its successor. */
+  /** Returns the gaps after closed segments that are truncated or whose next segment is missing. */
   findGaps(): Gap[] {
     const { all } = this.#core.segments;
     let isCompacted: boolean | undefined;
@@ -52,14 +52,16 @@ export class LogLayout {
       if (!isWhole) return gap;
       if (startOffset >= endOffset) return [];
       const { timestamp, offset } = segment.largest;
-      // The indexes know a record that the file does not have.
+      // The indexes refer to a record that is not in the file.
       if (segment.wasLonger || (timestamp > 0 && offset >= startOffset)) return gap;
       isCompacted ??= this.#isCompacted();
       return isCompacted ? [] : gap;
     });
   }
 
-  /** Compaction leaves gaps between segments, which remain after cleanup.policy has changed. */
+  /**
+   * Returns whether the log was ever compacted. Its gaps remain even after cleanup.policy changes.
+   */
   #isCompacted(): boolean {
     const { config, cleanedOffset, segments } = this.#core;
     if (config.cleanupCompact || cleanedOffset !== undefined) return true;

@@ -1,12 +1,11 @@
 /**
- * Opens a log from its folder: tidies leftovers, trusts the files after a clean stop, and verifies
- * the batches that a crash may have damaged.
+ * Loads a log from its directory, and recovers it after an unclean shutdown.
  *
- *   clean stop     everything is trusted; damaged indexes are rebuilt, the log's end is read
- *   unclean stop   every batch from the segment of the recovery point on is verified; the
- *                  first bad one and all behind it are cut off; the batches above the recovery
- *                  point are rewritten and synced, because readable does not mean durable
- *   either         producers come from the newest good snapshot and the log behind it
+ * - After a clean shutdown, the segments are trusted, and only corrupt indexes are rebuilt.
+ * - After an unclean shutdown, every batch from the recovery point's segment onward is verified,
+ *   and the log is truncated at the first invalid one. Batches above the recovery point are
+ *   rewritten and synced, because they may be readable only from the page cache.
+ * - In both cases, producer state is rebuilt from the newest valid snapshot and the later batches.
  */
 import type { Workers } from "@naru/runtime";
 import type { BufferPool } from "./buffer-pool.ts";
@@ -103,9 +102,7 @@ class LogLoader {
     return { segments, logStartOffset, logEndOffset, recovery };
   }
 
-  /**
-   * Returns the index of the first segment that must be verified; the number of segments for none.
-   */
+  /** Loads the indexes. Returns the index of the first segment to verify, or the segment count. */
   async #loadIndexes(): Promise<number> {
     const { cleanShutdown, recoveryPoint, cleanedOffset, context } = this.#options;
     let verifyFrom = this.#found.length;
@@ -135,13 +132,14 @@ class LogLoader {
         return index;
       }
     }
-    // A clean stop leaves whole batches only. If the last one is not, the segment is verified.
+    // A clean shutdown leaves only complete batches. If the last one is partial, verify the
+    // segment.
     const last = this.#found.at(-1)?.segment;
     const isWhole = last === undefined || !cleanShutdown || last.readEndOffset().isWhole;
     return isWhole ? verifyFrom : this.#found.length - 1;
   }
 
-  /** Producers and epochs from snapshot and log, verifying what must be; returns the log's end. */
+  /** Rebuilds producer state and epochs, and verifies segments. Returns the log end offset. */
   async #replay(verifyFrom: number, epochsAreLost: boolean): Promise<number> {
     const { producers, snapshots, epochs, pool } = this.#options;
     const state = { producers, epochs, pool };
@@ -160,7 +158,7 @@ class LogLoader {
     return endOffset;
   }
 
-  /** Verifies the segments from an index on, up to the first damage; returns the log's end. */
+  /** Verifies segments from index `from` up to the first corruption. Returns the log end offset. */
   async #verify(from: number, trustedEnd: number, state: Replayed): Promise<number> {
     // After a clean stop everything was durable.
     const recoveryPoint = this.#options.cleanShutdown
@@ -180,7 +178,7 @@ class LogLoader {
       this.#segmentsVerified += 1;
       this.#bytesVerified += verified.bytesVerified;
       this.#bytesTruncated += verified.bytesTruncated;
-      // There may be thousands. `#makeDurable` opens each again for its sync.
+      // There may be thousands of segments. `#makeDurable` reopens each one to sync it.
       segment.closeFiles();
       if (verified.bytesTruncated === 0) continue;
       if (endOffset >= recoveryPoint) return await this.#endAt(endOffset, index + 1);
@@ -196,7 +194,10 @@ class LogLoader {
     return endOffset;
   }
 
-  /** A transaction whose marker was lost in a gap would stay open without the next snapshot. */
+  /**
+   * Reloads producer state from the snapshot after a gap. Otherwise a transaction whose marker was
+   * lost in the gap would stay open.
+   */
   async #skipProducersTo(offset: number): Promise<void> {
     const { producers, snapshots, cleanShutdown, recoveryPoint } = this.#options;
     if (!cleanShutdown && offset > recoveryPoint) return;
@@ -205,9 +206,9 @@ class LogLoader {
   }
 
   /**
-   * A crash can keep a later segment whole and cut an earlier one at the end of a batch. Kafka
-   * leaves such a hole; here the log ends before it. Compaction makes holes of its own, but only
-   * below the recovery point.
+   * Returns whether a crash left a gap between two segments, by keeping the later one and cutting
+   * the earlier one at a batch boundary. Kafka keeps such a gap, but Naru truncates the log before
+   * it. Compaction also creates gaps, but only below the recovery point.
    */
   #isHole(endOffset: number, nextBaseOffset: number): boolean {
     const { context, cleanShutdown, recoveryPoint, cutsCompactedAtGap = false } = this.#options;
@@ -218,7 +219,7 @@ class LogLoader {
     throw missing(context.folder, { endOffset, recoveryPoint });
   }
 
-  /** One past the last record of the segments that are not verified. */
+  /** Returns the end offset of the segments that need no verification. */
   #trustedEnd(verifyFrom: number): number {
     if (verifyFrom < this.#found.length) return this.#found[verifyFrom]!.segment.baseOffset;
     const last = this.#found.at(-1)?.segment;
@@ -226,7 +227,7 @@ class LogLoader {
     return last.readEndOffset().endOffset;
   }
 
-  /** Begins an empty log at the log start offset when no segment is left above it. */
+  /** Creates an empty segment at the log start offset if no segment reaches that offset. */
   async #startAtLogStart(logEndOffset: number): Promise<number> {
     const { context, logStartOffset, producers } = this.#options;
     const isBehind = logEndOffset < logStartOffset;
@@ -245,7 +246,7 @@ class LogLoader {
 
   async #removeFrom(index: number): Promise<void> {
     const { disk, folder } = this.#options.context;
-    // Newest first, each made durable: a crash in between must not leave a hole.
+    // Delete the newest first and sync after each, so that a crash cannot leave a gap.
     for (const { segment } of this.#found.splice(index).toReversed()) {
       const paths = await segment.markDeleted(() => disk.syncFolder(folder));
       await disk.syncFolder(folder);
@@ -255,7 +256,9 @@ class LogLoader {
     }
   }
 
-  /** Syncs the segments that were verified or rebuilt, as they count as durable from now on. */
+  /**
+   * Syncs the segments after a verification or rebuild, because they count as durable from now on.
+   */
   async #makeDurable(segments: readonly Segment[]): Promise<void> {
     const { disk, folder } = this.#options.context;
     const active = segments.at(-1)!;
@@ -266,7 +269,10 @@ class LogLoader {
     await disk.syncFolder(folder);
   }
 
-  /** One snapshot where each segment begins, and the newest; none beyond the end. */
+  /**
+   * Deletes snapshots beyond the log end, and all but the newest that are not at a segment
+   * boundary.
+   */
   async #dropStraySnapshots(segments: readonly Segment[], logEndOffset: number): Promise<void> {
     const { snapshots } = this.#options;
     const bases = new Set(segments.map(({ baseOffset }) => baseOffset));
@@ -291,7 +297,7 @@ function missing(
   );
 }
 
-/** The segments of a folder, oldest first, with the sizes of their files. */
+/** Returns the segments in a directory, oldest first, with their file sizes. */
 function findSegments(context: SegmentContext): FoundSegment[] {
   const sizes = new Map(
     context.disk.list(context.folder).map(({ name, bytes }) => [name, bytes] as const),

@@ -9,11 +9,11 @@ import type { SyncQueue } from "./sync-queue.ts";
 import type { WriteTurn } from "./write-turn.ts";
 import type { SyncObserver } from "./sync-observer.ts";
 
-/** What a log is opened with: its place, its configs, and what it shares with the other logs. */
+/** Options for opening a log: its location, its configuration, and resources shared by all logs. */
 export interface LogOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  /** `<data folder>/<topic>-<partition>`. */
+  /** The log's directory: `<data directory>/<topic>-<partition>`. */
   readonly folder: string;
   readonly topic: string;
   readonly partition: number;
@@ -22,8 +22,8 @@ export interface LogOptions {
   /** From `recovery-point-offset-checkpoint`; 0 when not known. */
   readonly recoveryPoint: number;
   /**
-   * Whether recovery also ends a compacted log at a gap above the recovery point. That point
-   * must be known, and other replicas must have the rest.
+   * Whether recovery also truncates a compacted log at a gap above the recovery point. Requires a
+   * known recovery point, and other replicas that have the truncated records.
    */
   readonly cutsCompactedAtGap?: boolean;
   /** Whether recovery keeps the segments after a missing or shortened one, instead of failing. */
@@ -32,9 +32,9 @@ export interface LogOptions {
   readonly logStartOffset: number;
   /** From `cleaner-offset-checkpoint`; undefined for a log that was never cleaned. */
   readonly cleanedOffset?: number | undefined;
-  /** Whether the folder was closed cleanly, so that what is there can be trusted. */
+  /** Whether the last shutdown was clean, so that the segments need no verification. */
   readonly cleanShutdown: boolean;
-  /** Threads that verify large segments. They read the files of the machine themselves. */
+  /** Worker threads that verify large segments. They read directly from the real file system. */
   readonly recoveryWorkers?: Workers | undefined;
   readonly tail: HotTail;
   readonly fileLimits: FileLimits;
@@ -44,11 +44,11 @@ export interface LogOptions {
   readonly journal?: Journal | undefined;
   readonly turn: WriteTurn;
   readonly onSync?: SyncObserver | undefined;
-  /** The most bytes that a batch may decompress to. */
+  /** Maximum decompressed size of a batch. */
   readonly decompressedBatchBytesMax: number;
-  /** Called for every failure of the disk but ENOSPC on append. The broker must then stop. */
+  /** Called for any disk error except ENOSPC on append. The broker must then shut down. */
   onDiskFailure(error: DiskError): void;
-  /** Called while the disk is full or hangs, so that another replica can take over. */
+  /** Called while the disk is full or stalled, so that another replica can take over leadership. */
   onUnwritable?(reason: string): void;
   /** Syncs the data directory. Logs that are created or deleted together share one sync. */
   readonly syncParent: () => Promise<void>;

@@ -20,12 +20,12 @@ export interface ReadOptions {
   readonly minOneBatch: boolean;
 }
 
-/** Whole batches. */
+/** The result of a read. The chunks contain only complete batches. */
 export interface ReadResult {
   readonly error: Extract<ErrorName, "NONE" | "OFFSET_OUT_OF_RANGE">;
   readonly chunks: readonly Uint8Array[];
   readonly bytes: number;
-  /** Call once when the chunks have been sent: their memory is used again. */
+  /** Releases the chunks' memory for reuse. Call it after they have been sent. */
   release(): void;
 }
 
@@ -74,14 +74,13 @@ export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Pr
   }
 }
 
-/** The batch with `offset`, or the first after it, and its segment. */
+/** Returns the batch that contains `offset`, or else the next batch, together with its segment. */
 export function locate(
   log: Pick<ReadableLog, "segments">,
   offset: number,
 ): { segment: Segment; batch: FoundBatch } | undefined {
   const { all } = log.segments;
-  // Compaction may have emptied the end of a segment: the next one then has the first batch after
-  // it.
+  // Compaction may have removed the end of a segment, so the batch may be in a later segment.
   for (let index = log.segments.indexAt(offset); index < all.length; index += 1) {
     const segment = all[index]!;
     const batch = segment.locate(offset);

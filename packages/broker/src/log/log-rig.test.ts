@@ -1,4 +1,4 @@
-// What the tests of the log share: a log on a simulated disk, and batches to append.
+// Fixtures for the log tests: a log on a simulated disk, and batch builders.
 import { RecordBatchBuilder, batchesIn, buildEndTransactionBatch } from "@naru/protocol";
 import type { RecordBatch } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
@@ -32,14 +32,16 @@ export interface RigOptions {
   readonly folder?: string;
   readonly logger?: Logger;
   readonly clock?: SimulatedClock;
-  /** Of several logs. */
+  /** A WriteTurn to share between several logs. */
   readonly turn?: WriteTurn;
   readonly syncQueue?: SyncQueue;
   readonly topicId?: string;
   readonly onUnwritable?: (reason: string) => void;
 }
 
-/** A log whose disk answers at once, so that a test needs no time to pass. */
+/**
+ * A log on a simulated disk. By default the disk has no latency, so tests need not advance time.
+ */
 export class LogRig {
   readonly log: Log;
   readonly disk: SimulatedDisk;
@@ -89,7 +91,7 @@ export class LogRig {
     return new LogRig(log, { disk, clock, failures });
   }
 
-  /** Stages a batch; what became of it is in `outcomes` after `turn`. */
+  /** Stages a batch. `onWritten` receives the outcome during the next `turn`. */
   stage(
     records: Uint8Array,
     options: Partial<Omit<AppendOptions, "onWritten">> = {},
@@ -98,7 +100,9 @@ export class LogRig {
     return this.log.append(records, { leaderEpoch: 0, origin: "client", ...options, onWritten });
   }
 
-  /** The end of the turn: what is staged is written and its callers are told. */
+  /**
+   * Finishes the event-loop iteration, which writes the staged batches and runs their callbacks.
+   */
   async turn(): Promise<void> {
     await this.clock.settle();
   }
@@ -115,7 +119,7 @@ export class LogRig {
     return { ...result, outcome };
   }
 
-  /** Every batch from `startOffset` to the end of what is written, copied. */
+  /** Returns a copy of all written batches from `startOffset` on. */
   async readAll(startOffset = this.log.logStartOffset, maxBytes = 1_048_576): Promise<Buffer> {
     const parts: Buffer[] = [];
     for (let offset = startOffset; offset < this.log.writtenEndOffset;) {
@@ -171,7 +175,7 @@ const plainBatch = {
   compression: "none",
 } as const satisfies BatchShape;
 
-/** A batch as a producer sends it. */
+/** Builds a batch as a producer would send it. */
 export function batch(shape: BatchShape = {}): Uint8Array {
   const given = { ...plainBatch, ...shape };
   const builder = new RecordBatchBuilder().begin({
@@ -188,7 +192,7 @@ export function batch(shape: BatchShape = {}): Uint8Array {
   return builder.build();
 }
 
-/** The marker that ends a producer's transaction. */
+/** Builds a transaction marker. */
 export function marker(
   type: "COMMIT" | "ABORT",
   producer: { producerId: number; producerEpoch?: number; coordinatorEpoch?: number },

@@ -6,9 +6,7 @@ import { TailChunk } from "./tail-chunk.ts";
 const FIRST_CHUNK_BYTES = 16_384;
 const CHUNK_BYTES_MAX = 1_048_576;
 
-/**
- * The result of a read from the tail: views, and the chunks to release when they have been sent.
- */
+/** The result of a read from the tail. `chunks` must be released after `views` have been sent. */
 export interface TailRead {
   readonly views: Uint8Array[];
   readonly chunks: TailChunk[];
@@ -16,14 +14,14 @@ export interface TailRead {
 }
 
 /**
- * One log's part of the hot tail: chunks without gaps up to the log's end, whose last bytes may not
- * be in the file yet ("staged").
+ * One log's part of the hot tail: contiguous chunks up to the log end offset. Its last bytes may be
+ * staged, which means appended but not yet written to the file.
  */
 export class LogTail {
   readonly #hot: HotTail;
   readonly #chunks: TailChunk[] = [];
   #stagedBytes = 0;
-  /** The first chunk may still hold batches below it, which the cleaner has replaced. */
+  /** The tail must not serve batches below this offset, because compaction has replaced them. */
   #cleanedOffset = 0;
 
   constructor(hot: HotTail) {
@@ -44,14 +42,14 @@ export class LogTail {
     return Math.max(this.#chunks[0]?.startOffset ?? logEndOffset, this.#cleanedOffset);
   }
 
-  /** Copies a batch to the end and returns the chunk that has it, as its last batch. */
+  /** Copies a batch to the end of the tail. Returns its chunk and its position in that chunk. */
   stage(batch: Uint8Array, baseOffset: number): { chunk: TailChunk; position: number } {
     const chunk = this.#chunkFor(batch.length, baseOffset);
     this.#stagedBytes += batch.length;
     return { chunk, position: chunk.add(batch, baseOffset) };
   }
 
-  /** The staged bytes, in order, to be written. */
+  /** Returns views of the staged bytes, in order. */
   staged(): Uint8Array[] {
     const views: Uint8Array[] = [];
     for (let index = this.#firstStaged(); index < this.#chunks.length; index += 1) {
@@ -61,14 +59,14 @@ export class LogTail {
     return views;
   }
 
-  /** Keeps the memory of the staged bytes from being reused until `release`. */
+  /** Prevents reuse of the staged bytes' buffers until `release` is called. */
   retainStaged(): TailChunk[] {
     const chunks = this.#chunks.slice(this.#firstStaged());
     for (const chunk of chunks) this.#hot.retain(chunk);
     return chunks;
   }
 
-  /** The first `bytes` of the staged ones are in the file now. */
+  /** Marks the first `bytes` staged bytes as written to the file. */
   written(bytes = this.#stagedBytes): void {
     for (let index = this.#firstStaged(), left = bytes; left > 0; index += 1) {
       const chunk = this.#chunks[index]!;
@@ -92,7 +90,7 @@ export class LogTail {
     return left === 0;
   }
 
-  /** The staged bytes did not reach the file. */
+  /** Discards the staged bytes after a failed write. */
   dropStaged(): void {
     for (const chunk of this.#chunks) chunk.dropUnwritten();
     while (this.#chunks.at(-1)?.usedBytes === 0) this.#hot.remove(this.#chunks.pop()!);
@@ -114,7 +112,7 @@ export class LogTail {
     }
   }
 
-  /** From the batch that holds `startOffset`, which must be here, on; whole batches only. */
+  /** Reads complete batches from the one that contains `startOffset`, which must be in the tail. */
   read(options: {
     startOffset: number;
     maxOffset: number;
@@ -158,7 +156,7 @@ export class LogTail {
   }
 
   #evict(chunk: TailChunk): void {
-    // A new chunk is added while it is still empty, so that it does not evict itself.
+    // Skip a new chunk, which is still empty, so that adding it cannot evict it.
     if (chunk.usedBytes === 0 || this.#chunks[0] !== chunk) return;
     this.#chunks.shift();
     this.#hot.remove(chunk);

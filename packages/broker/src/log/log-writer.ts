@@ -17,16 +17,20 @@ import { RELATIVE_OFFSET_MAX } from "./offset-index.ts";
 import { shouldRoll } from "./roll.ts";
 import type { StagedLog, WriteTurn } from "./write-turn.ts";
 
-/** The most staged bytes. Beyond it they are written at once, not at the end of the turn. */
+/**
+ * Staged bytes are written as soon as they reach this size, instead of at the end of the iteration.
+ */
 const STAGED_BYTES_MAX = 1_048_576;
 
-/** Whether appended bytes are in the file. They are not when the disk was full. */
+/**
+ * Whether an append reached the file. KAFKA_STORAGE_ERROR means that the disk is full or failed.
+ */
 export type WriteOutcome = "NONE" | "KAFKA_STORAGE_ERROR";
 
 export interface AppendOptions extends AppendClaim {
   readonly leaderEpoch: number;
   readonly origin: "client" | "coordinator" | "raft";
-  /** The version of the Produce request: old ones may not carry zstd. */
+  /** The Produce request's version. Versions below 7 do not allow zstd. */
   readonly produceVersion?: number | undefined;
   /** The result of `validateOffLoop`, so that the records are not validated again. */
   readonly valid?: ValidAppend | undefined;
@@ -37,32 +41,32 @@ export interface FollowerAppendOptions {
   onWritten(outcome: WriteOutcome): void;
 }
 
-/** How the batches of one append are stamped; undefined leaves them as the leader made them. */
+/** The header fields that a leader sets on appended batches. Follower appends have no stamp. */
 interface Stamp {
   readonly leaderEpoch: number;
-  /** undefined keeps the times that the producer gave. */
+  /** The LogAppendTime timestamp, or undefined to keep the producer's timestamps. */
   readonly appendTimeMs: number | undefined;
-  /** The largest timestamp of the records where the header may say another. */
+  /** The largest record timestamp, used to correct the header's maxTimestamp. */
   readonly maxTimestamp: number | undefined;
 }
 
 /**
- * Appends batches to the log: validates, stages and writes them, and takes them back when the disk
- * is full.
+ * Appends batches to a log. It validates them, stages them in the hot tail and writes them to the
+ * active segment. If the write fails, it rolls them back.
  */
 export class LogWriter implements StagedLog {
   readonly #core: LogCore;
   readonly #turn: WriteTurn;
   #isInTurn = false;
   /**
-   * The disk was full in this turn. Later batches of the turn are refused, as they would leave a
-   * hole.
+   * Set after a failed write. Later appends in the same event-loop iteration are rejected, because
+   * they would leave a gap.
    */
   #isRefusing = false;
-  /** The callbacks of appends, oldest first. The first `#outcomes.length` have their outcome. */
+  /** Callbacks of pending appends, oldest first. The first `#outcomes.length` have an outcome. */
   #callbacks: Pick<AppendOptions, "onWritten">[] = [];
   #outcomes: WriteOutcome[] = [];
-  /** Logged once, not with every append. */
+  /** Ensures that a full disk is logged once instead of on every append. */
   #isDiskFull = false;
   #aborted: AbortedTransaction[] = [];
   #epochsBefore: readonly EpochEntry[] | undefined;
@@ -99,9 +103,9 @@ export class LogWriter implements StagedLog {
   }
 
   /**
-   * Checks a produced batch on a thread where that would hold up the event loop, because it has to
-   * be opened or compressed; undefined where `append` does it at once. Pass the result to `append`
-   * as `valid`.
+   * Validates a produced batch on a worker thread if compressing or decompressing it would block
+   * the event loop. Pass the result to `append` as `valid`. Returns undefined if `append` can
+   * validate the batch itself.
    */
   validateOffLoop(
     records: Uint8Array,
@@ -109,13 +113,13 @@ export class LogWriter implements StagedLog {
   ): Promise<ValidAppend | AppendError> | undefined {
     const { config, parts } = this.#core;
     if (options.origin !== "client" || !isSlowToValidate(records, config)) return undefined;
-    // A copy, which slice() of a Buffer is not: the caller uses its memory again.
+    // Copy the bytes, because the caller reuses its buffer. Buffer's `slice` would not copy.
     const bytes = new Uint8Array(records);
     const input = { bytes, config, context: this.#contextOf(options) };
     return parts.runtime.workers.run(validateAppendJob, input, [bytes.buffer]);
   }
 
-  /** Appends batches as a leader sent them, with their offsets and epochs. */
+  /** Appends batches fetched from the leader, keeping their offsets and leader epochs. */
   appendAsFollower(records: Uint8Array, options: FollowerAppendOptions): AppendResult {
     const core = this.#core;
     if (this.#cannotAppend()) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
@@ -152,7 +156,7 @@ export class LogWriter implements StagedLog {
     return nowMs - (this.#background?.startedMs ?? nowMs);
   }
 
-  /** Resolves when no write is in flight. Call `writeStaged` first, so that none follows. */
+  /** Resolves when no write is in flight. Call `writeStaged` first, so that no new one starts. */
   async backgroundEnded(): Promise<void> {
     await this.#background?.ended;
   }
@@ -192,8 +196,8 @@ export class LogWriter implements StagedLog {
   settle(): void {
     const callbacks = this.#callbacks;
     const outcomes = this.#outcomes;
-    // A callback of another log may have appended here since the write. Its batches are for the
-    // next pass.
+    // Another log's callback may have appended here since the write. Keep those appends for the
+    // next round of writes.
     this.#callbacks = callbacks.splice(outcomes.length);
     this.#outcomes = [];
     this.#isInTurn = false;
@@ -203,7 +207,7 @@ export class LogWriter implements StagedLog {
       callbacks[index]!.onWritten(outcomes[index]!);
   }
 
-  /** Closes the active segment and begins a new one; false when the disk has no room for it. */
+  /** Rolls to a new segment. Returns false if the disk is full or has failed. */
   roll(baseOffset = this.#core.logEndOffset, { writesIndexes = true } = {}): boolean {
     this.writeStaged();
     if (this.#isRollingBack()) return false;
@@ -224,7 +228,7 @@ export class LogWriter implements StagedLog {
     }
   }
 
-  /** Like `roll`, for a segment that is deleted next. This needs no free block. */
+  /** Like `roll`, for a segment that is about to be deleted. It needs no free disk blocks. */
   rollForDeletion(): boolean {
     return this.roll(this.#core.logEndOffset, { writesIndexes: false });
   }
@@ -253,7 +257,9 @@ export class LogWriter implements StagedLog {
     return refusedAppend(refusal, this.#core.logStartOffset);
   }
 
-  /** The result for a batch that is refused because of its producer's state, or is a duplicate. */
+  /**
+   * Checks producer state. Returns a result for a rejected or duplicate batch, otherwise undefined.
+   */
   #askProducers(bytes: Uint8Array, claim: AppendClaim): AppendResult | undefined {
     const { producers } = this.#core.parts;
     for (let position = 0; position < bytes.length;) {
@@ -271,7 +277,7 @@ export class LogWriter implements StagedLog {
   #duplicate(verdict: Extract<ProducerVerdict, { kind: "duplicate" }>): AppendResult {
     const core = this.#core;
     const { lastOffset, offsetDelta, timestamp } = verdict.of;
-    // The first append may still be staged. It counts only once it is in the file.
+    // The original batch may still be staged, and must be written before it is acknowledged.
     if (lastOffset >= core.writtenEndOffset) this.writeStaged();
     if (lastOffset >= core.writtenEndOffset) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
     return acceptedAppend(
@@ -288,7 +294,7 @@ export class LogWriter implements StagedLog {
   }
 
   /**
-   * Copies the batches into the tail. undefined when they need a new segment and the disk is full.
+   * Copies batches into the tail. Returns undefined if they need a new segment and the roll fails.
    */
   #stage(
     bytes: Uint8Array,
@@ -329,7 +335,7 @@ export class LogWriter implements StagedLog {
       batch.partitionLeaderEpoch = stamp.leaderEpoch;
       if (stamp.appendTimeMs !== undefined) batch.setLogAppendTime(stamp.appendTimeMs);
       else if (stamp.maxTimestamp !== undefined && !hasCreateTime(batch, stamp.maxTimestamp)) {
-        // Like Kafka, a wrong largest timestamp in a producer's header is corrected.
+        // Like Kafka, correct a wrong maxTimestamp in the producer's header.
         batch.setMaxTimestamp("CreateTime", stamp.maxTimestamp);
       }
     }
@@ -355,17 +361,15 @@ export class LogWriter implements StagedLog {
     };
     const context = { config, clock: parts.runtime.clock, stagedBytes: tail.stagedBytes };
     if (!shouldRoll(activeSegment, next, context)) return true;
-    // A follower that copies a compacted log leaves no gap between segments, so that recovery can
-    // tell a gap as the trace of a crash.
+    // Start the new segment at the log end offset if possible. A follower of a compacted log then
+    // has no gaps between segments, so recovery can treat a gap as the result of a crash.
     const { logEndOffset } = this.#core;
     return this.roll(
       next.lastOffset - logEndOffset > RELATIVE_OFFSET_MAX ? baseOffset : logEndOffset,
     );
   }
 
-  /**
-   * Takes the staged batches back after a failed write, so that the log is as it was before them.
-   */
+  /** Rolls back the staged batches after a failed write, restoring the log's previous state. */
   #takeBack(error: DiskError): void {
     const core = this.#core;
     const { producers, epochs } = core.parts;
@@ -405,9 +409,9 @@ export class LogWriter implements StagedLog {
   #mayWriteInBackground(): boolean {
     const { tail, activeSegment, flusher, writtenEndOffset } = this.#core;
     const { backgroundBytesMin } = this.#turn;
-    // The transaction index must have an aborted transaction before its marker counts as written.
+    // An aborted transaction must be in the transaction index before its marker counts as written.
     if (tail.stagedBytes < backgroundBytesMin || this.#aborted.length > 0) return false;
-    // Write-back cannot hold the lock of a file that has no unsynced data.
+    // Writeback cannot hold the lock of a file that has no unsynced data.
     const isClean = flusher.isIdle && flusher.syncedEndOffset >= writtenEndOffset;
     return activeSegment.canAppendInBackground && (!isClean || backgroundBytesMin === 0);
   }
@@ -419,7 +423,7 @@ export class LogWriter implements StagedLog {
       this.#background = undefined;
       this.#joinTurn();
       if (write.state !== "running") return;
-      // A synchronous write reports the error, or succeeds after all.
+      // After a failure, retry synchronously, which either succeeds or reports the error.
       if (isWritten) this.#writtenInBackground(write);
       else this.writeStaged();
     });
@@ -460,7 +464,7 @@ export class LogWriter implements StagedLog {
   }
 }
 
-/** Whether the header already has the largest timestamp of the records, and says CreateTime. */
+/** Returns whether the header already has the type CreateTime and the given maxTimestamp. */
 function hasCreateTime(batch: RecordBatch, maxTimestamp: number): boolean {
   return batch.timestampType === "CreateTime" && batch.maxTimestamp === maxTimestamp;
 }

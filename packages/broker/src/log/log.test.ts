@@ -22,7 +22,7 @@ test("appended batches are read back with their offsets and leader epoch", async
   assert.ok(batches.every(({ crcIsValid }) => crcIsValid));
 });
 
-test("staged bytes cannot be read before the end of the turn", async () => {
+test("staged batches are not readable until the end of the event-loop iteration", async () => {
   const rig = await LogRig.open();
   rig.stage(batch());
   const { logEndOffset, writtenEndOffset } = rig.log;
@@ -32,7 +32,7 @@ test("staged bytes cannot be read before the end of the turn", async () => {
   assert.equal((await rig.batches()).length, 1);
 });
 
-test("all batches of a turn are written with one call", async () => {
+test("all batches staged in one event-loop iteration are written with one disk call", async () => {
   const rig = await LogRig.open();
   for (let count = 0; count < 20; count += 1) rig.stage(batch());
   const before = rig.disk.callCount;
@@ -41,7 +41,7 @@ test("all batches of a turn are written with one call", async () => {
   assert.equal(rig.log.writtenEndOffset, 20);
 });
 
-test("a clean stop and start keeps everything and verifies nothing", async () => {
+test("after a clean shutdown, all records are present and no segment is verified", async () => {
   const rig = await LogRig.open({ config: { segmentBytes: 1000 } });
   for (let count = 0; count < 30; count += 1) await rig.append(batch({ records: 2 }));
   const before = await rig.readAll();
@@ -52,7 +52,7 @@ test("a clean stop and start keeps everything and verifies nothing", async () =>
   assert.deepEqual(await again.readAll(), before);
 });
 
-test("an unclean start verifies from the recovery point on", async () => {
+test("after an unclean shutdown, the log is verified from the recovery point", async () => {
   const rig = await LogRig.open({ config: { segmentBytes: 1000 } });
   for (let count = 0; count < 30; count += 1) await rig.append(batch({ records: 2 }));
   const before = await rig.readAll();
@@ -64,10 +64,10 @@ test("an unclean start verifies from the recovery point on", async () => {
   assert.deepEqual(await again.readAll(), before);
 });
 
-test("offsets that are out of order end the log's service, and the broker", async (context) => {
+test("a violated offset invariant fails the log and is reported as a disk failure", async (context) => {
   const rig = await LogRig.open();
   await rig.append(batch());
-  // The test breaks the offsets itself, because no caller can.
+  // Mock the violation, because no caller can cause it.
   context.mock.getter(Flusher.prototype, "syncedEndOffset", () => 9);
   assert.equal((await rig.append(batch())).outcome, "KAFKA_STORAGE_ERROR");
   assert.match(rig.failures[0]!.message, /out of order: .* written 2, .* synced 9/);

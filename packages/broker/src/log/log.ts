@@ -48,10 +48,10 @@ export type { TimestampedOffset } from "./timestamp-lookup.ts";
 export { SyncQueue } from "./sync-queue.ts";
 export { WriteTurn } from "./write-turn.ts";
 
-/** A longer sync or write counts as a hanging disk. The default of replica.lag.time.max.ms. */
+/** A longer sync or write counts as a stalled disk. Equals the default replica.lag.time.max.ms. */
 const SYNC_MS_MAX = 30_000;
 
-/** One aborted transaction as Fetch tells it to a read_committed consumer. */
+/** An aborted transaction, as Fetch reports it to a read_committed consumer. */
 export interface AbortedTransactionView {
   readonly producerId: number;
   readonly firstOffset: number;
@@ -59,9 +59,9 @@ export interface AbortedTransactionView {
 
 /** The log of one partition on one disk. */
 export class Log {
-  /** What the start has recovered. */
+  /** The result of recovery when the log was opened. */
   readonly recovery: RecoveryReport;
-  /** The checks before a batch or a marker of a transaction is written. */
+  /** Checks that run before a transactional batch or marker is appended. */
   readonly transactions: TransactionChecks;
   readonly layout: LogLayout;
   readonly #core: LogCore;
@@ -81,7 +81,7 @@ export class Log {
   }
 
   /**
-   * Opens or creates the folder, and recovers after a crash. Throws `CorruptLogError` for damage.
+   * Opens or creates a log, recovering it after a crash. Throws `CorruptLogError` on corruption.
    */
   static async open(options: LogOptions): Promise<Log> {
     const { core, recovery } = await openCore(options);
@@ -92,7 +92,7 @@ export class Log {
     return this.#core.logStartOffset;
   }
 
-  /** One past the last record, staged ones included. */
+  /** The next offset to assign. It includes staged records, which are not in the file yet. */
   get logEndOffset(): number {
     return this.#core.logEndOffset;
   }
@@ -112,7 +112,7 @@ export class Log {
   }
 
   /**
-   * The offset from which a recovery would verify the log, for `recovery-point-offset-checkpoint`.
+   * The offset from which recovery would verify the log, for `recovery-point-offset-checkpoint`.
    */
   get recoveryPoint(): number {
     return this.#core.flusher.recoveryPoint;
@@ -151,7 +151,9 @@ export class Log {
     return this.#core.cleanedOffset;
   }
 
-  /** While it is cut off it may have no segment at all: nobody cleans or syncs it. */
+  /**
+   * True during a truncation. The log may then have no segment, and must not be cleaned or synced.
+   */
   get isTruncating(): boolean {
     return this.#core.isTruncating;
   }
@@ -169,13 +171,13 @@ export class Log {
     this.#core.keepsTombstones = keeps;
   }
 
-  /** Appends one batch of a producer, or batches of the broker itself, as the leader. */
+  /** Appends, as the leader, one batch from a producer or batches written by the broker itself. */
   append(records: Uint8Array, options: AppendOptions): AppendResult {
     assert(!this.#isClosed, "nothing is appended to a closed log");
     return this.#writer.append(records, options);
   }
 
-  /** The checks of `append` on a thread, where they take long: see `LogWriter`. */
+  /** Runs slow validation on a worker thread. See `LogWriter.validateOffLoop`. */
   validateOffLoop(
     records: Uint8Array,
     options: Pick<AppendOptions, "origin" | "produceVersion">,
@@ -183,20 +185,23 @@ export class Log {
     return this.#writer.validateOffLoop(records, options);
   }
 
-  /** A search after which this refused batch may be known as a duplicate; else undefined. */
+  /**
+   * Reloads the producer's recent batches if this rejected batch may be a duplicate of one. Returns
+   * undefined if it cannot be.
+   */
   recallEarlierBatches(batch: Uint8Array): Promise<void> | undefined {
     const search = recallEarlierBatches(this.#core, batch);
     return search && this.#reading(search);
   }
 
-  /** Appends batches as the leader sent them. */
+  /** Appends batches fetched from the leader, unchanged. */
   appendAsFollower(records: Uint8Array, options: FollowerAppendOptions): AppendResult {
     assert(!this.#isClosed, "nothing is appended to a closed log");
     return this.#writer.appendAsFollower(records, options);
   }
 
   /**
-   * Whole batches from the one with `startOffset` on; a promise when the read goes to a cold file.
+   * Reads complete batches from the one containing `startOffset`. A cold read returns a promise.
    */
   read(options: ReadOptions): ReadResult | Promise<ReadResult> {
     try {
@@ -208,41 +213,41 @@ export class Log {
     }
   }
 
-  /** The aborted transactions with records in this range of offsets, `endOffset` exclusive. */
+  /** Returns the aborted transactions that overlap an offset range. `endOffset` is exclusive. */
   abortedTransactions(startOffset: number, endOffset: number): AbortedTransactionView[] {
     const aborted = abortedTransactions(this.#core.segments, { startOffset, endOffset });
     return aborted.map(({ producerId, firstOffset }) => ({ producerId, firstOffset }));
   }
 
-  /** The first record with this timestamp or a later one. Opens one batch. */
+  /** Finds the first record with a timestamp at or after `timestampMs`. Decodes only one batch. */
   async offsetForTimestamp(timestampMs: number): Promise<TimestampedOffset | undefined> {
     return await this.#reading(findByTimestamp(this.#core, timestampMs));
   }
 
-  /** The first record with the largest timestamp of all. */
+  /** Finds the first record with the log's largest timestamp. */
   async maxTimestampOffset(): Promise<TimestampedOffset | undefined> {
     return await this.#reading(findLargestTimestamp(this.#core));
   }
 
-  /** The largest epoch at or below `epoch`, and where it ended. */
+  /** Returns the largest leader epoch at or below `epoch`, with its end offset. */
   endOffsetForEpoch(epoch: number): EpochEndOffset {
     return this.#core.parts.epochs.endOffsetFor(epoch, this.logEndOffset);
   }
 
-  /** The leader epoch of the record at `offset`, as far as it is known; else -1. */
+  /** Returns the leader epoch of the record at `offset`, or -1 if it is unknown. */
   epochAt(offset: number): number {
     return this.#core.parts.epochs.epochAt(offset);
   }
 
-  /** Notes that a leader epoch begins at `offset`, even if nothing is appended in it. */
+  /** Records that a leader epoch starts at `offset`, even if nothing is appended in it. */
   assignEpochStart(epoch: number, offset: number): void {
     const core = this.#core;
     core.parts.epochs.assign(epoch, offset);
-    // The next sync does not wait for this queue. It writes the epochs itself.
+    // The next sync does not wait for this background task, because it writes the epochs itself.
     if (!core.epochsAreWritten) core.inBackground(() => core.writeEpochs());
   }
 
-  /** Raises the high watermark. It never falls, and never passes the written end. */
+  /** Raises the high watermark, up to the written end offset. Lower values are ignored. */
   updateHighWatermark(offset: number): void {
     const core = this.#core;
     const highWatermark = Math.min(offset, core.writtenEndOffset);
@@ -251,7 +256,7 @@ export class Log {
     core.parts.producers.highWatermarkMoved(highWatermark);
   }
 
-  /** Makes all that is written durable; rejects when that failed, and then the broker stops. */
+  /** Makes all appended records durable. If it rejects with a disk error, the broker shuts down. */
   async sync(): Promise<number> {
     this.#writer.writeStaged();
     const { journaled } = this.#core;
@@ -269,7 +274,7 @@ export class Log {
     await this.#core.flusher.sync();
   }
 
-  /** Calls back once everything that is written now is durable; never when the sync fails. */
+  /** Calls back once all data written so far is durable. Never calls back if the sync fails. */
   syncSoon(callback: (syncedEndOffset: number) => void): void {
     this.#core.journaled.syncSoon(callback);
   }
@@ -281,20 +286,24 @@ export class Log {
     this.#core.raiseLogStart(Math.min(offset, this.#core.highWatermark));
   }
 
-  /** Makes the log start offset durable. Resolves to false if the disk or a close prevents that. */
+  /**
+   * Makes the log start offset durable. Resolves to false if the disk is full or the log is closed.
+   */
   syncLogStartOffset(): Promise<boolean> {
     return this.#core.exclusively(async () => !this.#isClosed && (await this.#core.syncLogStart()));
   }
 
   /**
-   * Truncates the log to `offset`, or to the start of the batch that holds it. The recovery point
-   * falls, too: lower its checkpoint first.
+   * Truncates the log to `offset`, or to the start of the batch that contains it. This also lowers
+   * the recovery point, so the caller must lower its checkpoint first.
    */
   async truncateTo(offset: number): Promise<void> {
     await this.#changing(() => truncateLog(this.#core, offset));
   }
 
-  /** Removes all records, and begins again at `offset`. `save` may move the segment files away. */
+  /**
+   * Removes all records and restarts the log at `offset`. `save` may move the segment files away.
+   */
   async truncateFullyAndStartAt(offset: number, save?: SaveSegment): Promise<void> {
     await this.#changing(() => restartLog(this.#core, offset, save));
   }
@@ -304,17 +313,17 @@ export class Log {
     return !this.#isClosed && !this.isTruncating && prepareRetention(this.#core, nowMs);
   }
 
-  /** Deletes the segments that retention no longer keeps; returns how many. */
+  /** Deletes the segments that are past retention, and returns their number. */
   async retain(nowMs: number): Promise<number> {
     const core = this.#core;
     return await core.exclusively(async () => {
-      // It may have been deleted while it waited its turn.
+      // The log may have been closed or deleted while this call was queued.
       if (this.#isClosed) return 0;
       return await retain(core, nowMs, () => this.#writer.rollForDeletion());
     });
   }
 
-  /** The part of the log that the cleaner has to clean, below `durableEndOffset`. */
+  /** Returns the range that the cleaner may compact, below `durableEndOffset`. */
   cleanable(nowMs: number, durableEndOffset = this.writtenEndOffset): CleanableLog {
     const { segments, config, logStartOffset, logEndOffset, cleanedOffset } = this.#core;
     const offsets = { logStartOffset, logEndOffset, cleanedOffset, durableEndOffset };
@@ -323,8 +332,8 @@ export class Log {
   }
 
   /**
-   * Cleans the log below the recovery point, whose checkpoint must have been written. undefined
-   * when the log was closed, truncated or deleted meanwhile.
+   * Compacts the log below the recovery point, which must already be checkpointed. Returns
+   * undefined if the log was closed, truncated or deleted during the pass.
    */
   async clean(options: CleanOptions): Promise<CleaningReport | undefined> {
     if (this.#isClosed) return undefined;
@@ -334,8 +343,8 @@ export class Log {
       ...options,
       cleanable,
       lastOfProducers: () => {
-        // A staged batch could still be taken back, so it must not count as its producer's last
-        // one.
+        // Write staged batches first. They could still be rolled back, so they must not count as
+        // their producers' last batches.
         this.#writer.writeStaged();
         return new Map(
           Array.from(this.#core.parts.producers.entries, (entry) => [entry.producerId, entry]),
@@ -344,12 +353,12 @@ export class Log {
     });
   }
 
-  /** Forgets idempotent producers that were silent for `expirationMs`; returns how many. */
+  /** Expires producers that have been idle for `expirationMs`, and returns their number. */
   expireProducers(nowMs: number, expirationMs: number): number {
     return this.#core.parts.producers.expire(nowMs, expirationMs);
   }
 
-  /** Syncs the log when `flush.ms` has passed, and segments that were rolled. */
+  /** Periodic upkeep: reports a stalled disk, syncs rolled segments and enforces `flush.ms`. */
   maintain(): void {
     const core = this.#core;
     if (this.#isClosed || core.isTruncating) return;
@@ -360,7 +369,7 @@ export class Log {
     if (this.#writer.stalledMs(monotonicMs) > SYNC_MS_MAX) {
       core.parts.onUnwritable(`a write has not completed for ${SYNC_MS_MAX} ms`);
     }
-    // A sealed segment keeps its files open, and the recovery point where it is, until its sync.
+    // Until it is synced, a rolled segment keeps its files open and holds back the recovery point.
     if (core.flusher.hasSealed && core.flusher.isIdle) core.flusher.syncSoon(() => {});
     const isUnsynced = core.writtenEndOffset > this.syncedEndOffset;
     if (!isUnsynced) this.#lastFlushMs = monotonicMs;
@@ -387,7 +396,8 @@ export class Log {
   }
 
   /**
-   * Writes what is staged. With `clean`, everything is durable and complete once this has resolved.
+   * Writes the staged batches and closes the log. With `clean`, it also syncs all of the log's
+   * files.
    */
   async close(options: { clean: boolean }): Promise<void> {
     if (this.#isClosed) return;
@@ -409,8 +419,8 @@ export class Log {
   }
 
   /**
-   * Closes the log and renames its folder at once. After `file.delete.delay.ms` the files are
-   * removed, unless the timer is taken from `removals`: the next start then does it.
+   * Closes the log and renames its directory immediately. The files are deleted after
+   * `file.delete.delay.ms`. If the timer in `removals` is cancelled, the next startup deletes them.
    */
   async delete(removals: Set<Timer> = new Set()): Promise<void> {
     const { runtime, folder, logger, fileLimits, syncParent } = this.#options;
@@ -422,7 +432,7 @@ export class Log {
       if (removals.delete(timer)) await disk.removeFolder(gone);
     };
     const timer: Timer = clock.schedule(this.#core.config.fileDeleteDelayMs, () => {
-      // The next start removes the rest.
+      // After a failure, the next startup deletes the remaining files.
       fileLimits.background.run(remove).catch((error: unknown) => logger.warn(String(error)));
     });
     removals.add(timer);
@@ -437,7 +447,7 @@ export class Log {
     }
   }
 
-  /** A disk that cannot be read stops the broker; a file that was closed meanwhile does not. */
+  /** Treats a read error as a disk failure, unless the file was closed during the read. */
   #readFailed(error: unknown): void {
     if (isDiskError(error) && error.code !== "CLOSED") this.#core.failed(error);
   }
@@ -454,7 +464,7 @@ export class Log {
     }
   }
 
-  /** Makes a clean stop: syncs the records, and writes indexes, producers and epochs. */
+  /** Prepares a clean shutdown: syncs the records, and writes the indexes, snapshot and epochs. */
   async #finish(): Promise<void> {
     const core = this.#core;
     const { snapshots, producers } = core.parts;

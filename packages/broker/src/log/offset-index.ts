@@ -3,16 +3,16 @@
  *
  *   0        4        8
  *   ┌────────┬────────┐
- *   │relative│position│   relative = last offset of the batch that starts at position, - baseOffset
+ *   │relative│position│   relative = (last offset of the batch at position) - baseOffset
  *   └────────┴────────┘
  *
  * Invariants:
  *   - relative offsets strictly increase, positions strictly increase
  *   - the file of a sealed segment holds a whole number of entries and nothing else
  *
- * Kafka preallocates the active segment's file with zeros (10 MiB) and cuts it on a clean stop
- * only: after the last real entry there may be zeros. There is no checksum: each entry is compared
- * with the batch at its position when it is used, and a damaged index is rebuilt from the segment.
+ * Kafka preallocates the active segment's index with 10 MiB of zeros and trims it only on a clean
+ * shutdown, so zeros may follow the last entry. There is no checksum. Each entry is checked against
+ * the batch at its position when it is used, and a corrupt index is rebuilt from the segment.
  */
 import type { Disk } from "@naru/runtime";
 
@@ -24,7 +24,7 @@ const POSITION_AT = 4;
 export const RELATIVE_OFFSET_MAX = 0x7fff_ffff;
 
 export interface OffsetPosition {
-  /** The last offset of the batch; the base offset of the segment where there is no entry. */
+  /** The last offset of the batch, or the segment's base offset if there is no entry. */
   readonly offset: number;
   readonly position: number;
 }
@@ -40,7 +40,7 @@ export class OffsetIndex {
     this.#lastOffset = baseOffset - 1;
   }
 
-  /** Loads the entries of the file. Returns the error of a damaged one, which must be rebuilt. */
+  /** Loads the index file. Returns an error message if it is corrupt and must be rebuilt. */
   load(fileBytes: number): string | undefined {
     if (fileBytes % OFFSET_INDEX_ENTRY_BYTES !== 0) {
       return `has ${fileBytes} bytes, expected a multiple of ${OFFSET_INDEX_ENTRY_BYTES}`;
@@ -62,9 +62,7 @@ export class OffsetIndex {
     return (this.file.count + moreEntries) * OFFSET_INDEX_ENTRY_BYTES > bytesMax;
   }
 
-  /**
-   * `offset` is the last one of the batch at `position`. An offset not above the last is left out.
-   */
+  /** Adds the last offset of the batch at `position`. Ignores an offset that does not increase. */
   append(offset: number, position: number): void {
     if (offset <= this.#lastOffset) return;
     const entry = this.file.add();
@@ -73,7 +71,7 @@ export class OffsetIndex {
     this.#lastOffset = offset;
   }
 
-  /** The last entry at or below `offset`; the segment's start where there is none. */
+  /** Returns the last entry at or below `offset`, or the start of the segment if there is none. */
   lookup(offset: number): OffsetPosition {
     return this.#at(this.#firstAbove(offset) - 1);
   }
@@ -109,10 +107,7 @@ export class OffsetIndex {
     };
   }
 
-  /**
-   * Entries before the zeros of a preallocated file. Positions increase, so zeros are found by
-   * halving.
-   */
+  /** Counts the entries before the trailing zeros of a preallocated file, using binary search. */
   #realCount(): number {
     const { count } = this.file;
     if (count === 0 || this.#at(count - 1).position > 0) return count;
@@ -121,7 +116,8 @@ export class OffsetIndex {
     while (low < high) {
       const middle = (low + high) >>> 1;
       const { offset, position } = this.#at(middle);
-      // The first entry may be (0, 0): one record, at the start. Every later one has a position.
+      // Only the first entry can have position 0. It is real if its offset is above the base
+      // offset.
       const isReal = position > 0 || (middle === 0 && offset > this.baseOffset);
       if (isReal) low = middle + 1;
       else high = middle;

@@ -2,15 +2,15 @@ import { LOG_OVERHEAD_BYTES } from "@naru/protocol";
 
 const CRC_AT = LOG_OVERHEAD_BYTES;
 const CHECKED_FROM = CRC_AT + 4;
-/** CRC-32 as gzip has it, bits reversed; batches of magic 2 have another. */
+/** The reversed CRC-32 polynomial, as in gzip. Magic 2 batches use CRC-32C instead. */
 const POLYNOMIAL = 0xedb8_8320;
 
 /**
- * Whether `bytes` are a message of magic 0 or 1, whole. A batch of magic 2 whose end a power loss
- * has left as zeros may look like one from its length and its magic; the checksum tells.
+ * Returns whether `bytes` are a complete message with magic 0 or 1. A magic 2 batch that a power
+ * loss has partly zeroed can have a plausible length and magic, so the checksum decides.
  *
  *   ┌────────┬──────┬─────┬───────┬───────────────────────┐
- *   │ offset │ size │ crc │ magic │ attributes, key, ...  │   crc: of all behind it
+ *   │ offset │ size │ crc │ magic │ attributes, key, ...  │   crc covers all that follows it
  *   └────────┴──────┴─────┴───────┴───────────────────────┘
  *    8        4      4     1
  */

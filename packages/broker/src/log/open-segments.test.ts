@@ -34,14 +34,14 @@ test("rolled segments close their files once they are synced", async () => {
   assertFewAreOpen(rig);
 });
 
-test("rolled segments are synced, and closed, though no producer waits for it", async () => {
+test("maintain syncs and closes rolled segments even if no producer requested a sync", async () => {
   const rig = await manySegments();
   rig.log.maintain();
   await rig.clock.advance(1_000);
   assertFewAreOpen(rig);
 });
 
-test("after a start few segments are open, though the indexes of all were read", async () => {
+test("few files stay open after startup has loaded the indexes of all segments", async () => {
   const rig = await manySegments();
   await rig.log.close({ clean: true });
   const { disk, clock } = rig;
@@ -51,7 +51,7 @@ test("after a start few segments are open, though the indexes of all were read",
   assertFewAreOpen(started);
 });
 
-test("while a start verifies many segments, few files are open", async () => {
+test("few files are open at a time while recovery verifies many segments", async () => {
   const { log, disk, clock } = await manySegments();
   await log.close({ clean: false });
   let openMax = 0;
@@ -65,7 +65,7 @@ test("while a start verifies many segments, few files are open", async () => {
   assert.ok(openMax <= max, `${openMax} files were open, expected ${max}`);
 });
 
-test("after a start the active segment has only its log file open", async () => {
+test("after startup, the active segment has only its log file open", async () => {
   const config = { indexIntervalBytes: 0 };
   const rig = await LogRig.open({ config });
   for (let count = 0; count < 3; count += 1) await rig.append(batch());
@@ -75,7 +75,7 @@ test("after a start the active segment has only its log file open", async () => 
   assert.equal(disk.openFileCount, 1);
 });
 
-test("a segment whose files were closed is read and searched as before", async () => {
+test("a segment whose files were closed can still be read and searched by timestamp", async () => {
   const rig = await manySegments();
   await rig.log.sync();
   rig.log.updateHighWatermark(SEGMENT_COUNT);
@@ -87,7 +87,7 @@ test("a segment whose files were closed is read and searched as before", async (
   assertFewAreOpen(rig);
 });
 
-test("a rolled segment that a truncation opens for appends again keeps its records", async () => {
+test("a rolled segment that becomes active again after a truncation keeps its records", async () => {
   const rig = await manySegments();
   await rig.log.sync();
   await rig.log.truncateTo(5);

@@ -1,22 +1,22 @@
-/** A segment as this cache sees it: closed, it opens its files again with the next read. */
+/** A segment that can close its files and reopen them on the next read. */
 interface ClosableSegment {
   closeFiles(): void;
 }
 
 /**
- * Inactive segments, of all logs, that have open files. Beyond `max` segments, the least recently
- * used one closes its files.
+ * An LRU cache of the inactive segments, across all logs, that have open files. When it exceeds
+ * `max` segments, the least recently used one closes its files.
  */
 export class OpenSegments {
   readonly #max: () => number;
-  /** The one that was read longest ago comes first. */
+  /** Least recently used first. */
   readonly #segments = new Set<ClosableSegment>();
 
   constructor(max: () => number) {
     this.#max = max;
   }
 
-  /** Notes a read of `segment`. May close another segment. */
+  /** Marks `segment` as most recently used. May close another segment's files. */
   used(segment: ClosableSegment): void {
     this.#segments.delete(segment);
     this.#segments.add(segment);
@@ -25,7 +25,7 @@ export class OpenSegments {
     oldest?.closeFiles();
   }
 
-  /** `segment` has closed its files, or keeps them open from now on. */
+  /** Removes a segment that has closed its files or that must keep them open. */
   forget(segment: ClosableSegment): void {
     this.#segments.delete(segment);
   }

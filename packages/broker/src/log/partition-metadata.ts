@@ -1,10 +1,10 @@
 /**
- * `partition.metadata`: which topic a partition folder belongs to. Text:
+ * `partition.metadata`, a text file with the topic id of a partition directory:
  *
  *   version: 0
  *   topic_id: f5XKxW2bQMq5MayxYx2wnw
  *
- * Kafka sets a folder aside whose id is missing or another than the cluster's metadata has.
+ * Kafka treats a directory as stray if its id is missing or differs from the cluster metadata.
  */
 import type { Disk } from "@naru/runtime";
 
@@ -14,14 +14,14 @@ import { CorruptLogError } from "./corrupt-log-error.ts";
 const FILE_NAME = "partition.metadata";
 const FILE_BYTES_MAX = 4096;
 
-/** The topic id of a partition folder; undefined when it is missing or cannot be read. */
+/** Returns a partition directory's topic id, or undefined if it is missing or malformed. */
 export function readTopicId(disk: Disk, folder: string): string | undefined {
   const bytes = readIfThere(disk, `${folder}/${FILE_NAME}`, FILE_BYTES_MAX);
   if (bytes === undefined) return undefined;
   return /^topic_id: ?(\S{22})\s*$/m.exec(Buffer.from(bytes).toString("utf8"))?.[1];
 }
 
-/** Writes the topic id where there is none, and refuses a folder that belongs to another topic. */
+/** Writes the topic id if the directory has none. Throws if it belongs to another topic. */
 export async function claimFolder(disk: Disk, folder: string, topicId: string): Promise<void> {
   const found = readTopicId(disk, folder);
   if (found === topicId) return;

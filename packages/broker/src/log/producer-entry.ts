@@ -8,7 +8,7 @@ const SEQUENCES = 0x8000_0000;
 const [LAST_SEQUENCE, LAST_OFFSET, OFFSET_DELTA, TIMESTAMP, FIELD_COUNT] = [0, 1, 2, 3, 4];
 const NO_BATCHES: readonly number[] = [];
 
-/** The sequences and offsets of a batch, by which a duplicate is recognised. */
+/** The sequence numbers and offsets of a batch, which are used to detect duplicates. */
 export interface RecentBatch {
   readonly lastSequence: number;
   readonly lastOffset: number;
@@ -21,13 +21,13 @@ export class ProducerEntry {
   readonly producerId: number;
   producerEpoch = NO_PRODUCER_EPOCH;
   coordinatorEpoch = -1;
-  /** Of the last batch or marker; expiry counts from it. */
+  /** The timestamp of the last batch or marker, from which expiration is measured. */
   lastTimestamp = NO_TIMESTAMP;
-  /** -1 outside a transaction. */
+  /** -1 if no transaction is open. */
   currentTxnFirstOffset = -1;
   /** `recentBatches` as a flat array, which takes a third of the memory. Copies share it. */
   batchFields: readonly number[] = NO_BATCHES;
-  /** The search for the batches that a snapshot left out; undefined until one is repeated. */
+  /** The search for batches that a snapshot omitted. Undefined until such a batch is retried. */
   recalled: Promise<void> | undefined;
 
   constructor(producerId: number) {
@@ -48,7 +48,7 @@ export class ProducerEntry {
     return this.batchFields.at(LAST_SEQUENCE - FIELD_COUNT) ?? NO_SEQUENCE;
   }
 
-  /** The last data batch's end; -1 where none is known. */
+  /** The last offset of the last data batch, or -1 if there is none. */
   get lastOffset(): number {
     return this.batchFields.at(LAST_OFFSET - FIELD_COUNT) ?? -1;
   }
@@ -61,7 +61,7 @@ export class ProducerEntry {
     return this.currentTxnFirstOffset !== -1;
   }
 
-  /** The state with a new epoch, which begins with sequence 0 and without earlier batches. */
+  /** Sets the epoch. A new epoch clears the recent batches, so sequences restart at 0. */
   setEpoch(producerEpoch: number): void {
     if (producerEpoch === this.producerEpoch) return;
     this.producerEpoch = producerEpoch;
@@ -75,7 +75,7 @@ export class ProducerEntry {
     this.lastTimestamp = batch.timestamp;
   }
 
-  /** The batch that was appended with exactly these sequences, in this epoch. */
+  /** Returns the recent batch with the same epoch and exactly the same sequence range, if any. */
   findDuplicate(
     producerEpoch: number,
     sequences: { readonly first: number; readonly last: number },
@@ -89,7 +89,10 @@ export class ProducerEntry {
     return undefined;
   }
 
-  /** Whether the batch comes before all recent ones, though there are fewer than five of them. */
+  /**
+   * Returns whether the batch may be an omitted one: it precedes all of fewer than five known
+   * batches.
+   */
   mayLack({ producerEpoch, baseSequence }: RecordBatch): boolean {
     const { length, 0: oldest } = this.recentBatches;
     if (oldest === undefined || length === RECENT_BATCHES_MAX) return false;

@@ -7,7 +7,7 @@ const HEAP_BYTES_PER_ENTRY = 512;
 const DEFAULT_ENTRIES_MAX = 16_000_000;
 const WARNING_RATIO = 0.8;
 const WARNING_INTERVAL_MS = 60_000;
-/** Longer than the pipelined requests behind a rejected batch take to arrive. */
+/** An upper bound on the time for the requests pipelined behind a rejected batch to arrive. */
 const PIPELINE_MS = 5_000;
 const ADVICE =
   "Reuse producers, lower producer.id.expiration.ms, or raise naru.producer.entries.max and the " +
@@ -18,7 +18,7 @@ export interface ProducerLimitOptions {
   readonly logger: Logger;
   /** `naru.producer.entries.max` */
   readonly entriesMax: number | null;
-  /** Called once, for the default limit. It is a function because it would slow down startup. */
+  /** Called once, to compute the default limit. It is lazy because it would slow down startup. */
   readonly heapLimitBytes: () => number;
 }
 

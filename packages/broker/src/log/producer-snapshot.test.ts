@@ -16,7 +16,7 @@ function producer(producerId: number, lastOffset: number): ProducerEntry {
   return entry;
 }
 
-test("a producer is read back with its newest batch", () => {
+test("a producer round-trips through a snapshot with only its newest batch", () => {
   const entry = producer(4_294_967_301, 42);
   entry.currentTxnFirstOffset = 40;
   const decoded = decodeProducerSnapshot(encodeProducerSnapshot([entry, new ProducerEntry(1)]));
@@ -24,7 +24,7 @@ test("a producer is read back with its newest batch", () => {
   assert.deepEqual(decoded, [entry, new ProducerEntry(1)]);
 });
 
-test("a changed byte or a different length is detected", () => {
+test("decoding detects a flipped bit or a truncated snapshot", () => {
   const bytes = encodeProducerSnapshot([producer(1, 42), producer(2, 43)]);
   for (let at = 0; at < bytes.length; at += 1) {
     const changed = Uint8Array.from(bytes);
@@ -44,9 +44,9 @@ function snapshotsIn(disk: SimulatedDisk, warnings: string[]): ProducerSnapshots
   return snapshots;
 }
 
-// A snapshot under the name of an older one has a valid CRC. Its sequences, which the log does not
-// have yet, must not be loaded.
-test("a snapshot with a batch above its own offset is skipped for an older one", async () => {
+// A snapshot stored under an earlier offset's name still has a valid CRC. Its sequence numbers are
+// ahead of the log, and must not be loaded.
+test("a snapshot with a batch beyond its own offset is discarded in favor of an older one", async () => {
   const disk = new SimulatedDisk();
   disk.makeFolder("/log");
   const warnings: string[] = [];
@@ -59,7 +59,7 @@ test("a snapshot with a batch above its own offset is skipped for an older one",
   assert.deepEqual(snapshotsIn(disk, warnings).offsets, [50]);
 });
 
-test("a full disk skips a snapshot and keeps the older ones", async () => {
+test("on a full disk, a snapshot is skipped and the older ones are kept", async () => {
   const disk = new SimulatedDisk();
   disk.makeFolder("/log");
   const snapshots = snapshotsIn(disk, []);

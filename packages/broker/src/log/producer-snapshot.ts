@@ -1,5 +1,5 @@
 /**
- * `<offset>.snapshot`: the producers of a partition as they stood before that offset.
+ * `<offset>.snapshot`: a partition's producer state just before that offset.
  *
  *   0         2        6       10
  *   ┌─────────┬────────┬───────┬─ ─ ─
@@ -10,10 +10,11 @@
  *             int32 offsetDelta, int64 timestamp, int32 coordinatorEpoch,
  *             int64 currentTxnFirstOffset (-1: none)
  *
- * Of a producer's last five batches only the newest is kept. Nothing ties the content to the offset
- * in the name; one whose CRC is wrong, or that has an entry beyond its own name, is not used.
+ * Only the newest of a producer's last five batches is stored. The CRC does not cover the offset in
+ * the file name. A snapshot is ignored if its CRC is wrong or an entry is beyond that offset.
  *
- * The generated codec would need a second object for each of up to millions of entries.
+ * This codec is written by hand, because the generated one would allocate a second object for each
+ * of up to millions of entries.
  */
 import { crc32c, isDecodeError, putInt64, Reader } from "@naru/protocol";
 
@@ -45,7 +46,7 @@ export function encodeProducerSnapshot(producers: readonly ProducerEntry[]): Uin
   return bytes;
 }
 
-/** The producers of a snapshot; a string says what is wrong with it. */
+/** Decodes a snapshot. Returns an error message if it is corrupt. */
 export function decodeProducerSnapshot(input: Uint8Array): ProducerEntry[] | string {
   const bytes = Buffer.from(input.buffer, input.byteOffset, input.byteLength);
   if (bytes.length < HEADER_BYTES)

@@ -10,14 +10,12 @@ import { withFile } from "./with-file.ts";
 /** 1 GiB: more producers than a Map can hold. */
 const FILE_BYTES_MAX = 1_073_741_824;
 
-/**
- * The snapshot files of one partition folder: one where each segment begins, one at a clean stop.
- */
+/** The snapshot files of one log. One is written on each segment roll and on a clean shutdown. */
 export class ProducerSnapshots {
   readonly #disk: Disk;
   readonly #folder: string;
   readonly #warn: (message: string) => void;
-  /** Ascending. */
+  /** The offsets of the snapshot files, in ascending order. */
   #offsets: number[] = [];
 
   constructor(options: { disk: Disk; folder: string; warn: (message: string) => void }) {
@@ -30,7 +28,7 @@ export class ProducerSnapshots {
     return this.#offsets;
   }
 
-  /** Lists the snapshots in the folder. */
+  /** Scans the directory for snapshot files. */
   find(): void {
     this.#offsets = [];
     for (const { name } of this.#disk.list(this.#folder)) {
@@ -61,7 +59,7 @@ export class ProducerSnapshots {
   }
 
   /**
-   * Writes a snapshot. On a full disk it is skipped: an older one and the log have the same state.
+   * Writes a snapshot. Skips it on a full disk, since an older one plus the log has the same state.
    */
   write(offset: number, entries: Iterable<ProducerEntry>): void {
     if (this.#offsets.at(-1) === offset) return;
@@ -86,7 +84,7 @@ export class ProducerSnapshots {
     await withFile(this.#disk, this.#path(offset), (file) => file.sync());
   }
 
-  /** Rewrites the snapshots from `offset` on, in case an earlier write-back has failed. */
+  /** Rewrites the snapshots from `offset` on, in case an earlier writeback failed. */
   async rewriteFrom(offset: number): Promise<void> {
     for (const each of this.#offsets) {
       if (each >= offset) await withFile(this.#disk, this.#path(each), rewriteFile);

@@ -9,7 +9,7 @@ import { ProducerState } from "./producer-state.ts";
 
 const SEQUENCE_MAX = 2_147_483_647;
 
-/** A partition's producers with the log's end beside them. */
+/** A ProducerState and the log end offset that it assigns to the next batch. */
 class Rig {
   readonly state = new ProducerState();
   #next = 0;
@@ -37,7 +37,7 @@ class Rig {
   }
 }
 
-test("sequences of a producer follow each other", () => {
+test("a producer's sequence numbers must be consecutive", () => {
   const rig = new Rig();
   assert.equal(rig.send({ sequence: 0, records: 3 }), "append");
   assert.equal(rig.send({ sequence: 3 }), "append");
@@ -45,7 +45,7 @@ test("sequences of a producer follow each other", () => {
   assert.equal(rig.send({ sequence: 4 }), "append");
 });
 
-test("after 2^31 - 1 comes 0, also within a batch", () => {
+test("sequence numbers wrap from 2^31 - 1 to 0, also within a batch", () => {
   const rig = new Rig();
   assert.equal(rig.send({ sequence: SEQUENCE_MAX - 1, records: 2 }), "append");
   assert.equal(rig.send({ sequence: 0 }), "append");
@@ -55,7 +55,7 @@ test("after 2^31 - 1 comes 0, also within a batch", () => {
   assert.equal(across.send({ sequence: 3 }), "append");
 });
 
-test("each of the last five batches is recognised when it comes again, the sixth is not", () => {
+test("a retry of any of the last five batches is a duplicate, and an older one is out of order", () => {
   const rig = new Rig();
   for (let count = 0; count < 6; count += 1) rig.send({ sequence: count * 2, records: 2 });
   for (let count = 1; count < 6; count += 1) {
@@ -65,7 +65,7 @@ test("each of the last five batches is recognised when it comes again, the sixth
   assert.equal(rig.send({ sequence: 2, records: 1 }), "OUT_OF_ORDER_SEQUENCE_NUMBER");
 });
 
-test("a producer that is not known may begin with any sequence", () => {
+test("an unknown producer may start at any sequence number", () => {
   assert.equal(new Rig().send({ sequence: 77 }), "append");
 });
 
@@ -78,7 +78,7 @@ test("a new epoch begins with sequence 0, and fences the old one", () => {
   assert.equal(rig.send({ sequence: 0, producerEpoch: 0 }), "INVALID_PRODUCER_EPOCH");
 });
 
-test("after a marker with a new epoch its first sequence is 0", () => {
+test("after a marker bumps the epoch, the next sequence number must be 0", () => {
   const rig = new Rig();
   rig.send({ sequence: 0, isTransactional: true });
   assert.equal(
@@ -89,14 +89,14 @@ test("after a marker with a new epoch its first sequence is 0", () => {
   assert.equal(rig.send({ sequence: 0, producerEpoch: 1 }), "append");
 });
 
-test("batches of a coordinator have an epoch and no sequence", () => {
+test("coordinator batches are checked for their epoch but not their sequence number", () => {
   const rig = new Rig();
   const write = (producerEpoch: number): string =>
     rig.offer(batch({ producerId: 1, producerEpoch, isTransactional: true }), "coordinator");
   assert.deepEqual([write(3), write(3), write(2)], ["append", "append", "INVALID_PRODUCER_EPOCH"]);
 });
 
-test("silent producers are forgotten, those in a transaction are not", () => {
+test("idle producers expire unless they have an open transaction", () => {
   const rig = new Rig();
   rig.send({ sequence: 0, timestamp: 1000 });
   rig.send({ producerId: 2, sequence: 0, timestamp: 1000, isTransactional: true });

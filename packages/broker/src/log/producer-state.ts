@@ -1,14 +1,13 @@
 /**
- * The producers of one partition: their sequences, epochs and open transactions. Pure: batches in,
- * verdicts out; the log decides when, and keeps snapshots.
+ * The producer state of one partition: sequence numbers, epochs and open transactions. It does no
+ * I/O. The log passes batches to it and manages its snapshots.
  *
  * Invariants:
- *   - `check` never changes anything; `update` is called for every batch of the log, in order, live
- *     and at start-up alike
- *   - an open transaction is in `#open` under its first offset exactly while its producer's entry
- *     says so
- *   - the first unstable offset is the first offset of the oldest transaction that is open, or that
- *     has ended with a marker which the high watermark has not passed
+ *   - `check` never modifies the state
+ *   - `update` is called for every batch in log order, both at runtime and during recovery
+ *   - `#open` contains a transaction exactly while its producer's entry marks it as open
+ *   - the first unstable offset is the first offset of the oldest transaction that is open, or
+ *     whose marker the high watermark has not passed
  */
 import type { ErrorName, RecordBatch } from "@naru/protocol";
 
@@ -37,15 +36,15 @@ export class ProducerState {
   readonly #producers = new Map<number, ProducerEntry>();
   /** Open transactions: first offset -> producer id, oldest first. */
   readonly #open = new Map<number, number>();
-  /** Transactions that have ended with a marker above the high watermark. */
+  /** Completed transactions whose markers the high watermark has not passed yet. */
   #unreplicated: CompletedTransaction[] = [];
   /** Entries as they were before the staged batches, for a rollback. */
   #before = new Map<number, ProducerEntry | undefined>();
-  /** The same for the batches of a background write, which precede the other staged ones. */
+  /** Like `#before`, for the batches of a background write, which precede the other staged ones. */
   #beforeSetAside: ReadonlyMap<number, ProducerEntry | undefined> | undefined;
   readonly #verifications = new VerificationStates();
   #limit: ProducerLimit | undefined;
-  /** One past the last batch that was seen. */
+  /** The offset after the last batch that was applied. */
   endOffset = 0;
 
   get entries(): Iterable<ProducerEntry> {
@@ -56,7 +55,7 @@ export class ProducerState {
     return this.#producers.size;
   }
 
-  /** Counts the entries toward `limit` from now on, and no longer toward the previous one. */
+  /** Moves this partition's entry count from the previous limit to `limit`. */
   setLimit(limit: ProducerLimit | undefined): void {
     this.#limit?.add(-this.count);
     this.#limit = limit;
@@ -68,8 +67,8 @@ export class ProducerState {
   }
 
   /**
-   * The first offset of the oldest transaction that is open or not yet below the high watermark;
-   * undefined when there is none.
+   * The first offset of the oldest transaction that is open or whose marker is not yet below the
+   * high watermark. Undefined if there is none.
    */
   get firstUnstableOffset(): number | undefined {
     let first: number | undefined;
@@ -84,8 +83,8 @@ export class ProducerState {
   }
 
   /**
-   * A producer wants to write its first batch of a transaction: the guard to append it with, or
-   * NO_GUARD when the transaction is open here already.
+   * Starts verification of a transaction's first batch. Returns the verification guard for the
+   * append, or NO_GUARD if the transaction is already open in this partition.
    */
   beginTransaction(begin: TransactionBegin, nowMs: number): number | ErrorName {
     const entry = this.#producers.get(begin.producerId);
@@ -118,7 +117,7 @@ export class ProducerState {
     return checkMarker(marker, claim, this.#producers.get(marker.producerId));
   }
 
-  /** Updates the state with a batch of the log. Returns the transaction that the batch ends. */
+  /** Applies a batch from the log. Returns the transaction that it completes, if any. */
   update(batch: RecordBatch): CompletedTransaction | undefined {
     this.endOffset = batch.nextOffset;
     if (!batch.hasProducerId) return undefined;
@@ -131,13 +130,13 @@ export class ProducerState {
     return marker === undefined ? undefined : this.#endTransaction(batch, marker);
   }
 
-  /** Makes all batches so far final: a rollback stops here. */
+  /** Commits all applied batches, so that `rollback` no longer undoes them. */
   commit(): void {
     if (this.#before.size > 0) this.#before.clear();
     this.#beforeSetAside = undefined;
   }
 
-  /** Sets the batches so far aside, so that they can be made final without the later ones. */
+  /** Separates the batches applied so far, so that they can be committed without later ones. */
   setAside(): void {
     this.#beforeSetAside = this.#before;
     this.#before = new Map();
@@ -147,7 +146,7 @@ export class ProducerState {
     this.#beforeSetAside = undefined;
   }
 
-  /** Undoes the batches since the last `commit`. The log ends at `endOffset` again. */
+  /** Undoes all batches since the last `commit`, and resets the end offset. */
   rollback(endOffset: number): void {
     const { count } = this;
     for (const [producerId, entry] of [...this.#before, ...(this.#beforeSetAside ?? [])]) {
@@ -161,7 +160,7 @@ export class ProducerState {
     this.endOffset = endOffset;
   }
 
-  /** Where the log's last stable offset stands once `completed` counts as ended. */
+  /** Returns the log's last stable offset after `completed` has ended. */
   lastStableOffsetAfter(completed: CompletedTransaction): number {
     for (const [firstOffset, producerId] of this.#open) {
       if (producerId !== completed.producerId) return firstOffset;
@@ -182,7 +181,7 @@ export class ProducerState {
     );
   }
 
-  /** Forgets producers that were silent for `expirationMs` and have no open transaction. */
+  /** Expires producers that have been idle for `expirationMs` and have no open transaction. */
   expire(nowMs: number, expirationMs: number): number {
     let expired = 0;
     for (const entry of this.#producers.values()) {
@@ -195,7 +194,7 @@ export class ProducerState {
     return expired;
   }
 
-  /** Starts again from a snapshot, or from nothing, at `endOffset`. */
+  /** Replaces the state with a snapshot's entries, or with an empty state, at `endOffset`. */
   reset(endOffset: number, entries: Iterable<ProducerEntry> = []): void {
     this.#limit?.add(-this.count);
     this.#producers.clear();

@@ -1,6 +1,6 @@
 import type { ProducerEntry } from "./producer-entry.ts";
 
-/** A producer in the response to DescribeProducers; -1 stands for unknown values. */
+/** A producer as DescribeProducers reports it. Unknown values are -1. */
 export interface ProducerView {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -10,7 +10,7 @@ export interface ProducerView {
   readonly currentTxnStartOffset: number;
 }
 
-/** The view of a producer's entry. */
+/** Converts a producer's entry to its DescribeProducers form. */
 export function producerView(entry: ProducerEntry): ProducerView {
   const { producerId, producerEpoch, lastSequence, lastTimestamp, coordinatorEpoch } = entry;
   const currentTxnStartOffset = entry.currentTxnFirstOffset;

@@ -29,7 +29,7 @@ async function aLog(tailBytes: number): Promise<LogRig> {
   return rig;
 }
 
-/** What a read must give, from all batches of the log. */
+/** Returns the first batch that a read must return, given all batches of the log. */
 function expectedFirst(all: Buffer, read: Read): Buffer | undefined {
   const first = [...batchesIn(all)].find(({ lastOffset }) => lastOffset >= read.startOffset);
   if (first === undefined || first.lastOffset >= read.maxOffset) return undefined;
@@ -38,14 +38,14 @@ function expectedFirst(all: Buffer, read: Read): Buffer | undefined {
     : undefined;
 }
 
-// Goal: any read gives whole batches, from the one that holds the start offset, within both limits;
-// from memory and from files alike.
+// Goal: every read returns complete batches, starts with the batch that contains the start offset,
+// and respects both limits, whether it is served from memory or from files.
 for (const [where, tailBytes] of [
   ["the tail", 1_048_576],
   ["files", 0],
   ["files and a short tail", 20_000],
 ] as const) {
-  test(`any read from ${where} gives whole batches within its limits`, async () => {
+  test(`any read from ${where} returns complete batches within its limits`, async () => {
     const rig = await aLog(tailBytes);
     const all = await rig.readAll(0, 500);
     const end = rig.log.logEndOffset;
@@ -71,7 +71,7 @@ for (const [where, tailBytes] of [
         );
         assert.ok(batches.every(({ lastOffset }) => lastOffset < read.maxOffset));
         if (batches.length > 1) assert.ok(bytes.length <= read.maxBytes);
-        assert.ok(all.includes(bytes), "the bytes stand in the log like this");
+        assert.ok(all.includes(bytes), "the bytes are a contiguous part of the log");
         result.release();
       }),
       { numRuns: 300 },
@@ -79,7 +79,7 @@ for (const [where, tailBytes] of [
   });
 }
 
-test("reads before the start and behind the end are out of range, at the end they are empty", async () => {
+test("reads outside the log are out of range, and a read at the log end offset is empty", async () => {
   const rig = await aLog(0);
   const end = rig.log.logEndOffset;
   const read = async (startOffset: number): Promise<[string, number]> => {
@@ -98,7 +98,7 @@ test("reads before the start and behind the end are out of range, at the end the
   assert.deepEqual(await read(9), ["OFFSET_OUT_OF_RANGE", 0]);
 });
 
-test("memory that a slow reader holds is not overwritten, and given back once", async () => {
+test("a buffer that a slow reader holds is not overwritten, and releasing twice is harmless", async () => {
   const rig = await LogRig.open({ tailBytes: 0 });
   await rig.append(batch({ text: "first", valueBytes: 200 }));
   for (const tailBytes of [0, 1_048_576]) {
@@ -127,7 +127,7 @@ test("memory that a slow reader holds is not overwritten, and given back once", 
   }
 });
 
-test("a large read from a file goes off the event loop, and gives the same", async () => {
+test("a large file read is asynchronous, and returns the same bytes as a small one", async () => {
   const rig = await LogRig.open({ tailBytes: 0 });
   for (let count = 0; count < 10; count += 1) await rig.append(batch({ valueBytes: 60_000 }));
   const options = { startOffset: 0, maxOffset: 10, minOneBatch: true };

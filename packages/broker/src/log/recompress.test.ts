@@ -10,7 +10,7 @@ import { LogRig, batch, marker } from "./log-rig.test.ts";
 const codecs = Object.keys(compressionCodecs) as CompressionType[];
 const long = (letters: string): string => letters.repeat(200);
 
-/** Three records in a transaction. */
+/** Builds a transactional batch of three records. */
 function produced(compression: CompressionType, baseSequence = 0): Uint8Array {
   const records = [
     ["a", long("one ")],
@@ -24,7 +24,7 @@ function produced(compression: CompressionType, baseSequence = 0): Uint8Array {
 const textOf = (bytes: Uint8Array | null): string | null =>
   bytes === null ? null : Buffer.from(bytes).toString();
 
-/** The contents of a batch, without its codec and its place in the log. */
+/** Returns the contents of a batch, excluding its codec and base offset. */
 function contentOf(found: RecordBatch): unknown {
   const { producerId, producerEpoch, baseSequence, isTransactional, maxTimestamp } = found;
   const records = readRecords(found).map(({ offset, timestamp, key, value }) => ({
@@ -38,7 +38,7 @@ function contentOf(found: RecordBatch): unknown {
 
 suite("a topic with a compression.type", () => {
   for (const type of codecs) {
-    test(`stores what comes in any codec as ${type}, and changes nothing else`, async () => {
+    test(`recompresses batches of any codec to ${type} and preserves their contents`, async () => {
       const rig = await LogRig.open({ config: { compression: { type } } });
       await rig.append(batch());
       for (const [index, codec] of codecs.entries()) {
@@ -54,11 +54,11 @@ suite("a topic with a compression.type", () => {
     });
   }
 
-  test("keeps a batch in its codec byte for byte, whatever its level", async () => {
+  test("stores a batch that already has the topic's codec unchanged, regardless of level", async () => {
     const rig = await LogRig.open({ config: { compression: { type: "gzip", level: 1 } } });
     const bytes = produced("gzip");
     await rig.append(bytes);
-    // Base offset and leader epoch are the first 16 bytes, with length and epoch between them.
+    // Skip the first 16 bytes: the base offset, the length and the leader epoch.
     assert.deepEqual((await rig.readAll()).subarray(16), Buffer.from(bytes).subarray(16));
   });
 
@@ -72,7 +72,7 @@ suite("a topic with a compression.type", () => {
     assert.ok((await storedAt("zstd", 19)) < (await storedAt("zstd", 1)));
   });
 
-  test("gives the append's time where the topic asks for it", async () => {
+  test("applies LogAppendTime to a recompressed batch", async () => {
     const config = {
       compression: { type: "zstd" },
       messageTimestampType: "LogAppendTime",
@@ -85,7 +85,7 @@ suite("a topic with a compression.type", () => {
     assert.ok(stored!.crcIsValid);
   });
 
-  test("holds max.message.bytes against a batch as it comes and as it is stored", async () => {
+  test("enforces max.message.bytes both before and after recompression", async () => {
     const [plain, compressed] = [produced("none"), produced("gzip")];
     const maxMessageBytes = plain.length - 1;
     const closing = await LogRig.open({
@@ -104,7 +104,7 @@ suite("a topic with a compression.type", () => {
     assert.equal(opening.log.logEndOffset, 0);
   });
 
-  test("refuses batches that are damaged, or would become too large", async () => {
+  test("rejects batches that are corrupt or exceed the decompression limit", async () => {
     const config = { compression: { type: "zstd" } } as const;
     const rig = await LogRig.open({ config, decompressedBatchBytesMax: 1000 });
     assert.equal((await rig.append(produced("gzip"))).error, "MESSAGE_TOO_LARGE");
@@ -115,7 +115,7 @@ suite("a topic with a compression.type", () => {
     assert.equal((await rig.append(damaged)).error, "CORRUPT_MESSAGE");
   });
 
-  test("compresses what coordinators write, but no markers", async () => {
+  test("compresses coordinator batches, but not transaction markers", async () => {
     const rig = await LogRig.open({ config: { compression: { type: "zstd" } } });
     await rig.append(pairs([["group", long("offset ")]]), { origin: "coordinator" });
     await rig.append(marker("COMMIT", { producerId: 9 }), { origin: "coordinator" });
@@ -123,7 +123,7 @@ suite("a topic with a compression.type", () => {
     assert.deepEqual(types, ["zstd", "none"]);
   });
 
-  test("answers a batch that is sent again with the offsets of the first time", async () => {
+  test("returns the original offsets for a duplicate batch", async () => {
     const rig = await LogRig.open({ config: { compression: { type: "lz4" } } });
     const first = await rig.append(produced("gzip"));
     const again = await rig.append(produced("gzip"));

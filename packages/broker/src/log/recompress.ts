@@ -1,6 +1,6 @@
 /**
- * `compression.type` of a topic: a batch that comes in another codec is stored in the topic's. Its
- * records, offsets, sequences and timestamps stay, as in Kafka.
+ * Implements a topic's `compression.type` by recompressing batches that arrive with another codec.
+ * As in Kafka, their records, offsets, sequence numbers and timestamps are preserved.
  */
 import {
   ATTRIBUTES_AT,
@@ -19,23 +19,23 @@ import {
 import type { CompressionType, RecordBatch } from "@naru/protocol";
 
 /**
- * 32 KiB: what is larger takes the event loop some milliseconds to compress again. Most producers
- * send less.
+ * Recompressing more than 32 KiB would block the event loop for several milliseconds. Most
+ * producers send smaller batches.
  */
 const RECOMPRESS_OFF_LOOP_BYTES = 32_768;
 /** The highest levels of zstd are a hundred times as slow as its default. */
 const FAST_ZSTD_LEVEL_MAX = 9;
 const RECOMPRESS_SLOWLY_OFF_LOOP_BYTES = 2048;
 
-/** The codec of a topic's batches; `level` is gzip's or zstd's. */
+/** A topic's codec. `level` applies to gzip and zstd. */
 export interface TopicCompression {
   readonly type: CompressionType;
   readonly level?: number;
 }
 
 /**
- * Whether a batch is stored in another codec than it was produced in. Control batches stay as they
- * are: they are too small to gain anything, and Kafka does not compress them either.
+ * Returns whether a batch must be converted to the topic's codec. Control batches are too small to
+ * benefit, and Kafka does not compress them either.
  */
 export function isRecompressed(
   batch: RecordBatch,
@@ -54,7 +54,7 @@ export function isSlowToRecompress(
   return lengthBytes > (isSlowLevel ? RECOMPRESS_SLOWLY_OFF_LOOP_BYTES : RECOMPRESS_OFF_LOOP_BYTES);
 }
 
-/** The batch in the topic's codec, in bytes of its own. `records` are its own, decompressed. */
+/** Returns a copy of the batch in the topic's codec. `records` are its decompressed records. */
 export function recompress(
   batch: RecordBatch,
   records: Uint8Array,

@@ -16,7 +16,7 @@ const untouched: RecoveryReport = {
   elapsedMs: 1,
 };
 
-test("the report of a crash says how much was verified, and that nothing was cut off", () => {
+test("the recovery summary reports the verified bytes and that nothing was truncated", () => {
   assert.equal(
     describeRecoveries([untouched, untouched]),
     "Recovered from an unclean shutdown: checked 2 log(s) and verified 2000 bytes. " +
@@ -24,7 +24,7 @@ test("the report of a crash says how much was verified, and that nothing was cut
   );
 });
 
-test("the report of a crash says what was cut off, and from how many logs", () => {
+test("the recovery summary reports the truncated bytes and the number of affected logs", () => {
   const torn = { ...untouched, bytesTruncated: 70, truncatedFrom: 12 };
   assert.match(
     describeRecoveries([untouched, torn]),
@@ -32,7 +32,7 @@ test("the report of a crash says what was cut off, and from how many logs", () =
   );
 });
 
-test("there is no report after a clean stop", () => {
+test("no recovery message is logged after a clean shutdown", () => {
   const clean = { ...untouched, wasClean: true, segmentsVerified: 0, bytesVerified: 0 };
   assert.equal(describeRecovery("orders-0", clean), undefined);
   assert.match(describeRecovery("orders-0", untouched) ?? "", /^orders-0: .* unclean stop: 1 seg/);

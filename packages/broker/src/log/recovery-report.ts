@@ -1,21 +1,24 @@
-/** The recovery of one log at its start. The broker sums the reports up in its log. */
+/** The result of loading one log. The broker logs a summary of all reports. */
 export interface RecoveryReport {
   readonly wasClean: boolean;
   readonly segmentsVerified: number;
   readonly bytesVerified: number;
-  /** Bytes that were cut off, because they were not whole and undamaged batches. */
+  /** Bytes that were truncated because they were not complete, valid batches. */
   readonly bytesTruncated: number;
-  /** The first offset that was cut off; undefined when nothing was. */
+  /** The first truncated offset, or undefined if nothing was truncated. */
   readonly truncatedFrom: number | undefined;
-  /** Segments after the damage, which were removed. */
+  /** The number of segments after the corruption, which were deleted. */
   readonly segmentsRemoved: number;
   readonly indexesRebuilt: number;
-  /** `.deleted`, `.cleaned` and `.swap` files, and indexes without a log. */
+  /**
+   * Names of the `.deleted`, `.cleaned` and `.swap` files and orphaned indexes that were cleaned
+   * up.
+   */
   readonly leftovers: readonly string[];
   readonly elapsedMs: number;
 }
 
-/** One line for the operator; undefined when there is nothing to say. */
+/** Formats a report as a log message. Returns undefined if recovery did nothing. */
 export function describeRecovery(name: string, report: RecoveryReport): string | undefined {
   const parts: string[] = [];
   if (report.segmentsVerified > 0) {
@@ -34,7 +37,7 @@ export function describeRecovery(name: string, report: RecoveryReport): string |
   return `${name}: opened after ${report.wasClean ? "a clean" : "an unclean"} stop: ${parts.join("; ")}.`;
 }
 
-/** One line about all logs of a folder that was not closed cleanly. */
+/** Formats one log message that summarizes all logs after an unclean shutdown. */
 export function describeRecoveries(reports: readonly RecoveryReport[]): string {
   const sum = (valueOf: (report: RecoveryReport) => number): number =>
     reports.reduce((total, report) => total + valueOf(report), 0);

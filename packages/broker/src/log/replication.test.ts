@@ -29,7 +29,7 @@ async function aLeader(): Promise<LogRig> {
   return rig;
 }
 
-test("a follower's log becomes the leader's, byte for byte", async () => {
+test("a follower's log is byte-for-byte identical to the leader's", async () => {
   const leader = await aLeader();
   const follower = await LogRig.open({ config: { segmentBytes: 300 } });
   const bytes = await leader.readAll();
@@ -41,7 +41,7 @@ test("a follower's log becomes the leader's, byte for byte", async () => {
   }
 });
 
-test("a part of a batch at the end of a fetch is left for the next one", async () => {
+test("a partial batch at the end of a fetch response is not appended", async () => {
   const leader = await aLeader();
   const follower = await LogRig.open();
   const bytes = await leader.readAll();
@@ -49,7 +49,7 @@ test("a part of a batch at the end of a fetch is left for the next one", async (
   assert.equal(follower.log.logEndOffset, 18);
 });
 
-test("batches that are damaged, or do not follow the log's end, are refused", async () => {
+test("a follower rejects corrupt batches and batches below its log end offset", async () => {
   const leader = await aLeader();
   const follower = await LogRig.open();
   const bytes = await leader.readAll();
@@ -62,7 +62,7 @@ test("batches that are damaged, or do not follow the log's end, are refused", as
   assert.equal(follower.log.logEndOffset, 20);
 });
 
-test("gaps in the offsets after compaction on the leader are kept", async () => {
+test("a follower preserves offset gaps left by compaction on the leader", async () => {
   const follower = await LogRig.open();
   const first = Buffer.from(batch());
   const second = Buffer.from(batch());
@@ -80,7 +80,7 @@ test("gaps in the offsets after compaction on the leader are kept", async () => 
 });
 
 // KIP-101, KIP-279: for an epoch that the log never had, the largest one below it is returned.
-test("the end of an epoch is where the next one began", async () => {
+test("an epoch's end offset is the start offset of the next epoch", async () => {
   const { log } = await LogRig.open();
   log.assignEpochStart(2, 0);
   assert.deepEqual(log.endOffsetForEpoch(2), { epoch: 2, endOffset: 0 });
@@ -97,7 +97,7 @@ test("the end of an epoch is where the next one began", async () => {
 });
 
 for (const segmentBytes of [1_000_000, 300]) {
-  test(`truncation takes back records, epochs and producers (segments of ${segmentBytes} bytes)`, async () => {
+  test(`truncation removes records, epochs and producer state (segments of ${segmentBytes} bytes)`, async () => {
     const config = { segmentBytes, indexIntervalBytes: 100 };
     for (const offset of [20, 19, 18, 10, 7, 1, 0]) {
       const rig = await LogRig.open({ config });
@@ -106,7 +106,7 @@ for (const segmentBytes of [1_000_000, 300]) {
       await follow(rig, bytes);
       await rig.log.sync();
       await rig.log.truncateTo(offset);
-      // A batch goes as a whole.
+      // Truncation removes whole batches.
       const end = offset - (offset % 2);
       const { logEndOffset, writtenEndOffset, recoveryPoint, latestEpoch } = rig.log;
       assert.deepEqual([logEndOffset, writtenEndOffset, recoveryPoint], [end, end, end]);
@@ -126,7 +126,7 @@ for (const segmentBytes of [1_000_000, 300]) {
   });
 }
 
-test("a log that begins again at another offset has none of its old state", async () => {
+test("truncateFullyAndStartAt discards all records, epochs and producer state", async () => {
   const rig = await aLeader();
   await rig.log.truncateFullyAndStartAt(100);
   const { logStartOffset, logEndOffset, highWatermark, latestEpoch } = rig.log;
@@ -139,7 +139,7 @@ test("a log that begins again at another offset has none of its old state", asyn
   );
 });
 
-test("the high watermark never falls, and never passes the written end", async () => {
+test("the high watermark decreases only on truncation, and never exceeds the written end offset", async () => {
   const rig = await aLeader();
   rig.log.updateHighWatermark(30);
   assert.equal(rig.log.highWatermark, 20);

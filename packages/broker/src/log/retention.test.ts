@@ -8,10 +8,7 @@ import type { RigOptions } from "./log-rig.test.ts";
 
 const HOUR_MS = 3_600_000;
 
-/**
- * Ten segments of one batch each, an hour apart, all below the high watermark; the last one is
- * active.
- */
+/** Creates ten segments, one hour apart, with one batch each. All are below the high watermark. */
 async function tenHours(config: RigOptions["config"] = {}): Promise<LogRig> {
   const clock = new SimulatedClock();
   const rig = await LogRig.open({
@@ -47,7 +44,7 @@ test("segments whose newest record is too old are deleted", async () => {
   assert.equal(read.error, "OFFSET_OUT_OF_RANGE");
 });
 
-test("when all segments are too old, an empty one is left at the end of the log", async () => {
+test("when all segments expire, an empty segment remains at the log end offset", async () => {
   const rig = await tenHours({ retentionMs: HOUR_MS });
   await rig.clock.advance(HOUR_MS * 10);
   assert.equal(await retain(rig), 10);
@@ -57,7 +54,7 @@ test("when all segments are too old, an empty one is left at the end of the log"
   assert.equal((await rig.append(batch())).firstOffset, 10);
 });
 
-test("the oldest segments go while the log is larger than its limit", async () => {
+test("the oldest segments are deleted while the log exceeds retention.bytes", async () => {
   const rig = await tenHours();
   const one = rig.log.sizeBytes / 10;
   rig.log.updateConfig({ ...rig.log.config, retentionBytes: one * 6 + 1 });
@@ -65,12 +62,12 @@ test("the oldest segments go while the log is larger than its limit", async () =
   assert.equal(rig.log.sizeBytes, one * 7);
 });
 
-test("a log whose cleanup policy has no delete is never trimmed by time or size", async () => {
+test("time and size retention do not apply unless cleanup.policy includes delete", async () => {
   const rig = await tenHours({ cleanupDelete: false, retentionMs: 1, retentionBytes: 1 });
   await rig.clock.advance(HOUR_MS * 24 * 365);
   assert.equal(await retain(rig), 0);
   rig.log.raiseLogStartOffset(3);
-  assert.equal(await retain(rig), 3, "what DeleteRecords gave up goes all the same");
+  assert.equal(await retain(rig), 3, "segments below the log start offset are still deleted");
 });
 
 test("nothing above the high watermark is deleted", async () => {
@@ -82,7 +79,7 @@ test("nothing above the high watermark is deleted", async () => {
   assert.equal(await retain(rig), 2);
 });
 
-test("a record from the future keeps its segment and those behind it", async () => {
+test("a record with a future timestamp prevents deletion of its segment and all later ones", async () => {
   const rig = await LogRig.open({
     config: { segmentBytes: 150, retentionMs: 1, messageTimestampAfterMaxMs: HOUR_MS * 1000 },
   });
@@ -94,7 +91,7 @@ test("a record from the future keeps its segment and those behind it", async () 
   assert.equal(await retain(rig), 0);
 });
 
-test("records without a timestamp count from the last write of their file", async () => {
+test("a segment without timestamps expires by its file's modification time", async () => {
   const clock = new SimulatedClock();
   const { SimulatedDisk } = await import("@naru/runtime/simulated");
   const rig = await LogRig.open({
@@ -109,7 +106,7 @@ test("records without a timestamp count from the last write of their file", asyn
   assert.equal(await retain(rig), 1);
 });
 
-test("deleted segments are renamed at once and removed after file.delete.delay.ms", async () => {
+test("deleted segments are renamed immediately and removed after file.delete.delay.ms", async () => {
   const rig = await tenHours({ retentionMs: 4.5 * HOUR_MS, fileDeleteDelayMs: 60_000 });
   await retain(rig);
   const isDeleted = (name: string): boolean => name.endsWith(".deleted");
@@ -121,7 +118,7 @@ test("deleted segments are renamed at once and removed after file.delete.delay.m
   assert.equal(names(rig).filter(isDeleted).length, 0);
 });
 
-test("bytes that a reader got from a segment stay valid when it is deleted", async () => {
+test("the result of a read stays valid after its segment is deleted", async () => {
   const rig = await tenHours({ retentionMs: HOUR_MS, fileDeleteDelayMs: 0 });
   const read = await rig.log.read({
     startOffset: 0,
@@ -136,7 +133,7 @@ test("bytes that a reader got from a segment stay valid when it is deleted", asy
   read.release();
 });
 
-test("producer snapshots go with their segments, but the newest stays", async () => {
+test("producer snapshots are deleted with their segments", async () => {
   const rig = await tenHours({ retentionMs: 4.5 * HOUR_MS });
   await retain(rig);
   const snapshots = names(rig).filter((name) => name.endsWith(".snapshot"));
@@ -146,7 +143,7 @@ test("producer snapshots go with their segments, but the newest stays", async ()
   );
 });
 
-test("epochs below the log start are forgotten, the one that holds it begins there", async () => {
+test("raising the log start offset truncates the leader epoch cache from the start", async () => {
   const rig = await LogRig.open();
   for (let epoch = 0; epoch < 5; epoch += 1)
     await rig.append(batch({ records: 4 }), { leaderEpoch: epoch });

@@ -3,14 +3,14 @@ import { removeLater } from "./segment-removal.ts";
 import type { Segment } from "./segment.ts";
 
 /**
- * Removes old segments: by time and size where `cleanup.policy` has "delete", and in any case those
- * that lie below the log start offset. Segments with records above the high watermark stay. Returns
- * how many were removed.
+ * Deletes old segments, and returns their number. Time and size retention apply if `cleanup.policy`
+ * includes "delete". Segments below the log start offset are always deleted. Segments with records
+ * above the high watermark are never deleted.
  */
 export async function retain(core: LogCore, nowMs: number, roll: () => boolean): Promise<number> {
   let deleted = 0;
   const deleteFirst = async (dueCount: number, reason: string): Promise<void> => {
-    // There is always a segment to append to.
+    // The log needs an active segment, so roll before deleting all of them.
     const keepsActive = dueCount === core.segments.count && !roll();
     const count = keepsActive ? dueCount - 1 : dueCount;
     if (count === 0) return;
@@ -42,7 +42,7 @@ export function prepareRetention(core: LogCore, nowMs: number): boolean {
 function expiredCount(core: LogCore, nowMs: number): number {
   const { retentionMs } = core.config;
   if (retentionMs < 0) return 0;
-  // A timestamp in the future keeps its segment, as in Kafka.
+  // As in Kafka, a timestamp in the future prevents its segment from expiring.
   return countWhile(core, (segment) => nowMs - segment.largestTimestampMs > retentionMs);
 }
 
@@ -59,7 +59,7 @@ function surplusCount(core: LogCore): number {
 function belowStartCount(core: LogCore): number {
   const { segments, logEndOffset, logStartOffset } = core;
   return countWhile(core, (segment, index) => {
-    // As in Kafka, the active segment is kept, unless the disk was too full for the checkpoint.
+    // As in Kafka, keep the active segment, unless a full disk prevented the log start checkpoint.
     const isKept = segment === segments.active && core.parts.startMarker.offset === undefined;
     return !isKept && segments.endOffset(index, logEndOffset) <= logStartOffset;
   });
@@ -85,14 +85,14 @@ async function deleteOldest(core: LogCore, count: number, reason: string): Promi
       `${gone[0]!.baseOffset} because ${reason}. The log start offset is now ` +
       `${core.logStartOffset}.`,
   );
-  // The name of a segment that has just been begun is durable first: a crash that kept the
-  // deletions and not that name would give its offsets to other records.
+  // Make a newly rolled segment's name durable first. If a crash persisted the deletions but not
+  // that name, offsets would be reused for other records.
   await core.syncFolder();
   await core.syncLogStart();
   await core.journaled.leave();
   for (const segment of gone) {
     const paths = await segment.markDeleted(() => core.syncFolder());
-    // Oldest first, each made durable: a crash in between must not leave a hole.
+    // Delete the oldest first and sync after each, so that a crash cannot leave a gap.
     await core.syncFolder();
     removeLater(core, [segment], paths);
   }

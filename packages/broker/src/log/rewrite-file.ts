@@ -3,9 +3,9 @@ import type { DiskFile } from "@naru/runtime";
 const CHUNK_BYTES = 1_048_576;
 
 /**
- * Writes a file's own bytes from `position` on, and its length, so that the next sync covers them.
+ * Rewrites a file's bytes from `position` on, and its length, so that the next sync covers them.
  *
- * After a failed write-back, Linux marks the pages as clean and keeps them readable. A later sync
+ * After a failed writeback, Linux marks the pages as clean and keeps them readable. A later sync
  * succeeds without writing them, even in another process, and they are lost at the next reboot.
  */
 export async function rewriteFile(file: DiskFile, position = 0): Promise<void> {

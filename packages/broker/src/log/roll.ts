@@ -1,9 +1,8 @@
 /**
- * When the active segment is closed and a new one begun: before a batch that does not fit, by
- * `segment.bytes`, `segment.ms`, `segment.index.bytes` or the reach of its relative offsets.
+ * Decides when to roll the active segment: before a batch that would exceed `segment.bytes`,
+ * `segment.ms`, `segment.index.bytes` or the range of relative offsets.
  *
- * Retention also rolls the active segment, when all of its records are to be deleted
- * (`retention.ts`).
+ * Retention also rolls the active segment when all of its records have expired (`retention.ts`).
  */
 import type { Clock } from "@naru/runtime";
 
@@ -14,7 +13,7 @@ import type { Segment } from "./segment.ts";
 export interface NextBatch {
   readonly lengthBytes: number;
   readonly lastOffset: number;
-  /** Of its records, or the time of the append on a topic with LogAppendTime. */
+  /** The batch's largest timestamp, or the append time on a topic with LogAppendTime. */
   readonly maxTimestamp: number;
 }
 
@@ -25,7 +24,7 @@ export interface RollContext {
   readonly stagedBytes: number;
 }
 
-/** Whether the batch goes into a new segment. */
+/** Returns whether the log must roll before appending the batch. */
 export function shouldRoll(active: Segment, next: NextBatch, context: RollContext): boolean {
   if (!active.holdsRelative(next.lastOffset)) return true;
   const { config, stagedBytes } = context;

@@ -54,8 +54,8 @@ export class SavedRecords {
   }
 
   /**
-   * Runs `work` after all earlier calls have ended, so that two truncations do not count on the
-   * same free bytes.
+   * Runs `work` after all earlier calls have finished, so that two truncations cannot claim the
+   * same free space.
    */
   exclusively<Result>(work: () => Promise<Result>): Promise<Result> {
     const result = this.#saving.then(work);
@@ -64,8 +64,8 @@ export class SavedRecords {
   }
 
   /**
-   * Copies a log from `startOffset` on into a synced file, as far as the size limit allows. Returns
-   * the path and the end offset of the copy, or undefined when no batch fits.
+   * Copies a log from `startOffset` on to a synced file, up to the size limit. Returns the path and
+   * the end offset of the copy, or undefined if no batch fits.
    */
   async saveTail(
     logName: string,
@@ -92,7 +92,7 @@ export class SavedRecords {
     await runtime.disk.syncFolder(path);
   }
 
-  /** Copies a segment's file, before recovery cuts it. */
+  /** Copies a segment's file before recovery truncates it. */
   async copySegment(logName: string, segment: { path: string; baseOffset: number }): Promise<void> {
     const source = this.#options.runtime.disk.open(segment.path, { mode: "existing" });
     const chunk = new Uint8Array(CHUNK_BYTES);

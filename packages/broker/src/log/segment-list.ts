@@ -3,8 +3,8 @@ import { assert } from "@naru/runtime";
 import type { Segment } from "./segment.ts";
 
 /**
- * The segments of a log by base offset, oldest first. There is always one; the last is the active
- * one.
+ * The segments of a log, sorted by base offset. The list is never empty, and the last one is
+ * active.
  */
 export class SegmentList {
   readonly #segments: Segment[];
@@ -35,7 +35,7 @@ export class SegmentList {
     return bytes;
   }
 
-  /** Index of the last segment that begins at or below `offset`; 0 when all begin above. */
+  /** Returns the index of the last segment with a base offset at or below `offset`, or else 0. */
   indexAt(offset: number): number {
     let low = 0;
     let high = this.#segments.length;
@@ -47,7 +47,7 @@ export class SegmentList {
     return Math.max(0, low - 1);
   }
 
-  /** Where a segment ends: the next one's base offset, or for the active one `logEndOffset`. */
+  /** Returns a segment's end offset: the next base offset, or `logEndOffset` for the active one. */
   endOffset(index: number, logEndOffset: number): number {
     return this.#segments[index + 1]?.baseOffset ?? logEndOffset;
   }

@@ -20,7 +20,7 @@ import { scanBatches, type BatchVisitor, type ScanEnd } from "./segment-scan.ts"
 import type { Segment } from "./segment.ts";
 import { headBytesOf, verifyBatchesJob } from "./verify-batches.job.ts";
 
-/** A smaller segment is verified sooner than a thread has started. */
+/** A smaller segment can be verified in less time than it takes to start a worker thread. */
 const THREAD_BYTES_MIN = 8_388_608;
 /** The default of `socket.request.max.bytes`, which limits the size of a batch. */
 const CUT_BATCH_BYTES_MAX = 104_857_600;
@@ -38,18 +38,18 @@ export interface SegmentLimits {
   readonly startOffset: number;
   readonly nextBaseOffset: number;
   readonly recoveryPoint: number;
-  /** Whether a file that has lost its end is accepted below the recovery point. */
+  /** Whether to accept a truncated file even below the recovery point. */
   readonly acceptsGaps: boolean;
 }
 
 export interface VerifiedSegment {
-  /** One past the last good batch. */
+  /** The offset after the last valid batch. */
   readonly endOffset: number;
   readonly bytesVerified: number;
   readonly bytesTruncated: number;
 }
 
-/** Replays a segment that need not be verified, for its producers and epochs. */
+/** Rebuilds producer state and epochs from a segment, without verifying it. */
 export async function replaySegment(
   segment: Segment,
   state: Replayed,
@@ -64,11 +64,12 @@ export async function replaySegment(
 }
 
 /**
- * Reads every batch of a segment, rebuilding its indexes, producers and epochs on the way, and cuts
- * the file off at the first one that is not whole and undamaged and behind the one before.
+ * Verifies every batch of a segment, and rebuilds its indexes, the producer state and the epochs.
+ * Truncates the file at the first batch that is incomplete, corrupt or out of order.
  *
- * Below `limits.recoveryPoint` everything had been made durable: damage there is not the trace of a
- * crash, and no whole batch is cut. The batches above it are rewritten, and need a sync.
+ * Data below `limits.recoveryPoint` was durable, so a crash cannot explain corruption there. In
+ * that case this throws instead of discarding complete batches. Batches above the recovery point
+ * are rewritten, and the caller must sync them.
  */
 export async function verifySegment(
   segment: Segment,
@@ -93,7 +94,7 @@ export async function verifySegment(
   };
   const usesThread = workers !== undefined && fileBytes >= THREAD_BYTES_MIN;
   const from = usesThread ? await takeFromThread(workers, segment.path, take) : 0;
-  // A thread stops at damage without naming it. That is done here.
+  // The worker stops at an invalid batch without a diagnosis, so scan the rest here.
   const end = await scanBatches(
     segment,
     { from, to: fileBytes, pool: state.pool },
@@ -112,7 +113,9 @@ export async function verifySegment(
   return { endOffset, bytesVerified: end.position, bytesTruncated };
 }
 
-/** Hands over the heads of the batches that a thread has verified; returns where they end. */
+/**
+ * Passes the header of each batch that a worker has verified to `take`. Returns the end position.
+ */
 async function takeFromThread(workers: Workers, path: string, take: BatchVisitor): Promise<number> {
   for (let from = 0; ;) {
     const heads = await workers.run(verifyBatchesJob, { path, from });
@@ -124,7 +127,7 @@ async function takeFromThread(workers: Workers, path: string, take: BatchVisitor
   }
 }
 
-/** Applies one batch; returns the entry for the transaction index when it ended one by abort. */
+/** Applies one batch. Returns a transaction index entry if the batch aborts a transaction. */
 function replayBatch(
   batch: RecordBatch,
   { producers, epochs }: Replayed,
@@ -165,7 +168,7 @@ function crcProblem(bytes: Uint8Array, position: number): string | undefined {
   return undefined;
 }
 
-/** Throws unless the segment may be truncated where its scan has ended. */
+/** Throws unless the segment may be truncated at the position where its scan stopped. */
 function checkTruncation(
   segment: Segment,
   end: ScanEnd & { readonly problem: string | undefined; readonly endOffset: number },
@@ -218,7 +221,7 @@ function corruption(
   );
 }
 
-/** The bytes of the frame at `position`, as far as the file has them. */
+/** Reads the batch or message at `position`, up to the end of the file. */
 function frameAt(segment: Segment, position: number): Uint8Array {
   const head = new Uint8Array(LOG_OVERHEAD_BYTES);
   segment.file.readAt(head, position);

@@ -12,12 +12,10 @@ import type { BufferPool } from "./buffer-pool.ts";
 
 const CHUNK_BYTES = 1_048_576;
 const WALK_BYTES = 4096;
-/**
- * The largest batch that `message.max.bytes`, an int, allows. Recovery allocates no more than this.
- */
+/** The largest batch that the 32-bit `message.max.bytes` allows. Limits recovery's allocations. */
 const BATCH_BYTES_MAX = 0x7fff_ffff;
 
-/** The position where a scan ended, and what it found there. */
+/** The position at which a scan stopped, and the reason. */
 export interface ScanEnd {
   readonly position: number;
   readonly found: Exclude<BatchFrame, "whole"> | "end" | "stopped";
@@ -29,12 +27,14 @@ export interface ScanOptions {
   readonly pool: BufferPool;
 }
 
-/** Is handed each batch; true ends the scan before it. The bytes are valid only during the call. */
+/**
+ * Called for each batch. Returns true to stop before it. The bytes are valid only during the call.
+ */
 export type BatchVisitor = (bytes: Uint8Array, position: number, filePosition: number) => boolean;
 
 /**
- * Goes through the batches of a file in chunks, off the event loop between them. Ends at the first
- * thing that is not a whole batch; the CRC is the visitor's business.
+ * Scans the batches of a file, reading chunks asynchronously. Stops at the first incomplete or
+ * malformed batch. Checking the CRC is left to the visitor.
  */
 export async function scanBatches(
   segment: { readonly file: Pick<DiskFile, "readCold"> },
@@ -46,7 +46,7 @@ export async function scanBatches(
   try {
     for (let at = options.from; at < to;) {
       const wanted = Math.min(buffer.length, to - at);
-      // Asked for each time: between two reads the segment may close its file.
+      // Access `segment.file` for each read, because the segment may close its file in between.
       const bytes = await segment.file.readCold(buffer.subarray(0, wanted), at);
       const end = walkChunk(buffer, { bytes, filePosition: at }, visit);
       if (end.isStopped) return { position: at + end.position, found: "stopped" };
@@ -87,10 +87,10 @@ function walkChunk(
   return { position, isStopped: false };
 }
 
-/** Reads are synchronous, so all walks can share it. */
+/** Shared by all calls of `walkHeaders`, which reads synchronously. */
 const walkBuffer = new Uint8Array(WALK_BYTES);
 
-/** A batch in a file, by its header only. */
+/** The position, size and offsets of a batch in a file. */
 export interface FoundBatch {
   readonly position: number;
   readonly bytes: number;
@@ -99,9 +99,8 @@ export interface FoundBatch {
 }
 
 /**
- * Steps over the headers of the batches in a range, at whose start one begins, until `visit` says
- * true. Ends early where something else than a batch stands. The bytes are valid only during the
- * visit, and only the header is sure to be there.
+ * Visits the batch headers in a range until `visit` returns true or a batch is malformed. The range
+ * must start at a batch. Only the header bytes are guaranteed, and only during the call.
  */
 export function walkHeaders(
   file: DiskFile,
@@ -125,7 +124,7 @@ export function walkHeaders(
   }
 }
 
-/** The first batch of a range whose last offset is at or above `offset`. */
+/** Returns the first batch in a range whose last offset is at or above `offset`. */
 export function findBatch(
   file: DiskFile,
   range: { from: number; to: number },

@@ -36,15 +36,13 @@ export interface SegmentContext {
   readonly folder: string;
   readonly pool: BufferPool;
   readonly fileLimits: FileLimits;
-  /** Changes while the log is open. */
+  /** Returns the current configuration, which can change while the log is open. */
   readonly config: () => LogConfig;
   readonly warn: (message: string) => void;
   readonly onSync?: SyncObserver | undefined;
 }
 
-/**
- * The sizes of a segment's files as they were found in the folder; undefined where there is none.
- */
+/** The sizes of a segment's files at load time. A missing file's size is undefined. */
 export interface SegmentFiles {
   readonly logBytes: number;
   readonly indexBytes: number | undefined;
@@ -60,29 +58,28 @@ export class Segment {
   readonly transactionIndex: TransactionIndex;
   /** The size of the log file, without staged bytes. */
   sizeBytes: number;
-  /**
-   * The largest timestamp, and the last offset of the batch that has it. -1 while there is none.
-   */
+  /** The largest timestamp (-1 if there is none), and the last offset of the batch that has it. */
   largest: TimestampOffset;
   readonly createdMs: number;
   /**
-   * Random (`segment.jitter.ms`), so that segments that began together do not all roll together.
+   * A random value below `segment.jitter.ms`, so that segments created together roll at different
+   * times.
    */
   readonly jitterMs: number;
-  /** Its files were renamed to `.deleted`, or removed. */
+  /** Whether the files were renamed to `.deleted` or removed. */
   isDeleted = false;
-  /** The offset index that was found at the start pointed beyond the end of the file. */
+  /** Whether the offset index pointed past the end of the log file when it was loaded. */
   wasLonger = false;
   readonly #context: SegmentContext;
   #path: string;
   #file: DiskFile | undefined;
-  /** The cache that may close the files. undefined while the segment takes appends. */
+  /** The cache that may close the files. Undefined while the segment is active. */
   #cache: OpenSegments | undefined;
   #isClosed = false;
   #bytesSinceIndexEntry = 0;
   #firstTimestamp: number | undefined;
 
-  /** `ending` is behind the names of a segment that the cleaner has not put in its place yet. */
+  /** `ending` is a temporary file name suffix, such as `.cleaned`. */
   constructor(context: SegmentContext, baseOffset: number, files?: SegmentFiles, ending = "") {
     const pathOf = (suffix: string): string =>
       `${context.folder}/${offsetFileName(baseOffset, suffix)}${ending}`;
@@ -103,17 +100,19 @@ export class Segment {
     );
   }
 
-  /** A new segment, empty. Its name is durable once the folder has been synced. */
+  /** Creates an empty segment. Its name is durable once the directory has been synced. */
   static create(context: SegmentContext, baseOffset: number, ending = ""): Segment {
     const segment = new Segment(context, baseOffset, undefined, ending);
     segment.#file = context.disk.open(segment.#path, { mode: "any" });
-    // Left by a crash, of a segment that never got a record.
+    // Discard a stale file that a crash left under the same name.
     if (segment.#file.bytes > 0) segment.#file.truncate(0);
     segment.startIndexes();
     return segment;
   }
 
-  /** Loads the indexes. Returns the error of a damaged one; they must then be rebuilt. */
+  /**
+   * Loads the indexes. Returns an error message if one is corrupt, so that both must be rebuilt.
+   */
   loadIndexes(files: SegmentFiles): string | undefined {
     if (files.indexBytes === undefined) return `${this.offsetIndex.file.path} is missing`;
     if (files.timeIndexBytes === undefined) return `${this.timeIndex.file.path} is missing`;
@@ -126,17 +125,17 @@ export class Segment {
       return `${this.offsetIndex.file.path} ends with position ${this.offsetIndex.lastEntry.position}`;
     }
     const largest = this.timeIndex.lastEntry;
-    // Without an entry, or with one of zeros only, the index is right if the records are like that.
+    // An empty or all-zero time index is valid only if the records have no later timestamp.
     if (largest.timestamp <= 0 && largest.timestamp < this.firstTimestamp) {
       return `${this.timeIndex.file.path} has no entry`;
     }
     this.largest = largest;
-    // Reading the ends of the indexes has opened them.
+    // Loading opened the index files, so allow the cache to close them.
     this.#mayClose();
     return undefined;
   }
 
-  /** Empty indexes in memory, to be filled by `note`. */
+  /** Starts empty in-memory indexes, which `indexBatch` then fills. */
   startIndexes(): void {
     this.#moveTo(undefined);
     this.offsetIndex.startEmpty();
@@ -146,7 +145,7 @@ export class Segment {
     this.#firstTimestamp = undefined;
   }
 
-  /** Fills the indexes again from the batches that are in the file. */
+  /** Rebuilds the offset and time indexes from the batches in the file. */
   async rebuildIndexes(): Promise<void> {
     this.startIndexes();
     const range = { from: 0, to: this.sizeBytes, pool: this.#context.pool };
@@ -175,13 +174,18 @@ export class Segment {
     return this.#path;
   }
 
-  /** The time that retention counts from: of the newest record, or else of the last write. */
+  /**
+   * The timestamp for retention: the largest record timestamp, or else the file's modification
+   * time.
+   */
   get largestTimestampMs(): number {
     if (this.largest.timestamp >= 0) return this.largest.timestamp;
     return this.#context.disk.stat(this.#path)?.modifiedMs ?? this.createdMs;
   }
 
-  /** The largest timestamp of the first batch: rolling by time counts from it. -1 without any. */
+  /**
+   * The first batch's largest timestamp, from which `segment.ms` is measured. -1 if there is none.
+   */
   get firstTimestamp(): number {
     if (this.#firstTimestamp === undefined && this.sizeBytes > 0) {
       walkHeaders(this.file, { from: 0, to: this.sizeBytes }, (bytes, position) => {
@@ -193,7 +197,7 @@ export class Segment {
   }
 
   /**
-   * Whether the indexes can hold this offset, as a signed 32-bit number relative to the base
+   * Returns whether `offset` fits the indexes as a signed 32-bit offset relative to the base
    * offset.
    */
   holdsRelative(offset: number): boolean {
@@ -201,7 +205,7 @@ export class Segment {
   }
 
   /**
-   * Appends whole batches and notes them in the indexes. After a failure nothing of them is there.
+   * Appends complete batches and indexes them. On failure, the file is restored to its old size.
    */
   write(views: readonly Uint8Array[]): void {
     const before = this.sizeBytes;
@@ -214,7 +218,7 @@ export class Segment {
     this.noteWritten(views);
   }
 
-  /** Notes whole batches that were appended to the file. */
+  /** Updates the indexes and the size for complete batches that were appended to the file. */
   noteWritten(views: readonly Uint8Array[]): void {
     for (const view of views) {
       for (let position = 0; position < view.length;) {
@@ -226,9 +230,7 @@ export class Segment {
     }
   }
 
-  /**
-   * Notes one batch of the file in the indexes, as Kafka does: an entry when enough bytes went by.
-   */
+  /** Indexes one batch. As in Kafka, an entry is added after every `index.interval.bytes` bytes. */
   note(bytes: Uint8Array, position: number, filePosition: number): void {
     const timestamp = batchMaxTimestamp(bytes, position);
     const lastOffset = batchLastOffset(bytes, position);
@@ -243,13 +245,13 @@ export class Segment {
   }
 
   /**
-   * One past the last record, of a file that was closed cleanly. What is not a whole batch at its
-   * end is damage then, which the loader must look at more closely.
+   * Reads the end offset of a cleanly closed segment. `isWhole` is false if the file does not end
+   * with a complete batch, in which case the loader must verify it.
    */
   readEndOffset(): { endOffset: number; isWhole: boolean } {
     let endOffset = this.baseOffset;
     let end = 0;
-    // The file may end inside the last indexed batch. It is then read from its start.
+    // If the file ends inside the last indexed batch, scan again from the start of the file.
     for (const from of [this.offsetIndex.lastEntry.position, 0]) {
       walkHeaders(this.file, { from, to: this.sizeBytes }, (bytes, at, filePosition) => {
         endOffset = batchLastOffset(bytes, at) + 1;
@@ -261,9 +263,7 @@ export class Segment {
     return { endOffset, isWhole: end === this.sizeBytes };
   }
 
-  /**
-   * The batch that holds `offset`, or the first one after it; undefined when there is none here.
-   */
+  /** Returns the batch that contains `offset`, or else the next batch in this segment, if any. */
   locate(offset: number): FoundBatch | undefined {
     let entry = this.offsetIndex.lookup(offset);
     if (!this.#isPlausible(entry)) {
@@ -277,7 +277,10 @@ export class Segment {
     return findBatch(this.file, { from: entry.position, to: this.sizeBytes }, offset);
   }
 
-  /** The position from which to search for `timestamp`. No earlier batch has a record that late. */
+  /**
+   * Returns the position at which to start searching for `timestamp`. All earlier records are
+   * older.
+   */
   searchStart(timestamp: number): number {
     const entry = this.timeIndex.lookup(timestamp);
     if (entry.timestamp === -1) return 0;
@@ -298,10 +301,7 @@ export class Segment {
     return 0;
   }
 
-  /**
-   * Cuts off the batch that holds `offset` and all after it; returns the offset where the segment
-   * ends.
-   */
+  /** Removes the batch that contains `offset` and all later ones. Returns the new end offset. */
   async truncateTo(offset: number): Promise<number> {
     const batch = this.locate(offset);
     const end = Math.min(offset, batch?.baseOffset ?? offset);
@@ -325,7 +325,7 @@ export class Segment {
     return end;
   }
 
-  /** Makes the segment one that can be appended to. */
+  /** Reopens the segment for appends. */
   reopen(): void {
     this.#moveTo(undefined);
     this.offsetIndex.file.reopen();
@@ -333,7 +333,7 @@ export class Segment {
     this.#bytesSinceIndexEntry = 0;
   }
 
-  /** Writes the indexes to their files. The segment takes no more appends. */
+  /** Writes the indexes to their files. The segment accepts no more appends. */
   seal(): void {
     if (!this.timeIndex.file.isSealed) {
       this.timeIndex.append(this.largest.timestamp, this.largest.offset);
@@ -347,15 +347,15 @@ export class Segment {
     this.#moveTo(this.#context.fileLimits.rolledSegments);
   }
 
-  /** Empties the index files of the active segment, so that a start would rebuild them. */
+  /** Empties the active segment's index files, so that a restart would rebuild them. */
   discardIndexFiles(): void {
     this.offsetIndex.file.discard();
     this.timeIndex.file.discard();
   }
 
   /**
-   * Resolves when the records are on the disk, and with `indexes` the indexes too. One that is
-   * deleted meanwhile need not be durable, and its files may be closed.
+   * Syncs the log file and, with `indexes`, the index files. Ignores errors if the segment is
+   * deleted in the meantime, because its files may be closed and need not be durable.
    */
   async sync(options: { indexes: boolean }): Promise<void> {
     if (this.isDeleted) return;
@@ -373,13 +373,13 @@ export class Segment {
     }
   }
 
-  /** For good: a read that is under way fails, and opens no files again. */
+  /** Closes the segment permanently. Reads in progress fail instead of reopening its files. */
   close(): void {
     this.#isClosed = true;
     this.closeFiles();
   }
 
-  /** The next read opens them again. */
+  /** Closes the files. The next read reopens them. */
   closeFiles(): void {
     this.#cache?.forget(this);
     this.#file?.close();
@@ -390,17 +390,17 @@ export class Segment {
   }
 
   /**
-   * Renames the files to `.deleted`, so that they are no segment after a crash; returns their
-   * paths.
+   * Renames the files to `.deleted`, so that a restart does not load them. Returns the new paths.
    */
   async markDeleted(syncFolder: () => Promise<void>): Promise<string[]> {
     const paths = this.markLogDeleted();
-    // A crash must not keep the log without its transaction index, whose loss cannot be detected.
+    // Sync in between, so that a crash cannot keep the log but lose its transaction index
+    // undetected.
     if (!this.transactionIndex.isEmpty) await syncFolder();
     return [...paths, ...this.renameIndexes(DELETED_SUFFIX)];
   }
 
-  /** The first half of `markDeleted`. Without its log file the rest is no segment any more. */
+  /** The first step of `markDeleted`. Index files without a log file are ignored at startup. */
   markLogDeleted(): string[] {
     this.isDeleted = true;
     this.#moveTo(undefined);
@@ -408,8 +408,8 @@ export class Segment {
   }
 
   /**
-   * Gives the log file this ending, "" for none; returns its path. Readers that hold this segment
-   * go on through the open files.
+   * Sets the log file's temporary suffix, or removes it if `ending` is empty. Returns the new path.
+   * Current readers continue through the open file.
    */
   renameLog(ending: string): string[] {
     const path = this.#renamedPath(LOG_SUFFIX, ending);
@@ -419,7 +419,7 @@ export class Segment {
     return [path];
   }
 
-  /** Gives the index files this ending, as far as they exist. */
+  /** Sets the temporary suffix of the index files that exist, and returns their new paths. */
   renameIndexes(ending: string): string[] {
     const renamed: string[] = [];
     for (const [index, suffix] of [
@@ -441,7 +441,8 @@ export class Segment {
   }
 
   #mayClose(): void {
-    // Meanwhile a truncation may have opened it for appends again, or retention deleted it.
+    // In the meantime, a truncation may have made it active again, or retention may have deleted
+    // it.
     if (this.isDeleted || !this.offsetIndex.file.isSealed) return;
     this.#moveTo(this.#context.fileLimits.readSegments);
   }
@@ -472,7 +473,8 @@ export class Segment {
     if (entry.position >= this.sizeBytes) return false;
     let isTrue = false;
     walkHeaders(this.file, { from: entry.position, to: this.sizeBytes }, (bytes, position) => {
-      // Kafka before 4.1 noted the last offset of all batches that were appended together.
+      // Kafka before 4.1 indexed the last offset of a whole append, which could span several
+      // batches.
       const baseOffset = batchBaseOffset(bytes, position);
       isTrue = baseOffset >= this.baseOffset && baseOffset <= entry.offset;
       return true;
@@ -480,7 +482,7 @@ export class Segment {
     return isTrue;
   }
 
-  /** Rebuilds both indexes at once, on the event loop: damage is rare, and a reader waits. */
+  /** Rebuilds both indexes synchronously, because corruption is rare and a reader is waiting. */
   #rebuildNow(): void {
     const wasSealed = this.offsetIndex.file.isSealed;
     const cache = this.#cache;

@@ -9,7 +9,9 @@ export class Semaphore {
     this.#freeCount = permitCount;
   }
 
-  /** Returns undefined if a permit was free. Either way, `leave` must follow. */
+  /**
+   * Acquires a permit. Returns a promise only if it must wait. The caller must then call `leave`.
+   */
   enter(): Promise<void> | undefined {
     if (this.#freeCount === 0) return new Promise((resolve) => this.#waiting.push(resolve));
     this.#freeCount -= 1;

@@ -1,2 +1,2 @@
-/** Receives each sync of records when it starts, in order to time it. */
+/** Called when a segment or journal sync starts, so that its duration can be measured. */
 export type SyncObserver = (file: "segment" | "journal", sync: Promise<void>) => void;

@@ -1,5 +1,5 @@
-// Goal: busy logs sync three at a time and lose nothing by waiting. Method: six logs on one disk
-// whose syncs end when the test says so.
+// Goal: busy logs sync three at a time, and a queued sync covers the writes made while it waits.
+// Method: six logs share one disk, and the test decides when each sync completes.
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 
@@ -30,14 +30,14 @@ async function sixLogs(context: TestContext) {
     running.push({ index: Number(/orders-(\d)/.exec(this.path)![1]), end: deferred() });
     return running.at(-1)!.end.promise;
   });
-  /** Appends a record to each log, and asks for its sync. */
+  /** Appends a record to each log and requests a sync. */
   const write = async (): Promise<void> => {
     for (const rig of rigs) {
       await rig.append(batch());
       rig.log.syncSoon(() => {});
     }
   };
-  /** Ends the oldest syncs. */
+  /** Completes the `count` oldest syncs, or fails them with `error`. */
   const end = async (count: number, error?: Error): Promise<void> => {
     for (const { end: each } of running.splice(0, count)) {
       if (error === undefined) each.resolve();
@@ -53,13 +53,13 @@ async function sixLogs(context: TestContext) {
   return { rigs, write, end, makeBusy, syncing: () => running.map(({ index }) => index) };
 }
 
-test("quiet logs sync all at once", async (context) => {
+test("quiet logs sync concurrently without queueing", async (context) => {
   const { write, syncing } = await sixLogs(context);
   await write();
   assert.deepEqual(syncing(), [0, 1, 2, 3, 4, 5]);
 });
 
-test("busy logs sync three at a time, and a sync covers what came while it waited", async (context) => {
+test("busy logs sync three at a time, and a sync covers the writes made while it was queued", async (context) => {
   const { rigs, write, end, makeBusy, syncing } = await sixLogs(context);
   await makeBusy();
   assert.deepEqual(syncing(), [0, 1, 2]);
@@ -74,7 +74,7 @@ test("busy logs sync three at a time, and a sync covers what came while it waite
   );
 });
 
-test("a log is quiet again after four syncs without a write during them", async (context) => {
+test("a log stops being busy after four syncs without a concurrent write", async (context) => {
   const { write, end, makeBusy, syncing } = await sixLogs(context);
   await makeBusy();
   const counts: number[] = [];
@@ -86,7 +86,7 @@ test("a log is quiet again after four syncs without a write during them", async 
   assert.deepEqual(counts, [3, 3, 3, 3, 6]);
 });
 
-test("a log with a sealed segment does not wait", async (context) => {
+test("a log with a rolled segment bypasses the queue", async (context) => {
   const { rigs, end, makeBusy, syncing } = await sixLogs(context);
   await makeBusy();
   await rigs[0]!.append(batch({ valueBytes: 1_000 }));
@@ -95,7 +95,7 @@ test("a log with a sealed segment does not wait", async (context) => {
   assert.deepEqual(syncing(), [1, 2, 0, 3]);
 });
 
-test("a sync that fails gives its place to the next log", async (context) => {
+test("a failed sync releases its permit to the next log", async (context) => {
   const { end, makeBusy, syncing } = await sixLogs(context);
   await makeBusy();
   await end(1, new DiskError("the disk is gone.", { code: "EIO", path: "/data" }));

@@ -1,16 +1,18 @@
 import { Semaphore } from "./semaphore.ts";
 
-/** One less than Node has threads for files, so that a quiet log or a read finds one free. */
+/**
+ * One less than the size of Node's thread pool, so that a quiet log or a read finds a free thread.
+ */
 const RUNNING_MAX = 3;
-/** A log counts as busy for so many syncs after it was written to during one. */
+/** A log counts as busy for this many syncs after a write overlapped one of its syncs. */
 const BUSY_SYNC_COUNT = 4;
 
 /**
- * The order in which busy logs sync. It serves the bench rows of acks=all.
+ * Limits the concurrent syncs of busy logs, which improves acks=all throughput.
  *
- * A sync counts for what was written when Node was asked for it. One that waits for a thread inside
- * Node misses all that is written meanwhile, and is followed by another. Here it waits before Node
- * is asked, and so covers more.
+ * A sync can be credited only with the data written before it was submitted to Node. If it waits in
+ * Node's thread pool queue, the writes made in the meantime need another sync. Waiting in this
+ * queue instead lets one sync cover them.
  */
 export class SyncQueue extends Semaphore {
   constructor() {
@@ -18,7 +20,9 @@ export class SyncQueue extends Semaphore {
   }
 }
 
-/** One log's use of the queue. A quiet log gains nothing by waiting, and passes it by. */
+/**
+ * One log's handle on the queue. A quiet log gains nothing by waiting, so it bypasses the queue.
+ */
 export class SyncQueuePlace {
   readonly #queue: SyncQueue;
   #busyCount = 0;
@@ -28,7 +32,7 @@ export class SyncQueuePlace {
     this.#queue = queue;
   }
 
-  /** As `SyncQueue.enter`. A whole segment may take seconds, and must not hold up the others. */
+  /** Like `SyncQueue.enter`. Syncing a whole segment may take seconds, so it bypasses the queue. */
   enter({ isWholeSegment }: { isWholeSegment: boolean }): Promise<void> | undefined {
     this.#isInQueue = this.#busyCount > 0 && !isWholeSegment;
     return this.#isInQueue ? this.#queue.enter() : undefined;

@@ -1,18 +1,18 @@
 import { batchBaseOffset, batchLastOffset, batchLengthBytes } from "@naru/protocol";
 
-/** A position is noted about every so many bytes, so that finding an offset walks few batches. */
+/** The interval of the chunk's sparse index, which limits the batches scanned per offset lookup. */
 const MARK_EVERY_BYTES = 4096;
 
-/** Whole batches that follow each other, in one buffer: a part of one log's tail. */
+/** A buffer of consecutive, complete batches in one log's tail. */
 export class TailChunk {
   readonly buffer: Uint8Array;
   readonly startOffset: number;
-  /** Takes the chunk out of its log's tail. */
+  /** Removes the chunk from its log's tail. */
   readonly evict: () => void;
   usedBytes = 0;
-  /** How much of it is in the file. */
+  /** The number of bytes that have been written to the file. */
   writtenBytes = 0;
-  /** The tail, and each reader that is still sending from it. */
+  /** Reference count: one for the tail, and one for each read or write that is using the buffer. */
   users = 1;
   readonly #markOffsets: number[] = [];
   readonly #markPositions: number[] = [];
@@ -27,7 +27,9 @@ export class TailChunk {
     return this.buffer.length - this.usedBytes;
   }
 
-  /** Copies a batch to the end, without its final offset, and returns where it is. */
+  /**
+   * Appends a copy of a batch and returns its position. The caller sets the header's base offset.
+   */
   add(batch: Uint8Array, baseOffset: number): number {
     const position = this.usedBytes;
     this.buffer.set(batch, position);
@@ -48,7 +50,7 @@ export class TailChunk {
     }
   }
 
-  /** Where the batch begins that holds `offset`, or the first one after it. */
+  /** Returns the position of the batch that contains `offset`, or else of the next batch. */
   positionOf(offset: number): number {
     let position = this.#markBefore(this.#markOffsets, offset);
     while (position < this.writtenBytes && batchLastOffset(this.buffer, position) < offset) {
@@ -58,7 +60,7 @@ export class TailChunk {
   }
 
   /**
-   * The end of the last whole batch that ends at or before `bytes` and begins below `maxOffset`.
+   * Returns the end position of the longest run of batches from `start` that is within both limits.
    */
   endWithin(start: number, limits: { bytes: number; maxOffset: number }): number {
     const bytesEnd = Math.min(this.writtenBytes, start + limits.bytes);
@@ -73,7 +75,9 @@ export class TailChunk {
     return end;
   }
 
-  /** Bytes of the batch at `position`, when it lies below `maxOffset`; else 0. */
+  /**
+   * Returns the size of the batch at `position`, or 0 unless it is written and below `maxOffset`.
+   */
   batchBytesAt(position: number, maxOffset: number): number {
     if (position >= this.writtenBytes) return 0;
     if (batchBaseOffset(this.buffer, position) >= maxOffset) return 0;
@@ -82,7 +86,7 @@ export class TailChunk {
       : 0;
   }
 
-  /** Position of the last mark whose key is at or below `limit`. */
+  /** Returns the position of the last index entry whose key is at or below `limit`. */
   #markBefore(keys: readonly number[], limit: number): number {
     let low = 0;
     let high = keys.length;

@@ -3,7 +3,7 @@
  *
  *   0            8        12
  *   ┌────────────┬────────┐   timestamp = the largest so far in the segment
- *   │ timestamp  │relative│   relative  = last offset of the batch that has it, - baseOffset
+ *   │ timestamp  │relative│   relative  = (last offset of the batch that has it) - baseOffset
  *   └────────────┴────────┘
  *
  * Invariants:
@@ -11,8 +11,8 @@
  *   - every record before an entry's batch has a timestamp at or below the entry's
  *   - the last entry of a sealed segment is the largest timestamp of the segment
  *
- * As with the offset index zeros may follow in a file that Kafka preallocated, and there is no
- * checksum. Timestamps beyond the safe range are clamped when compared.
+ * Like the offset index, the file has no checksum, and may end with zeros if Kafka preallocated it.
+ * Timestamps beyond the safe integer range are clamped for comparison.
  */
 import { int64At, putInt64 } from "@naru/protocol";
 import type { Disk } from "@naru/runtime";
@@ -23,7 +23,7 @@ export const TIME_INDEX_ENTRY_BYTES = 12;
 const RELATIVE_OFFSET_AT = 8;
 
 export interface TimestampOffset {
-  /** -1 where there is no entry. */
+  /** -1 if there is no entry. */
   readonly timestamp: number;
   readonly offset: number;
 }
@@ -37,7 +37,7 @@ export class TimeIndex {
     this.baseOffset = baseOffset;
   }
 
-  /** Loads the entries of the file. Returns the error of a damaged one, which must be rebuilt. */
+  /** Loads the index file. Returns an error message if it is corrupt and must be rebuilt. */
   load(fileBytes: number): string | undefined {
     if (fileBytes % TIME_INDEX_ENTRY_BYTES !== 0) {
       return `has ${fileBytes} bytes, expected a multiple of ${TIME_INDEX_ENTRY_BYTES}`;
@@ -60,7 +60,7 @@ export class TimeIndex {
     return (this.file.count + moreEntries) * TIME_INDEX_ENTRY_BYTES > bytesMax;
   }
 
-  /** Adds an entry unless the timestamp is not larger than the last one's. */
+  /** Adds an entry if its timestamp is larger than that of the last entry. */
   append(timestamp: number, offset: number): void {
     if (timestamp <= this.lastEntry.timestamp) return;
     const entry = this.file.add();
@@ -68,9 +68,7 @@ export class TimeIndex {
     entry.writeInt32BE(offset - this.baseOffset, RELATIVE_OFFSET_AT);
   }
 
-  /**
-   * The last entry with a timestamp at or below `timestamp`; (-1, baseOffset) where there is none.
-   */
+  /** Returns the last entry at or below `timestamp`, or (-1, baseOffset) if there is none. */
   lookup(timestamp: number): TimestampOffset {
     return this.#at(this.#count((entry) => entry.timestamp <= timestamp) - 1);
   }
@@ -84,7 +82,7 @@ export class TimeIndex {
     this.file.keep(this.#count((entry) => entry.offset < offset));
   }
 
-  /** How many entries come before the first that is not `included`; those that are come first. */
+  /** Counts the entries that match `included` by binary search. They must form a prefix. */
   #count(included: (entry: TimestampOffset) => boolean, start = 0): number {
     let low = start;
     let high = this.file.count;
@@ -105,10 +103,10 @@ export class TimeIndex {
     };
   }
 
-  /** Entries before the zeros of a preallocated file. */
+  /** Counts the entries before the trailing zeros of a preallocated file. */
   #realCount(): number {
-    // The first entry may be all zeros itself: timestamp 0 at the segment's first offset. Behind it
-    // timestamps are larger. Zeros alone are that entry if there is room for no other.
+    // The first entry can be all zeros: timestamp 0 at the base offset. Later entries have larger
+    // timestamps. An all-zero file counts as that entry only if it is exactly one entry long.
     const { count } = this.file;
     if (count <= 1 || this.#at(count - 1).timestamp > 0) return count;
     const realCount = this.#count(({ timestamp }) => timestamp > 0, 1);

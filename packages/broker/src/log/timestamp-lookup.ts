@@ -4,14 +4,14 @@ import type { LogCore } from "./log-core.ts";
 import { scanBatches } from "./segment-scan.ts";
 import type { Segment } from "./segment.ts";
 
-/** A record's place in time, with the leader epoch that it was appended in. */
+/** A record's offset and timestamp, and the leader epoch in which it was appended. */
 export interface TimestampedOffset {
   readonly offset: number;
   readonly timestamp: number;
   readonly leaderEpoch: number;
 }
 
-/** The first record, from the log start offset on, with this timestamp or a later one. */
+/** Finds the first record at or after `timestamp`, ignoring records below the log start offset. */
 export async function findByTimestamp(
   core: LogCore,
   timestamp: number,
@@ -32,7 +32,7 @@ export async function findByTimestamp(
   return undefined;
 }
 
-/** The first of the records with the largest timestamp of all (ListOffsets -3). */
+/** Finds the first record with the log's largest timestamp (ListOffsets with timestamp -3). */
 export async function findLargestTimestamp(core: LogCore): Promise<TimestampedOffset | undefined> {
   let newest: Segment | undefined;
   for (const segment of core.segments.all) {
@@ -67,9 +67,7 @@ async function findInSegment(
   return found;
 }
 
-/**
- * Opens one batch. One that was closed with log append time need not be: all its records have that.
- */
+/** Returns the first matching record of a batch. */
 function findInBatch(
   reader: RecordReader,
   isIt: (record: RecordReader) => boolean,

@@ -8,10 +8,10 @@ import { LogRig, batch } from "./log-rig.test.ts";
 
 const START = 1_767_225_600_000;
 
-// Goal: looking up by timestamp agrees with reading everything.
-// Method: batches whose times jump to and fro, several segments, compressed and not, any time asked
-// for.
-test("the first record at or after a time is found, wherever it is", async () => {
+// Goal: a timestamp lookup agrees with a full scan.
+// Method: query random timestamps in several segments of compressed and uncompressed batches whose
+// timestamps are out of order.
+test("offsetForTimestamp finds the first record at or after any timestamp", async () => {
   const rig = await LogRig.open({ config: { segmentBytes: 900, indexIntervalBytes: 200 } });
   for (let count = 0; count < 80; count += 1) {
     const timestamp = START + ((count * 37) % 50) * 10;
@@ -44,7 +44,7 @@ test("the first record at or after a time is found, wherever it is", async () =>
   );
 });
 
-test("records below the log start offset are not found by their timestamps", async () => {
+test("a timestamp lookup skips records below the log start offset", async () => {
   const rig = await LogRig.open();
   for (let count = 0; count < 5; count += 1)
     await rig.append(batch({ records: 2, timestamp: START + count * 10 }));
@@ -53,7 +53,7 @@ test("records below the log start offset are not found by their timestamps", asy
   assert.equal((await rig.log.offsetForTimestamp(START))?.offset, 5);
 });
 
-test("an empty log, and one without timestamps, has no largest one", async () => {
+test("a log that is empty or has no timestamps has no max timestamp offset", async () => {
   const rig = await LogRig.open();
   assert.equal(await rig.log.maxTimestampOffset(), undefined);
   await rig.append(batch({ timestamp: -1 }));
@@ -62,7 +62,7 @@ test("an empty log, and one without timestamps, has no largest one", async () =>
 });
 
 for (const timestamp of [0, -1]) {
-  test(`a log of timestamp ${timestamp} is opened without building its indexes again`, async () => {
+  test(`a log whose only timestamp is ${timestamp} reopens without an index rebuild`, async () => {
     const rig = await LogRig.open();
     await rig.append(batch({ timestamp }));
     await rig.log.close({ clean: true });
@@ -72,11 +72,11 @@ for (const timestamp of [0, -1]) {
 }
 
 for (const [why, config, shape, count] of [
-  ["its size is reached", { segmentBytes: 300 }, {}, 3],
-  ["its first record is too old", { segmentMs: 1000 }, {}, 2],
+  ["it reaches segment.bytes", { segmentBytes: 300 }, {}, 3],
+  ["it reaches segment.ms", { segmentMs: 1000 }, {}, 2],
   ["its index is full", { segmentIndexBytes: 24, indexIntervalBytes: 1 }, { valueBytes: 30 }, 3],
 ] as const) {
-  test(`a segment is closed when ${why}`, async () => {
+  test(`a segment rolls when ${why}`, async () => {
     const rig = await LogRig.open({ config });
     for (let at = 0; at < count * 3; at += 1)
       await rig.append(batch({ ...shape, timestamp: START + at * 250 }));
@@ -84,7 +84,7 @@ for (const [why, config, shape, count] of [
   });
 }
 
-test("a batch that would grow beyond its budget is not opened for a look-up", async () => {
+test("a timestamp lookup fails on a batch that exceeds the decompression limit", async () => {
   const bomb = batch({ timestamp: START, compression: "gzip", valueBytes: 5000 });
   const narrow = await LogRig.open({ decompressedBatchBytesMax: 1024 });
   await narrow.append(bomb.slice());

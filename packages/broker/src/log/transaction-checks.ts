@@ -5,13 +5,13 @@ import type { AppendClaim, MarkerHeader } from "./append-rules/producer-rules.ts
 import type { ProducerState } from "./producer-state.ts";
 import type { TransactionBegin } from "./verification-states.ts";
 
-/** The producer in whose transaction a group coordinator writes records. */
+/** A producer on whose behalf the group coordinator writes transactional records. */
 export interface TransactionalProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
-/** The checks of a partition before a batch or a marker of a transaction is written. */
+/** Checks that run before a transactional batch or marker is appended to a partition. */
 export class TransactionChecks {
   readonly #producers: ProducerState;
   readonly #clock: Clock;
@@ -22,21 +22,21 @@ export class TransactionChecks {
   }
 
   /**
-   * The guard with which the first batch of a transaction may be appended, once the coordinator
-   * agrees; 0 when the transaction is open here already.
+   * Returns the verification guard for appending a transaction's first batch once the coordinator
+   * has verified it. Returns 0 if the transaction is already open in this partition.
    */
   begin(begin: TransactionBegin): number | ErrorName {
     return this.#producers.beginTransaction(begin, this.#clock.nowMs());
   }
 
-  /** The error with which a marker would be refused now, or NONE. */
+  /** Returns the error that appending this marker would cause now, or NONE. */
   markerError(marker: MarkerHeader, claim: AppendClaim): ErrorName {
     const verdict = this.#producers.checkMarker(marker, claim);
     return verdict.kind === "refused" ? verdict.error : "NONE";
   }
 
   /**
-   * The error with which records of a coordinator in a producer's transaction would be refused now,
+   * Returns the error that a coordinator's append in this producer's transaction would cause now,
    * or NONE.
    */
   recordsError(producer: TransactionalProducer, claim: AppendClaim): ErrorName {

@@ -6,13 +6,14 @@
  *   │ 0  │ producerId │ firstOffset│ lastOffset│ lastStableOffset │
  *   └────┴────────────┴────────────┴───────────┴──────────────────┘
  *
- *   lastOffset       = the abort marker's own offset
- *   lastStableOffset = of the log, once the marker was in it
+ *   lastOffset       = the offset of the abort marker
+ *   lastStableOffset = the log's last stable offset after the marker was appended
  *
  * Invariants: lastOffset increases, firstOffset < lastOffset, the version is 0.
  *
- * The file is there only when there is an entry, so nothing shows that it was deleted. A file of
- * odd length or with another version is damaged, and the log is scanned again from this segment on.
+ * The file exists only if it has an entry, so its deletion cannot be detected. A file with a
+ * partial entry or another version is corrupt, and is rebuilt by scanning the log from this segment
+ * on.
  */
 import { int64At, putInt64 } from "@naru/protocol";
 import type { Disk, DiskFile } from "@naru/runtime";
@@ -33,7 +34,7 @@ export class TransactionIndex {
   path: string;
   readonly #disk: Disk;
   #file: DiskFile | undefined;
-  /** Undefined until someone asks. */
+  /** Loaded on first use. */
   #entries: AbortedTransaction[] | undefined;
   #fileBytes: number;
 
@@ -43,7 +44,7 @@ export class TransactionIndex {
     this.#fileBytes = fileBytes;
   }
 
-  /** Returns the error of a damaged file; undefined for a valid one. */
+  /** Returns an error message if the file is corrupt. */
   check(): string | undefined {
     if (this.#fileBytes % TRANSACTION_INDEX_ENTRY_BYTES !== 0) {
       return `has ${this.#fileBytes} bytes, expected a multiple of ${TRANSACTION_INDEX_ENTRY_BYTES}`;
@@ -80,7 +81,7 @@ export class TransactionIndex {
     try {
       file.append([bytes]);
     } catch (error) {
-      // A full disk may have taken a part of it.
+      // A full disk may have caused a partial write.
       file.truncate(this.#fileBytes);
       throw error;
     }
@@ -88,7 +89,7 @@ export class TransactionIndex {
     entries.push(entry);
   }
 
-  /** Forgets the transactions whose marker is at `offset` or later. */
+  /** Removes the transactions whose marker is at `offset` or later. */
   truncateTo(offset: number): void {
     if (this.#fileBytes === 0) return;
     const kept = this.entries.filter((entry) => entry.lastOffset < offset);

@@ -1,13 +1,14 @@
 /**
- * The record that ends a transaction in one partition, the only one of its control batch.
+ * A transaction marker: the single record of a control batch that ends a transaction in one
+ * partition.
  *
  *   key    ┌─────────┬──────┐        value  ┌─────────┬──────────────────┐
  *          │ version │ type │               │ version │ coordinatorEpoch │
  *          └─────────┴──────┘               └─────────┴──────────────────┘
  *           int16     int16                  int16     int32
  *
- * type: 0 abort, 1 commit. Producer id and epoch are those of the batch's header. A later version
- * may add fields behind these, which are skipped.
+ * The type is 0 for abort and 1 for commit. The producer id and epoch are in the batch header.
+ * Fields that a later version appends are skipped.
  */
 import {
   BATCH_HEADER_BYTES,
@@ -23,7 +24,9 @@ export interface TransactionMarker {
   readonly timestamp: number;
 }
 
-/** Reads the marker of a control batch; undefined for other control records and a cleaned batch. */
+/**
+ * Reads a control batch's marker. Returns undefined for other control types and for empty batches.
+ */
 export function readTransactionMarker(batch: RecordBatch): TransactionMarker | undefined {
   if (batch.compressionCodec !== 0 || batch.count < 1) return undefined;
   const { bytes } = batch;

@@ -16,7 +16,7 @@ async function appendAll(rig: LogRig, ...records: Uint8Array[]): Promise<void> {
   rig.log.updateHighWatermark(rig.log.logEndOffset);
 }
 
-test("the last stable offset waits for the oldest open transaction", async () => {
+test("the last stable offset stops at the oldest open transaction", async () => {
   const rig = await LogRig.open();
   await appendAll(rig, batch(), begin(1), begin(2), batch());
   assert.equal(rig.log.lastStableOffset, 1);
@@ -26,7 +26,7 @@ test("the last stable offset waits for the oldest open transaction", async () =>
   assert.equal(rig.log.lastStableOffset, 6);
 });
 
-test("the last stable offset waits for the marker to be below the high watermark", async () => {
+test("the last stable offset advances only after the high watermark passes the marker", async () => {
   const rig = await LogRig.open();
   await appendAll(rig, begin(1));
   await rig.append(marker("COMMIT", { producerId: 1 }), byCoordinator);
@@ -54,7 +54,7 @@ test("a read returns the aborted transactions that have records in its range", a
 });
 
 for (const isClean of [true, false]) {
-  test(`open and aborted transactions outlive ${isClean ? "a clean" : "an unclean"} stop`, async () => {
+  test(`open and aborted transactions survive ${isClean ? "a clean" : "an unclean"} shutdown`, async () => {
     const config = { segmentBytes: 250 };
     const rig = await LogRig.open({ config });
     await appendAll(
@@ -79,7 +79,7 @@ for (const isClean of [true, false]) {
   });
 }
 
-test("a transaction index that was damaged is built again", async () => {
+test("a corrupt transaction index is rebuilt", async () => {
   const config = { segmentBytes: 250 };
   const rig = await LogRig.open({ config });
   await appendAll(
@@ -104,7 +104,7 @@ test("a transaction index that was damaged is built again", async () => {
   }
 });
 
-test("a batch outside the open transaction of its producer is refused", async () => {
+test("a non-transactional batch is rejected while its producer has an open transaction", async () => {
   const rig = await LogRig.open();
   await appendAll(rig, begin(1));
   const outside = await rig.append(batch({ producerId: 1, sequence: 1 }));
@@ -116,7 +116,7 @@ test("a client may not write a marker", async () => {
   assert.equal((await rig.append(marker("COMMIT", { producerId: 1 }))).error, "INVALID_RECORD");
 });
 
-test("truncating a marker opens its transaction again", async () => {
+test("truncating a marker reopens its transaction", async () => {
   const rig = await LogRig.open();
   await appendAll(rig, begin(1), batch());
   const before = rig.log.producers();

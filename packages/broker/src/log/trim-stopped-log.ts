@@ -9,8 +9,9 @@ import { walkHeaders } from "./segment-scan.ts";
 import { withFile } from "./with-file.ts";
 
 /**
- * Deletes the segments before `baseOffset` from a log that is not open, or all of its records.
- * Returns the new log start offset. Only empty files are created, and no offset is reused.
+ * Deletes the segments before `baseOffset` from a log that is not open, or all records if it is
+ * undefined. Returns the new log start offset. It creates only empty files, and never reuses an
+ * offset.
  */
 export async function trimStoppedLog(
   disk: Disk,
@@ -20,7 +21,8 @@ export async function trimStoppedLog(
   const startOffset = baseOffset ?? (await startEmptySegment(disk, folder));
   const marker = new LogStartMarker(disk, folder);
   const isMarked = await unlessDiskFull(() => marker.raise(startOffset));
-  // The snapshots go first, since they may list transactions that ended in the deleted segments.
+  // Delete the snapshots first, since they may list transactions that ended in the deleted
+  // segments.
   const old = disk
     .list(folder)
     .map(({ name }) => name)

@@ -4,15 +4,15 @@ import { replaySegment } from "./segment-recovery.ts";
 import { Segment } from "./segment.ts";
 
 /**
- * Truncates the log to `offset`, or to the start of the batch that holds it. Readers and appends
- * see the shorter log at once; it is durable once this resolves.
+ * Truncates the log to `offset`, or to the start of the batch that contains it. Readers see the
+ * shorter log before it is durable, which it is once this resolves.
  *
- * The recovery point falls with it. Lower its checkpoint first, or after a crash the shorter log
- * looks damaged.
+ * This also lowers the recovery point. The caller must lower its checkpoint first, or the shorter
+ * log would appear corrupt after a crash.
  */
 export async function truncateLog(core: LogCore, offset: number): Promise<void> {
   if (offset >= core.logEndOffset) {
-    // An epoch that began here and got no record may not be the one in which the leader goes on.
+    // Drop an epoch without records that starts here, since the leader may be in a different one.
     core.parts.epochs.truncateFromEnd(core.logEndOffset);
     await core.writeEpochs();
     return;
@@ -37,7 +37,7 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
 /** Moves the file of a segment out of its log's directory. */
 export type SaveSegment = (segment: Pick<Segment, "path" | "baseOffset">) => Promise<void>;
 
-/** Removes all records, and begins again at `offset`. */
+/** Removes all records and restarts the log at `offset`. */
 export async function restartLog(core: LogCore, offset: number, save?: SaveSegment): Promise<void> {
   const { context, epochs, producers, snapshots } = core.parts;
   await core.journaled.leave();
@@ -76,14 +76,14 @@ async function removeNewestFirst(
   for (const segment of gone) {
     if (segment.sizeBytes > 0) await save?.(segment);
     const paths = await segment.markDeleted(() => core.syncFolder());
-    // Each made durable before the next: a crash in between must not leave a hole.
+    // Sync each deletion before the next, so that a crash cannot leave a gap.
     await core.syncFolder();
     segment.close();
     await removeFiles(core.parts.runtime.disk, paths);
   }
 }
 
-/** The producers as they were when the log ended at `offset`. */
+/** Rebuilds the producer state as of `offset`. */
 async function reloadProducers(core: LogCore, offset: number): Promise<void> {
   const { producers, snapshots, epochs, pool } = core.parts;
   await snapshots.remove((each) => each > offset);

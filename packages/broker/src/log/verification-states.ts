@@ -1,24 +1,23 @@
 /**
- * The producers that are about to begin a transaction in a partition, until the coordinator has
- * verified it (KIP-890). None of it is durable: after a restart a producer's batch is verified
- * again.
+ * Tracks producers whose first batch of a transaction awaits verification by the coordinator
+ * (KIP-890). This state is not durable, so a batch is verified again after a restart.
  *
- * A guard identifies one request to the coordinator. Without it this could happen:
- *   1. a batch waits for the coordinator, who says that the partition is part of transaction A
- *   2. A is aborted, and its marker is written here
- *   3. the response to 1 arrives, and the batch opens a transaction that nobody will ever end
- * The marker removes the state, so the guard of step 1 is no longer valid.
+ * A guard identifies one verification. It prevents this race:
+ *   1. The coordinator confirms that the partition is part of transaction A.
+ *   2. A is aborted, and its marker is appended.
+ *   3. The response from step 1 arrives, and the waiting batch opens a hanging transaction.
+ * The marker removes the state, which invalidates the guard from step 1.
  */
 
-/** The guard of a batch that needs none. */
+/** The guard value of a batch that needs no verification. */
 export const NO_GUARD = 0;
 
-/** The first batch of a transaction, as far as it is known before it is appended. */
+/** Describes the first batch of a transaction before it is appended. */
 export interface TransactionBegin {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly baseSequence: number;
-  /** The client bumps its epoch with every transaction: its sequences begin at 0 each time. */
+  /** Whether the epoch is bumped for every transaction, so that sequences restart at 0. */
   readonly bumpsEpoch: boolean;
 }
 
@@ -36,11 +35,13 @@ export class VerificationStates {
   #lastGuard = NO_GUARD;
 
   find(producerId: number): VerificationState | undefined {
-    // Usually empty: producers without transactions need no guard.
+    // Fast path: the map is usually empty, since only transactional producers need a guard.
     return this.#states.size === 0 ? undefined : this.#states.get(producerId);
   }
 
-  /** The guard under which the batch may be appended, once the coordinator agrees. */
+  /**
+   * Returns the guard with which the batch may be appended once the coordinator has verified it.
+   */
   begin(begin: TransactionBegin, nowMs: number): number {
     const { producerId, producerEpoch: epoch, baseSequence, bumpsEpoch } = begin;
     const state = this.#states.get(producerId);
@@ -60,7 +61,7 @@ export class VerificationStates {
     return state.guard;
   }
 
-  /** Removes the state of a producer when the log gets a batch of its transaction, or a marker. */
+  /** Removes a producer's state when one of its transactional batches or markers is appended. */
   appended(batch: {
     readonly producerId: number;
     readonly producerEpoch: number;
@@ -69,14 +70,14 @@ export class VerificationStates {
     if (this.#states.size === 0) return;
     const state = this.#states.get(batch.producerId);
     if (state === undefined) return;
-    // With KIP-890 a marker has the epoch of the producer's next transaction, whose first batch may
-    // be waiting already. Its state stays.
+    // With KIP-890, a marker has the epoch of the producer's next transaction, whose first batch
+    // may already be waiting. Keep the state for that batch.
     const isOfTransactionBefore = batch.isControl && batch.producerEpoch === state.epoch;
     if (state.bumpsEpoch && isOfTransactionBefore) return;
     this.#states.delete(batch.producerId);
   }
 
-  /** Removes states whose batch never came, like those of silent producers. */
+  /** Removes states whose batch was not appended within `expirationMs`. */
   expire(nowMs: number, expirationMs: number): void {
     for (const [producerId, { sinceMs }] of this.#states) {
       if (nowMs - sinceMs >= expirationMs) this.#states.delete(producerId);

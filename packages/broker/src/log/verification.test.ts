@@ -37,12 +37,12 @@ class Rig {
   }
 }
 
-test("a transaction begins only with a guard, and goes on without", async () => {
+test("only the first batch of a transaction needs a verification guard", async () => {
   const rig = await Rig.open();
   const guard = rig.begin(0, 0);
   assert.equal(await rig.send(NO_GUARD, { sequence: 0 }), "INVALID_TXN_STATE");
   assert.equal(await rig.send(guard, { sequence: 0 }), "NONE");
-  assert.equal(rig.begin(0, 1), NO_GUARD, "it is open");
+  assert.equal(rig.begin(0, 1), NO_GUARD, "the transaction is already open");
   assert.equal(await rig.send(NO_GUARD, { sequence: 1 }), "NONE");
 });
 
@@ -51,7 +51,7 @@ test("without verification any batch may begin a transaction", async () => {
   assert.equal(await rig.send(undefined, { sequence: 5 }), "NONE");
 });
 
-test("a marker that overtakes the coordinator's response makes the guard worthless", async () => {
+test("a marker that arrives before the coordinator's response invalidates the guard", async () => {
   const rig = await Rig.open();
   const guard = rig.begin(0, 0, false);
   assert.equal(await rig.end(0, 1), "NONE");
@@ -59,7 +59,7 @@ test("a marker that overtakes the coordinator's response makes the guard worthle
   assert.notEqual(rig.begin(0, 0, false), guard);
 });
 
-test("the marker of the last transaction keeps the guard of the next one valid", async () => {
+test("the previous transaction's marker does not invalidate the next transaction's guard", async () => {
   const rig = await Rig.open();
   await rig.send(rig.begin(0, 0), { sequence: 0 });
   const guard = rig.begin(1, 0);
@@ -75,7 +75,7 @@ test("a batch that overtakes one that is being verified is out of order", async 
   assert.equal(await rig.send(guard, { sequence: 0, records: 3 }), "NONE");
 });
 
-test("a producer whose epoch rises with each transaction begins it with sequence 0", async () => {
+test("a producer that bumps its epoch for each transaction must start at sequence 0", async () => {
   const bumping = await Rig.open();
   const guard = bumping.begin(0, 7);
   assert.equal(await bumping.send(guard, { sequence: 7 }), "OUT_OF_ORDER_SEQUENCE_NUMBER");
@@ -93,7 +93,7 @@ test("an old epoch may not begin a transaction", async () => {
   );
 });
 
-test("a guard that is not used expires with silent producers", async () => {
+test("an unused guard expires after the producer expiration time", async () => {
   const rig = await Rig.open();
   const guard = rig.begin(0, 0);
   const nowMs = rig.logs.clock.nowMs();
@@ -103,16 +103,16 @@ test("a guard that is not used expires with silent producers", async () => {
   assert.notEqual(rig.begin(0, 0), guard);
 });
 
-test("a marker of version 2 raises the epoch, and may come twice", async () => {
+test("a transaction version 2 marker must bump the epoch, and may be retried", async () => {
   const rig = await Rig.open();
   await rig.send(rig.begin(4, 0), { sequence: 0, producerEpoch: 4 });
-  assert.equal(await rig.end(4, 2), "INVALID_PRODUCER_EPOCH", "the transaction is open in 4");
+  assert.equal(await rig.end(4, 2), "INVALID_PRODUCER_EPOCH", "the transaction is open in epoch 4");
   assert.equal(await rig.end(5, 2), "NONE");
   assert.equal(await rig.end(5, 2), "NONE");
   assert.equal(await rig.end(4, 2), "INVALID_PRODUCER_EPOCH");
 });
 
-test("a marker of an older version carries the epoch of the batches", async () => {
+test("a transaction version 1 marker may use the current epoch, but not a stale one", async () => {
   const rig = await Rig.open();
   await rig.send(rig.begin(4, 0), { sequence: 0, producerEpoch: 4 });
   assert.equal(await rig.end(3, 1), "INVALID_PRODUCER_EPOCH");
@@ -120,7 +120,7 @@ test("a marker of an older version carries the epoch of the batches", async () =
   assert.equal(await rig.end(4, 1, 7), "TRANSACTION_COORDINATOR_FENCED");
 });
 
-test("at the highest epoch a marker of version 2 may stay in it", async () => {
+test("at the maximum epoch, a transaction version 2 marker need not bump the epoch", async () => {
   const rig = await Rig.open();
   await rig.send(rig.begin(32_767, 0), { sequence: 0, producerEpoch: 32_767 });
   assert.equal(await rig.end(32_767, 2), "NONE");

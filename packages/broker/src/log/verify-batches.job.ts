@@ -1,6 +1,7 @@
 /**
- * The part of a recovery that looks at every byte, on a thread: it reads a stretch of a segment and
- * checks the CRCs. The event loop gets only what indexes, producers and epochs are built from.
+ * The CPU-intensive part of recovery, which runs on a worker thread. It reads part of a segment and
+ * checks the CRCs. It returns only the batch headers and control batches, from which the main
+ * thread rebuilds the indexes, producer state and epochs.
  */
 import { BATCH_HEADER_BYTES, RecordBatch } from "@naru/protocol";
 import { jobUrl, type Job } from "@naru/runtime";
@@ -8,26 +9,26 @@ import { nodeRuntime } from "@naru/runtime/node";
 import { BufferPool } from "./buffer-pool.ts";
 import { scanBatches } from "./segment-scan.ts";
 
-/** One job returns at most this much. */
+/** Maximum size of one job's result. */
 const HEADS_BYTES_MAX = 262_144;
 
 const pool = new BufferPool({ freeBytesMax: 4_194_304 });
 
 interface Stretch {
   readonly path: string;
-  /** The byte at which a batch begins. */
+  /** The file position of a batch. */
   readonly from: number;
 }
 
-/** The header of a batch; all of a control batch, whose record says how a transaction ended. */
+/** Returns how many of a batch's bytes recovery needs: the header, or all of a control batch. */
 export function headBytesOf(batch: RecordBatch): number {
   return batch.isControl ? batch.lengthBytes : BATCH_HEADER_BYTES;
 }
 
-/** The heads of the next undamaged batches, one after the other; empty when there is none. */
+/** Returns the concatenated headers of the next valid batches. Empty if there are none. */
 export async function verifyBatches({ path, from }: Stretch): Promise<Uint8Array> {
   const file = nodeRuntime().disk.open(path, { mode: "existing" });
-  // This thread may wait for the disk.
+  // A worker thread can use blocking reads.
   const readCold = async (target: Uint8Array, at: number): Promise<number> =>
     file.readAt(target, at);
   const heads = new Uint8Array(HEADS_BYTES_MAX);

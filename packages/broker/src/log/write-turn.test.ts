@@ -6,7 +6,7 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import { WriteTurn } from "./log.ts";
 import { LogRig, batch } from "./log-rig.test.ts";
 
-test("an append in a callback of the same turn is written before its own callback", async () => {
+test("an append made from another log's callback is written before its own callback runs", async () => {
   const clock = new SimulatedClock();
   const turn = new WriteTurn(clock);
   const first = await LogRig.open({ clock, turn });

@@ -1,11 +1,11 @@
 import type { Clock } from "@naru/runtime";
 
-/** A turn whose writes took this long has probably waited for the file system's write-back. */
+/** Writes that take this long in one iteration have probably waited for file system writeback. */
 const STALL_MS = 100;
-/** Write-back of several gigabytes takes a while, and blocks writes repeatedly. */
+/** How long all writes stay in the background, since a large writeback blocks writes repeatedly. */
 const AFTER_STALL_MS = 60_000;
 
-/** A log with bytes to be written at the end of the turn. */
+/** A log with bytes to write at the end of the event-loop iteration. */
 export interface StagedLog {
   /** Writes the staged bytes, or starts to. Never throws: `settle` reports a failure. */
   write(): void;
@@ -37,7 +37,7 @@ export class WriteTurn {
     return this.#isAfterStall ? 0 : this.#backgroundBytesMin;
   }
 
-  /** Called once for a log until it has been settled. */
+  /** Schedules a log's write. Call it only once per log until the log has been settled. */
   stage(log: StagedLog): void {
     this.#logs.push(log);
     this.#schedule();
@@ -66,7 +66,7 @@ export class WriteTurn {
   }
 
   #run(): void {
-    // Logs that are added from here on belong to the next pass, at the end of this same turn.
+    // Logs staged from here on are written in another pass, at the end of the same iteration.
     const logs = this.#logs;
     const callbacks = this.#callbacks;
     this.#logs = [];

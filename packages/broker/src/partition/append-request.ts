@@ -5,11 +5,11 @@ import type { AppendClaim, AppendResult } from "../log/log.ts";
 export interface AppendRequest extends AppendClaim {
   readonly bytes: Uint8Array;
   readonly requiredAcks: number;
-  /** With too few replicas in sync it is appended and waits for them, instead of being refused. */
+  /** If true, the append waits for enough in-sync replicas instead of being rejected. */
   readonly awaitsReplicas?: boolean;
   readonly origin: "client" | "coordinator";
-  /** The version of the Produce request: old ones may not carry zstd. */
+  /** The Produce request's version. Versions below 7 do not allow zstd. */
   readonly produceVersion?: number | undefined;
-  /** `error` is that of the log, or a later one, such as a lost leadership. */
+  /** `error` comes from the log or from a later event, such as a loss of leadership. */
   done(error: ErrorName, result: AppendResult): void;
 }

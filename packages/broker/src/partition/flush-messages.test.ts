@@ -10,7 +10,7 @@ describe("flush.messages=1", () => {
     [1, "page-cache"],
     [-1, "page-cache"],
   ] as const) {
-    test(`answers, and shows, acks=${acks} with ${flush} after a sync`, async () => {
+    test(`acks=${acks} with flush=${flush} is acknowledged and readable only after a sync`, async () => {
       const rig = await PartitionRig.open({ flush, config: { flushMessages: 1 } });
       const sent = rig.send(batch({ records: 3 }), acks);
       await rig.turn();
@@ -21,7 +21,7 @@ describe("flush.messages=1", () => {
     });
   }
 
-  test("lets a duplicate wait for the same sync", async () => {
+  test("a duplicate waits for the same sync as the original", async () => {
     const rig = await PartitionRig.open({ config: { flushMessages: 1 } });
     const again = batch({ producerId: 7, sequence: 0 });
     rig.send(again, 1);
@@ -33,7 +33,7 @@ describe("flush.messages=1", () => {
     assert.deepEqual(second, { error: "NONE", offset: 0, responses: 1 });
   });
 
-  test("refuses a batch when the disk is full, with acks=1, too", async () => {
+  test("a full disk fails an append even with acks=1", async () => {
     const rig = await PartitionRig.open({ config: { flushMessages: 1 } });
     rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
     const sent = rig.send(batch(), 1);
@@ -43,7 +43,7 @@ describe("flush.messages=1", () => {
 });
 
 describe("flush.messages=3", () => {
-  test("answers two records at once, and the third when all are synced", async () => {
+  test("acknowledges two records immediately, and the third after a sync", async () => {
     const rig = await PartitionRig.open({ config: { flushMessages: 3 } });
     const syncs = rig.countSyncs();
     const [first, second] = [rig.send(batch(), 1), rig.send(batch(), 1)];
@@ -57,7 +57,7 @@ describe("flush.messages=3", () => {
     assert.deepEqual([rig.partition.log.syncedEndOffset, syncs.count], [3, 1]);
   });
 
-  test("lets an append during a sync wait for that sync alone", async () => {
+  test("an append during a sync waits for that sync but does not start another", async () => {
     const rig = await PartitionRig.open({ config: { flushMessages: 3 } });
     const syncs = rig.countSyncs();
     rig.send(batch({ records: 3 }), 1);

@@ -32,8 +32,8 @@ function changeOf(
   return change?.map(({ brokerId }) => brokerId);
 }
 
-describe("replicas in sync", () => {
-  test("the high watermark is what all of them have", () => {
+describe("in-sync replicas", () => {
+  test("the high watermark is the lowest log end offset in the ISR", () => {
     const replicas = led([1, 2, 3]);
     assert.equal(replicas.highWatermark(100), undefined);
     fetched(replicas, 2, 70);
@@ -42,7 +42,7 @@ describe("replicas in sync", () => {
     assert.equal(replicas.highWatermark(50), 50);
   });
 
-  test("a follower that is behind for longer than the lag time leaves", () => {
+  test("a follower that lags for longer than replica.lag.time.max.ms leaves the ISR", () => {
     const replicas = led([1, 2, 3]);
     fetched(replicas, 2, 100, LAG_MS);
     fetched(replicas, 3, 50, LAG_MS);
@@ -50,7 +50,7 @@ describe("replicas in sync", () => {
     assert.deepEqual(changeOf(replicas, { nowMs: LAG_MS + 1 }), [1, 2]);
   });
 
-  test("a follower that always has what the leader had a fetch ago stays", () => {
+  test("a follower that always reaches the leader's end offset of its previous fetch stays in the ISR", () => {
     const replicas = led([1, 2, 3]);
     fetched(replicas, 3, 100);
     for (let nowMs = 0; nowMs < 3 * LAG_MS; nowMs += 1_000) {
@@ -63,7 +63,7 @@ describe("replicas in sync", () => {
     assert.equal(changeOf(replicas, { nowMs: 3 * LAG_MS }), undefined);
   });
 
-  test("a follower joins when it has the high watermark and the start of the epoch", () => {
+  test("a follower joins the ISR when it reaches the high watermark and the leader epoch's start offset", () => {
     const replicas = led([1, 2], 80);
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 79);
@@ -74,7 +74,7 @@ describe("replicas in sync", () => {
     assert.deepEqual(changeOf(replicas, { highWatermark: 70 }), [1, 2, 3]);
   });
 
-  test("who is let in counts for the high watermark from the moment it is asked for", () => {
+  test("a replica counts for the high watermark as soon as its addition to the ISR is proposed", () => {
     const replicas = led([1, 2]);
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 60);
@@ -85,7 +85,7 @@ describe("replicas in sync", () => {
     assert.equal(replicas.highWatermark(100), 100);
   });
 
-  test("neither a fenced broker nor an earlier life of one is let in", () => {
+  test("a fenced broker, or one that fetched with a stale broker epoch, is not added to the ISR", () => {
     const replicas = led([1, 2]);
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 100);
@@ -99,7 +99,7 @@ describe("replicas in sync", () => {
     assert.deepEqual(changeOf(replicas), [1, 2, 3]);
   });
 
-  test("only a fetch that was received after a follower left adds it again", () => {
+  test("a removed follower rejoins only through a fetch that was received after its removal", () => {
     const replicas = led([1, 2, 3]);
     const fetch = { replicaId: 3, offset: 100, brokerEpoch: 13, nowMs: 5, receivedMs: 5 };
     replicas.fetched(fetch, 100);
@@ -111,7 +111,7 @@ describe("replicas in sync", () => {
     assert.deepEqual(changeOf(replicas), [1, 2, 3]);
   });
 
-  test("a follower that fetches without progress is not added at a stalled high watermark", () => {
+  test("a follower that fetches without progress does not join the ISR at a stalled high watermark", () => {
     const replicas = led([1]);
     for (const nowMs of [2 * LAG_MS, 3 * LAG_MS]) {
       fetched(replicas, 2, 90, nowMs);
@@ -119,7 +119,7 @@ describe("replicas in sync", () => {
     }
   });
 
-  test("in a new leader epoch everybody shows anew what it has", () => {
+  test("in a new leader epoch, the high watermark waits until the followers have fetched again", () => {
     const replicas = led([1, 2, 3]);
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 100);
@@ -128,7 +128,7 @@ describe("replicas in sync", () => {
   });
 });
 
-test("a lone replica lets its first follower in only when its own log is synced", () => {
+test("a sole in-sync leader adds its first follower only after syncing its own log", () => {
   const replicas = new InSyncReplicas(1);
   replicas.take({ replicas: [1, 2], isr: [1] }, { startOffset: 0, nowMs: 0 });
   replicas.fetched({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 4);

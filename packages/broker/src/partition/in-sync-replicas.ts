@@ -1,41 +1,40 @@
 /**
- * What the leader of a partition knows of its followers, and the rules that follow from it: who is
- * in sync, and how far all of them are. Kafka's `Partition` as a leader, without any I/O.
+ * The leader's state for its followers, and the rules for the ISR and the high watermark. It
+ * corresponds to the leader side of Kafka's `Partition`, without any I/O.
  *
- *   follower's fetch at offset N    it has everything before N, on its disk where
- *                                   naru.acks.all.flush=disk
- *   committed ISR                   as the metadata has it
- *   maximal ISR                     also those who were just let in: the high watermark waits for
- *                                   them from the moment they are asked for
+ *   fetch at offset N   the follower has all records before N, and has synced them if
+ *                       naru.acks.all.flush=disk
+ *   committed ISR       the ISR in the cluster metadata
+ *   maximal ISR         the committed ISR plus the replicas in a pending AlterPartition request
  *
  * Invariants:
- *   - the high watermark never passes what a member of the maximal ISR has
- *   - it stands still while fewer replicas than min.insync.replicas are in sync (KIP-966)
- *   - a replica is let in by what its present life has fetched in the present leader epoch
- *   - only a fetch that was received after a replica left the ISR adds it again
- *   - nobody is let in while the leader's own disk lacks something below the high watermark, as
- *     that of a lone replica may
+ *   - the high watermark never exceeds the log end offset of any member of the maximal ISR
+ *   - the high watermark does not advance while the ISR is below min.insync.replicas (KIP-966)
+ *   - a replica joins only by fetching with its current broker epoch, in the current leader epoch
+ *   - a removed replica rejoins only through a fetch that was received after its removal
+ *   - no replica joins while the leader has unsynced records below the high watermark, which can
+ *     happen if it was the only replica
  */
 import type { PartitionImage } from "../metadata/partition-image.ts";
 
-/** A broker as the metadata has it, as far as the ISR depends on it. */
+/** The fields of a broker's registration that affect ISR membership. */
 export interface ReplicaBroker {
   readonly epoch: number;
   /** Neither fenced nor shutting down. */
   readonly isActive: boolean;
 }
 
-/** One Fetch of a follower. */
+/** A Fetch request from a follower. */
 export interface FollowerFetch {
   readonly replicaId: number;
-  /** The follower has everything before it. */
+  /** The fetch offset. The follower has all records before it. */
   readonly offset: number;
-  /** Where the follower's log begins. */
+  /** The follower's log start offset. */
   readonly startOffset?: number;
-  /** The follower's broker epoch: which of its lives has fetched. */
+  /** The follower's broker epoch, which changes when the broker restarts. */
   readonly brokerEpoch: number;
   readonly nowMs: number;
-  /** When the request came; it may have waited since. Default: `nowMs`. */
+  /** When the request was received, before any long-poll wait. Defaults to `nowMs`. */
   readonly receivedMs?: number;
 }
 
@@ -44,7 +43,7 @@ export interface WantedReplica {
   readonly brokerEpoch: number;
 }
 
-/** What followers are judged by. */
+/** The leader state against which followers are evaluated. */
 interface LeaderView {
   readonly nowMs: number;
   readonly highWatermark: number;
@@ -55,24 +54,30 @@ interface LeaderView {
 }
 
 interface Follower {
-  /** -1 until it has fetched in this leader epoch. */
+  /** The follower's log end offset, or -1 until it has fetched in this leader epoch. */
   endOffset: number;
   startOffset: number;
   brokerEpoch: number;
-  /** When it last had all that the leader had. */
+  /** The last time at which the follower was caught up with the leader. */
   caughtUpMs: number;
   fetchedMs: number;
-  /** When its last request came. */
+  /** When the follower's last request was received. */
   receivedMs: number;
-  /** `receivedMs` when it left the ISR. That request may still be waiting, and is read again. */
+  /**
+   * `receivedMs` at removal from the ISR. That request may still be pending, and must not re-add
+   * it.
+   */
   receivedBeforeLeavingMs: number;
-  /** Whether it has fetched since it left the ISR, and since the ISR was last evaluated. */
+  /** Whether the follower has fetched since it left the ISR and since the last ISR evaluation. */
   isCandidate: boolean;
-  /** The leader's end at its last fetch. */
+  /** The leader's end offset at the follower's last fetch. */
   leaderEndOffset: number;
-  /** Its last fetch began where the leader had ended at the one before. */
+  /** Whether the last fetch offset reached the leader's end offset as of the previous fetch. */
   keepsUp: boolean;
-  /** Outside the ISR, and waited for: else, under steady load, it never reaches the watermark. */
+  /**
+   * Whether the high watermark waits for this follower although it is outside the ISR. Otherwise it
+   * might never reach the high watermark under steady load.
+   */
   isAwaited: boolean;
 }
 
@@ -80,7 +85,7 @@ export class InSyncReplicas {
   readonly #nodeId: number;
   readonly #followers = new Map<number, Follower>();
   #committed: readonly number[] = [];
-  /** What the controller was asked for and has not answered. */
+  /** The ISR of the pending AlterPartition request. */
   #wanted: readonly WantedReplica[] | undefined;
   #epochStartOffset = 0;
   #needed = 1;
@@ -91,12 +96,12 @@ export class InSyncReplicas {
     this.#nodeId = nodeId;
   }
 
-  /** Whether the leader is alone: then nothing below depends on others. */
+  /** Whether the partition has no followers. */
   get isAlone(): boolean {
     return this.#followers.size === 0;
   }
 
-  /** The end of the log when this leader was elected. */
+  /** The log end offset when this leader was elected. */
   get epochStartOffset(): number {
     return this.#epochStartOffset;
   }
@@ -105,7 +110,7 @@ export class InSyncReplicas {
     return this.#wanted !== undefined;
   }
 
-  /** Applies the metadata. In a new leader epoch nothing is known of any follower. */
+  /** Applies the partition's metadata. A new leader epoch resets the state of all followers. */
   take(
     { replicas, isr }: Pick<PartitionImage, "replicas" | "isr">,
     epoch?: { readonly startOffset: number; readonly nowMs: number },
@@ -127,7 +132,7 @@ export class InSyncReplicas {
       if (!followers.includes(id)) this.#followers.delete(id);
     for (const id of followers) {
       if (this.#followers.has(id)) continue;
-      // It has a whole lag time to show itself.
+      // An in-sync follower gets a full replica.lag.time.max.ms to send its first fetch.
       const caughtUpMs = isr.includes(id) ? (epoch?.nowMs ?? 0) : 0;
       const nothing = {
         endOffset: -1,
@@ -146,8 +151,8 @@ export class InSyncReplicas {
   }
 
   /**
-   * Notes the replicas that are still being copied. They do not raise the number that must be in
-   * sync, or a partition with one replica would refuse acks=all during its whole reassignment.
+   * Records the replicas that a reassignment is still adding. They do not raise the effective
+   * minimum ISR, or a single-replica partition would reject acks=all during the whole reassignment.
    */
   setAdding({ adding, isr, elr }: Pick<PartitionImage, "adding" | "isr" | "elr">): void {
     this.#newcomers = adding.filter((id) => !isr.includes(id) && !elr.includes(id));
@@ -157,7 +162,7 @@ export class InSyncReplicas {
     this.#needed = count;
   }
 
-  /** Whether an acks=all append may begin. */
+  /** Whether the ISR is large enough to accept acks=all appends. */
   get isEnough(): boolean {
     return this.#committed.length >= this.effectiveMinIsr;
   }
@@ -172,7 +177,7 @@ export class InSyncReplicas {
     return this.#followers.has(replicaId);
   }
 
-  /** The followers in sync whose logs reach from before this offset up to it; the longest first. */
+  /** Returns the in-sync followers whose logs cover `offset`, by descending log end offset. */
   holdersOf(offset: number): number[] {
     return [...this.#followers]
       .filter(([id]) => this.#committed.includes(id))
@@ -181,12 +186,12 @@ export class InSyncReplicas {
       .map(([id]) => id);
   }
 
-  /** Where a follower's log begins; -1 until it has fetched in this leader epoch. */
+  /** Returns a follower's log start offset, or -1 until it has fetched in this leader epoch. */
   startOffsetOf(replicaId: number): number {
     return this.#followers.get(replicaId)?.startOffset ?? -1;
   }
 
-  /** A follower asks for more, and so says what it has. `leaderEndOffset` is what counts here. */
+  /** Records a follower's fetch. `leaderEndOffset` is the leader's `countedEndOffset`. */
   fetched(fetch: FollowerFetch, leaderEndOffset: number): void {
     const follower = this.#followers.get(fetch.replicaId);
     if (follower === undefined) return;
@@ -194,7 +199,8 @@ export class InSyncReplicas {
     follower.keepsUp = brokerEpoch === follower.brokerEpoch && offset >= follower.leaderEndOffset;
     if (offset >= leaderEndOffset) follower.caughtUpMs = Math.max(follower.caughtUpMs, nowMs);
     else if (offset >= follower.leaderEndOffset) {
-      // It has what the leader had at its last fetch: it was caught up then.
+      // The follower has reached the leader's end offset of its previous fetch, so it was caught up
+      // then.
       follower.caughtUpMs = Math.max(follower.caughtUpMs, follower.fetchedMs);
     }
     follower.endOffset = offset;
@@ -206,14 +212,17 @@ export class InSyncReplicas {
     follower.leaderEndOffset = leaderEndOffset;
   }
 
-  /** Whether each follower that counts has sent a Fetch after this time: none led by then. */
+  /**
+   * Returns whether every follower that the high watermark waits for has fetched after `timeMs`. If
+   * so, none of them had become the leader by then.
+   */
   allFollowAfter(timeMs: number): boolean {
     return [...this.#followers].every(
       ([id, { receivedMs }]) => receivedMs > timeMs || !this.counts(id),
     );
   }
 
-  /** How far the high watermark may rise, given the leader's own end; undefined: not at all. */
+  /** Returns the upper bound for the high watermark, or undefined if it must not advance. */
   highWatermark(ownEndOffset: number): number | undefined {
     if (this.#followers.size === 0) return ownEndOffset;
     if (!this.isEnough) return undefined;
@@ -224,7 +233,7 @@ export class InSyncReplicas {
     return lowest < 0 ? undefined : lowest;
   }
 
-  /** The ISR that the controller should write down; undefined when it is right, or asked for. */
+  /** Returns the ISR to propose, or undefined if it is unchanged or a proposal is pending. */
   change(at: LeaderView): readonly WantedReplica[] | undefined {
     this.#noteAwaited(at);
     if (this.#wanted !== undefined) return undefined;
@@ -234,7 +243,8 @@ export class InSyncReplicas {
       const isCaughtUp =
         follower.endOffset === at.leaderEndOffset ||
         at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs;
-      // Below min.insync.replicas the high watermark stands still, so reaching it is not enough.
+      // Below min.insync.replicas the high watermark does not advance, so reaching it is not
+      // enough.
       if (isCaughtUp && (this.#committed.includes(id) || this.#mayJoin(follower, broker, at))) {
         wanted.push({ brokerId: id, brokerEpoch: broker?.epoch ?? -1 });
       }
@@ -246,12 +256,12 @@ export class InSyncReplicas {
     return isSame ? undefined : wanted;
   }
 
-  /** The controller is asked for this ISR. */
+  /** Records that this ISR has been proposed to the controller. */
   asked(wanted: readonly WantedReplica[]): void {
     this.#wanted = wanted;
   }
 
-  /** The controller has refused, and the committed ISR stands. */
+  /** Clears the pending proposal after the controller has rejected it. */
   refused(): void {
     this.#wanted = undefined;
   }
@@ -281,7 +291,7 @@ export class InSyncReplicas {
   }
 }
 
-/** Whether the follower's last fetch came from the present life of an active broker. */
+/** Returns whether the follower's broker is active, and last fetched with its current epoch. */
 function isPresent({ brokerEpoch }: Follower, broker: ReplicaBroker | undefined): boolean {
   return broker?.isActive === true && brokerEpoch === broker.epoch;
 }

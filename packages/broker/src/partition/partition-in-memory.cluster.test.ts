@@ -7,10 +7,10 @@ import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from
 import { Partition } from "./partition.ts";
 import { image } from "./partition-rig.test.ts";
 
-// Goal: a partition whose log is in memory leaves the event loop to others.
-// Method: each response sends the next append in the same turn, as a producer does that is answered
-// at once. An immediate is due before the next answer.
-test("appends in memory that follow on each other are answered in turns of their own", async () => {
+// Goal: a partition with an in-memory log does not starve the event loop.
+// Method: each response callback sends the next append and schedules a `setImmediate`, which must
+// run before the next response.
+test("back-to-back appends to an in-memory log complete in separate event-loop iterations", async () => {
   const partition = await inMemory();
   const seen: string[] = [];
   await new Promise<void>((resolve) => {

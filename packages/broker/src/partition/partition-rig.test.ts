@@ -1,4 +1,4 @@
-// What the tests of a partition share: a replica over a real log, on a disk whose syncs take time.
+// Fixtures for the partition tests: a replica with a real log, on a simulated disk with latency.
 import type { ErrorName } from "@naru/protocol";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import type { LogConfig } from "../log/log.ts";
@@ -6,10 +6,10 @@ import { LogRig, TOPIC_ID } from "../log/log-rig.test.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import { Partition, type AcksAllFlush } from "./partition.ts";
 
-/** How long a sync takes at most; it takes some of it. */
+/** The maximum duration of a sync. Each sync takes a random time up to this. */
 export const SYNC_MS = 10;
 
-/** The outcome of one append; undefined while it is not answered. */
+/** The outcome of one append. `error` is undefined until the append completes. */
 export interface Sent {
   error: ErrorName | undefined;
   offset: number;
@@ -54,12 +54,12 @@ export class PartitionRig {
     const { config = {}, tailBytes = 1_048_576 } = options;
     const rig = await clock.run(LogRig.open({ disk, clock, config, tailBytes }));
     const partition = new PartitionRig(rig, options.flush ?? "disk");
-    // The epoch is noted in a file of its own.
+    // Wait until the leader epoch checkpoint has been written.
     await clock.advance(20 * SYNC_MS);
     return partition;
   }
 
-  /** Appends; the response comes when the turn has ended, or the sync. */
+  /** Appends a batch. The result is filled in after the write or the sync. */
   send(bytes: Uint8Array, acks: -1 | 0 | 1 = -1, onResponse: () => void = () => {}): Sent {
     const sent: Sent = { error: undefined, offset: -1, responses: 0 };
     this.partition.append({
@@ -86,18 +86,18 @@ export class PartitionRig {
     return syncs;
   }
 
-  /** The end of the turn: what was appended is in the file, and no time has passed. */
+  /** Finishes the event-loop iteration, so that appends are written, without advancing time. */
   turn(): Promise<void> {
     return this.clock.settle();
   }
 
-  /** Long enough for every sync. */
+  /** Advances time until all syncs have completed. */
   syncs(): Promise<void> {
     return this.clock.advance(20 * SYNC_MS);
   }
 }
 
-/** Partition 0 as the metadata has it: broker 1 alone, and leading. */
+/** Returns partition metadata in which broker 1 is the leader and only replica by default. */
 export function image(more: Partial<PartitionImage>): PartitionImage {
   return {
     replicas: [1],

@@ -23,11 +23,10 @@ const steps = fc.array(
 
 const flushMessages = fc.constantFrom(Number.MAX_SAFE_INTEGER, 1, 2, 4);
 
-// Goal: whatever comes in whatever order, the invariants of the leader hold.
-// Method: appends of one idempotent producer with any acks, some sent again, with any time between
-// and any flush.messages; after each step the high watermark and the responses are held against
-// what is synced.
-test("no response and no high watermark is ahead of what is durable", async () => {
+// Goal: the leader's invariants hold for any order of events.
+// Method: an idempotent producer appends and retries with random acks, delays and flush.messages.
+// After each step, the high watermark and the responses are checked against the synced offset.
+test("neither acknowledgements nor the high watermark get ahead of the required syncs", async () => {
   await fc.assert(
     fc.asyncProperty(steps, flushMessages, fc.nat(), async (script, messages, seed) => {
       await play(script, await PartitionRig.open({ seed, config: { flushMessages: messages } }));
@@ -42,14 +41,14 @@ async function play(script: readonly Step[], rig: PartitionRig): Promise<void> {
   let highWatermark = 0;
   let sequence = -1;
   const check = (): void => {
-    assert.ok(log.highWatermark >= highWatermark, "the high watermark never goes back");
+    assert.ok(log.highWatermark >= highWatermark, "the high watermark never decreases");
     highWatermark = log.highWatermark;
     for (const { sent, acks, sequence: offset } of all) {
       if (sent.error === undefined) continue;
       assert.deepEqual([sent.error, sent.offset], ["NONE", offset]);
-      assert.ok(isDurable(offset, acks), "answered before its sync");
+      assert.ok(isDurable(offset, acks), "acknowledged before its sync");
     }
-    // The first append with this sequence is the one that may hold the high watermark back.
+    // Only the first append of each sequence number can hold back the high watermark.
     const first = new Map(all.toReversed().map(({ acks, sequence: offset }) => [offset, acks]));
     for (const [offset, acks] of first) {
       if (!isDurable(offset, acks)) assert.ok(log.highWatermark <= offset, "read before its sync");

@@ -4,7 +4,7 @@ import { batch } from "../log/log-rig.test.ts";
 import { PartitionRig, image, type Sent } from "./partition-rig.test.ts";
 
 describe("an append", () => {
-  test("with acks=0 or 1 is answered when it is written, and may be read", async () => {
+  test("with acks=0 or 1 is acknowledged and readable once it is written", async () => {
     const rig = await PartitionRig.open();
     const [none, one] = [rig.send(batch(), 0), rig.send(batch({ records: 2 }), 1)];
     assert.equal(one.error, undefined);
@@ -15,7 +15,7 @@ describe("an append", () => {
     assert.equal(rig.partition.log.syncedEndOffset, 0);
   });
 
-  test("with acks=all is answered, and may be read, when its sync has ended", async () => {
+  test("with acks=all is acknowledged and readable once it is synced", async () => {
     const rig = await PartitionRig.open();
     const sent = rig.send(batch({ records: 3 }));
     await rig.turn();
@@ -27,7 +27,7 @@ describe("an append", () => {
     assert.equal(rig.partition.highWatermark, 3);
   });
 
-  test("with acks=1 cannot be read before the sync of an earlier one with acks=all", async () => {
+  test("with acks=1 is not readable until an earlier acks=all append is synced", async () => {
     const rig = await PartitionRig.open();
     const all = rig.send(batch());
     const one = rig.send(batch(), 1);
@@ -39,7 +39,7 @@ describe("an append", () => {
     assert.equal(rig.partition.highWatermark, 2);
   });
 
-  test("that comes during a sync is covered by the next one", async () => {
+  test("that arrives during a sync is covered by the next sync", async () => {
     const rig = await PartitionRig.open();
     const syncs = rig.countSyncs();
     const first = rig.send(batch());
@@ -53,7 +53,7 @@ describe("an append", () => {
     assert.equal(syncs.count, 2);
   });
 
-  test("in the callback of another asks for its sync once it is written", async () => {
+  test("made from another append's callback gets its own sync", async () => {
     const rig = await PartitionRig.open();
     const syncs = rig.countSyncs();
     let second: Sent | undefined;
@@ -74,7 +74,7 @@ describe("an append", () => {
     assert.equal(rig.partition.log.syncedEndOffset, 0);
   });
 
-  test("that the log refuses is answered at once", async () => {
+  test("that the log rejects fails immediately", async () => {
     const rig = await PartitionRig.open();
     const damaged = batch();
     damaged[damaged.length - 1]! ^= 1;
@@ -82,7 +82,7 @@ describe("an append", () => {
     assert.equal(rig.partition.log.logEndOffset, 0);
   });
 
-  test("stops the broker when the log cannot be read", async () => {
+  test("reports a disk failure when the log cannot be read", async () => {
     const rig = await PartitionRig.open({ config: { segmentMs: 1 } });
     rig.send(batch({ timestamp: 1_000 }));
     await rig.syncs();
@@ -95,10 +95,10 @@ describe("an append", () => {
   });
 });
 
-describe("a batch that is sent again", () => {
+describe("a retried batch", () => {
   const again = (): Uint8Array => batch({ producerId: 7, sequence: 0 });
 
-  test("is known among the last five, though a snapshot holds only the last one", async () => {
+  test("is detected among the last five, although a snapshot stores only the last one", async () => {
     const rig = await PartitionRig.open({ config: { segmentBytes: 1_000 }, tailBytes: 0 });
     const own = (sequence: number, records = 2): Uint8Array =>
       batch({ producerId: 7, sequence, records });
@@ -109,7 +109,7 @@ describe("a batch that is sent again", () => {
     }
     rig.send(batch({ valueBytes: 800 }));
     await rig.syncs();
-    // A truncation reads the producers from the snapshot of the last roll, as a start does.
+    // Truncation reloads producer state from the last roll's snapshot, as a restart does.
     await rig.clock.run(rig.partition.log.truncateTo(300));
     const sent = [own(0), own(2), own(4, 1), own(8), own(10), own(12)];
     const outcomes = [];
@@ -135,7 +135,7 @@ describe("a batch that is sent again", () => {
     assert.deepEqual([second.error, second.offset], ["NONE", 0]);
   });
 
-  test("in the same turn is answered with the first", async () => {
+  test("in the same event-loop iteration is acknowledged together with the original", async () => {
     const rig = await PartitionRig.open();
     const [first, second] = [rig.send(again()), rig.send(again())];
     await rig.syncs();
@@ -144,9 +144,9 @@ describe("a batch that is sent again", () => {
     assert.equal(rig.partition.log.logEndOffset, 1);
   });
 
-  test("does not hold up another batch that waits", async () => {
-    // 1. The first is being synced. 2. Another is written. 3. The first comes again.
-    // 4. The sync of the first ends: the other still needs one.
+  test("does not block another batch that is waiting for a sync", async () => {
+    // The original is being synced when another batch is written, and then the retry arrives. When
+    // the first sync completes, the other batch still needs a sync of its own.
     const rig = await PartitionRig.open();
     rig.send(again());
     await rig.turn();
@@ -159,7 +159,7 @@ describe("a batch that is sent again", () => {
     assert.equal(rig.partition.highWatermark, 2);
   });
 
-  test("with acks=all when the first had acks=1 waits for a sync of its own", async () => {
+  test("with acks=all triggers a sync if the original had acks=1", async () => {
     const rig = await PartitionRig.open();
     rig.send(again(), 1);
     await rig.turn();
@@ -172,7 +172,7 @@ describe("a batch that is sent again", () => {
     assert.equal(rig.partition.log.syncedEndOffset, 1);
   });
 
-  test("when the first is on the disk is answered at once", async () => {
+  test("is acknowledged immediately if the original is already synced", async () => {
     const rig = await PartitionRig.open();
     rig.send(again());
     await rig.syncs();
@@ -180,8 +180,8 @@ describe("a batch that is sent again", () => {
   });
 });
 
-describe("a disk that is full", () => {
-  test("refuses staged batches, and accepts others once there is room", async () => {
+describe("a full disk", () => {
+  test("fails the staged batches, and appends succeed again once space is available", async () => {
     const rig = await PartitionRig.open();
     rig.send(batch({ text: "kept" }));
     await rig.syncs();
@@ -206,14 +206,14 @@ describe("a disk that is full", () => {
 });
 
 describe("leadership", () => {
-  test("in an older epoch is ignored", async () => {
+  test("with an older leader epoch but a newer partition epoch fails an assertion", async () => {
     const { partition } = await PartitionRig.open();
     partition.become(image({ leaderEpoch: 5, partitionEpoch: 5 }), 1);
     const backwards = image({ leaderEpoch: 4, partitionEpoch: 6 });
     assert.throws(() => partition.become(backwards, 1), { code: "ASSERTION_FAILED" });
   });
 
-  test("that is lost refuses waiting appends", async () => {
+  test("loss fails the pending appends", async () => {
     const rig = await PartitionRig.open();
     rig.send(batch());
     await rig.syncs();
@@ -230,7 +230,7 @@ describe("leadership", () => {
     assert.equal(rig.partition.isLeader, false);
   });
 
-  test("that ends with a controlled shutdown of the only replica answers waiting appends after their sync", async () => {
+  test("loss in a controlled shutdown of the only replica still acknowledges pending appends", async () => {
     const rig = await PartitionRig.open();
     const waiting = rig.send(batch());
     await rig.turn();
@@ -240,7 +240,7 @@ describe("leadership", () => {
     assert.deepEqual(waiting, { error: "NONE", offset: 0, responses: 1 });
   });
 
-  test("metadata with an older partition epoch changes nothing", async () => {
+  test("metadata with an older partition epoch is ignored", async () => {
     const rig = await PartitionRig.open();
     rig.partition.become(image({ leaderEpoch: 4, partitionEpoch: 9 }), 1);
     rig.partition.become(image({ leader: 2, leaderEpoch: 3, partitionEpoch: 8 }), 1);
@@ -248,7 +248,7 @@ describe("leadership", () => {
     assert.equal(rig.partition.leaderEpoch, 4);
   });
 
-  test("an epoch is noted where it begins, also when nothing is appended in it", async () => {
+  test("a leader epoch's start offset is recorded even if nothing is appended in it", async () => {
     const rig = await PartitionRig.open();
     rig.send(batch());
     await rig.syncs();
@@ -261,7 +261,7 @@ describe("leadership", () => {
     assert.deepEqual(log.endOffsetForEpoch(5), { epoch: 5, endOffset: 2 });
   });
 
-  test("retiring refuses waiting appends, and answers none twice", async () => {
+  test("retiring a partition fails each pending append exactly once", async () => {
     const rig = await PartitionRig.open();
     const waiting = rig.send(batch());
     await rig.turn();
@@ -271,14 +271,14 @@ describe("leadership", () => {
     assert.equal(waiting.responses, 1);
   });
 
-  test("too few in-sync replicas refuse an append with acks=all, and no other", async () => {
+  test("too few in-sync replicas reject only acks=all appends", async () => {
     const rig = await PartitionRig.open();
     rig.partition.become(image({ replicas: [1, 2, 3], partitionEpoch: 1 }), 2);
     assert.equal(rig.send(batch()).error, "NOT_ENOUGH_REPLICAS");
     const one = rig.send(batch(), 1);
     await rig.turn();
     assert.equal(one.error, "NONE");
-    // As in Kafka, min.insync.replicas counts as the number of replicas at most.
+    // As in Kafka, min.insync.replicas is capped at the number of replicas.
     rig.partition.become(image({ partitionEpoch: 2 }), 2);
     const alone = rig.send(batch());
     await rig.syncs();
@@ -287,7 +287,7 @@ describe("leadership", () => {
 });
 
 describe("a reader", () => {
-  test("is called when the high watermark moves, with the count of readable bytes", async () => {
+  test("is notified when the high watermark advances, and sees the readable byte count", async () => {
     const rig = await PartitionRig.open();
     const seen: number[] = [];
     const waiter = { progressed: () => seen.push(rig.partition.readableBytes) };
@@ -305,7 +305,7 @@ describe("a reader", () => {
     assert.equal(seen.length, 1);
   });
 
-  test("gets an error when the disk fails, and the broker stops", async () => {
+  test("gets an error when the disk fails, and the failure is reported to the broker", async () => {
     const rig = await PartitionRig.open({ tailBytes: 0 });
     rig.send(batch());
     await rig.syncs();

@@ -18,31 +18,28 @@ import type { ValidatedAppend } from "./validation-queue.ts";
 import type { TopicCounters } from "./topic-counters.ts";
 
 /**
- * When an acks=all append is answered: once it is synced, or, like in Kafka, once it is in the page
+ * When an acks=all append is acknowledged: after fsync, or, as in Kafka, once it is in the page
  * cache.
  */
 export type AcksAllFlush = "disk" | "page-cache";
 
-/**
- * A Fetch that waits for this partition. It is called whenever there is more to read, or the leader
- * changes.
- */
+/** A delayed Fetch on this partition. It is notified of new data and of leadership changes. */
 export interface PartitionWaiter {
   progressed(partition: Partition): void;
 }
 
 /**
- * This broker's replica of one partition: the shell around the rules of leader and follower, and
- * the only gate to its log.
+ * This broker's replica of one partition. It applies the leader and follower rules, and mediates
+ * access to the log.
  *
  * Invariants:
- *   highWatermark <= writtenEndOffset <= logEndOffset
- *   with followers and flush = "disk", highWatermark <= syncedEndOffset, whatever acks said: else a
- *   leader that loses power could come back without what readers have seen
- *   an acks=all response leaves only when highWatermark > its last offset and, with flush = "disk",
- *   syncedEndOffset > its last offset, also for a duplicate
- *   fewer than flush.messages records are answered and not synced, whatever their acks
- *   highWatermark <= baseOffset of the first batch that waits for a sync
+ *   - highWatermark <= writtenEndOffset <= logEndOffset
+ *   - with followers and flush = "disk", highWatermark <= syncedEndOffset for any acks, so that a
+ *     leader cannot lose records in a power loss that consumers have already read
+ *   - an acks=all append, even a duplicate, is acknowledged only when highWatermark > its last
+ *     offset and, with flush = "disk", syncedEndOffset > its last offset
+ *   - fewer than flush.messages records are acknowledged but unsynced, for any acks
+ *   - highWatermark <= baseOffset of the first batch that is waiting for a sync
  */
 export class Partition {
   readonly topic: string;
@@ -56,16 +53,16 @@ export class Partition {
   partitionEpoch = -1;
   isr: readonly number[] = [];
   replicas: readonly number[] = [];
-  /** Replicas that their brokers have taken offline. They do not join the ISR. */
+  /** Replicas that their brokers have taken offline. They cannot join the ISR. */
   lostReplicas: readonly number[] = [];
-  /** What the leader knows of the followers. */
+  /** The leader's state for the followers and the ISR. */
   readonly inSync: InSyncReplicas;
   /**
-   * The approximate number of bytes below the high watermark, from which a waiting Fetch learns how
-   * many arrived.
+   * An approximate running total of the bytes below the high watermark. A delayed Fetch uses its
+   * increase to check `minBytes`.
    */
   readableBytes = 0;
-  /** The same up to the end of the log, for followers. */
+  /** A running total of the appended bytes, which delayed follower fetches use instead. */
   appendedBytes = 0;
   readonly #clock: Clock;
   readonly #nodeId: number;
@@ -104,7 +101,7 @@ export class Partition {
     return this.leaderId === this.#nodeId;
   }
 
-  /** Whether another broker leads it now. */
+  /** Whether another broker is the leader. */
   get isFollower(): boolean {
     return this.leaderId >= 0 && !this.isLeader;
   }
@@ -117,7 +114,10 @@ export class Partition {
     return this.log.highWatermark;
   }
 
-  /** The end for readers: the high watermark, or with read_committed the last stable offset. */
+  /**
+   * Returns a consumer's end offset: the high watermark, or the last stable offset for
+   * read_committed.
+   */
   endFor(isolation: "read_uncommitted" | "read_committed"): number {
     return isolation === "read_committed" ? this.log.lastStableOffset : this.log.highWatermark;
   }
@@ -126,7 +126,7 @@ export class Partition {
   become(image: PartitionImage, minInsyncReplicas: number): void {
     if (image.partitionEpoch < this.partitionEpoch) return;
     const { leaderEpoch } = image;
-    // AlterPartition's answer may have come first, and the next change may be under way already.
+    // The AlterPartition response may have arrived first, and the next change may be in flight.
     const isKnown = image.partitionEpoch === this.partitionEpoch && this.inSync.isChanging;
     const isNewEpoch = leaderEpoch > this.leaderEpoch;
     assert(
@@ -143,7 +143,7 @@ export class Partition {
     this.inSync.setAdding(image);
     if (this.isLeader) {
       const startOffset = this.log.logEndOffset;
-      // Like Kafka, also an epoch without records is noted, because followers ask for its end.
+      // Like Kafka, record the epoch even before it has records, because followers request its end.
       if (isNewEpoch) this.log.assignEpochStart(this.leaderEpoch, startOffset);
       const epoch = isNewEpoch ? { startOffset, nowMs: this.#clock.monotonicMs() } : undefined;
       if (isNewEpoch || !isKnown) this.inSync.take(image, epoch);
@@ -155,7 +155,10 @@ export class Partition {
     this.#notify();
   }
 
-  /** A replica outside the ISR would keep deleted and aborted records if it missed their end. */
+  /**
+   * Keeps tombstones and markers while a replica is outside the ISR. If it missed them, it would
+   * retain deleted and aborted records.
+   */
   #setIsr(isr: readonly number[]): void {
     this.isr = isr;
     this.log.keepsTombstones = this.replicas.some((id) => !isr.includes(id));
@@ -166,7 +169,7 @@ export class Partition {
     this.#advance();
   }
 
-  /** A follower has fetched: what all have may be more now, or it may be in sync again. */
+  /** Records a follower's fetch, which may advance the high watermark or expand the ISR. */
   followerFetched(fetch: FollowerFetch): void {
     this.inSync.fetched(fetch, this.countedEndOffset);
     // Most partitions of a fetch are idle, and their high watermark cannot rise.
@@ -174,9 +177,9 @@ export class Partition {
     if (!this.isr.includes(fetch.replicaId)) this.#onCaughtUp(this);
   }
 
-  /** The controller has written down this ISR. */
+  /** Applies an ISR that the controller has committed. */
   isrChanged(change: { readonly isr: readonly number[]; readonly partitionEpoch: number }): void {
-    // The metadata may have been faster.
+    // The metadata update may have arrived first.
     if (change.partitionEpoch <= this.partitionEpoch) return;
     this.partitionEpoch = change.partitionEpoch;
     this.#setIsr(change.isr);
@@ -184,20 +187,23 @@ export class Partition {
     this.#advance();
   }
 
-  /** The high watermark may wait for other followers than before. */
+  /**
+   * Recomputes the high watermark after an ISR evaluation, which may change the followers it waits
+   * for.
+   */
   followersJudged(): void {
     this.#advance();
   }
 
-  /** The controller did not change the ISR. */
+  /** Handles the controller's rejection of an ISR change. */
   isrRefused(): void {
     this.inSync.refused();
     this.#advance();
   }
 
   /**
-   * Appends one batch as the leader; `request.done` is called once, before or after this returns.
-   * With acks=all it is refused when too few replicas are in sync.
+   * Appends one batch as the leader. `request.done` is called exactly once, possibly synchronously.
+   * An acks=all append is rejected if too few replicas are in sync.
    */
   append(request: AppendRequest): void {
     assert(this.isLeader, `${this.topic}-${this.index} appends only where it leads`);
@@ -231,15 +237,15 @@ export class Partition {
     waits = syncOffset > syncedEndOffset || (needsAll && result.lastOffset >= highWatermark);
     if (waits) {
       this.#pending.add(result, syncOffset, (error, appended) => request.done(error, appended));
-      // A duplicate waits until the first append is synced. With acks=1 no sync has begun, so it
-      // begins here.
+      // A duplicate waits until the original is synced. If the original had acks=1, no sync has
+      // been requested yet.
       if (result.duplicate) this.#syncIfNeeded();
     } else if (result.duplicate) request.done("NONE", result);
   }
 
   /**
-   * Appends what the leader has sent, as it is, and takes over its high watermark and log start.
-   * Resolves when the records count: when they are synced, or with the page cache, written.
+   * Appends batches fetched from the leader, and adopts its high watermark and log start offset.
+   * Resolves when the records are synced, or with flush = "page-cache", written.
    */
   async appendAsFollower(records: Uint8Array, leader: LeaderOffsets): Promise<ErrorName> {
     if (records.length > 0) {
@@ -264,7 +270,8 @@ export class Partition {
   }
 
   /**
-   * Reads for a Fetch. When the disk cannot be read, this throws or rejects, and the broker stops.
+   * Reads from the log for a Fetch. On a disk error, it throws or rejects and the broker shuts
+   * down.
    */
   read(options: ReadOptions): ReadResult | Promise<ReadResult> {
     try {
@@ -276,7 +283,7 @@ export class Partition {
     }
   }
 
-  /** The aborted transactions in a range of offsets. Fails like `read`. */
+  /** Returns the aborted transactions in an offset range. Handles errors like `read`. */
   abortedTransactions(startOffset: number, endOffset: number): AbortedTransactionView[] {
     try {
       return this.log.abortedTransactions(startOffset, endOffset);
@@ -285,7 +292,7 @@ export class Partition {
     }
   }
 
-  /** Runs a search in the log for an offset. Fails like `read`. */
+  /** Runs an offset lookup on the log. Handles errors like `read`. */
   async lookUp<Found>(find: (log: Log) => Promise<Found>): Promise<Found> {
     try {
       return await find(this.log);
@@ -294,13 +301,15 @@ export class Partition {
     }
   }
 
-  /** The error that a request gets for an exception of `read` or `lookUp`. */
+  /** Maps an exception from `read` or `lookUp` to a protocol error. */
   errorOf(exception: unknown): ErrorName {
     if (!this.isLeader) return "NOT_LEADER_OR_FOLLOWER";
     return isDiskError(exception) ? "KAFKA_STORAGE_ERROR" : "UNKNOWN_SERVER_ERROR";
   }
 
-  /** Resolves when the high watermark has reached this offset, or this broker leads no more. */
+  /**
+   * Resolves when the high watermark reaches `offset`, or when this broker stops being the leader.
+   */
   highWatermarkAt(offset: number): Promise<void> {
     const isThere = (): boolean => this.highWatermark >= offset || !this.isLeader;
     if (isThere()) return Promise.resolve();
@@ -347,8 +356,7 @@ export class Partition {
         onWritten,
       });
     } catch (error) {
-      // A failed write is reported by `onWritten`. Here the append had to read the log, and could
-      // not.
+      // Write errors are reported through `onWritten`, so a disk error here comes from a read.
       if (!isDiskError(error)) throw error;
       this.#onDiskFailure(error);
       return refusedAppend({ error: "KAFKA_STORAGE_ERROR" }, this.log.logStartOffset);
@@ -363,28 +371,28 @@ export class Partition {
     this.#wentOn();
   }
 
-  /** The log has more than before. */
+  /** Called after an append has been written. */
   #wentOn(): void {
     this.#syncIfNeeded();
     this.#advance();
-    // Followers read beyond the high watermark.
+    // Wake follower fetches, which read beyond the high watermark.
     if (!this.inSync.isAlone) this.#notify();
   }
 
   /**
-   * The partition has no leader and this is its only replica in sync: so it is after a controlled
-   * shutdown. Appended batches are kept, so waiting appends succeed, and their producers do not
-   * send them again.
+   * Whether the partition has no leader and this is its only in-sync replica, as after a controlled
+   * shutdown. Appended batches cannot be truncated then, so pending appends may succeed, and
+   * producers need not retry them.
    */
   get #isLastHolder(): boolean {
     return this.leaderId === -1 && this.isr.length === 1 && this.isr[0] === this.#nodeId;
   }
 
-  /** How far the log must be synced before an append that ends with `lastOffset` is answered. */
+  /** Returns the offset up to which the log must be synced before an append is acknowledged. */
   #syncOffsetOf(lastOffset: number, needsAll: boolean): number {
     const endOffset = lastOffset + 1;
     if (needsAll && this.#flush === "disk") return endOffset;
-    // With flush.messages=1 all of it, with 10 all but the last 9 records.
+    // Up to flush.messages - 1 records may remain unsynced.
     return endOffset - (this.log.config.flushMessages - 1);
   }
 
@@ -403,26 +411,28 @@ export class Partition {
     this.#syncIfNeeded();
   };
 
-  /** With followers, only what is synced counts, unless the page cache is enough. */
+  /** Whether the high watermark is limited to synced records: with followers and flush = "disk". */
   get #countsSynced(): boolean {
     return this.#flush === "disk" && this.isLeader && !this.inSync.isAlone;
   }
 
-  /** Whether a follower may tell its leader that it has its whole log. */
+  /** Whether the whole log is durable enough for a follower to report it in its next fetch. */
   get isAllCounted(): boolean {
     const { syncedEndOffset, writtenEndOffset, logEndOffset } = this.log;
-    // flush.messages binds followers, too: any of them may lead after a power cut.
+    // flush.messages also applies to followers, because any of them may lead after a power loss.
     const syncOffset = this.#syncOffsetOf(logEndOffset - 1, true);
     return writtenEndOffset >= logEndOffset && syncedEndOffset >= syncOffset;
   }
 
-  /** How far this replica has everything, by what counts here. */
+  /**
+   * This replica's end offset for the high watermark and ISR. Excludes records that await a sync.
+   */
   get countedEndOffset(): number {
     const end = this.#pending.barrier(this.log);
     return this.#countsSynced ? Math.min(end, this.log.syncedEndOffset) : end;
   }
 
-  /** Raises the high watermark as far as the rules allow, and answers the appends below it. */
+  /** Advances the high watermark as far as possible, and acknowledges the appends below it. */
   #advance(): void {
     if (!this.isLeader && !this.#isLastHolder) return;
     const before = this.log.highWatermark;
@@ -436,7 +446,7 @@ export class Partition {
     if (limit > before) this.#notify();
   }
 
-  /** Exact when the high watermark is the end of the log, and estimated otherwise. */
+  /** Updates `readableBytes`. Exact if `to` is the log end offset, and estimated otherwise. */
   #countReadable(from: number, to: number): void {
     const hiddenBytes = this.appendedBytes - this.readableBytes;
     const share = (to - from) / (this.log.logEndOffset - from);
@@ -444,7 +454,7 @@ export class Partition {
   }
 
   #readFailed(error: unknown): never {
-    // A reader may still use a removed replica or a removed segment, which is closed then.
+    // CLOSED is not a disk failure. A read may overlap the removal of a replica or segment.
     const isFailure = isDiskError(error) && error.code !== "CLOSED";
     if (this.isLeader && isFailure) this.#onDiskFailure(error);
     throw error;
@@ -455,7 +465,7 @@ export class Partition {
   }
 }
 
-/** What a leader tells its followers beside the records. */
+/** The leader's offsets in a Fetch response to a follower. */
 export interface LeaderOffsets {
   readonly highWatermark: number;
   readonly logStartOffset: number;
@@ -470,8 +480,10 @@ export interface PartitionOptions {
   readonly nodeId: number;
   readonly acksAllFlush: AcksAllFlush;
   readonly counters?: TopicCounters | undefined;
-  /** The disk cannot be read. The broker stops, because an empty response would be wrong. */
+  /**
+   * Called on a read error. The broker must shut down, because an empty response would be wrong.
+   */
   onDiskFailure(error: unknown): void;
-  /** A follower that is not in sync has fetched: it may be let in. */
+  /** Called when a follower outside the ISR has fetched, and may be eligible to join. */
   onCaughtUp?(partition: Partition): void;
 }

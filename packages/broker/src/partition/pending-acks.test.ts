@@ -17,8 +17,8 @@ function appended(firstOffset: number, lastOffset: number): AppendResult {
   };
 }
 
-describe("appends that wait for other replicas or a sync", () => {
-  test("the high watermark stops before the first that is not synced", () => {
+describe("PendingAcks", () => {
+  test("the high watermark is limited to the base offset of the first unsynced append", () => {
     const acks = new PendingAcks();
     acks.add(appended(10, 14), 15, () => {});
     acks.add(appended(20, 24), 25, () => {});
@@ -27,7 +27,7 @@ describe("appends that wait for other replicas or a sync", () => {
     assert.equal(acks.barrier({ syncedEndOffset: 25, writtenEndOffset: 30 }), 30);
   });
 
-  test("staged batches do not ask for a sync", () => {
+  test("staged batches do not need a sync until they are written", () => {
     const acks = new PendingAcks();
     acks.add(appended(10, 14), 15, () => {});
     acks.add(appended(15, 19), 20, () => {});
@@ -36,13 +36,13 @@ describe("appends that wait for other replicas or a sync", () => {
     assert.equal(acks.needSync({ syncedEndOffset: 15, writtenEndOffset: 15 }), false);
   });
 
-  test("the high watermark never passes what is written", () => {
+  test("the high watermark is limited to the written end offset", () => {
     const acks = new PendingAcks();
     acks.add(appended(10, 14), 15, () => {});
     assert.equal(acks.barrier({ syncedEndOffset: 0, writtenEndOffset: 8 }), 8);
   });
 
-  test("an append is answered once the high watermark has passed its last record", () => {
+  test("an append is acknowledged once the high watermark has passed its last record", () => {
     const acks = new PendingAcks();
     const answered: string[] = [];
     acks.add(appended(0, 4), 5, (error) => answered.push(`first ${error}`));
@@ -55,7 +55,7 @@ describe("appends that wait for other replicas or a sync", () => {
     assert.deepEqual(answered, ["first NONE", "second NONE"]);
   });
 
-  test("an append is answered once the log is synced as far as it asks", () => {
+  test("an append is acknowledged once the log is synced up to its sync offset", () => {
     const acks = new PendingAcks();
     const answered: string[] = [];
     acks.add(appended(0, 4), 3, (error) => answered.push(error));
@@ -65,7 +65,7 @@ describe("appends that wait for other replicas or a sync", () => {
     assert.deepEqual(answered, ["NONE"]);
   });
 
-  test("a batch that did not reach the disk is refused alone and holds nothing back", () => {
+  test("a failed write fails only its own append, which then needs no sync", () => {
     const acks = new PendingAcks();
     const answered: string[] = [];
     acks.add(appended(0, 4), 5, (error) => answered.push(`first ${error}`));
@@ -75,7 +75,7 @@ describe("appends that wait for other replicas or a sync", () => {
     assert.equal(acks.needSync({ syncedEndOffset: 5, writtenEndOffset: 10 }), false);
   });
 
-  test("a broker that is no longer the leader refuses all of them", () => {
+  test("failAll fails every pending append", () => {
     const acks = new PendingAcks();
     const answered: string[] = [];
     acks.add(appended(0, 4), 5, (error) => answered.push(error));

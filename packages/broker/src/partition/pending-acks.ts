@@ -3,7 +3,7 @@ import type { AppendResult } from "../log/log.ts";
 
 type Done = (error: ErrorName, result: AppendResult) => void;
 
-/** The offsets of a log on which the responses depend. */
+/** The log offsets that determine whether an append can be acknowledged. */
 interface DurableOffsets {
   readonly syncedEndOffset: number;
   readonly writtenEndOffset: number;
@@ -13,17 +13,16 @@ interface PendingAck {
   readonly baseOffset: number;
   /** One past the batch's last offset. */
   readonly endOffset: number;
-  /** How far the log must be synced before the batch is answered, and before it can be read. */
+  /** The offset up to which the log must be synced before the batch is acknowledged or readable. */
   readonly syncOffset: number;
   readonly result: AppendResult;
   readonly done: Done;
 }
 
 /**
- * The appends of a partition that wait for their response, oldest first. An acks=all append is
- * answered when the high watermark has passed its last record, and, with
- * `naru.acks.all.flush=disk`, the log is synced beyond it. Waiting appends also limit the high
- * watermark, which may not pass the first of them that is not synced.
+ * A partition's unacknowledged appends, oldest first. An acks=all append is acknowledged when the
+ * high watermark has passed its last record and, with `naru.acks.all.flush=disk`, that record is
+ * synced. The high watermark cannot pass the first append that is still waiting for a sync.
  */
 export class PendingAcks {
   #waiting: PendingAck[] = [];
@@ -31,8 +30,7 @@ export class PendingAcks {
   add(result: AppendResult, syncOffset: number, done: Done): void {
     const { firstOffset: baseOffset, lastOffset } = result;
     const ack = { baseOffset, endOffset: lastOffset + 1, syncOffset, result, done };
-    // Searched from the end: usually the new append comes last, but a duplicate of a waiting batch
-    // does not.
+    // Search from the end, because a new append comes last unless it is a duplicate.
     const before = this.#waiting.findLastIndex((other) => other.baseOffset <= baseOffset);
     if (before === this.#waiting.length - 1) this.#waiting.push(ack);
     else this.#waiting.splice(before + 1, 0, ack);
@@ -47,7 +45,7 @@ export class PendingAcks {
     return false;
   }
 
-  /** The highest possible high watermark, given what is synced and written. */
+  /** Returns the upper bound for the high watermark, given the synced and written offsets. */
   barrier({ syncedEndOffset, writtenEndOffset }: DurableOffsets): number {
     for (const { baseOffset, syncOffset } of this.#waiting) {
       if (syncOffset > syncedEndOffset) return Math.min(baseOffset, writtenEndOffset);
@@ -55,7 +53,7 @@ export class PendingAcks {
     return writtenEndOffset;
   }
 
-  /** Answers the appends that are below the high watermark and synced as far as they have to be. */
+  /** Acknowledges the appends that are below the high watermark and sufficiently synced. */
   complete(highWatermark: number, syncedEndOffset: number): void {
     let passed = 0;
     for (const { endOffset, syncOffset } of this.#waiting) {
@@ -66,7 +64,7 @@ export class PendingAcks {
     for (const ack of this.#waiting.splice(0, passed)) ack.done("NONE", ack.result);
   }
 
-  /** The batch at `baseOffset` did not reach the disk and is not in the log. */
+  /** Fails the append at `baseOffset`, whose write was rolled back. */
   fail(baseOffset: number, error: ErrorName): void {
     const failed = this.#waiting.filter((ack) => ack.baseOffset === baseOffset);
     this.#waiting = this.#waiting.filter((ack) => ack.baseOffset !== baseOffset);

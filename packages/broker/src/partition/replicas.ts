@@ -13,7 +13,7 @@ export class Replicas {
     return this.#byId.get(topicId)?.get(index);
   }
 
-  /** undefined when this broker has no replica of the topic. */
+  /** Returns a topic's name, or undefined if this broker has no replica of the topic. */
   topicNameOf(topicId: string): string | undefined {
     return this.#byId.get(topicId)?.values().next().value?.topic;
   }
@@ -32,7 +32,7 @@ export class Replicas {
     return behind.map(({ topic, index }) => `${topic}-${index}`);
   }
 
-  /** Called when the broker stops serving: fails everything that waits for a partition. */
+  /** Fails all pending appends and fetches. Called when the broker stops serving requests. */
   retireAll(): void {
     for (const partition of this.all()) partition.retire();
   }

@@ -21,7 +21,7 @@ function fetched(rig: PartitionRig, replicaId: number, offset: number): void {
 }
 
 describe("a partition with followers", () => {
-  test("answers acks=all when every replica in sync has the records", async () => {
+  test("acknowledges acks=all when every in-sync replica has the records", async () => {
     const rig = await leader();
     const sent = rig.send(batch());
     await rig.syncs();
@@ -33,7 +33,7 @@ describe("a partition with followers", () => {
     assert.equal(rig.partition.highWatermark, 1);
   });
 
-  test("shows no record that its own disk could lose, whatever acks was", async () => {
+  test("does not expose a record before the leader has synced it, even with acks=1", async () => {
     const rig = await leader();
     const sent = rig.send(batch(), 1);
     await rig.turn();
@@ -45,7 +45,7 @@ describe("a partition with followers", () => {
     assert.equal(rig.partition.highWatermark, 1);
   });
 
-  test("with the page cache counts what is written, as Kafka does", async () => {
+  test("with flush=page-cache, advances the high watermark without a sync, as Kafka does", async () => {
     const rig = await leader("page-cache");
     rig.send(batch(), 1);
     await rig.turn();
@@ -54,7 +54,7 @@ describe("a partition with followers", () => {
     assert.equal(rig.partition.highWatermark, 1);
   });
 
-  test("goes on without a follower that has left the ISR", async () => {
+  test("stops waiting for a follower that has left the ISR", async () => {
     const rig = await leader();
     const sent = rig.send(batch());
     await rig.syncs();
@@ -66,7 +66,7 @@ describe("a partition with followers", () => {
     assert.equal(sent.error, "NONE");
   });
 
-  test("keeps what waits while too few are in sync, and the high watermark stands", async () => {
+  test("below min.insync.replicas, keeps appends pending and does not advance the high watermark", async () => {
     const rig = await leader();
     const sent = rig.send(batch());
     await rig.syncs();
@@ -79,7 +79,7 @@ describe("a partition with followers", () => {
     assert.equal(rig.send(batch()).error, "NOT_ENOUGH_REPLICAS");
   });
 
-  test("wakes followers by what is written, not by the high watermark", async () => {
+  test("wakes follower fetches on a write, without waiting for the high watermark", async () => {
     const rig = await leader();
     const seen: number[] = [];
     rig.partition.addWaiter({ progressed: ({ appendedBytes }) => seen.push(appendedBytes) });

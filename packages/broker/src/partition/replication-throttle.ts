@@ -1,18 +1,19 @@
 /**
- * The rate at which one broker sends, or fetches, the replicas that topics list as throttled
- * (KIP-73). A token bucket:
+ * Limits the rate at which a broker sends or fetches throttled replicas (KIP-73), using a token
+ * bucket.
  *
- *   - The balance grows by the rate, up to the bytes of one sample. A replica that catches up gets
- *     bytes while the balance is positive. A batch is never split, so the balance can go negative.
- *   - A replica in sync is never held back. Its bytes count, as in Kafka, and are forgotten after
- *     all samples of the window.
+ * - The balance grows at the configured rate, up to one sample's worth of bytes. A replica that is
+ *   catching up may transfer data while the balance is positive. Batches are never split, so the
+ *   balance can become negative.
+ * - An in-sync replica is never throttled. As in Kafka, its bytes still count, but for no longer
+ *   than the quota window.
  */
 import type { Clock } from "@naru/runtime";
 
 export interface ThrottleOptions {
   readonly clock: Clock;
   readonly nodeId: number;
-  /** `leader.` or `follower.replication.throttled.rate`, in bytes a second. */
+  /** `leader.` or `follower.replication.throttled.rate`, in bytes per second. */
   readonly rate: () => number;
   /** A topic's `leader.` or `follower.replication.throttled.replicas`. */
   readonly replicasOf: (topic: string) => readonly string[];
@@ -22,7 +23,10 @@ export interface ThrottleOptions {
 
 export class ReplicationThrottle {
   readonly #options: ThrottleOptions;
-  /** A list has an entry for each replica that moves, and is searched at each fetch. */
+  /**
+   * Caches each list as a set, because it has an entry per moving replica and is searched per
+   * fetch.
+   */
   readonly #sets = new WeakMap<readonly string[], ReadonlySet<string>>();
   #balanceBytes = 0;
   #filledMs: number;
@@ -42,13 +46,13 @@ export class ReplicationThrottle {
     return listed.has("*") || listed.has(`${index}:${nodeId}`);
   }
 
-  /** The bytes that replicas which catch up may get now; 0 when they must wait. */
+  /** Returns the bytes that replicas outside the ISR may transfer now, or 0 if they must wait. */
   allowedBytes(): number {
     this.#fill();
     return Math.max(0, Math.floor(this.#balanceBytes));
   }
 
-  /** Counts bytes of covered replicas that were sent or fetched. */
+  /** Records bytes that were sent or fetched for throttled replicas. */
   count(bytes: number, { isInSync }: { readonly isInSync: boolean }): void {
     if (bytes === 0) return;
     this.#fill();

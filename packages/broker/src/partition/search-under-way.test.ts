@@ -6,7 +6,7 @@ import { PartitionRig, SYNC_MS } from "./partition-rig.test.ts";
 
 const BATCH_COUNT = 10;
 
-/** A search by timestamp that has to read a rolled segment of several chunks. */
+/** Starts a timestamp lookup that needs several reads of a rolled segment. */
 async function searching(): Promise<{ rig: PartitionRig; search: Promise<unknown> }> {
   const config = { indexIntervalBytes: 2 ** 30, retentionMs: 1, fileDeleteDelayMs: 0 };
   const rig = await PartitionRig.open({ config });
@@ -21,7 +21,7 @@ async function searching(): Promise<{ rig: PartitionRig; search: Promise<unknown
   return { rig, search };
 }
 
-test("a search in a segment that is deleted meanwhile fails, and the broker goes on", async () => {
+test("a lookup fails without a disk failure if its segment is deleted while it runs", async () => {
   const { rig, search } = await searching();
   const rejected = assert.rejects(search, { code: "CLOSED" });
   const { clock, partition, failures } = rig;
@@ -30,7 +30,7 @@ test("a search in a segment that is deleted meanwhile fails, and the broker goes
   assert.deepEqual(failures, []);
 });
 
-test("a search in a log that is closed meanwhile opens no file again", async () => {
+test("a lookup does not reopen files if its log is closed while it runs", async () => {
   const { rig, search } = await searching();
   const rejected = assert.rejects(search, { code: "CLOSED" });
   await rig.clock.run(rig.partition.log.close({ clean: false }));

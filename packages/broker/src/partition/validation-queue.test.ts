@@ -7,7 +7,7 @@ import { SimulatedRandom } from "@naru/runtime/simulated";
 import { pairs } from "../log/cleaner/cleaner-rig.test.ts";
 import { PartitionRig, image } from "./partition-rig.test.ts";
 
-/** More than 256 KiB also when compressed. */
+/** Builds a batch that exceeds 256 KiB even when compressed. */
 function largeBatch(key: string | null, sequence = 0): Uint8Array {
   const value = new SimulatedRandom("noise").bytes(new Uint8Array(600_000));
   return pairs([[key, Buffer.from(value).toString("latin1")]], {
@@ -24,7 +24,7 @@ const small = (sequence: number): Uint8Array =>
 const config = { cleanupCompact: true, cleanupDelete: false } as const;
 
 suite("a large compressed batch for a compacted topic", () => {
-  test("is decompressed on a thread, and later batches wait behind it", async () => {
+  test("is decompressed on a worker thread, and later batches queue behind it", async () => {
     const rig = await PartitionRig.open({ config });
     const first = rig.send(largeBatch("k", 0), 1);
     const second = rig.send(small(1), 1);
@@ -38,7 +38,7 @@ suite("a large compressed batch for a compacted topic", () => {
     assert.equal(third.error, "NONE");
   });
 
-  test("is refused when a record has no key, and later batches are appended", async () => {
+  test("is rejected if a record has no key, and later batches are still appended", async () => {
     const rig = await PartitionRig.open({ config });
     const refused = rig.send(largeBatch(null), 1);
     const next = rig.send(small(0), 1);
@@ -47,9 +47,9 @@ suite("a large compressed batch for a compacted topic", () => {
     assert.deepEqual([refused.responses, next.responses], [1, 1]);
   });
 
-  test("may be overwritten by its sender once it is taken", async () => {
+  test("is copied, so that the caller can reuse its buffer", async () => {
     const rig = await PartitionRig.open({ config });
-    // As requests bring it: a Buffer, whose slice() is a view.
+    // Use a Buffer, as requests do. Its `slice` returns a view, not a copy.
     const bytes = Buffer.from(largeBatch("k"));
     const sent = rig.send(bytes, 1);
     bytes.fill(0);
@@ -57,7 +57,7 @@ suite("a large compressed batch for a compacted topic", () => {
     assert.equal(sent.error, "NONE");
   });
 
-  test("is refused when another broker has become the leader", async () => {
+  test("is rejected if leadership moves during validation", async () => {
     const rig = await PartitionRig.open({ config });
     const sent = rig.send(largeBatch("k"), 1);
     rig.partition.become(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
@@ -65,7 +65,7 @@ suite("a large compressed batch for a compacted topic", () => {
     assert.deepEqual([sent.error, sent.responses], ["NOT_LEADER_OR_FOLLOWER", 1]);
   });
 
-  test("is refused with a retriable error when too many batches wait", async () => {
+  test("is rejected with a retriable error when the queue is full", async () => {
     const rig = await PartitionRig.open({ config });
     const bytes = largeBatch("k");
     const sent = Array.from({ length: Math.ceil(67_108_864 / bytes.length) }, () =>
@@ -80,7 +80,7 @@ suite("a large batch for a topic with a compression.type", () => {
   const words = Array.from({ length: 20_000 }, (_, index) => `${index} `).join("");
   const large = pairs([["k", words]], { producerId: 1, baseSequence: 0, timestamp: -1 });
 
-  test("is compressed on a thread, and later batches wait behind it", async () => {
+  test("is compressed on a worker thread, and later batches queue behind it", async () => {
     const rig = await PartitionRig.open({ config: { compression: { type: "gzip" } } });
     const first = rig.send(large, 1);
     const second = rig.send(small(1), 1);
@@ -88,12 +88,12 @@ suite("a large batch for a topic with a compression.type", () => {
     assert.deepEqual([first.responses, second.responses], [0, 0]);
     await rig.clock.advance(100);
     assert.deepEqual([first.offset, second.offset], [0, 1]);
-    // A waiting Fetch counts the bytes as they are stored, not as they were produced.
+    // A delayed Fetch counts the stored bytes, not the produced bytes.
     assert.equal(rig.partition.readableBytes, rig.partition.log.sizeBytes);
     assert.ok(rig.partition.readableBytes < large.length);
   });
 
-  test("has the time of its append, not that of its compression", async () => {
+  test("gets its LogAppendTime when it is appended, not when it is compressed", async () => {
     const config = {
       compression: { type: "gzip" },
       messageTimestampType: "LogAppendTime",
@@ -112,7 +112,7 @@ suite("a large batch for a topic with a compression.type", () => {
     assert.equal(times[0], times[1]);
   });
 
-  test("is appended at once in the codec of the topic, or where producers decide", async () => {
+  test("is appended immediately if it already has the topic's codec, or with compression.type=producer", async () => {
     for (const type of ["none", undefined] as const) {
       const compression = type === undefined ? undefined : { type };
       const rig = await PartitionRig.open({ config: { compression } });

@@ -3,12 +3,12 @@ import { refusedAppend } from "../log/append-result.ts";
 import type { Log, AppendError, ValidAppend } from "../log/log.ts";
 import type { AppendRequest } from "./append-request.ts";
 
-/** The most bytes of waiting batches. Beyond it a producer gets a retriable error. */
+/** Maximum total size of queued batches. Beyond it, producers get a retriable error. */
 const WAITING_BYTES_MAX = 67_108_864;
 
 export interface ValidatedAppend extends AppendRequest {
   readonly valid?: ValidAppend | undefined;
-  /** The log has been searched for its producer's earlier batches. */
+  /** Whether the producer's earlier batches have already been reloaded for this request. */
   readonly isRecalled?: boolean;
 }
 
@@ -16,16 +16,15 @@ interface Waiting {
   readonly request: ValidatedAppend;
   sizeBytes: number;
   /**
-   * The result of the validation; undefined until it is known. "not-validated" for a batch that
-   * needs no thread, and only waits for earlier ones.
+   * The validation result, or undefined while validation is running. "not-validated" marks a batch
+   * that needs no worker thread and is queued only to preserve order.
    */
   outcome: ValidAppend | AppendError | "not-validated" | undefined;
 }
 
 /**
- * Batches whose checks take too long for the event loop: large ones that have to be opened, or
- * compressed as the topic says. Later batches wait behind them, so that a producer's batches keep
- * their order.
+ * Validates batches on worker threads if decompressing or recompressing them would block the event
+ * loop. Later batches queue behind them, which preserves each producer's order.
  */
 export class ValidationQueue {
   readonly #log: Log;
@@ -38,7 +37,7 @@ export class ValidationQueue {
     this.#append = (request) => options.append(request);
   }
 
-  /** Queues the request. Returns false when it can be appended at once. */
+  /** Queues or rejects the request. Returns false if the caller can append it immediately. */
   delays(request: AppendRequest): boolean {
     const isAlone = this.#waiting.length === 0;
     if (!isAlone && this.#waitingBytes + request.bytes.length > WAITING_BYTES_MAX) {
@@ -50,8 +49,8 @@ export class ValidationQueue {
     const validating = this.#log.validateOffLoop(request.bytes, request);
     if (isAlone && validating === undefined) return false;
     const waiting: Waiting = {
-      // A copy, which slice() of a Buffer is not: the frame is used again once this returns. What a
-      // thread checks comes back from there.
+      // Copy the bytes, because the request buffer is reused after this returns. A batch that goes
+      // to a worker needs no copy here, since the worker returns it.
       request: { ...request, bytes: validating ? EMPTY_BYTES : new Uint8Array(request.bytes) },
       sizeBytes: request.bytes.length,
       outcome: validating === undefined ? "not-validated" : undefined,
@@ -60,15 +59,15 @@ export class ValidationQueue {
     this.#waitingBytes += waiting.sizeBytes;
     validating?.then(
       (outcome) => this.#decided(waiting, outcome),
-      // The threads are gone because the broker is stopping.
+      // The workers have been terminated because the broker is shutting down.
       () => this.#decided(waiting, { error: "NOT_LEADER_OR_FOLLOWER", message: null }),
     );
     return true;
   }
 
   /**
-   * Tries a batch that was out of order again, when the log has been searched for it. Returns false
-   * when it cannot be a duplicate. Later batches do not wait, since this one adds nothing.
+   * Retries an out-of-order batch after reloading its producer's earlier batches. Returns false if
+   * it cannot be a duplicate. Later batches need not wait, because a duplicate appends nothing.
    */
   recalls(request: ValidatedAppend): boolean {
     if (request.isRecalled === true) return false;

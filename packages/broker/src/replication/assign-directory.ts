@@ -2,7 +2,9 @@ import { errorByCode, ProtocolError } from "@naru/protocol";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 
-/** The most partitions that Kafka's controllers take in one AssignReplicasToDirs. */
+/**
+ * Maximum number of partitions that Kafka's controller accepts per AssignReplicasToDirs request.
+ */
 const ASSIGNMENTS_MAX = 2_250;
 
 /** Identifies one of this broker's replicas. */
@@ -12,7 +14,7 @@ export interface ReplicaId {
   readonly partition: number;
 }
 
-/** Reports the directory of replicas to the controller. Rejects unless that was committed. */
+/** Assigns replicas to a log directory at the controller. Rejects if the request fails. */
 export async function assignDirectory(
   controller: Pick<ControllerChannel, "request">,
   broker: { readonly brokerId: number; readonly brokerEpoch: number },

@@ -15,11 +15,11 @@ describe("a follower", () => {
     [3, 60],
   ]);
 
-  test("appends what comes without an error", () => {
+  test("appends the records of a successful response", () => {
     assert.deepEqual(afterFetch(log, { error: "NONE", diverging: undefined }), { kind: "append" });
   });
 
-  test("truncates to the end of the epoch in which both logs agree", () => {
+  test("truncates to the leader's end offset of the diverging epoch", () => {
     const shorter = { epoch: 3, endOffset: 80 };
     assert.deepEqual(afterFetch(log, { error: "NONE", diverging: shorter }), {
       kind: "truncate",
@@ -27,7 +27,7 @@ describe("a follower", () => {
     });
   });
 
-  test("with an epoch that it never had, truncates to where its earlier one ended", () => {
+  test("truncates to the end of its own earlier epoch if it lacks the diverging epoch", () => {
     const other = { epoch: 2, endOffset: 90 };
     assert.deepEqual(afterFetch(log, { error: "NONE", diverging: other }), {
       kind: "truncate",
@@ -35,17 +35,17 @@ describe("a follower", () => {
     });
   });
 
-  test("waits for metadata when the leader is another one", () => {
+  test("waits for new metadata after FENCED_LEADER_EPOCH", () => {
     const error = "FENCED_LEADER_EPOCH";
     assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "wait" });
   });
 
-  test("reports a refusal that no metadata will mend", () => {
+  test("reports an error that new metadata cannot fix", () => {
     const error = "TOPIC_AUTHORIZATION_FAILED";
     assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "report" });
   });
 
-  test("begins anew where the leader's log begins, and is cut to a leader that is shorter", () => {
+  test("after OFFSET_OUT_OF_RANGE, restarts at the leader's log start or truncates to its log end", () => {
     assert.deepEqual(afterFetch(log, { error: "OFFSET_OUT_OF_RANGE", diverging: undefined }), {
       kind: "find-start",
     });

@@ -1,12 +1,13 @@
 /**
- * What a follower does with the leader's answer to its Fetch. Pure: the log is only read.
+ * Decides how a follower handles the leader's Fetch response. The functions do not modify the log.
  *
- * A follower never truncates to the high watermark, which may be behind what it has promised: it
- * finds where its log parts from the leader's by their epochs (KIP-101, KIP-279, KIP-595).
+ * A follower never truncates to its high watermark, which may be behind records that it has
+ * acknowledged. It uses leader epochs to find where its log diverges from the leader's (KIP-101,
+ * KIP-279, KIP-595).
  */
 import type { ErrorName } from "@naru/protocol";
 
-/** A log as far as the rules ask for it. */
+/** The parts of a log that these rules read. */
 export interface FollowedLog {
   readonly logEndOffset: number;
   endOffsetForEpoch(epoch: number): { readonly epoch: number; readonly endOffset: number };
@@ -14,23 +15,25 @@ export interface FollowedLog {
 
 export interface FetchOutcome {
   readonly error: ErrorName;
-  /** The leader's last epoch up to the one that the follower named, and where it ended. */
+  /**
+   * The leader's largest epoch at or below the follower's last fetched epoch, and its end offset.
+   */
   readonly diverging: { readonly epoch: number; readonly endOffset: number } | undefined;
 }
 
 export type FollowerStep =
   /** Append the records. */
   | { readonly kind: "append" }
-  /** Cut the log off, and fetch again from its end. */
+  /** Truncate the log, and fetch again from the new log end offset. */
   | { readonly kind: "truncate"; readonly offset: number }
-  /** The leader does not have the offset: ask it where its log begins and ends. */
+  /** The fetch offset is out of range, so request the leader's log start and end offsets. */
   | { readonly kind: "find-start" }
-  /** New metadata is on its way to this broker or to the leader. */
+  /** Retry later, because this broker or the leader has stale metadata. */
   | { readonly kind: "wait" }
-  /** No metadata will mend this, such as a missing right: the operator must hear of it. */
+  /** Log an error that new metadata cannot fix, such as a missing ACL. */
   | { readonly kind: "report" };
 
-/** A leader answers with these while it and the follower have different metadata. */
+/** Transient errors that occur while the leader and the follower have different metadata. */
 const passingErrors: ReadonlySet<ErrorName> = new Set([
   "NOT_LEADER_OR_FOLLOWER",
   "FENCED_LEADER_EPOCH",
@@ -47,27 +50,28 @@ export function afterFetch(log: FollowedLog, { error, diverging }: FetchOutcome)
   return { kind: "truncate", offset: truncationOffset(log, diverging) };
 }
 
-/** The last offset up to which both logs may be the same. */
+/** Returns the highest offset up to which the two logs may match. */
 function truncationOffset(
   log: FollowedLog,
   leader: { readonly epoch: number; readonly endOffset: number },
 ): number {
   const own = log.endOffsetForEpoch(leader.epoch);
-  // This log has nothing of that epoch: it is compared again by an earlier one.
+  // If this log lacks the leader's epoch, use the end of its earlier epoch. The next fetch compares
+  // again.
   const ends = own.epoch === leader.epoch || own.epoch < 0 ? [leader.endOffset] : [];
   if (own.endOffset >= 0) ends.push(own.endOffset);
   return Math.min(...ends, log.logEndOffset);
 }
 
-/** Where to go on when the leader does not have the follower's end. */
+/** Decides where to resume after OFFSET_OUT_OF_RANGE. */
 export function afterOutOfRange(
   log: Pick<FollowedLog, "logEndOffset">,
   leader: { readonly startOffset: number; readonly endOffset: number },
 ): { readonly kind: "truncate" | "restart"; readonly offset: number } {
-  // The leader's log is shorter: it was elected without having everything.
+  // The leader's log is shorter, so it was elected without having all records.
   if (leader.endOffset < log.logEndOffset) return { kind: "truncate", offset: leader.endOffset };
-  // The leader has deleted what comes next.
+  // The leader has already deleted the records that this follower needs next.
   if (leader.startOffset > log.logEndOffset) return { kind: "restart", offset: leader.startOffset };
-  // The leader has the offset by now: all records stay.
+  // The offset is now in the leader's range, so keep all records.
   return { kind: "truncate", offset: log.logEndOffset };
 }

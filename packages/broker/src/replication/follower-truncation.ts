@@ -12,10 +12,11 @@ export interface FollowerTruncationOptions {
 }
 
 /**
- * Removes records from a follower's log. This is the last defence against a leader that has lost
- * records without noticing: committed records are saved to a file, or not removed at all.
+ * Truncates a follower's log. As a last defence against a leader that has lost records without
+ * detecting it, committed records are saved to a file first. If they do not fit, the log is not
+ * truncated, unless unclean leader election is allowed.
  *
- * Each method resolves to the reason why the log was not changed, or to undefined.
+ * Each method resolves to the reason why the log was not changed, or to undefined on success.
  */
 export class FollowerTruncation {
   readonly #options: FollowerTruncationOptions;
@@ -47,7 +48,7 @@ export class FollowerTruncation {
     return diskProblem ?? problem;
   }
 
-  /** Empties a log whose records the leader has deleted, and begins again at `offset`. */
+  /** Empties a log whose records the leader has deleted, and restarts it at `offset`. */
   restart(partition: Partition, offset: number): Promise<string | undefined> {
     return this.#shorten(partition, 0, () => partition.log.truncateFullyAndStartAt(offset));
   }

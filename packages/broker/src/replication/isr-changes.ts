@@ -24,9 +24,9 @@ interface Asked {
   readonly partitionEpoch: number;
 }
 
-/** How long a request that did not reach the controller waits. Kafka's constant. */
+/** Delay before retrying a failed request. Kafka uses the same value. */
 const RETRY_MS = 50;
-/** The controller has newer metadata, or will have: what is right comes with it. */
+/** After these errors, the proposal stays pending until newer metadata resolves it. */
 const metadataFollows: ReadonlySet<string> = new Set([
   "FENCED_LEADER_EPOCH",
   "INVALID_UPDATE_VERSION",
@@ -37,8 +37,8 @@ const metadataFollows: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Tells the controller who is in sync with the partitions that this broker leads: Kafka's
- * AlterPartitionManager. One request is under way, with all partitions that have changed.
+ * Proposes ISR changes to the controller for the partitions that this broker leads, like Kafka's
+ * AlterPartitionManager. At most one request is in flight, and it batches all changed partitions.
  */
 export class IsrChanges {
   readonly #options: IsrChangesOptions;
@@ -52,13 +52,15 @@ export class IsrChanges {
     this.#lookLater();
   }
 
-  /** A follower has caught up, maybe. */
+  /**
+   * Schedules an ISR evaluation for a partition, for example because a follower may have caught up.
+   */
   mayGrow(partition: Partition): void {
     if (this.#changed.size === 0) this.#options.clock.atEndOfTurn(() => void this.#ask());
     this.#changed.add(partition);
   }
 
-  /** Looks at all partitions that this broker leads. */
+  /** Schedules an ISR evaluation for every replicated partition that this broker leads. */
   lookAtAll(): void {
     for (const partition of this.#options.partitions()) {
       if (partition.isLeader && !partition.inSync.isAlone) this.mayGrow(partition);
@@ -70,7 +72,7 @@ export class IsrChanges {
     this.#timer?.cancel();
   }
 
-  /** As in Kafka, who lags is looked for twice in the time that a replica may lag. */
+  /** As in Kafka, checks for lagging followers twice per replica.lag.time.max.ms. */
   #lookLater(): void {
     const { clock, config } = this.#options;
     this.#timer = scheduleExpiry(clock, config().replicaLagTimeMaxMs / 2, () => {
@@ -117,8 +119,8 @@ export class IsrChanges {
   }
 
   /**
-   * Returns the changes that must be sent again. Without an answer the controller may have let a
-   * replica in, and may elect it: the high watermark goes on waiting for that replica.
+   * Sends the proposals, and returns those to retry. If the response is lost, the controller may
+   * have added a replica and could elect it, so the high watermark keeps waiting for that replica.
    */
   async #send(asked: readonly Asked[]): Promise<readonly Asked[]> {
     const { clock, controller, logger, identity } = this.#options;
@@ -157,7 +159,7 @@ export class IsrChanges {
   }
 }
 
-/** Whether no newer metadata has settled the change. */
+/** Returns whether a proposal is still current, and not superseded by newer metadata. */
 function isOpen({ partition, partitionEpoch }: Asked): boolean {
   return partition.isLeader && partition.partitionEpoch === partitionEpoch;
 }

@@ -14,7 +14,7 @@ export const listOffsetsCall = apiCall(
 );
 export const LATEST = -1;
 export const EARLIEST = -2;
-/** The replica id with which a replica that does not lead answers, too. */
+/** With this replica id, a broker responds to ListOffsets even if it is not the leader. */
 const DEBUGGING_REPLICA_ID = -2;
 
 /** Sends requests to other brokers. */
@@ -26,13 +26,15 @@ export interface BrokerRequests {
   ): Promise<Response>;
 }
 
-/** Returns the end of another broker's replica of a partition that has no leader. */
+/**
+ * Requests the log end offset and last epoch of another broker's replica of a leaderless partition.
+ */
 export async function askLogEnd(
   others: BrokerRequests,
   brokerId: number,
   { topic, index, leaderEpoch }: Partition,
 ): Promise<LogEnd> {
-  // With the current epoch, a replica answers only when it has stopped appending.
+  // With the current leader epoch, a replica responds only after it has stopped appending.
   const asked = { partitionIndex: index, currentLeaderEpoch: leaderEpoch, timestamp: LATEST };
   const { topics } = await others.request(brokerId, listOffsetsCall, {
     replicaId: DEBUGGING_REPLICA_ID,

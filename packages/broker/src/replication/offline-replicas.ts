@@ -37,11 +37,13 @@ export interface OfflineReplicasOptions {
 interface Watched extends ReplicaId {
   /** The partition epoch in which this broker's replica resigned. */
   resignedEpoch?: number | undefined;
-  /** The last warning, which is not repeated. */
+  /** The last logged warning, kept to avoid repeating it. */
   problem?: string;
 }
 
-/** Takes this broker's replicas offline and online again: the shell around offline-rules.ts. */
+/**
+ * Takes this broker's replicas offline and back online, following the rules in offline-rules.ts.
+ */
 export class OfflineReplicas {
   readonly #options: OfflineReplicasOptions;
   readonly #watched = new Map<string, Watched>();
@@ -56,7 +58,7 @@ export class OfflineReplicas {
     this.#options = options;
   }
 
-  /** Call it after each change of the metadata. */
+  /** Must be called after each metadata update. */
   published(delta: MetadataDelta): void {
     const { brokerId } = this.#options.identity();
     for (const { topic, partition, after } of changedPartitions(delta)) {
@@ -67,7 +69,7 @@ export class OfflineReplicas {
     void this.#review();
   }
 
-  /** Leaves the ISR, and with it the leadership, if the other replicas can do without this one. */
+  /** Leaves the ISR and gives up leadership, if enough other replicas remain in sync. */
   resign(replica: ReplicaId, reason: string): void {
     const partition = this.#imageOf(replica);
     if (partition === undefined || !this.#isDispensable(replica, partition)) return;
@@ -80,7 +82,7 @@ export class OfflineReplicas {
       `${reason}. This replica leaves the ISR so that the other replicas can continue. ` +
         "It catches up when the disk accepts writes again.",
     );
-    // The next failed write asks again.
+    // If the request fails, the next failed write retries it.
     this.#assign(LOST_DIRECTORY, [replica]).catch(() => (watched.resignedEpoch = -1));
     this.#reviewLater();
   }
@@ -118,7 +120,7 @@ export class OfflineReplicas {
       this.#isStale = false;
       for (const [key, each] of this.#watched) if (this.#isSettled(each)) this.#watched.delete(key);
       if (this.#watched.size === 0) break;
-      // The next review repeats a request that failed.
+      // The next review retries a failed request.
       await this.#takeSteps([...this.#watched.values()]).catch((error: unknown) =>
         this.#options.logger.debug(`Offline replicas could not be updated. ${messageOf(error)}`),
       );
@@ -158,7 +160,7 @@ export class OfflineReplicas {
     const online = taking("go-online");
     const leaderless = online.filter((each) => this.#imageOf(each)?.leader === -1);
     await this.#assign(this.#options.directoryId, online);
-    // Kafka's controller elects by the directories that a partition had before the request.
+    // Kafka's controller elects based on the directories before the request, so send it again.
     await this.#assign(this.#options.directoryId, leaderless);
     await this.#assign(LOST_DIRECTORY, taking("go-offline"));
     await this.#elect(taking("elect"));
@@ -167,7 +169,7 @@ export class OfflineReplicas {
   async #stepOf(watched: Watched): Promise<OfflineStep> {
     const partition = this.#imageOf(watched)!;
     const own = this.#options.replicas.byId(watched.topicId, watched.partition);
-    // Its log could not be opened yet, or has not applied this metadata.
+    // The log is not open yet, or the replica has not applied this metadata.
     if (own?.leaderEpoch !== partition.leaderEpoch) return "wait";
     const step = offlineStep(partition, {
       brokerId: this.#options.identity().brokerId,

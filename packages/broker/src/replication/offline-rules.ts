@@ -1,15 +1,18 @@
 /**
- * When an offline replica returns, and who leads when the last eligible replica is damaged. Pure.
+ * Pure rules for when an offline replica comes back online, and for electing a leader when the last
+ * eligible replica is corrupt.
  *
- * A broker takes a replica offline by assigning it to Kafka's LOST directory (KIP-858). No
- * controller elects such a replica. It returns once it can no longer be elected by mistake:
+ * A broker takes a replica offline by assigning it to Kafka's LOST directory (KIP-858). The
+ * controller never elects such a replica. It comes back online once it cannot be elected by
+ * mistake:
  *
- *   another replica leads       it is outside the ISR, and joins like any follower
- *   it is intact and eligible   it had only resigned, and the partition needs it
+ *   another replica leads       it is outside the ISR, and rejoins like any follower
+ *   it is intact and eligible   it only resigned, and the partition needs it
  *   no replica is eligible      every broker compares all logs, and the most complete one leads
  *
- * Kafka has no request that elects a given replica: an unclean election takes the first one that is
- * online. So the replicas before the most complete one go offline, and it requests the election.
+ * Kafka has no request to elect a specific replica, and an unclean election picks the first online
+ * one. The replicas that precede the most complete one therefore go offline, and it then requests
+ * the election.
  *
  * Not protected: if the most complete replica fails between its request and the election, a later
  * one in the assignment is elected.
@@ -25,15 +28,15 @@ export interface LogEnd {
 
 export type OfflineStep = "wait" | "go-online" | "go-offline" | "elect";
 
-/** What a broker knows about its own replica. */
+/** The local state of this broker's replica. */
 export interface OwnReplica {
   readonly brokerId: number;
-  /** It went offline because its disk was full or hung, and has lost nothing. */
+  /** Whether it went offline because its disk was full or stalled, without losing any records. */
   readonly hasResigned: boolean;
   readonly isDiskWritable: boolean;
 }
 
-/** Returns the next step for this broker's replica; "compare" calls for `afterComparison`. */
+/** Returns the next step for this broker's replica. After "compare", call `afterComparison`. */
 export function offlineStep(partition: PartitionImage, own: OwnReplica): OfflineStep | "compare" {
   const { leader, isr, elr } = partition;
   const lost = lostReplicas(partition);
@@ -41,8 +44,8 @@ export function offlineStep(partition: PartitionImage, own: OwnReplica): Offline
   if (leader !== NO_LEADER) {
     return isLost && (own.isDiskWritable || !own.hasResigned) ? "go-online" : "wait";
   }
-  // A damaged broker registers as unclean, which removes it from the ELR. Without ELR, the last
-  // member stays in the ISR whatever it has lost.
+  // A broker with a corrupt log registers as unclean, which removes it from the ELR. Without ELR,
+  // the last ISR member stays in the ISR even if it has lost records.
   const isEligible = elr.includes(own.brokerId) || (own.hasResigned && isr.includes(own.brokerId));
   if (isLost && isEligible) return "go-online";
   const isStuck = lost.length > 0 && elr.length === 0 && isr.every((id) => lost.includes(id));
@@ -57,7 +60,7 @@ export function afterComparison(
 ): OfflineStep {
   const lost = lostReplicas(partition);
   const online = ends.filter((end) => !lost.includes(end.brokerId));
-  // Of equal logs, the first one that is online wins.
+  // Among equal logs, the first online replica wins.
   const best = [...online, ...ends].reduce((one, other) => (holdsMore(other, one) ? other : one));
   if (best.brokerId === brokerId) {
     if (lost.includes(brokerId)) return "go-online";
@@ -67,7 +70,7 @@ export function afterComparison(
   return before.some((end) => end.brokerId === brokerId) ? "go-offline" : "wait";
 }
 
-/** The leader of a later epoch had all committed records of the earlier ones. */
+/** Compares by epoch first, because a later epoch's leader had all earlier committed records. */
 function holdsMore(one: LogEnd, other: LogEnd): boolean {
   const isByEpoch = one.epoch !== other.epoch && one.epoch >= 0 && other.epoch >= 0;
   return isByEpoch ? one.epoch > other.epoch : one.offset > other.offset;

@@ -20,23 +20,23 @@ import { EARLIEST, LATEST, listOffsetsCall } from "./log-ends.ts";
 import { ResponseBuffer } from "./response-buffer.ts";
 import type { ThrottledFetches } from "./throttled-fetches.ts";
 
-// From version 15 on a follower names its broker epoch, by which a leader tells its lives apart.
+// From version 15, a follower sends its broker epoch, so that the leader can detect a restart.
 const fetchCall = apiCall(
   { ...apis.Fetch, minVersion: 15 },
   encodeFetchRequest,
   decodeFetchResponse,
 );
-/** How long a replica that its throttle holds back is left out of fetches. */
+/** How long a throttled partition is excluded from fetches. */
 const THROTTLED_MS = 50;
-/** The first rest of a partition after an error. It doubles, up to `replica.fetch.backoff.ms`. */
+/** A partition's initial backoff after an error. It doubles up to `replica.fetch.backoff.ms`. */
 const BACKOFF_MS_MIN = 2;
-/** How long a new partition waits for a Fetch that is under way without it. */
+/** How long a newly added partition waits before an in-flight long poll is interrupted. */
 const INTERRUPT_MS = 2;
 const LOGGED_FAILURES_MAX = 4;
-/** New metadata reaches every broker sooner. After this, the address may be wrong. */
+/** Metadata normally propagates faster than this. A longer mismatch suggests a wrong address. */
 const DISAGREEMENT_MS_MAX = 30_000;
 
-/** Kafka's keys for followers. */
+/** Kafka's `replica.*` settings for followers. */
 export interface FetcherConfig {
   readonly replicaFetchMaxBytes: number;
   readonly replicaFetchMinBytes: number;
@@ -49,7 +49,7 @@ export interface FetcherConfig {
 
 export interface FetcherOptions {
   readonly runtime: Runtime;
-  /** TLS and login of the next connection. */
+  /** Returns the TLS and SASL settings for the next connection. */
   readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
   readonly throttled: ThrottledFetches;
@@ -57,7 +57,7 @@ export interface FetcherOptions {
   readonly leaderId: number;
   readonly config: () => FetcherConfig;
   readonly brokerEpoch: () => number;
-  /** Where the leader is reached now; throws when there is no such address. */
+  /** Returns the leader's current address. Throws if it has none. */
   readonly address: () => BrokerAddress;
   readonly truncation: FollowerTruncation;
 }
@@ -68,18 +68,18 @@ interface Followed {
   backoffMs: number;
   /** Records behind the leader's high watermark, as of the last fetch. */
   lag: number;
-  /** What the log was last told of it, since its last append. */
+  /** The last error that was logged for the partition. Cleared by a successful append. */
   problem?: string | undefined;
-  /** Since when the leader has answered as if it had other metadata. */
+  /** When the leader first returned an error that indicates mismatched metadata. */
   waitingSinceMs?: number | undefined;
-  /** No Fetch has asked for it in this leader epoch. */
+  /** Whether the partition has not yet been in a Fetch request in this leader epoch. */
   isNew: boolean;
-  /** An append or a truncation that is under way. */
+  /** The latest append or truncation, which may still be in progress. */
   working: Promise<unknown> | undefined;
   isGone: boolean;
 }
 
-/** Copies the partitions that one other broker leads: Kafka's ReplicaFetcherThread. */
+/** Replicates partitions from one leader, like Kafka's ReplicaFetcherThread. */
 export class ReplicaFetcher {
   readonly #options: FetcherOptions;
   readonly #followed = new Map<string, Followed>();
@@ -87,7 +87,7 @@ export class ReplicaFetcher {
   readonly #buffer = new ResponseBuffer();
   #connection: BrokerConnection | undefined;
   #line = new AbortController();
-  /** A Fetch that the leader may hold back until it has records. */
+  /** Set while a long-polling Fetch is in flight. */
   #longPoll: { interrupt?: Timer } | undefined;
   #wake: () => void = () => {};
   #isRunning = false;
@@ -121,7 +121,8 @@ export class ReplicaFetcher {
     };
     this.#followed.set(key, followed);
     this.#wake();
-    // Until this partition is fetched its new leader acknowledges nothing. Kafka waits here.
+    // The new leader cannot acknowledge acks=all until this partition is fetched. Unlike Kafka,
+    // interrupt the long poll instead of waiting for it.
     if (this.#longPoll !== undefined) {
       this.#longPoll.interrupt ??= this.#options.runtime.clock.schedule(INTERRUPT_MS, () =>
         this.#hangUp(),
@@ -132,7 +133,7 @@ export class ReplicaFetcher {
     void this.#run();
   }
 
-  /** Resolves when nothing of the partition is being appended or cut off any more. */
+  /** Stops replicating a partition. Resolves when its pending append or truncation has finished. */
   async unfollow(partition: Partition): Promise<void> {
     const key = keyOf(partition.topicId, partition.index);
     const followed = this.#followed.get(key);
@@ -140,7 +141,7 @@ export class ReplicaFetcher {
     followed.isGone = true;
     this.#followed.delete(key);
     if (this.#followed.size === 0) this.#hangUp();
-    // A failure is reported where the work began.
+    // The fetch loop reports any failure.
     await followed.working?.catch(() => {});
   }
 
@@ -152,7 +153,7 @@ export class ReplicaFetcher {
     );
   }
 
-  /** Ends the connection, or the attempt at one. The next Fetch opens another. */
+  /** Closes the connection or aborts the attempt to connect. The next Fetch reconnects. */
   #hangUp(): void {
     this.#line.abort();
     this.#line = new AbortController();
@@ -178,7 +179,7 @@ export class ReplicaFetcher {
     }
   }
 
-  /** One line for each cause, not one for each attempt. */
+  /** Logs each distinct cause once, instead of on every retry. */
   #logFailure(cause: string): void {
     if (this.#failures.has(cause) || this.#failures.size >= LOGGED_FAILURES_MAX) return;
     this.#failures.add(cause);
@@ -191,7 +192,8 @@ export class ReplicaFetcher {
 
   async #step(signal: AbortSignal): Promise<void> {
     const ready = this.#ready();
-    // A Fetch says that everything before its offset counts. A former leader may have more.
+    // A fetch offset acknowledges all earlier records, so sync first. A former leader may have
+    // unsynced records.
     const uncounted = ready.filter(({ partition }) => !partition.isAllCounted);
     if (ready.length === 0) await this.#untilReady();
     else if (uncounted.length > 0)
@@ -224,7 +226,7 @@ export class ReplicaFetcher {
     return [...this.#followed.values()].filter(({ retryAtMs }) => retryAtMs <= nowMs);
   }
 
-  /** Waits for a partition to follow, or until one that had an error is due again. */
+  /** Waits until a partition is added or a partition's backoff expires. */
   async #untilReady(): Promise<void> {
     const { clock } = this.#options.runtime;
     const due = Array.from(this.#followed.values(), ({ retryAtMs }) => retryAtMs);
@@ -275,20 +277,21 @@ export class ReplicaFetcher {
     for (const { topicId, partitions } of response.responses) {
       for (const answer of partitions) {
         const followed = this.#followed.get(keyOf(topicId, answer.partitionIndex));
-        // One that is new since the request is in another leader epoch than this answer.
+        // Ignore the response for a partition that was re-added since the request, in a new leader
+        // epoch.
         if (followed?.isNew === false) working.push(this.#take(followed, answer, connection));
         else this.#askAgain();
       }
     }
-    // All of them end before the next fetch, also when one has failed: a log is cut off once.
+    // Wait for all partitions even if one fails, so that the next fetch cannot repeat a truncation.
     const ends = await Promise.allSettled(working);
     const failed = ends.find((each) => each.status === "rejected");
     if (failed !== undefined) throw failed.reason;
   }
 
   /**
-   * An in-sync follower replaces a silent connection before the leader removes it from the ISR. A
-   * retry gets the whole timeout, in case the link is only slow.
+   * Returns the request timeout. An in-sync follower replaces an unresponsive connection before the
+   * leader removes it from the ISR. A retry gets the full timeout, in case the link is only slow.
    */
   #timeoutMs(partitions: readonly Partition[]): number {
     const config = this.#options.config();
@@ -298,14 +301,15 @@ export class ReplicaFetcher {
   }
 
   /**
-   * A response's high watermark was not taken over, and a session tells it only once. On a quiet
-   * partition this replica would never learn it, and could not serve as a leader without followers.
+   * Restarts the fetch session after a response's high watermark was ignored. A session sends each
+   * value only once, so on an idle partition this replica would never receive it, and could not
+   * serve consumers as a leader without followers.
    */
   #askAgain(): void {
     this.#session.renew();
   }
 
-  /** No wait with a new partition, so that this Fetch is not interrupted; none beyond a retry. */
+  /** Returns `maxWaitMs`: 0 if a partition is new, and never beyond a partition's next retry. */
   #waitMs(ready: readonly Followed[]): number {
     if (ready.some(({ isNew }) => isNew)) return 0;
     const { runtime, config } = this.#options;
@@ -371,7 +375,7 @@ export class ReplicaFetcher {
   ): Promise<string | undefined> {
     const { logStartOffset, logEndOffset } = partition.log;
     if (logStartOffset === logEndOffset) {
-      // After DeleteRecords the leader's log may begin inside a batch, which is copied whole.
+      // After DeleteRecords, the leader's log may start inside a batch, which is replicated whole.
       const [first] = batchesIn(records);
       if (first !== undefined && first.baseOffset < logEndOffset) {
         const problem = await this.#options.truncation.restart(partition, first.baseOffset);
@@ -414,7 +418,7 @@ export class ReplicaFetcher {
     return answer === undefined || answer.errorCode !== 0 ? undefined : answer.offset;
   }
 
-  /** New metadata comes soon; until then the others go on. */
+  /** Delays the next fetch of one partition, and logs a new problem. Other partitions continue. */
   #backOff(followed: Followed, problem: string | undefined): void {
     const { runtime, logger, config } = this.#options;
     const { topic, index } = followed.partition;
@@ -465,8 +469,8 @@ function askFor(partition: Partition, partitionMaxBytes: number): FetchedFrom {
 }
 
 /**
- * The batches up to the first of a newer leader epoch: that one is of a leader whom this follower
- * does not know yet, and its log may part from the one that was asked (KAFKA-18723).
+ * Drops the batches from the first one with a newer leader epoch. They come from a leader that this
+ * follower has not seen yet, whose log may diverge from the requested one (KAFKA-18723).
  */
 function ofEpoch(records: Uint8Array, leaderEpoch: number): Uint8Array {
   for (const batch of batchesIn(records)) {

@@ -12,12 +12,12 @@ export interface FetchersOptions {
   readonly nodeId: number;
   readonly config: () => FetcherConfig & { readonly numReplicaFetchers: number };
   readonly brokerEpoch: () => number;
-  /** Where another broker is reached by brokers; throws when there is no such address. */
+  /** Returns another broker's inter-broker address. Throws if it has none. */
   readonly addressOf: (nodeId: number) => BrokerAddress;
   readonly truncation: FollowerTruncation;
 }
 
-/** Has this broker's followers copied: `num.replica.fetchers` connections to each leader. */
+/** Assigns this broker's follower replicas to fetchers, with `num.replica.fetchers` per leader. */
 export class ReplicaFetchers {
   readonly #options: FetchersOptions;
   readonly #fetchers = new Map<string, ReplicaFetcher>();
@@ -29,7 +29,7 @@ export class ReplicaFetchers {
     this.#count = options.config().numReplicaFetchers;
   }
 
-  /** Copies this partition from its leader, until `release`. */
+  /** Replicates a partition from its leader until `release` is called. */
   follow(partition: Partition): void {
     if (this.#following.has(partition)) return;
     const fetcher = this.#fetcherOf(partition);
@@ -37,7 +37,9 @@ export class ReplicaFetchers {
     fetcher.follow(partition);
   }
 
-  /** Resolves when nothing of it is appended or cut off any more, so that it may lead. */
+  /**
+   * Stops replicating a partition. Resolves when its log is idle, so that it can become the leader.
+   */
   async release(partition: Partition): Promise<void> {
     const fetcher = this.#following.get(partition);
     if (fetcher === undefined) return;
@@ -45,7 +47,7 @@ export class ReplicaFetchers {
     await fetcher.unfollow(partition);
   }
 
-  /** Divides the partitions anew when `num.replica.fetchers` has changed. */
+  /** Redistributes the partitions if `num.replica.fetchers` has changed. */
   async resize(): Promise<void> {
     const count = this.#options.config().numReplicaFetchers;
     if (count === this.#count) return;
@@ -71,7 +73,7 @@ export class ReplicaFetchers {
     await Promise.all(Array.from(this.#fetchers.values(), (each) => each.close()));
   }
 
-  /** The leader's fetcher with the fewest partitions. */
+  /** Returns the fetcher with the fewest partitions among those for the partition's leader. */
   #fetcherOf({ leaderId }: Partition): ReplicaFetcher {
     const fetchers = Array.from({ length: this.#count }, (_, index) =>
       this.#fetcherAt(leaderId, index),

@@ -1,9 +1,9 @@
-/** Above the default of `replica.fetch.response.max.bytes`. */
+/** Maximum size of the reused buffer. It exceeds the default `replica.fetch.response.max.bytes`. */
 const KEPT_BYTES_MAX = 16_777_216;
 
 /**
- * The memory for one fetcher's responses, which it handles one at a time. A buffer for each
- * response would make V8 run a full garbage collection for every 64 MB that is replicated.
+ * A reusable buffer for one fetcher's responses, which it handles one at a time. Allocating a
+ * buffer per response would make V8 run a full garbage collection for every 64 MB replicated.
  */
 export class ResponseBuffer {
   #buffer = new Uint8Array();

@@ -4,19 +4,24 @@ import type { ReplicationThrottle } from "../partition/replication-throttle.ts";
 /** Applies `follower.replication.throttled.rate` to the fetches of one broker. */
 export class ThrottledFetches {
   readonly #throttle: ReplicationThrottle;
-  /** Replicas that have reached the leader's high watermark: it may wait for them already. */
+  /**
+   * Replicas that have reached the leader's high watermark. The leader may already wait for them.
+   */
   readonly #caughtUp = new WeakSet<Partition>();
 
   constructor(throttle: ReplicationThrottle) {
     this.#throttle = throttle;
   }
 
-  /** Whether a replica is left out of the next fetch. */
+  /** Returns whether the throttle excludes a replica from the next fetch. */
   holdsBack(partition: Partition): boolean {
     return this.#limits(partition) && this.#throttle.allowedBytes() === 0;
   }
 
-  /** The most bytes that a fetch of these replicas asks for in each. */
+  /**
+   * Divides the allowance among the replicas. Returns a function for each one's maximum fetch
+   * bytes.
+   */
   shares(partitions: readonly Partition[], maxBytes: number): (partition: Partition) => number {
     const count = partitions.filter((each) => this.#limits(each)).length;
     if (count === 0) return () => maxBytes;

@@ -3,7 +3,7 @@ import { batchFrameAt, batchLengthBytes, VarintCursor } from "@naru/protocol";
 import type { AppendError } from "../append-result.ts";
 import type { LogConfig } from "../log-config.ts";
 
-/** Holds a produced batch against `max.message.bytes`. */
+/** Checks the size of a produced batch against `max.message.bytes`. */
 export function checkProducedSize(
   records: Uint8Array,
   { maxMessageBytes }: LogConfig,
@@ -20,7 +20,7 @@ export function checkProducedSize(
 }
 
 /**
- * Holds a batch as it is stored, perhaps recompressed, against `max.message.bytes` and
+ * Checks a batch's stored size, after any recompression, against `max.message.bytes` and
  * `segment.bytes`.
  */
 export function checkStoredSize(

@@ -2,8 +2,8 @@ import { findRecordErrors, NO_TIMESTAMP } from "@naru/protocol";
 import type { BatchVerdict, RecordBatch, RecordErrors, RecordRules } from "@naru/protocol";
 
 /**
- * The records that break a topic's rules, in a batch that is itself valid. The records are read
- * only when the batch's timestamps or a missing key show that one is bad.
+ * Returns the records of a well-formed batch that violate the topic's rules. The records are
+ * decoded only if the batch's timestamps or a missing key indicate a violation.
  */
 export function checkRecords(
   batch: RecordBatch,

@@ -22,7 +22,7 @@ const compressed = (compression: "gzip" | "zstd" | "lz4" | "snappy"): Uint8Array
     { compression },
   );
 
-test("a compacted topic refuses records without keys in Kafka's words, and names each", async () => {
+test("a compacted topic rejects records without keys, with Kafka's error message for each record", async () => {
   const rig = await LogRig.open({ config: compacted });
   const { error, message, recordErrors } = await rig.append(withoutKey);
   const text = "Compacted topic cannot accept message without key in topic partition orders-0";
@@ -35,7 +35,7 @@ test("a compacted topic refuses records without keys in Kafka's words, and names
   assert.equal(rig.log.logEndOffset, 0);
 });
 
-test("a compacted topic refuses records without keys in compressed batches, too", async () => {
+test("a compacted topic rejects records without keys in compressed batches", async () => {
   const rig = await LogRig.open({ config: compacted });
   for (const type of ["gzip", "zstd", "lz4", "snappy"] as const) {
     const { error, recordErrors } = await rig.append(compressed(type));
@@ -54,7 +54,7 @@ test("a topic that is not compacted accepts records without keys, and decompress
   assert.equal((await rig.append(compressed("gzip"))).error, "NONE");
 });
 
-test("a batch that cannot be decompressed within the budget is refused", async () => {
+test("a batch is rejected if it exceeds the decompression limit or cannot be decompressed", async () => {
   const rig = await LogRig.open({ config: compacted, decompressedBatchBytesMax: 100 });
   const bomb = pairs([["a", "0".repeat(100_000)]], { compression: "gzip" });
   const refused = await rig.append(bomb);
@@ -67,7 +67,7 @@ test("a batch that cannot be decompressed within the budget is refused", async (
   assert.equal((await rig.append(damaged)).error, "CORRUPT_MESSAGE");
 });
 
-test("batches that the broker writes itself need no keys", async () => {
+test("coordinator appends to a compacted topic do not require keys", async () => {
   const rig = await LogRig.open({ config: compacted });
   assert.equal((await rig.append(withoutKey, { origin: "coordinator" })).error, "NONE");
 });

@@ -3,8 +3,8 @@ import { RecordBatch, batchFrameAt } from "@naru/protocol";
 import type { AppendError, ValidAppend } from "../append-result.ts";
 
 /**
- * Checks batches of a leader or of the broker itself: each is whole and undamaged. A part of a
- * batch at the end is left out, because a Fetch response may end with one.
+ * Checks the framing and CRC of batches that were replicated from a leader or written by the broker
+ * itself. A partial batch at the end is dropped, because a Fetch response may end with one.
  */
 export function validateOwnBatches(records: Uint8Array): AppendError | ValidAppend {
   let position = 0;

@@ -1,6 +1,6 @@
 /**
- * The checks of a batch's producer: its epoch, its transaction, its sequence. Pure functions over
- * the state in `producer-state.ts`.
+ * Validates a batch's producer epoch, transaction and sequence number. These are pure functions
+ * over the state in `producer-state.ts`.
  */
 import { NO_PRODUCER_EPOCH, NO_SEQUENCE } from "@naru/protocol";
 import type { ErrorName } from "@naru/protocol";
@@ -10,10 +10,10 @@ import type { VerificationState } from "../verification-states.ts";
 
 const SEQUENCE_MAX = 0x7fff_ffff;
 const PRODUCER_EPOCH_MAX = 0x7fff;
-/** From this level of transaction.version on, the marker of a transaction raises the epoch. */
+/** From this transaction.version on, each transaction marker bumps the producer epoch. */
 const EPOCH_BUMP_LEVEL = 2;
 
-/** The origin of a batch, which decides how much of it is checked. */
+/** The origin of a batch, which determines how much validation it gets. */
 export type AppendOrigin = "client" | "coordinator" | "raft" | "leader";
 
 export type ProducerVerdict =
@@ -21,16 +21,16 @@ export type ProducerVerdict =
   | { readonly kind: "duplicate"; readonly of: RecentBatch }
   | { readonly kind: "refused"; readonly error: ErrorName; readonly message: string };
 
-/** What the caller of an append knows about a batch, beside its bytes. */
+/** Information that the caller supplies with an append, in addition to the batch. */
 export interface AppendClaim {
   readonly origin: AppendOrigin;
   /** The guard from `TransactionChecks.begin`; undefined when transactions are not verified. */
   readonly verificationGuard?: number | undefined;
-  /** The transaction version of a marker; 0 when it is not given. */
+  /** The transaction version of a marker. Defaults to 0. */
   readonly transactionVersion?: number | undefined;
 }
 
-/** What the rules look at in a batch of records. */
+/** The header fields of a data batch that producer validation uses. */
 export interface DataHeader {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -39,14 +39,14 @@ export interface DataHeader {
   readonly isTransactional: boolean;
 }
 
-/** What the rules look at in a marker. */
+/** The fields of a transaction marker that producer validation uses. */
 export interface MarkerHeader {
   readonly producerId: number;
   readonly producerEpoch: number;
   readonly coordinatorEpoch: number;
 }
 
-/** What a partition knows of a producer. */
+/** A partition's state for one producer. */
 export interface KnownProducer {
   readonly entry: ProducerEntry | undefined;
   readonly verification: VerificationState | undefined;
@@ -54,7 +54,7 @@ export interface KnownProducer {
 
 const APPEND: ProducerVerdict = { kind: "append" };
 
-/** The verdict on a batch of records, by the state of its producer in this partition. */
+/** Validates a data batch against its producer's state in this partition. */
 export function checkData(
   batch: DataHeader,
   claim: AppendClaim,
@@ -85,7 +85,7 @@ export function checkData(
   return APPEND;
 }
 
-/** The verdict on the marker that ends a transaction. */
+/** Validates a transaction marker against its producer's state in this partition. */
 export function checkMarker(
   marker: MarkerHeader,
   { transactionVersion = 0 }: AppendClaim,
@@ -96,8 +96,8 @@ export function checkMarker(
   if (transactionVersion < EPOCH_BUMP_LEVEL) {
     if (producerEpoch < entry.producerEpoch) return staleEpoch(marker, entry);
   } else if (producerEpoch <= entry.producerEpoch) {
-    // The same epoch is accepted for a marker that comes twice, and at the highest epoch, which
-    // cannot rise.
+    // The current epoch is accepted for a retried marker, and at the maximum epoch, which cannot be
+    // bumped.
     const isHarmless = !entry.isInTransaction || producerEpoch === PRODUCER_EPOCH_MAX;
     if (producerEpoch < entry.producerEpoch || !isHarmless) return staleEpoch(marker, entry);
   }
@@ -110,8 +110,8 @@ export function checkMarker(
 }
 
 /**
- * A batch may open a transaction only after the coordinator verified it: else nobody would ever end
- * it.
+ * A batch may open a transaction only after the coordinator has verified it. Otherwise no marker
+ * would ever end the transaction.
  */
 function isVerified(
   batch: DataHeader,
@@ -127,7 +127,7 @@ interface EpochOfProducer {
   readonly producerEpoch: number;
 }
 
-/** Whether the batch has an older epoch than its producer's newest one here. */
+/** Rejects a batch whose producer epoch is older than the latest one seen in this partition. */
 export function checkEpoch(
   header: EpochOfProducer,
   entry: ProducerEntry | undefined,
@@ -136,7 +136,7 @@ export function checkEpoch(
   return isStale ? staleEpoch(header, entry) : APPEND;
 }
 
-/** Whether a transaction of this epoch is open here. */
+/** Returns whether the producer has an open transaction with this epoch. */
 export function isOngoing(entry: ProducerEntry | undefined, producerEpoch: number): boolean {
   return entry !== undefined && entry.isInTransaction && entry.producerEpoch === producerEpoch;
 }
@@ -167,7 +167,7 @@ function isInSequence(entry: ProducerEntry, batch: DataHeader): boolean {
     return next === 0 || entry.producerEpoch === NO_PRODUCER_EPOCH;
   }
   const last = entry.lastSequence;
-  // With only a marker of this epoch seen (NO_SEQUENCE), the first sequence is 0.
+  // If only a marker has been seen for this epoch (NO_SEQUENCE), the next sequence must be 0.
   return next === last + 1 || (next === 0 && (last === SEQUENCE_MAX || last === NO_SEQUENCE));
 }
 

@@ -16,7 +16,9 @@ export function runValidateAppend(input: ValidateAppendInput): ValidAppend | App
   return validateAppend(input.bytes, input.config, input.context);
 }
 
-/** `validateAppend` off the event loop, for batches that take long to open or to compress. */
+/**
+ * Runs `validateAppend` on a worker thread, for batches that are slow to decompress or compress.
+ */
 export const validateAppendJob: Job<ValidateAppendInput, ValidAppend | AppendError> = {
   moduleUrl: jobUrl("./validate-append.job.ts", import.meta.url),
   exportName: "runValidateAppend",

@@ -6,7 +6,7 @@ import { DECOMPRESS_OFF_LOOP_BYTES, RecordBatch, RecordBatchBuilder } from "@nar
 import { LogRig, batch, marker } from "../log-rig.test.ts";
 import { isSlowToValidate } from "./validate-append.ts";
 
-test("a batch larger than max.message.bytes is refused, one of that size is not", async () => {
+test("a batch larger than max.message.bytes is rejected, and one of exactly that size is accepted", async () => {
   const records = batch({ valueBytes: 100 });
   const tight = await LogRig.open({ config: { maxMessageBytes: records.length - 1 } });
   assert.equal((await tight.append(records)).error, "MESSAGE_TOO_LARGE");
@@ -14,12 +14,12 @@ test("a batch larger than max.message.bytes is refused, one of that size is not"
   assert.equal((await fitting.append(records)).error, "NONE");
 });
 
-test("a batch larger than a segment is refused", async () => {
+test("a batch larger than segment.bytes is rejected", async () => {
   const rig = await LogRig.open({ config: { segmentBytes: 100 } });
   assert.equal((await rig.append(batch({ valueBytes: 100 }))).error, "RECORD_LIST_TOO_LARGE");
 });
 
-test("a damaged batch is refused and nothing of it is kept", async () => {
+test("a corrupt batch is rejected and leaves the log unchanged", async () => {
   const rig = await LogRig.open();
   const damaged = batch();
   damaged[damaged.length - 3]! ^= 1;
@@ -29,7 +29,7 @@ test("a damaged batch is refused and nothing of it is kept", async () => {
   assert.equal(rig.log.logEndOffset, 0);
 });
 
-test("timestamps outside the topic's limits are refused, records without one are not", async () => {
+test("timestamps outside the topic's limits are rejected, and records without a timestamp are accepted", async () => {
   const limits = { messageTimestampBeforeMaxMs: 1000, messageTimestampAfterMaxMs: 500 };
   const rig = await LogRig.open({ config: limits });
   const nowMs = rig.clock.nowMs();
@@ -44,10 +44,10 @@ test("timestamps outside the topic's limits are refused, records without one are
   assert.equal(refused.recordErrors.length, 1);
 });
 
-test("each record that breaks a rule of its topic is named", async () => {
+test("recordErrors lists each record that violates the topic's limits", async () => {
   const rig = await LogRig.open({ config: { messageTimestampAfterMaxMs: 1 } });
   const nowMs = rig.clock.nowMs();
-  // The timestamps of the rig's batches are one millisecond apart.
+  // The records of a test batch have timestamps one millisecond apart.
   const refused = await rig.append(batch({ records: 4, timestamp: nowMs }));
   assert.equal(refused.error, "INVALID_TIMESTAMP");
   assert.deepEqual(
@@ -60,7 +60,7 @@ test("each record that breaks a rule of its topic is named", async () => {
   );
 });
 
-test("with LogAppendTime every record has the broker's time, under a CRC that fits", async () => {
+test("LogAppendTime stamps the batch with the broker's time and recomputes the CRC", async () => {
   const rig = await LogRig.open({ config: { messageTimestampType: "LogAppendTime" } });
   const result = await rig.append(batch({ records: 3, timestamp: 5 }));
   assert.equal(result.logAppendTimeMs, rig.clock.nowMs());
@@ -75,7 +75,7 @@ test("with LogAppendTime every record has the broker's time, under a CRC that fi
   });
 });
 
-test("with LogAppendTime markers have the broker's time, too", async () => {
+test("LogAppendTime also applies to transaction markers", async () => {
   const rig = await LogRig.open({ config: { messageTimestampType: "LogAppendTime" } });
   await rig.append(marker("COMMIT", { producerId: 9 }), { origin: "coordinator" });
   const [stored] = await rig.batches();
@@ -83,7 +83,7 @@ test("with LogAppendTime markers have the broker's time, too", async () => {
   assert.equal(stored!.maxTimestamp, rig.clock.nowMs());
 });
 
-test("a wrong largest timestamp in the header is corrected", async () => {
+test("a wrong maxTimestamp in the batch header is corrected", async () => {
   const rig = await LogRig.open();
   const records = Buffer.from(batch({ records: 4, timestamp: 1_767_225_600_000 }));
   RecordBatch.at(records).setMaxTimestamp("CreateTime", 1_767_225_600_001);
@@ -93,14 +93,14 @@ test("a wrong largest timestamp in the header is corrected", async () => {
   assert.ok(stored!.crcIsValid);
 });
 
-/** A compressed batch as older releases of sarama send it. */
+/** Returns a compressed batch with a maxTimestamp of -1, as older Sarama releases send it. */
 function withoutLargestTimestamp(options: Parameters<typeof batch>[0]): Uint8Array {
   const records = Buffer.from(batch({ compression: "gzip", ...options }));
   RecordBatch.at(records).setMaxTimestamp("CreateTime", -1);
   return records;
 }
 
-test("a compressed batch without a largest timestamp gets that of its records", async () => {
+test("a missing maxTimestamp of a compressed batch is computed from its records", async () => {
   const rig = await LogRig.open();
   await rig.append(withoutLargestTimestamp({ records: 4, timestamp: 1000 }));
   const [stored] = await rig.batches();
@@ -109,13 +109,13 @@ test("a compressed batch without a largest timestamp gets that of its records", 
   assert.equal((await rig.log.offsetForTimestamp(1002))?.offset, 2);
 });
 
-test("a compressed batch without a largest timestamp is held to the topic's limits", async () => {
+test("a compressed batch without a maxTimestamp is checked against the topic's timestamp limits", async () => {
   const rig = await LogRig.open({ config: { messageTimestampAfterMaxMs: 1 } });
   const records = withoutLargestTimestamp({ records: 3, timestamp: rig.clock.nowMs() });
   assert.equal((await rig.append(records)).error, "INVALID_TIMESTAMP");
 });
 
-test("a large batch without a largest timestamp is opened off the event loop", async () => {
+test("a large batch without a maxTimestamp is decompressed off the event loop", async () => {
   const { config } = (await LogRig.open()).log;
   const builder = new RecordBatchBuilder().begin({ compression: "gzip", compressionLevel: 0 });
   builder.append({ timestamp: 1000, key: null, value: new Uint8Array(DECOMPRESS_OFF_LOOP_BYTES) });
@@ -125,13 +125,13 @@ test("a large batch without a largest timestamp is opened off the event loop", a
   assert.equal(isSlowToValidate(records, config), true);
 });
 
-test("a batch without a largest timestamp stays closed where the broker gives the time", async () => {
+test("a batch without a maxTimestamp is not decompressed on a LogAppendTime topic", async () => {
   const config = { messageTimestampType: "LogAppendTime" } as const;
   const rig = await LogRig.open({ config, decompressedBatchBytesMax: 1 });
   assert.equal((await rig.append(withoutLargestTimestamp({ timestamp: 1000 }))).error, "NONE");
 });
 
-test("zstd is refused from senders that are too old for it", async () => {
+test("zstd is rejected in Produce versions below 7", async () => {
   const rig = await LogRig.open();
   const records = batch({ compression: "zstd" });
   assert.equal(
@@ -141,7 +141,7 @@ test("zstd is refused from senders that are too old for it", async () => {
   assert.equal((await rig.append(records, { produceVersion: 7 })).error, "NONE");
 });
 
-test("a batch that is sent again gets the offsets of the first time", async () => {
+test("a duplicate batch returns the offsets of the original append", async () => {
   const rig = await LogRig.open();
   const records = batch({ records: 3, producerId: 9, sequence: 0 });
   await rig.append(batch());
@@ -168,14 +168,14 @@ test("a duplicate returns the largest timestamp of the first append", async () =
 });
 
 for (const compression of ["none", "gzip"] as const) {
-  /** A batch whose producer sets log append time: every record has the header's timestamp. */
+  /** Returns a batch that its producer marked as LogAppendTime. */
   const flagged = (timeMs: number): Uint8Array => {
     const records = Buffer.from(batch({ records: 3, timestamp: 5, compression }));
     RecordBatch.at(records).setLogAppendTime(timeMs);
     return records;
   };
 
-  test(`a producer's log append time is refused where the broker gives it (${compression})`, async () => {
+  test(`a LogAppendTime topic rejects a batch marked as LogAppendTime (${compression})`, async () => {
     const rig = await LogRig.open({ config: { messageTimestampType: "LogAppendTime" } });
     const refused = await rig.append(flagged(rig.clock.nowMs()));
     assert.equal(refused.error, "INVALID_TIMESTAMP");
@@ -186,7 +186,7 @@ for (const compression of ["none", "gzip"] as const) {
     assert.match(refused.recordErrors[0]?.message ?? "", /should not set timestamp type/);
   });
 
-  test(`a producer's log append time becomes CreateTime elsewhere (${compression})`, async () => {
+  test(`a CreateTime topic converts a batch marked as LogAppendTime (${compression})`, async () => {
     const rig = await LogRig.open({ config: { messageTimestampBeforeMaxMs: 1000 } });
     const nowMs = rig.clock.nowMs();
     assert.equal((await rig.append(flagged(nowMs))).error, "NONE");
@@ -194,12 +194,12 @@ for (const compression of ["none", "gzip"] as const) {
     assert.deepEqual([stored!.timestampType, stored!.maxTimestamp], ["CreateTime", nowMs]);
     assert.ok(stored!.crcIsValid);
     assert.equal((await rig.append(flagged(nowMs - 2000))).error, "INVALID_TIMESTAMP");
-    // As in Kafka, a batch without timestamps is refused for its type alone.
+    // As in Kafka, a batch without timestamps is rejected because of its timestamp type.
     assert.equal((await rig.append(flagged(-1))).error, "INVALID_TIMESTAMP");
   });
 }
 
-test("every record of a compressed batch that is out of range is named", async () => {
+test("recordErrors lists every out-of-range record of a compressed batch", async () => {
   const rig = await LogRig.open({ config: { messageTimestampAfterMaxMs: 1 } });
   const timestamp = rig.clock.nowMs() + 500;
   const refused = await rig.append(batch({ records: 3, timestamp, compression: "gzip" }));

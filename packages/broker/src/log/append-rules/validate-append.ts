@@ -1,14 +1,14 @@
 /**
- * Why a leader refuses a batch, in the order in which it is checked, with Kafka's error codes.
+ * Validates batches on the leader, with Kafka's error codes. The checks run in this order:
  *
- *   before the log   `apis/produce.ts`: the request, its topics, who leads, in-sync replicas
+ *   before the log   `apis/produce.ts`: the request, its topics, leadership, in-sync replicas
  *   1. size          `batch-sizes.ts`: `max.message.bytes`
  *   2. batch         `validate-batch.ts`: frame, codec, CRC, header, lengths and offsets of records
  *   3. records       `max.decompressed.message.bytes`; `record-errors.ts`: timestamps and keys
- *   4. as stored     `batch-sizes.ts`: `max.message.bytes` again, and `segment.bytes`
+ *   4. stored size   `batch-sizes.ts`: `max.message.bytes` again, and `segment.bytes`
  *   5. producer      `producer-rules.ts`: epoch, transaction, sequence
  *
- * The first four are here; `LogWriter` asks for the fifth, which depends on all batches before.
+ * This file runs checks 1 to 4. `LogWriter` runs check 5, which depends on all earlier batches.
  */
 import { RecordBatch, batchFrameAt, compressionCodecs, decompress } from "@naru/protocol";
 import { DECOMPRESS_OFF_LOOP_BYTES, validateBatch, validateRecords } from "@naru/protocol";
@@ -21,19 +21,19 @@ import { checkDecompressedSizes, checkProducedSize, checkStoredSize } from "./ba
 import { checkRecords } from "./check-records.ts";
 import { validateOwnBatches } from "./own-batches.ts";
 
-/** The Produce version that applies when the caller gives none: the newest. */
+/** The default Produce version, used if the caller does not pass one. */
 const NEWEST_PRODUCE_VERSION = 13;
 
 export interface AppendContext {
   readonly origin: "client" | "coordinator" | "raft";
   readonly nowMs: number;
   readonly produceVersion?: number | undefined;
-  /** As Kafka's texts name the partition: `orders-3`. */
+  /** The partition's name in error messages, in Kafka's format: `orders-3`. */
   readonly topicPartition: string;
   readonly decompressedBatchBytesMax: number;
 }
 
-/** The checks of a leader before batches go into the log. */
+/** Validates batches before a leader appends them. */
 export function validateAppend(
   records: Uint8Array,
   config: LogConfig,
@@ -92,8 +92,8 @@ function recordRulesOf(
 }
 
 /**
- * Whether a leader decompresses a batch: to check its keys or record sizes, to store it in another
- * codec, or to find its largest timestamp.
+ * Returns whether the leader must decompress a batch: to check its keys or record sizes, to
+ * recompress it, or to compute its maximum timestamp.
  */
 function mustBeOpened(batch: RecordBatch, config: LogConfig): boolean {
   if (batch.compressionCodec === compressionCodecs.none) return false;
@@ -104,8 +104,8 @@ function mustBeOpened(batch: RecordBatch, config: LogConfig): boolean {
 }
 
 /**
- * Whether the header's largest timestamp is below that of the first record. Some producers leave
- * it at -1 for the broker to fill in; retention and searches by time go by it.
+ * Returns whether the header's maxTimestamp is below the first record's timestamp. Some producers
+ * leave it at -1 for the broker to fill in. Retention and timestamp lookups depend on it.
  */
 function lacksMaxTimestamp({ baseTimestamp, maxTimestamp }: RecordBatch): boolean {
   return maxTimestamp < baseTimestamp;
@@ -133,7 +133,7 @@ function storedBytes(
   return lengthBytes === bytes.length ? bytes : batch.batchBytes;
 }
 
-/** The batches of a coordinator, recompressed where its topic has a codec, as in Kafka. */
+/** Recompresses a coordinator's batch if its topic specifies a codec, as Kafka does. */
 function storeOwnBatch(
   valid: ValidAppend,
   config: LogConfig,
@@ -147,8 +147,8 @@ function storeOwnBatch(
 }
 
 /**
- * Whether checking a produced batch would block the event loop, because it has to be decompressed
- * or compressed. False for a batch that is not whole, or refused for its size.
+ * Returns whether validating a produced batch would block the event loop with compression or
+ * decompression. Returns false for an incomplete or oversized batch.
  */
 export function isSlowToValidate(records: Uint8Array, config: LogConfig): boolean {
   const { compression, maxMessageBytes } = config;

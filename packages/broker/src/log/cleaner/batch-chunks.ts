@@ -2,14 +2,16 @@ import { batchFrameAt, batchLengthBytes, wholeBatchesBytes } from "@naru/protoco
 
 import type { Segment } from "../segment.ts";
 
-/** Whole batches of a segment, in memory of their own, which may be handed to a thread. */
+/**
+ * Complete batches of a segment, in a separate buffer that can be transferred to a worker thread.
+ */
 export interface BatchChunk {
   readonly bytes: Uint8Array<ArrayBuffer>;
-  /** Undefined, or why the segment cannot be read on. */
+  /** An error message if the rest of the segment is unreadable. */
   readonly fault: string | undefined;
 }
 
-/** Reads a segment from a position on, where a batch begins, in pieces of about `chunkBytes`. */
+/** Reads a segment in chunks of about `chunkBytes`. `from` must be the position of a batch. */
 export async function* readChunks(
   segment: Segment,
   { from, chunkBytes }: { from: number; chunkBytes: number },
@@ -18,7 +20,7 @@ export async function* readChunks(
   let wanted = chunkBytes;
   for (let at = from; at < sizeBytes;) {
     const buffer = new Uint8Array(Math.min(wanted, sizeBytes - at));
-    // Asked for each time: between two reads the segment may close its file.
+    // Access `segment.file` for each read, because the segment may close its file in between.
     const read = await segment.file.readCold(buffer, at);
     const whole = wholeBatchesBytes(buffer, 0, read);
     if (whole > 0) {
@@ -28,7 +30,7 @@ export async function* readChunks(
       continue;
     }
     const frame = batchFrameAt(buffer, 0, read);
-    // A batch that is larger than the piece is read whole.
+    // If the batch is larger than the chunk, read again with a buffer that fits it.
     const needed = frame === "truncated" && read >= 12 ? batchLengthBytes(buffer, 0) : 0;
     if (needed <= wanted || at + needed > sizeBytes) {
       const fault = `${segment.path}: no complete batch starts at byte ${at} (${frame}).`;

@@ -1,40 +1,40 @@
 /**
- * Decides what a pass of the cleaner does with a whole batch, before any of its records is read.
- * Pure; the rules and their order are Kafka's.
+ * Decides how the cleaner treats a batch, before it reads any of the batch's records. The functions
+ * are pure, and follow Kafka's rules in the same order.
  */
 import type { RecordBatch } from "@naru/protocol";
 
-/**
- * The last batch of a producer, which the log must keep for its sequence, or at least its epoch.
- */
+/** A producer's last batch, which is retained to preserve its sequence number and epoch. */
 export interface LastOfProducer {
-  /** The last offset of the last data batch; -1 when only a marker is known. */
+  /** The last offset of the producer's last data batch, or -1 if only a marker is known. */
   readonly lastOffset: number;
   readonly producerEpoch: number;
 }
 
 export interface BatchPlan {
   /**
-   * What happens to a batch without remaining records. "delete" removes it without reading the
-   * records.
+   * The action for a batch with no retained records. "delete" drops it without reading its records.
    */
   readonly whenEmpty: "delete" | "delete-empty" | "retain-empty";
-  /** All records are removed, whatever their keys. */
+  /** Whether to remove all of the batch's records, regardless of their keys. */
   readonly discardsRecords: boolean;
-  /** A marker whose transaction has no records left. Its delete horizon begins with this pass. */
+  /**
+   * Whether the batch is a marker whose transaction has no records left, so it needs a delete
+   * horizon.
+   */
   readonly startsHorizon: boolean;
 }
 
 export interface PlanContext {
   readonly nowMs: number;
-  /** No marker expires, because another replica may still need it. */
+  /** If true, markers do not expire, because another replica may still need them. */
   readonly keepsTombstones?: boolean;
   /** The first offset that this pass does not clean. */
   readonly roundEndOffset: number;
   readonly lastOfProducer: (producerId: number) => LastOfProducer | undefined;
 }
 
-/** `isDiscarded` is what `CleanedTransactions` says of the batch. */
+/** Plans a batch. `isDiscarded` is the result of `CleanedTransactions.isDiscarded` for it. */
 export function planBatch(
   batch: RecordBatch,
   isDiscarded: boolean,
@@ -56,7 +56,7 @@ function whenEmpty(
   context: PlanContext,
 ): BatchPlan["whenEmpty"] {
   if (isLastOfProducer(batch, context)) return "retain-empty";
-  // The last batch of the pass stays, even without records: a follower needs its offset to go on.
+  // Retain the last batch of the pass even if it is empty, so that followers can advance past it.
   if (batch.nextOffset === context.roundEndOffset) return "retain-empty";
   return discardsRecords ? "delete" : "delete-empty";
 }
@@ -66,6 +66,6 @@ function isLastOfProducer(batch: RecordBatch, { lastOfProducer }: PlanContext): 
   const last = lastOfProducer(batch.producerId);
   if (last === undefined) return false;
   if (last.lastOffset !== -1) return batch.lastOffset === last.lastOffset;
-  // A producer's last marker stays, as it alone has the epoch that fences older producers.
+  // Retain a producer's last marker, because only it has the epoch that fences older instances.
   return batch.isControl && batch.producerEpoch === last.producerEpoch;
 }

@@ -8,7 +8,7 @@ import { Throttle } from "./throttle.ts";
 
 const fillers: readonly Pair[] = [["z", "last"]];
 
-test("a segment may be cleaned again and deleted before the files of its first time are gone", async () => {
+test("a segment can be cleaned again and deleted while its earlier files still await deletion", async () => {
   const rig = await openCompacted({ config: { cleanupDelete: true, retentionMs: 1_000 } });
   for (let round = 0; round < 3; round += 1) {
     await put(rig, pairs(fillers, { timestamp: rig.clock.nowMs() }));
@@ -24,14 +24,14 @@ test("a segment may be cleaned again and deleted before the files of its first t
   assert.ok(!names.some((name) => name.endsWith(".deleted")));
 });
 
-test("a pass goes on when reads of other segments close the one that it reads", async () => {
+test("a pass continues when reads of other segments close the file that it is reading", async () => {
   const rig = await openCompacted({ openSegmentsMax: 1 });
   for (let round = 0; round < 20; round += 1) {
     await put(rig, pairs([[`k${round % 3}`, "v".repeat(200)]]));
   }
   const { log, clock } = rig;
   await log.sync();
-  // Asked for after each chunk of a segment.
+  // The throttle calls this after each chunk of a segment.
   const bytesPerSecond = (): number => {
     for (const startOffset of [0, 10]) {
       const read = log.read({ startOffset, maxOffset: 20, maxBytes: 1, minOneBatch: true });
@@ -47,7 +47,7 @@ test("a pass goes on when reads of other segments close the one that it reads", 
   assert.deepEqual(rig.failures, []);
 });
 
-test("a reader does not get records from memory that were cleaned away", async () => {
+test("the hot tail does not serve records that compaction has removed", async () => {
   const config = { segmentBytes: 40_000 };
   const rig = await openCompacted({ config, tailBytes: 10_000_000 });
   for (let round = 0; round < 120; round += 1) {
@@ -59,9 +59,9 @@ test("a reader does not get records from memory that were cleaned away", async (
   assert.equal((await rig.batches()).length, 4);
 });
 
-// Goal: what stays is what Apache Kafka 4.3.1 left of the same records (seen there, with
-// kafka-dump-log): offsets, empty batches, the delete horizon of a tombstone.
-test("a pass leaves what Kafka's leaves", async () => {
+// The expected offsets, empty batches and delete horizon are those that kafka-dump-log showed after
+// Apache Kafka 4.3.1 had compacted the same records.
+test("a pass retains the same batches and records as Kafka's cleaner", async () => {
   const rig = await openCompacted({ config: { segmentBytes: 1_000_000 } });
   const idempotent = { producerId: 10 };
   for (let first = 0; first < 18; first += 6) {
@@ -95,7 +95,7 @@ test("a pass leaves what Kafka's leaves", async () => {
   assert.deepEqual([report?.startOffset, report?.endOffset, report?.keys], [0, 24, 4]);
 });
 
-test("several small segments become one, and the old ones go after a while", async () => {
+test("small segments are merged, and the replaced files are deleted after a delay", async () => {
   const rig = await openCompacted();
   for (let round = 0; round < 40; round += 1) {
     await put(
@@ -108,7 +108,7 @@ test("several small segments become one, and the old ones go after a while", asy
   const logEndOffset = rig.log.logEndOffset;
   const report = await clean(rig);
   assert.equal(report?.segmentsBefore, before - 1);
-  // Segments that fit into one before the pass are merged, so the result is small.
+  // Segments are grouped by their sizes before a pass, so merging takes a second pass.
   await clean(rig);
   assert.ok(rig.log.segmentCount < before);
   assert.equal(rig.log.logEndOffset, logEndOffset);
@@ -117,7 +117,7 @@ test("several small segments become one, and the old ones go after a while", asy
   assert.ok(!names().some((name) => /cleaned|swap/.test(name)));
   await rig.clock.advance(61_000);
   assert.ok(!names().some((name) => name.endsWith(".deleted")));
-  // The index of the new segment leads to every batch.
+  // Every batch can be found through the new segment's index.
   for (const { lastOffset } of await rig.batches()) {
     const read = await rig.log.read({
       startOffset: lastOffset,

@@ -1,9 +1,11 @@
 /**
- * One pass over one log, as Kafka's cleaner makes it: reads the dirty part and notes the latest
- * offset of each key, then writes every segment from the log's start on again with what stays.
+ * One compaction pass over a log, as in Kafka's cleaner. It builds a map of each key's latest
+ * offset from the dirty section, and then rewrites the segments from the start of the log with only
+ * the retained records.
  *
- * Reading and writing go on beside appends, retention and truncation. Only putting a cleaned
- * segment in its place is exclusive, and it is dropped when what it was made of has changed.
+ * Reading and writing run concurrently with appends, retention and truncation. Only swapping in a
+ * cleaned segment is exclusive. The cleaned segment is discarded if its source segments have
+ * changed.
  */
 import { batchesIn } from "@naru/protocol";
 import { isDiskError } from "@naru/runtime";
@@ -27,7 +29,7 @@ import type { Throttle } from "./throttle.ts";
 export interface CleanOptions {
   readonly memoryBytes: number;
   readonly loadFactor: number;
-  /** How much is read at once. */
+  /** The number of bytes to read at a time. */
   readonly chunkBytes: number;
   readonly throttle: Throttle;
   readonly signal?: AbortSignal;
@@ -35,21 +37,21 @@ export interface CleanOptions {
 
 export interface PassOptions extends CleanOptions {
   readonly cleanable: CleanableLog;
-  /** The present state of all producers, without staged batches. */
+  /** Returns each producer's last batch, excluding staged batches. */
   lastOfProducers(): ReadonlyMap<number, LastOfProducer>;
 }
 
-/** A log with a batch that cannot be read: it is served, and not cleaned. */
+/** Thrown if a log has an unreadable batch. The log stays available but is not compacted. */
 export class UncleanableError extends Error {
   override readonly name = "UncleanableError";
 }
 
-/** The log was closed, or cut, or its segments were deleted, while a pass went on. */
+/** Thrown if the log is closed or truncated, or its segments are deleted, during a pass. */
 class Interruption extends Error {
   override readonly name = "Interruption";
 }
 
-/** Cleans the log. undefined when the pass was interrupted: segments that are cleaned stay so. */
+/** Runs one pass. Returns undefined if it was interrupted. Segments already swapped in are kept. */
 export async function cleanLog(
   core: LogCore,
   options: PassOptions,
@@ -58,7 +60,7 @@ export async function cleanLog(
   try {
     return await pass.run();
   } catch (error) {
-    // An interruption can cause any error, for example that of a closed file.
+    // An interruption can surface as any error, such as a read from a closed file.
     const isInterrupted = error instanceof Interruption || pass.isInterrupted;
     if (isInterrupted && core.failure === undefined) return undefined;
     if (isDiskError(error) && error.code !== "ENOSPC") core.failed(error);
@@ -71,7 +73,7 @@ class CleaningPass {
   readonly #options: PassOptions;
   readonly #nowMs: number;
   readonly #truncationCount: number;
-  /** The segments that are being read or written. */
+  /** The source segments of the current step. */
   #sources: readonly Segment[] = [];
   #cleaned: Segment | undefined;
   #bytesAfter = 0;
@@ -89,8 +91,8 @@ class CleaningPass {
   }
 
   /**
-   * Whether the log has changed, so that this pass must end. Asked after errors, too: a closed file
-   * causes one.
+   * Whether the log has changed, so that this pass must abort. Also checked after an error, which
+   * may have been caused by a closed file.
    */
   get isInterrupted(): boolean {
     const { isClosed, isTruncating, failure, truncationCount } = this.#core;
@@ -144,7 +146,7 @@ class CleaningPass {
     for (const [index, segment] of dirty.entries()) {
       await this.#mapSegment(segment, map, transactions);
       if (map.isFull) break;
-      // Holds also when an earlier pass removed the last records of the segment.
+      // Advance to the segment's end, even if an earlier pass removed its last records.
       map.latestOffset = (dirty[index + 1]?.baseOffset ?? endOffset) - 1;
     }
     this.#sources = [];
@@ -272,13 +274,16 @@ class CleaningPass {
     return segments.filter(({ baseOffset }) => baseOffset < offset);
   }
 
-  /** Called after every await, because the log may have changed meanwhile. */
+  /** Throws if the pass must abort. Called after every await, because the log may have changed. */
   #goOn(fault?: string): void {
     if (this.isInterrupted) throw new Interruption("The log changed during compaction.");
     if (fault !== undefined) throw new UncleanableError(fault);
   }
 
-  /** Removes the files. After a crash the next start does it. */
+  /**
+   * Deletes the `.cleaned` files. If the log is closed or the broker crashes, the next startup does
+   * it.
+   */
   async #discard(cleaned: Segment): Promise<void> {
     const { parts, isClosed } = this.#core;
     cleaned.close();

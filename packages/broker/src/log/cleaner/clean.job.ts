@@ -1,6 +1,6 @@
 /**
- * The work of the cleaner that looks at every record, on a thread. The map of offsets is memory
- * that both sides share: only one job at a time has it.
+ * The cleaner's per-record work, which runs on worker threads. The offset map is in shared memory,
+ * and only one job uses it at a time.
  */
 import { jobUrl, type Job } from "@naru/runtime";
 
@@ -27,7 +27,7 @@ export function runCopyMap({ from, to }: CopyMapInput): number {
   return larger.count;
 }
 
-/** A map that has become too small, and an empty larger one. */
+/** A full offset map, and the larger empty map to copy it into. */
 export interface CopyMapInput {
   readonly from: OffsetMapState;
   readonly to: OffsetMapState;
@@ -45,7 +45,7 @@ export const filterBatchesJob: Job<FilterInput, FilteredBatches> = {
   run: runFilterBatches,
 };
 
-/** Returns how many keys there are. */
+/** Copies an offset map into a larger one, and returns the number of keys. */
 export const copyMapJob: Job<CopyMapInput, number> = {
   moduleUrl,
   exportName: "runCopyMap",

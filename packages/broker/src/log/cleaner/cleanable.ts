@@ -1,12 +1,15 @@
 /**
- * How much of a log is dirty, and how far it may be cleaned, by Kafka's rules:
+ * Computes a log's dirty ratio and cleanable range, following Kafka's rules:
  *
  *   log start        firstDirtyOffset        endOffset                          log end
- *   ├──── clean ────────────┼────── dirty ───────┼──── not yet ─────────┼─ active ─┤
+ *   ├──── clean ────────────┼────── dirty ───────┼──── uncleanable ─────┼─ active ─┤
  *
- * `endOffset` is where a segment begins. At or behind it are the active segment, what the last
- * stable offset has not passed, segments with a record younger than min.compaction.lag.ms, and
- * records that may not be durable: recovery never verifies a cleaned segment.
+ * `endOffset` is always a segment's base offset. The cleanable range excludes:
+ *
+ * - the active segment
+ * - records at or above the last stable offset
+ * - segments with a record younger than min.compaction.lag.ms
+ * - records that may not be durable, because recovery never verifies a cleaned segment
  */
 import type { LogConfig } from "../log-config.ts";
 import type { SegmentList } from "../segment-list.ts";
@@ -16,9 +19,9 @@ export interface CleanableLog {
   readonly firstDirtyOffset: number;
   readonly endOffset: number;
   readonly cleanableBytes: number;
-  /** Of the bytes up to `endOffset`, the share that is dirty. */
+  /** The fraction of the bytes below `endOffset` that are dirty. */
   readonly dirtyRatio: number;
-  /** Whether the log is dirty enough, or a record dirty for too long. */
+  /** Whether `min.cleanable.dirty.ratio` or `max.compaction.lag.ms` is exceeded. */
   readonly isDue: boolean;
 }
 
@@ -57,7 +60,7 @@ export function cleanableOf(log: CleanableState, nowMs: number): CleanableLog {
   };
 }
 
-/** A checkpoint outside the log's offsets is ignored. */
+/** Returns the first dirty offset. A checkpointed offset outside the log's range is ignored. */
 function firstDirty({
   cleanedOffset,
   logStartOffset,
@@ -68,7 +71,7 @@ function firstDirty({
   return Math.max(cleanedOffset, logStartOffset);
 }
 
-/** Index of the first segment that is not cleaned. */
+/** Returns the index of the first uncleanable segment. */
 function firstUncleanable(
   log: CleanableState,
   { firstDirtyOffset, nowMs }: { firstDirtyOffset: number; nowMs: number },
@@ -86,9 +89,9 @@ function firstUncleanable(
   return end;
 }
 
-/** As in Kafka it is the first batch of a segment that tells how old its records are. */
+/** As in Kafka, a segment's age is taken from the timestamp of its first batch. */
 function hasDirtyBefore(dirty: readonly Segment[], timestampMs: number): boolean {
-  // Without min.compaction.lag.ms no timestamp has to be read.
+  // If max.compaction.lag.ms is not set, avoid reading any timestamps.
   if (timestampMs <= 0) return false;
   return dirty.some(({ firstTimestamp }) => firstTimestamp > 0 && firstTimestamp < timestampMs);
 }

@@ -19,18 +19,18 @@ function end(type: "COMMIT" | "ABORT", baseOffset: number, producerId = 1): Reco
   return batch;
 }
 
-test("records of an aborted transaction are removed, its marker stays while the pass sees them", () => {
+test("an aborted transaction's records are discarded, and its marker is retained in the same pass", () => {
   const kept: unknown[] = [];
   const transactions = new CleanedTransactions((transaction) => kept.push(transaction));
   transactions.add([aborted]);
   assert.ok(transactions.isDiscarded(data(0)));
-  assert.ok(!transactions.isDiscarded(data(1, 2)), "another producer's are not touched");
+  assert.ok(!transactions.isDiscarded(data(1, 2)), "another producer's records are kept");
   assert.ok(!transactions.isDiscarded(end("ABORT", 2)));
   assert.deepEqual(kept, [aborted]);
-  assert.ok(!transactions.isDiscarded(data(3)), "the next transaction is another one");
+  assert.ok(!transactions.isDiscarded(data(3)), "the next transaction is unaffected");
 });
 
-test("a marker may go when its transaction has no records left", () => {
+test("a marker can be discarded when its transaction has no records left", () => {
   const kept: unknown[] = [];
   const transactions = new CleanedTransactions((transaction) => kept.push(transaction));
   transactions.add([aborted]);
@@ -39,14 +39,14 @@ test("a marker may go when its transaction has no records left", () => {
   assert.deepEqual(kept, []);
 });
 
-test("a commit marker stays while its transaction has records", () => {
+test("a commit marker is retained while its transaction has records", () => {
   const transactions = new CleanedTransactions();
   assert.ok(!transactions.isDiscarded(data(0)));
   assert.ok(!transactions.isDiscarded(end("COMMIT", 1)));
-  assert.ok(transactions.isDiscarded(end("COMMIT", 2)), "and says nothing of the next one");
+  assert.ok(transactions.isDiscarded(end("COMMIT", 2)), "the next transaction is empty");
 });
 
-test("an aborted transaction that two segments list counts once", () => {
+test("an aborted transaction that is reported for two segments is counted once", () => {
   const transactions = new CleanedTransactions();
   transactions.add([aborted]);
   assert.ok(transactions.isDiscarded(data(0)));
@@ -55,14 +55,15 @@ test("an aborted transaction that two segments list counts once", () => {
   assert.ok(!transactions.isDiscarded(data(3)));
 });
 
-// Goal: a read_committed reader of what is left is still told of aborts; a marker goes two passes
-// after its data, and its place in the transaction index with it.
-test("an aborted transaction leaves the index when its records are gone and its marker has expired", async () => {
+// A read_committed consumer must still see the aborts in the compacted log. The first pass removes
+// the data, the second removes the index entry and sets the marker's delete horizon, and a pass
+// after the horizon removes the marker.
+test("an aborted transaction loses its records, then its index entry, then its expired marker", async () => {
   const rig = await openCompacted({ config: { deleteRetentionMs: 1_000 } });
   const transaction = { producerId: 1, isTransactional: true };
   await put(rig, pairs([["k", "aborted"]], { ...transaction, baseSequence: 0 }));
   await put(rig, marker("ABORT", { producerId: 1 }), "coordinator");
-  // The producer writes another batch, so that this one is not its last.
+  // Write another batch, so that the aborted one is not retained as the producer's last.
   await put(rig, pairs([["k", "v"]], { ...transaction, baseSequence: 1 }));
   await put(rig, marker("COMMIT", { producerId: 1 }), "coordinator");
   rig.log.roll();
@@ -74,7 +75,7 @@ test("an aborted transaction leaves the index when its records are gone and its 
   await clean(rig);
   assert.deepEqual([indexed(), await markers()], [1, [1, 3]]);
   await clean(rig);
-  assert.deepEqual([indexed(), await markers()], [0, [-1, 3]], "its days are counted");
+  assert.deepEqual([indexed(), await markers()], [0, [-1, 3]], "the delete horizon is set");
   await rig.clock.advance(2_000);
   await clean(rig);
   assert.deepEqual([indexed(), await markers()], [0, [3]]);

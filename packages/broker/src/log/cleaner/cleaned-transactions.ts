@@ -1,10 +1,11 @@
 /**
- * What the cleaner must know of transactions while it goes through a log from its start: which
- * batches were aborted, and which markers still have data before them. Pure.
+ * Tracks transactions while the cleaner scans a log from its start, like Kafka's
+ * CleanedTransactionMetadata. It determines which batches were aborted and which markers still have
+ * data before them. It does no I/O.
  *
- * A marker may go only when a pass has seen nothing of its transaction any more: while data are
- * there, aborted ones too, a reader needs it. An aborted transaction's entry in the transaction
- * index lives as long as its marker's data.
+ * A marker can be removed only in a pass that sees no data of its transaction, because consumers
+ * need the marker as long as any data remains, even aborted data. An aborted transaction stays in
+ * the transaction index until such a pass.
  */
 import type { RecordBatch } from "@naru/protocol";
 
@@ -17,19 +18,19 @@ interface OpenAborted {
 }
 
 export class CleanedTransactions {
-  /** Aborted transactions that the pass has not reached yet, by first offset, oldest last. */
+  /** Aborted transactions that the pass has not reached yet, sorted by descending first offset. */
   #upcoming: AbortedTransaction[] = [];
   readonly #aborted = new Map<number, OpenAborted>();
-  /** Producers with records of a committed transaction. */
+  /** Producers with data in a non-aborted transaction whose marker has not been reached yet. */
   readonly #committed = new Set<number>();
   readonly #onAbortedKept: (transaction: AbortedTransaction) => void;
 
-  /** `onAbortedKept` is told of each aborted transaction that goes on to have data or a marker. */
+  /** `onAbortedKept` is called for each aborted transaction that must stay in the index. */
   constructor(onAbortedKept: (transaction: AbortedTransaction) => void = () => {}) {
     this.#onAbortedKept = onAbortedKept;
   }
 
-  /** Aborted transactions that the log knows of in what comes next; some may be known already. */
+  /** Adds the aborted transactions of the next range to scan. Duplicates are allowed. */
   add(aborted: readonly AbortedTransaction[]): void {
     if (aborted.length === 0) return;
     const all = [...this.#upcoming, ...aborted];
@@ -37,7 +38,8 @@ export class CleanedTransactions {
   }
 
   /**
-   * Takes the next batch of the log. True when its records are removed, because they were aborted.
+   * Processes the next batch of the log. Returns true for aborted data, and for a marker whose
+   * transaction has no data left.
    */
   isDiscarded(batch: RecordBatch): boolean {
     this.#reach(batch.lastOffset);
@@ -64,7 +66,7 @@ export class CleanedTransactions {
   }
 
   #isMarkerOfNothing(batch: RecordBatch): boolean {
-    // An earlier pass removed the record of this marker, or it is a control record of another type.
+    // An earlier pass removed this marker's record.
     if (batch.count === 0) return true;
     const marker = readTransactionMarker(batch);
     if (marker === undefined) return false;

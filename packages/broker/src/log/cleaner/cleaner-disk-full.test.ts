@@ -19,11 +19,11 @@ async function aLog(): Promise<LogRig> {
   return rig;
 }
 
-// Goal: a full disk ends a pass and nothing else: the log is read as before, nothing is left of the
-// pass, and the next one does its work. Only while names are changed is it as any other failure:
-// the broker stops, and the next start puts in order what it finds.
-// Method: each disk call of a pass fails with ENOSPC in turn.
-test("a full disk at any call of a pass loses nothing", async () => {
+// Goal: a full disk only aborts the pass. The log reads as before, no temporary files remain, and
+// the next pass succeeds. The exception is ENOSPC during the renames, which is fatal like any other
+// disk failure, so the next startup completes or reverts the swap.
+// Method: each disk call of a pass fails with ENOSPC, one per run.
+test("a full disk at any disk call of a pass loses no data", async () => {
   let ended = 0;
   for (let call = 1, isDone = false; !isDone; call += 1) {
     let rig = await aLog();

@@ -1,4 +1,5 @@
-// What the tests of the cleaner share: records by key, a pass over the log, and what a reader sees.
+// Fixtures for the cleaner tests: keyed batches, a compaction pass, and a consumer's view of the
+// log.
 import { RecordBatchBuilder, readRecords } from "@naru/protocol";
 import type { BatchOptions, RecordBatch } from "@naru/protocol";
 
@@ -7,7 +8,7 @@ import type { RigOptions } from "../log-rig.test.ts";
 import type { CleaningReport } from "./cleaning-report.ts";
 import { Throttle } from "./throttle.ts";
 
-/** As `SimulatedClock` begins, so that records are neither old nor from the future. */
+/** The initial time of `SimulatedClock`, so that records are neither old nor in the future. */
 export const START_MS = 1_767_225_600_000;
 
 export const compacted = {
@@ -20,7 +21,7 @@ export const compacted = {
 } as const;
 
 export async function openCompacted(options: RigOptions = {}): Promise<LogRig> {
-  // Without a tail in memory every read is of the files.
+  // Disable the hot tail, so that every read goes to the files.
   return await LogRig.open({
     tailBytes: 0,
     ...options,
@@ -28,10 +29,10 @@ export async function openCompacted(options: RigOptions = {}): Promise<LogRig> {
   });
 }
 
-/** Key and value; null for a tombstone. */
+/** A key and a value. A null value is a tombstone. */
 export type Pair = readonly [key: string | null, value: string | null];
 
-/** A batch of records, all at one time. */
+/** Builds a batch whose records all have the same timestamp. */
 export function pairs(
   records: readonly Pair[],
   options: BatchOptions & { timestamp?: number } = {},
@@ -50,7 +51,7 @@ export function pairs(
   return builder.build();
 }
 
-/** Appends and lets the high watermark follow, as with one broker. */
+/** Appends a batch and advances the high watermark, as with a single replica. */
 export async function put(
   rig: LogRig,
   bytes: Uint8Array,
@@ -67,7 +68,7 @@ export interface PassShape {
   readonly signal?: AbortSignal;
 }
 
-/** One pass over what is durable, as `LogCleaner` makes it. */
+/** Syncs the log and runs one compaction pass, as `LogCleaner` does. */
 export async function clean(
   rig: LogRig,
   { memoryBytes = 1_048_576, chunkBytes = 300, signal }: PassShape = {},
@@ -81,7 +82,7 @@ export async function clean(
   return await rig.clock.run(passing);
 }
 
-/** One line a batch: `12-17 seq 12 horizon k2=v17`. */
+/** Returns one line per batch, such as `12-17 horizon k2=v17`. */
 export async function describeLog(rig: LogRig): Promise<string[]> {
   return (await rig.batches()).map((batch) => {
     const records = batch.isControl
@@ -96,7 +97,7 @@ export async function describeLog(rig: LogRig): Promise<string[]> {
   });
 }
 
-/** The latest value of each key as a read_committed consumer sees it from the start. */
+/** Returns the latest value of each key, as seen by a read_committed consumer. */
 export async function latestValues(rig: LogRig): Promise<Map<string, string | null>> {
   const values = new Map<string, string | null>();
   for (const { key, value } of committedRecords(await rig.batches(), rig)) {
@@ -111,7 +112,9 @@ export interface SeenRecord {
   readonly value: string | null;
 }
 
-/** As a consumer passes over aborted data: by the list that Fetch sends along. */
+/**
+ * Filters out aborted data as a consumer does, using the aborted transactions that Fetch returns.
+ */
 export function committedRecords(batches: readonly RecordBatch[], rig: LogRig): SeenRecord[] {
   const { log } = rig;
   const aborted = log

@@ -1,5 +1,5 @@
-// What the crash tests of the cleaner share: a life of some thousands of records with transactions
-// and tombstones, passes over it, and the check of everything that a crash leaves.
+// Fixtures for the cleaner's crash tests: a workload of a few thousand records with transactions,
+// tombstones and compaction passes, and the checks that run after a crash.
 import assert from "node:assert/strict";
 
 import { SimulatedRandom } from "@naru/runtime/simulated";
@@ -22,25 +22,25 @@ const config = {
   segmentBytes: 4_000,
   indexIntervalBytes: 500,
   fileDeleteDelayMs: 10,
-  // Due at the pass after the next.
+  // Longer than one round, so a tombstone expires two passes after it gets its delete horizon.
   deleteRetentionMs: 1_500,
 };
 
-/** A record, and how its transaction ended: undefined while it is open. */
+/** A written record and the outcome of its transaction. */
 interface Written extends SeenRecord {
-  /** The offset of the marker, of its own for a record outside a transaction. */
+  /** The marker's offset, or undefined while open. A non-transactional record's own offset. */
   decidedAt: number | undefined;
   isAborted: boolean;
 }
 
-/** What the outside world knows. */
+/** The expected state, recorded while the workload runs. */
 export class Life {
   readonly written: Written[] = [];
   syncedEndOffset = 0;
-  /** The disk calls in which a pass went on. */
+  /** The range of disk call numbers of each pass. */
   readonly passes: { from: number; to: number }[] = [];
 
-  /** The latest value of each key, of what was decided below `stableOffset`. */
+  /** Returns the latest committed value of each key below `stableOffset`. */
   valuesBelow(stableOffset: number): Map<string, string> {
     const values = new Map<string, string>();
     for (const { offset, key, value, decidedAt, isAborted } of this.written) {
@@ -64,13 +64,13 @@ export async function openLog(disk: SimulatedDisk): Promise<LogRig> {
   });
 }
 
-/** Lives until the end, or until the disk goes off. */
+/** Runs the workload until it completes or the disk crashes. */
 export async function liveThrough(disk: SimulatedDisk, life: Life): Promise<void> {
   const rig = await openLog(disk);
   try {
     await liveOn(rig, life);
   } catch (error) {
-    // It may have gone off in something that nobody waited for.
+    // The crash may have happened in a background operation.
     throw rig.failures[0] ?? error;
   }
 }
@@ -103,7 +103,7 @@ async function liveOn(rig: LogRig, life: Life): Promise<void> {
       const options = { producerId, baseSequence, isTransactional, timestamp } as const;
       const compression = count % 4 === 0 ? "gzip" : "none";
       await put(rig, pairs(batch, { ...options, compression }));
-      // Unsynced segments could come back with holes, taken for those of compaction.
+      // Sync each batch, since gaps in unsynced segments would be mistaken for compaction gaps.
       life.syncedEndOffset = await rig.log.sync();
       if (count % 9 !== 8) continue;
       const isAborted = count % 2 === 0;
@@ -116,7 +116,7 @@ async function liveOn(rig: LogRig, life: Life): Promise<void> {
   }
 }
 
-/** A pass with its checkpoints, as `LogCleaner` makes it. */
+/** Runs one pass and writes its checkpoints, as `LogCleaner` does. */
 async function pass(rig: LogRig, life: Life): Promise<void> {
   const { disk, log } = rig;
   const at = { topic: "orders", partition: 0 };
@@ -129,7 +129,7 @@ async function pass(rig: LogRig, life: Life): Promise<void> {
   life.passes.push({ from, to: disk.callCount });
 }
 
-/** Opens what a crash left, checks it, cleans it, and checks it again. */
+/** Recovers the log after a crash, verifies it, compacts it, and verifies it again. */
 export async function checkAfterCrash(disk: SimulatedDisk, life: Life): Promise<void> {
   const rig = await openLog(disk);
   const { log } = rig;
@@ -151,7 +151,7 @@ export async function checkLog(rig: LogRig, life: Life): Promise<void> {
   for (const batch of batches) {
     assert.ok(
       batch.crcIsValid && batch.baseOffset > end,
-      "batches are whole and follow each other",
+      "batches are valid and in order",
     );
     end = batch.lastOffset;
   }
@@ -169,7 +169,7 @@ export async function checkLog(rig: LogRig, life: Life): Promise<void> {
   assert.deepEqual(seen, life.valuesBelow(stableOffset));
 }
 
-/** Runs the life with the disk going off at a call, and checks what is left. */
+/** Runs the workload with a crash at the given disk call, and verifies each crash outcome. */
 export async function crashAt(call: number, outcomes: readonly string[]): Promise<void> {
   const disk = newDisk("cleaning");
   await disk.syncFolder("/");
@@ -184,7 +184,9 @@ export async function crashAt(call: number, outcomes: readonly string[]): Promis
   }
 }
 
-/** The calls of a life that nothing ends, counted from 1, and where its passes are. */
+/**
+ * Runs the workload without a crash. Returns the number of disk calls and each pass's call range.
+ */
 export async function wholeLife(): Promise<{ calls: number; life: Life }> {
   const disk = newDisk("cleaning");
   await disk.syncFolder("/");

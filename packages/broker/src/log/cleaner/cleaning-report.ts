@@ -1,8 +1,8 @@
-/** What a pass over one log did. */
+/** Statistics of one compaction pass. */
 export interface CleaningReport {
-  /** What was dirty before. */
+  /** The first dirty offset before the pass. */
   readonly startOffset: number;
-  /** Below it every key has one record now. */
+  /** The first dirty offset after the pass. Below it, each key has at most one record. */
   readonly endOffset: number;
   readonly segmentsBefore: number;
   readonly segmentsAfter: number;
@@ -14,7 +14,7 @@ export interface CleaningReport {
   readonly elapsedMs: number;
 }
 
-/** One line for the log of the broker. */
+/** Formats a report as a log message. */
 export function describeCleaning(name: string, report: CleaningReport): string {
   const { recordsBefore, recordsAfter, keys, startOffset, endOffset, elapsedMs } = report;
   return (

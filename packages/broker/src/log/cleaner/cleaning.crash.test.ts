@@ -3,11 +3,11 @@ import { test } from "node:test";
 
 import { crashAt, wholeLife } from "./cleaning-crash-rig.test.ts";
 
-// Goal: whenever the machine goes off, also in the middle of a pass, every key has its latest
-// value, nothing aborted is seen, and what was synced is there.
-// Method: a life of more than two thousand records and four passes, ended at some disk calls of the
-// passes; `cleaning.crash.slow.test.ts` takes all calls and more outcomes.
-test("a crash in a pass of the cleaner changes no key's latest value", async () => {
+// Goal: after a power loss, even in the middle of a pass, every key has its latest value, no
+// aborted record is visible, and no synced record is lost.
+// Method: a workload of over two thousand records and four passes crashes at a sample of the
+// passes' disk calls. `cleaning.crash.slow.test.ts` covers every call, with more outcomes.
+test("a crash during a compaction pass preserves the latest value of every key", async () => {
   const { life } = await wholeLife();
   assert.ok(life.written.length > 2_000);
   const calls = life.passes.flatMap(({ from, to }) =>

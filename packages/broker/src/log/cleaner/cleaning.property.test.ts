@@ -47,7 +47,7 @@ const commands = fc.array(
 
 type Command = typeof commands extends fc.Arbitrary<readonly (infer One)[]> ? One : never;
 
-/** What was appended, and which transactions ended how. */
+/** Runs commands against a log, and records the appended and the committed records. */
 class Life {
   rig: LogRig;
   readonly #sequences = new Map<number, number>();
@@ -129,13 +129,13 @@ class Life {
     assert.deepEqual(valuesOf(seen), valuesOf(expected));
     let end = -1;
     for (const batch of batches) {
-      assert.ok(batch.crcIsValid && batch.baseOffset > end, "batches follow each other");
+      assert.ok(batch.crcIsValid && batch.baseOffset > end, "batches are valid and in order");
       end = batch.lastOffset;
     }
   }
 }
 
-/** The latest value of each key that has one. */
+/** Returns the latest value of each key, omitting deleted keys. */
 function valuesOf(all: readonly SeenRecord[]): Record<string, string> {
   const latest = new Map<string, SeenRecord>();
   for (const record of all) {
@@ -146,11 +146,11 @@ function valuesOf(all: readonly SeenRecord[]): Record<string, string> {
   return Object.fromEntries(present.map(([key, { value }]) => [key, value!]));
 }
 
-// Goal: whatever is appended, rolled and cleaned in between, a reader sees the latest value of each
-// key and nothing that was aborted; offsets stay; producers and transactions are found again.
-// Method: the log beside a list of all that was committed. The map of the cleaner has room for 3, 8
-// or all keys; tombstones expire after two seconds.
-test("cleaning changes nothing that a reader of keys can tell", async () => {
+// Goal: after any sequence of appends, rolls and passes, a consumer sees the latest value of each
+// key and no aborted records. Offsets are preserved, and producer state can be rebuilt.
+// Method: compare the log with a list of the committed records. The offset map holds 3, 8 or all
+// keys, and a two-second wait expires tombstones.
+test("compaction preserves each key's latest committed value and the producer state", async () => {
   await fc.assert(
     fc.asyncProperty(commands, async (list) => {
       const config = { segmentBytes: 400, deleteRetentionMs: 1_000 };
@@ -163,7 +163,7 @@ test("cleaning changes nothing that a reader of keys can tell", async () => {
       const { logEndOffset } = life.rig.log;
       const before = producersOf(life.rig);
 
-      // All snapshots are lost: producers come from what is left of the log.
+      // Delete all snapshots, so that producer state is rebuilt from the compacted log.
       const { disk, clock } = life.rig;
       await life.rig.log.close({ clean: true });
       const folder = "/data/orders-0";
@@ -185,7 +185,7 @@ test("cleaning changes nothing that a reader of keys can tell", async () => {
   );
 });
 
-/** By id, what decides whether the next batch is taken. */
+/** Returns the producer state that validates the next batch, sorted by producer id. */
 function producersOf({ log }: LogRig): unknown[] {
   return log
     .producers()

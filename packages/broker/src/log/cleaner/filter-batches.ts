@@ -1,12 +1,12 @@
 /**
- * Which records of some batches stay, by the map of latest offsets, and the batches with just
- * those. Pure; the rules are Kafka's:
+ * Filters batches against the offset map, and rebuilds them with only the retained records. The
+ * functions are pure, and follow Kafka's rules:
  *
- *   - beyond the map's end every record stays
- *   - a record stays while it is the latest of its key; a tombstone only until its batch's delete
- *     horizon, which the first pass sets that sees one
- *   - a record without a key goes
- *   - a batch that loses nothing is copied as it is
+ * - Every record above the map's latest offset is retained.
+ * - A record is retained if it is the latest for its key. A tombstone is retained only until its
+ *   batch's delete horizon, which is set by the first pass that sees it.
+ * - A record without a key is removed.
+ * - A batch that needs no change is copied as is.
  */
 import { RecordCursor, batchesIn, decompress } from "@naru/protocol";
 import type { RecordBatch } from "@naru/protocol";
@@ -17,27 +17,27 @@ import type { OffsetMapState } from "./offset-map.ts";
 import { emptyBatch, rebuildBatch } from "./rebuild-batch.ts";
 
 export interface FilterInput {
-  /** Whole batches. */
+  /** Complete batches. */
   readonly bytes: Uint8Array;
-  /** One a batch. */
+  /** One plan per batch. */
   readonly plans: readonly BatchPlan[];
   readonly map: OffsetMapState;
-  /** The last offset that the map knows of. */
+  /** The last offset that the map covers. */
   readonly latestOffset: number;
   readonly nowMs: number;
   readonly deleteRetentionMs: number;
-  /** No tombstone expires, because another replica may still need it. */
+  /** If true, tombstones do not expire, because another replica may still need them. */
   readonly keepsTombstones?: boolean;
-  /** How large a batch may become that has to be opened. */
+  /** Maximum decompressed size of a batch. */
   readonly decompressedBatchBytesMax: number;
 }
 
 export interface FilteredBatches {
-  /** Whole batches. */
+  /** Complete batches. */
   readonly bytes: Uint8Array;
   readonly recordsRead: number;
   readonly recordsKept: number;
-  /** The error of a batch that cannot be read. The segment must then not be replaced. */
+  /** An error message if a batch is unreadable. The segment must then not be replaced. */
   readonly fault?: string;
 }
 
@@ -64,13 +64,13 @@ export function filterBatches(input: FilterInput): FilteredBatches {
 
 type Filter = FilterInput & { readonly offsets: OffsetMap };
 
-/** The batch as it is written, undefined for not at all; a text says why it cannot be read. */
+/** Returns the filtered batch, with undefined `bytes` if it is dropped, or an error message. */
 function filterBatch(
   batch: RecordBatch,
   plan: BatchPlan,
   filter: Filter,
 ): { bytes: Uint8Array | undefined; count: number } | string {
-  // The CRC is checked, because the new batch gets a new one, which would hide damage.
+  // Check the CRC, because the rebuilt batch gets a new one that would hide any corruption.
   if (!batch.crcIsValid) return `${nameOf(batch)} is damaged: its CRC does not match.`;
   const records = opened(batch, filter.decompressedBatchBytesMax);
   if (typeof records === "string") return records;
@@ -126,7 +126,7 @@ function staysInLog(
   return nowMs < (batch.deleteHorizonMs ?? Infinity);
 }
 
-/** The decompressed records of a batch, or why they cannot be read. */
+/** Returns the decompressed records of a batch, or an error message. */
 export function opened(batch: RecordBatch, bytesMax: number): Uint8Array | string {
   const type = batch.compressionType;
   if (type === undefined)

@@ -5,28 +5,28 @@ import { OffsetMap } from "./offset-map.ts";
 import type { OffsetMapState } from "./offset-map.ts";
 
 export interface IndexInput {
-  /** Whole batches. */
+  /** Complete batches. */
   readonly bytes: Uint8Array;
-  /** 1 for each batch whose keys count: not for markers and aborted ones. */
+  /** One flag per batch: 1 to index its keys, 0 for markers and aborted batches. */
   readonly counts: Uint8Array;
   readonly map: OffsetMapState;
-  /** Records below are clean. */
+  /** The first dirty offset. Records below it are skipped. */
   readonly startOffset: number;
-  /** How many keys the map may hold. */
+  /** Maximum number of keys in the map. */
   readonly keysMax: number;
   readonly decompressedBatchBytesMax: number;
 }
 
 export interface IndexedKeys {
   readonly count: number;
-  /** The last offset that was looked at. */
+  /** The last offset that was processed. */
   readonly latestOffset: number;
-  /** The map had no room for what comes after `latestOffset`. */
+  /** Whether the map filled up, so that records after `latestOffset` were not indexed. */
   readonly isFull: boolean;
   readonly fault?: string;
 }
 
-/** Puts the keys of some batches into the map. */
+/** Adds the keys of the given batches to the offset map. */
 export function indexKeys(input: IndexInput): IndexedKeys {
   const map = new OffsetMap(input.map);
   let latestOffset = -1;

@@ -8,11 +8,11 @@ import { describeBatch, mixedLoad } from "./mixed-load.test.ts";
 
 const kafkasFile = `${import.meta.dirname}/testdata/kafka-cleaned.txt`;
 
-// Goal: of the same bytes the same batches stay as with Apache Kafka.
-// Method: the file says what the cleaner of Kafka 4.3.1 left of the load, appended by our log in
-// segments of about 20,000 bytes and put into the folder of a topic whose segments may be larger.
-// The active segment begins at offset 1719 in the file. A codec that packs differently moves that
-// offset: the size of segments moves it back.
+// Goal: given the same input, the cleaner retains the same batches as Apache Kafka.
+// Method: Naru wrote the workload in segments of about 20,000 bytes, which were copied into a Kafka
+// 4.3.1 topic with a larger segment size. The golden file describes the log after Kafka compacted
+// it. Its active segment starts at offset 1719. If a change to a codec moves that offset, adjust
+// `segmentBytes` to restore it.
 test("transactions, tombstones and compressed batches are cleaned as Kafka cleans them", async () => {
   const segments = { segmentBytes: 20_135, indexIntervalBytes: 4096 };
   const rig = await openCompacted({ config: segments });

@@ -1,20 +1,19 @@
 /**
- * MurmurHash3, 128 bits in its form for 32-bit machines (Austin Appleby, public domain): the hash
- * by which the offset map knows a key.
+ * MurmurHash3 x86_128 (Austin Appleby, public domain), which identifies keys in the offset map.
  *
- * Kafka's cleaner takes MD5 for this. Neither has to resist attackers: a client that can write a
- * colliding key can also write the other key itself. By chance, ten million keys collide with a
- * probability of about 10^-25.
+ * Kafka's cleaner uses MD5. Neither hash needs to resist attacks, because a client that can write a
+ * colliding key can also write the original key. The probability of an accidental collision among
+ * ten million keys is about 10^-25.
  */
 const C1 = 0x239b961b;
 const C2 = 0xab0e9789 | 0;
 const C3 = 0x38b34ae5;
 const C4 = 0xa1e38b93 | 0;
 
-/** Four 32-bit words; `hashKey` overwrites those that it is given. */
+/** A hash as four 32-bit words. `hashKey` writes its result into an existing array. */
 export type KeyHash = Int32Array;
 
-/** Hashes `length` bytes from `at` on into `hash`. */
+/** Hashes `length` bytes starting at `at`, and stores the result in `hash`. */
 export function hashKey(
   bytes: Uint8Array,
   { at, length }: { at: number; length: number },
@@ -68,7 +67,7 @@ function wordAt(bytes: Uint8Array, at: number): number {
   return bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
 }
 
-/** The word of the last one to four bytes; more than four count as four. */
+/** Reads a little-endian word from `count` bytes, or from four if `count` is larger. */
 function partAt(bytes: Uint8Array, at: number, count: number): number {
   let word = 0;
   for (let index = Math.min(count, 4) - 1; index >= 0; index -= 1) {

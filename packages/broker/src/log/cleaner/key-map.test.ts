@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { KeyMap } from "./key-map.ts";
 
-test("a key map stays within its limit, and within 50% more while it is copied", async () => {
+test("a key map respects its memory limit, and needs at most 50% extra during a resize", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const memoryBytes = 420_000;
   const map = new KeyMap(sim.workers, {

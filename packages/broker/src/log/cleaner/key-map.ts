@@ -4,7 +4,7 @@ import { copyMapJob, indexKeysJob } from "./clean.job.ts";
 import { OffsetMap, SLOT_BYTES } from "./offset-map.ts";
 import type { OffsetMapState } from "./offset-map.ts";
 
-/** 96 KiB: what a log with few keys needs. */
+/** The initial size, 96 KiB, which is enough for a log with few keys. */
 const FIRST_SLOTS = 4096;
 
 export interface KeyMapLimits {
@@ -16,8 +16,8 @@ export interface KeyMapLimits {
 }
 
 /**
- * The map of a pass: begins small and grows up to its limit, so that a broker with a few thousand
- * keys does not hold Kafka's 128 MiB. While it grows, the smaller one is there as well.
+ * The offset map of one pass. It starts small and grows up to its limit, so that a broker with a
+ * few thousand keys does not allocate Kafka's 128 MiB. During a resize, both maps are in memory.
  */
 export class KeyMap {
   readonly #workers: Workers;
@@ -25,7 +25,7 @@ export class KeyMap {
   readonly #slotsMax: number;
   #state: OffsetMapState;
   latestOffset = -1;
-  /** The map is full: keys above `latestOffset` are not in it. */
+  /** Whether the map is full, so that keys above `latestOffset` were not added. */
   isFull = false;
 
   constructor(workers: Workers, limits: KeyMapLimits) {
@@ -39,7 +39,7 @@ export class KeyMap {
     return this.#state;
   }
 
-  /** Puts the keys of whole batches in; returns why they cannot be read. */
+  /** Adds the keys of complete batches. Returns an error message if a batch is unreadable. */
   async add(
     bytes: Uint8Array<ArrayBuffer>,
     which: { counts: Uint8Array; records: number; startOffset: number },
@@ -57,7 +57,7 @@ export class KeyMap {
     return indexed.fault;
   }
 
-  /** Grows the map so that it has room for as many new keys. */
+  /** Grows the map, up to its limit, so that `keys` more keys fit. */
   async #makeRoom(keys: number): Promise<void> {
     const from = this.#state;
     const slots = slotsOf(from);
@@ -69,7 +69,9 @@ export class KeyMap {
     this.#state = { memory: to.memory, count };
   }
 
-  /** No size lies between half the limit and the limit, so a copy needs at most 50% more. */
+  /**
+   * Rounds sizes above half the limit up to the limit, so that a resize needs at most 50% extra.
+   */
   #emptyMap(slots: number): OffsetMapState {
     return OffsetMap.empty(slots > this.#slotsMax / 2 ? this.#slotsMax : slots);
   }

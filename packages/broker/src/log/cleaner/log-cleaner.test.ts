@@ -20,7 +20,7 @@ const config: CleanerConfig = {
 
 const isDue = ({ log, clock }: LogRig): boolean => log.cleanable(clock.nowMs()).isDue;
 
-/** As many records of one key, each in a segment of its own but for the active one. */
+/** Appends `count` records with the same key, and rolls the segment after each. */
 async function fill(rig: LogRig, count: number, key = "k"): Promise<void> {
   for (let round = 0; round < count; round += 1) {
     const record: Pair = [key, `${round}`];
@@ -52,15 +52,15 @@ function cleanerOf(rigs: Record<string, LogRig>, changes: Partial<CleanerConfig>
   return { cleaner, lines, order, run: () => clock.run(cleaner.run()) };
 }
 
-test("a log is due when more of it is dirty than min.cleanable.dirty.ratio", async () => {
+test("a log is due for compaction when its dirty ratio exceeds min.cleanable.dirty.ratio", async () => {
   const rig = await openCompacted({ config: { minCleanableDirtyRatio: 0.5 } });
   await fill(rig, 4);
-  assert.ok(isDue(rig), "all of it is dirty at first");
+  assert.ok(isDue(rig), "the whole log is dirty at first");
   await clean(rig);
   assert.ok(!isDue(rig));
-  // What was cleaned is a record of the same size: two more are two thirds.
+  // One clean record remains, so two more of the same size give a dirty ratio of two thirds.
   await fill(rig, 1);
-  assert.ok(!isDue(rig), "half is not more than half");
+  assert.ok(!isDue(rig), "a dirty ratio of 0.5 does not exceed the minimum");
   await fill(rig, 1);
   assert.ok(isDue(rig));
 });
@@ -80,7 +80,7 @@ test("no record is cleaned before min.compaction.lag.ms", async () => {
   assert.deepEqual(await describeLog(rig), ["3-3 k=1"]);
 });
 
-test("a record that is dirty for max.compaction.lag.ms makes its log due", async () => {
+test("a log is due for compaction when a dirty record is older than max.compaction.lag.ms", async () => {
   const lag = { minCleanableDirtyRatio: 0.9, maxCompactionLagMs: 60_000 };
   const rig = await openCompacted({ config: lag });
   await fill(rig, 8, "a");
@@ -92,7 +92,7 @@ test("a record that is dirty for max.compaction.lag.ms makes its log due", async
   assert.ok(isDue(rig));
 });
 
-test("a tombstone stays for delete.retention.ms after the first pass that saw it", async () => {
+test("a tombstone is retained for delete.retention.ms after the first pass that sees it", async () => {
   const rig = await openCompacted({ config: { deleteRetentionMs: 5_000 } });
   await put(rig, pairs([["gone", "v"]]));
   await put(rig, pairs([["gone", null]]));
@@ -112,7 +112,7 @@ test("a tombstone stays for delete.retention.ms after the first pass that saw it
   assert.deepEqual(await describeLog(rig), ["3-3 k=0"]);
 });
 
-test("the dirtiest log comes first, and each pass is logged and checkpointed", async () => {
+test("the dirtiest log is compacted first, and each pass is logged and checkpointed", async () => {
   const half = await openCompacted();
   await fill(half, 3);
   await clean(half);
@@ -132,7 +132,7 @@ test("the dirtiest log comes first, and each pass is logged and checkpointed", a
   assert.equal(lines.length, 2, "nothing is due any more");
 });
 
-test("a map that is too small for all keys takes more passes", async () => {
+test("compaction takes several passes when the offset map cannot hold all keys", async () => {
   const rig = await openCompacted();
   for (let round = 0; round < 3; round += 1) {
     for (let key = 0; key < 20; key += 1) await fill(rig, 1, `k${key}`);
@@ -159,7 +159,7 @@ test("a pass reads at most half of its share of log.cleaner.io.buffer.size at a 
   assert.ok(readCount >= (2 * sizeBytes) / 500, `${readCount} reads of ${sizeBytes} bytes`);
 });
 
-test("a log with a damaged batch is not cleaned, and reported once", async () => {
+test("a log with a corrupt batch is not compacted, and the error is logged once", async () => {
   const rig = await openCompacted();
   await fill(rig, 3);
   await rig.log.sync();
@@ -175,7 +175,7 @@ test("a log with a damaged batch is not cleaned, and reported once", async () =>
   assert.deepEqual(rig.failures, []);
 });
 
-test("a pass is as slow as log.cleaner.io.max.bytes.per.second asks", async () => {
+test("a pass is throttled to log.cleaner.io.max.bytes.per.second", async () => {
   const rig = await openCompacted({ config: { segmentBytes: 10_000 } });
   for (let count = 0; count < 100; count += 1)
     await put(rig, pairs([[`k${count}`, "v".repeat(100)]]));
@@ -184,11 +184,11 @@ test("a pass is as slow as log.cleaner.io.max.bytes.per.second asks", async () =
   const startedMs = rig.clock.monotonicMs();
   await cleanerOf({ rig }, { ioBytesPerSecond: 1_000 }).run();
   const tookMs = rig.clock.monotonicMs() - startedMs;
-  // It is read twice and written once.
+  // The segment is read twice and written once.
   assert.ok(tookMs > sizeBytes * 3 * 0.9 && tookMs < sizeBytes * 3 * 1.2, `${tookMs} ms`);
 });
 
-test("a stop ends a pass, and leaves nothing of it", async () => {
+test("stopping the cleaner aborts the pass and removes its temporary files", async () => {
   const rig = await openCompacted();
   await fill(rig, 20);
   const { cleaner, lines } = cleanerOf({ rig }, { ioBytesPerSecond: 10 });
@@ -201,7 +201,7 @@ test("a stop ends a pass, and leaves nothing of it", async () => {
   assert.ok(!rig.disk.list("/data/orders-0").some(({ name }) => name.endsWith(".cleaned")));
 });
 
-test("a pass is dropped when retention deletes its segments", async () => {
+test("a pass is aborted when retention deletes its segments", async () => {
   const config = { cleanupDelete: true, retentionMs: 3_600_000 };
   const rig = await openCompacted({ config });
   await fill(rig, 20);
@@ -218,7 +218,7 @@ test("a pass is dropped when retention deletes its segments", async () => {
   assert.deepEqual(await describeLog(rig), ["21-21 k=1"]);
 });
 
-test("a log that is closed or deleted during a pass ends it", async () => {
+test("deleting a log aborts its pass without an error", async () => {
   const rig = await openCompacted();
   await fill(rig, 20);
   const { cleaner, lines } = cleanerOf({ rig }, { ioBytesPerSecond: 10 });
@@ -229,7 +229,7 @@ test("a log that is closed or deleted during a pass ends it", async () => {
   assert.deepEqual([lines, rig.failures], [[], []]);
 });
 
-test("a log that was truncated is cleaned up to its new end", async () => {
+test("a log that is truncated during a pass keeps its new end", async () => {
   const rig = await openCompacted();
   await fill(rig, 20);
   const { cleaner } = cleanerOf({ rig }, { ioBytesPerSecond: 10 });

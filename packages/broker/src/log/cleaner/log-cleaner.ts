@@ -6,11 +6,11 @@ import { describeCleaning } from "./cleaning-report.ts";
 import { UncleanableError } from "./clean-log.ts";
 import { Throttle } from "./throttle.ts";
 
-/** What the cleaner needs of the broker's configuration: the keys `log.cleaner.*`. */
+/** The broker's `log.cleaner.*` settings. */
 export interface CleanerConfig {
   readonly enable: boolean;
   readonly threads: number;
-  /** Shared by all passes. */
+  /** Divided among concurrent passes. */
   readonly dedupeBufferBytes: number;
   readonly loadFactor: number;
   readonly ioBufferBytes: number;
@@ -27,18 +27,18 @@ export interface LogCleanerOptions {
   readonly logger: Logger;
   readonly config: () => CleanerConfig;
   logs(): Iterable<NamedLog>;
-  /** Resolves when the recovery points of the logs, as they are now, would outlive a crash. */
+  /** Resolves when the logs' current recovery points are durably checkpointed. */
   checkpointRecoveryPoints(): Promise<void>;
   checkpointCleanedOffsets(): Promise<void>;
 }
 
-/** Compacts the logs that ask for it, the dirtiest first. */
+/** Compacts the logs with `cleanup.policy=compact`, starting with the dirtiest. */
 export class LogCleaner {
   /** The monotonic time of the last search for a log to compact. */
   lastRunMs: number;
   readonly #options: LogCleanerOptions;
   readonly #throttle: Throttle;
-  /** Logs with a batch that cannot be read. They are tried again after the next start. */
+  /** Logs with an unreadable batch. They are retried after a broker restart. */
   readonly #uncleanable = new WeakSet<Log>();
   readonly #inProgress = new Set<Log>();
   readonly #stop = new AbortController();
@@ -56,18 +56,18 @@ export class LogCleaner {
     return count;
   }
 
-  /** Cleans until no log is due; rejects when the disk fails or is full. */
+  /** Compacts logs until none is due. Rejects if the disk fails or is full. */
   async run(): Promise<void> {
     const { enable, threads } = this.#options.config();
     if (!enable) return;
     const done = new Set<Log>();
     const passes = Promise.all(Array.from({ length: threads }, () => this.#cleanDue(done)));
-    // `stop` waits for the end of this run, and does not need its error.
+    // `stop` awaits this promise and must not see its error.
     this.#running = passes.catch(() => {});
     await passes;
   }
 
-  /** Resolves when no pass is under way any more: soon. */
+  /** Aborts the running passes, and resolves when they have ended. */
   async stop(): Promise<void> {
     this.#stop.abort();
     await this.#running;
@@ -101,7 +101,7 @@ export class LogCleaner {
     return dirtiest;
   }
 
-  /** Whether there may be more to do in the same log at once: the map had no room for all. */
+  /** Runs one pass. Returns whether it made progress, so that the log may need another pass. */
   async #clean({ name, log, cleanable }: NamedLog & { cleanable: CleanableLog }): Promise<boolean> {
     const { logger } = this.#options;
     const { threads, dedupeBufferBytes, loadFactor, ioBufferBytes } = this.#options.config();

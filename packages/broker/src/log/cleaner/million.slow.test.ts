@@ -10,10 +10,10 @@ const RECORDS = 1_000_000;
 const KEYS = 10_000;
 const BATCH = 500;
 
-// Goal: after a pass the closed segments hold one record a key, the latest.
-// Method: a million records of ten thousand keys, one in ten a tombstone, beside a plain map;
-// passes in between, so that cleaned and dirty segments meet.
-test("a million records over ten thousand keys come down to one each", async () => {
+// Goal: after a pass, the closed segments contain only the latest record of each key.
+// Method: append a million records with ten thousand keys, 10% of them tombstones, and compare with
+// a Map. Intermediate passes ensure a mix of clean and dirty segments.
+test("a million records with ten thousand keys are compacted to one record per key", async () => {
   const config = { segmentBytes: 4_194_304, indexIntervalBytes: 4096, deleteRetentionMs: 0 };
   const rig = await openCompacted({ config });
   const random = new SimulatedRandom("million");
@@ -34,7 +34,7 @@ test("a million records over ten thousand keys come down to one each", async () 
   const report = await clean(rig, { chunkBytes: 262_144 });
   assert.equal(report?.endOffset, RECORDS);
   assert.ok(report.recordsAfter <= KEYS + 1, `${report.recordsAfter} records stay`);
-  // The tombstones are due at the next pass.
+  // The tombstones expire in the next pass.
   await put(rig, pairs([["customer-0", "last"]], { timestamp: rig.clock.nowMs() }));
   expected.set("customer-0", "last");
   rig.log.roll();

@@ -1,5 +1,5 @@
-// A load with everything that the cleaner has rules for, always the same: what Apache Kafka's
-// cleaner makes of it is in `testdata/kafka-cleaned.txt`.
+// A deterministic workload that exercises every rule of the cleaner. The result of compacting it
+// with Apache Kafka is in `testdata/kafka-cleaned.txt`.
 import { RecordBatchBuilder, buildEndTransactionBatch, readRecords } from "@naru/protocol";
 import type { RecordBatch, RecordToWrite } from "@naru/protocol";
 import { SimulatedRandom } from "@naru/runtime/simulated";
@@ -16,7 +16,7 @@ export interface LoadedBatch {
   readonly origin: "client" | "coordinator";
 }
 
-/** Producers below 100 are in transactions; all have ended at the end. */
+/** Yields the batches. Producer ids below 100 are transactional, and all transactions complete. */
 export function* mixedLoad(): Generator<LoadedBatch> {
   const random = new SimulatedRandom("mixed load");
   const sequences = new Map<number, number>();
@@ -68,7 +68,7 @@ function record(
   };
 }
 
-/** All that a reader can know of a batch, but when its tombstones go. */
+/** Formats everything that a consumer can observe in a batch, except the delete horizon's value. */
 export function describeBatch(batch: RecordBatch): string {
   const flags = [
     batch.compressionType,

@@ -9,13 +9,13 @@ import { OffsetMap } from "./offset-map.ts";
 function hexOf(text: string): string {
   const bytes = Buffer.from(text);
   const hash = new Int32Array(4);
-  // Somewhere inside a larger buffer, as keys are.
+  // Embed the key in a larger buffer, as it is in a batch.
   const larger = Buffer.concat([Buffer.alloc(3, 9), bytes, Buffer.alloc(5, 9)]);
   hashKey(larger, { at: 3, length: bytes.length }, hash);
   return [...hash].map((word) => (word >>> 0).toString(16).padStart(8, "0")).join("");
 }
 
-test("keys are hashed as MurmurHash3 for 32-bit machines hashes them", () => {
+test("hashKey matches the MurmurHash3 x86_128 test vectors", () => {
   assert.equal(hexOf(""), "00000000000000000000000000000000");
   const tobacconist = "I will not buy this tobacconist's, it is scratched.";
   assert.equal(hexOf(tobacconist), "9b5b7ba2ef3f7866889adeaf00f3f98e");
@@ -31,8 +31,8 @@ test("keys of any length that differ in a byte have different hashes", () => {
   assert.equal(seen.size, (39 * 40) / 2);
 });
 
-// Goal: the map says what a plain one says, also once it is nearly full, and after it has grown.
-// Method: any keys and offsets, up to the largest that a log can have.
+// Goal: the offset map agrees with a Map, even when it is nearly full and after a resize.
+// Method: random keys and offsets, up to the largest valid offset.
 test("an offset map holds the last offset of each key", () => {
   const entries = fc.array(
     fc.tuple(

@@ -1,30 +1,30 @@
 /**
- * The latest offset of each key, in memory of a fixed size that threads share.
+ * A fixed-size hash table from each key to its latest offset, in memory shared between threads.
  *
  *   slot, 24 bytes:  0                       16           24
  *                    ┌───────────────────────┬────────────┐   + 1, so that 0 is an empty slot
  *                    │ hash of the key       │ offset + 1 │
  *                    └───────────────────────┴────────────┘
  *
- * As in Kafka's map a key is known by its hash alone (`key-hash.ts`). Slots are found by linear
- * probing from the hash's first word.
+ * As in Kafka's SkimpyOffsetMap, only the key's hash is stored (`key-hash.ts`). Collisions are
+ * resolved by linear probing, starting from the hash's first word.
  *
- * Invariant: count < slots, so that a probe ends.
+ * Invariant: count < slots, so that every probe terminates.
  */
 import { assert } from "@naru/runtime";
 
 import { hashKey } from "./key-hash.ts";
 import type { KeyHash } from "./key-hash.ts";
 
-/** As large as Kafka's. */
+/** The same slot size as in Kafka. */
 export const SLOT_BYTES = 24;
 const SLOT_WORDS = SLOT_BYTES / 4;
 const OFFSET_WORD = 4;
 const HIGH_UNIT = 0x1_0000_0000;
 
-/** What crosses to a thread and back. */
+/** The map's state, in a form that can be passed to and from a worker thread. */
 export interface OffsetMapState {
-  /** A multiple of `SLOT_BYTES`, all zero at first. */
+  /** Initially zeroed. Its size is a multiple of `SLOT_BYTES`. */
   readonly memory: SharedArrayBuffer;
   readonly count: number;
 }
@@ -51,7 +51,7 @@ export class OffsetMap {
     return { memory: this.#memory, count: this.#count };
   }
 
-  /** How many keys there are. */
+  /** The number of keys. */
   get count(): number {
     return this.#count;
   }
@@ -61,13 +61,13 @@ export class OffsetMap {
     this.#set(this.#hash, offset);
   }
 
-  /** -1 for a key that was never put. */
+  /** Returns the latest offset of a key, or -1 if the key is absent. */
   get(bytes: Uint8Array, key: { at: number; length: number }): number {
     hashKey(bytes, key, this.#hash);
     return this.#offsetAt(this.#find(this.#hash));
   }
 
-  /** Takes over what another map holds. */
+  /** Copies all entries from another map. */
   putAll(other: OffsetMap): void {
     for (let slot = 0; slot < other.slots; slot += 1) {
       const at = slot * SLOT_WORDS;
@@ -88,7 +88,7 @@ export class OffsetMap {
     words[at + OFFSET_WORD + 1] = (offset + 1) | 0;
   }
 
-  /** The words of the slot that has the hash, or of the empty one where it would be put. */
+  /** Returns the word index of the slot with this hash, or of the empty slot where it belongs. */
   #find(hash: KeyHash): number {
     const words = this.#words;
     let slot = (hash[0]! >>> 0) % this.slots;

@@ -1,7 +1,7 @@
 /**
- * Writes a batch again with fewer records, like Kafka's cleaner: base offset, last offset, producer
- * and sequences stay the same. With a delete horizon the base timestamp is that horizon (KIP-534),
- * else the first record's time.
+ * Rebuilds a batch with fewer records, like Kafka's cleaner. The base offset, last offset, producer
+ * and sequence numbers are preserved. The base timestamp is the delete horizon if there is one
+ * (KIP-534), and otherwise the timestamp of the first retained record.
  */
 import {
   ATTRIBUTES_AT,
@@ -29,11 +29,11 @@ import {
 } from "@naru/protocol";
 import type { CompressionType, RecordBatch } from "@naru/protocol";
 
-/** Which records of a batch stay, and what follows from that. */
+/** The records to retain from a batch, and its delete horizon. */
 export interface KeptRecords {
   /** The batch's records, decompressed. */
   readonly records: Uint8Array;
-  /** 1 for each that stays. */
+  /** One flag per record: 1 if it is retained. */
   readonly isKept: Uint8Array;
   readonly count: number;
   readonly deleteHorizonMs: number | undefined;
@@ -58,7 +58,7 @@ export function rebuildBatch(batch: RecordBatch, kept: KeptRecords): Uint8Array 
   return sealed(bytes, kept.count);
 }
 
-/** A batch without records, which keeps its offsets, its producer and its sequences. */
+/** Returns a copy of the batch with no records, but the same offsets, producer and sequences. */
 export function emptyBatch(batch: RecordBatch): Uint8Array {
   const bytes = new Uint8Array(batch.batchBytes.subarray(0, BATCH_HEADER_BYTES));
   const cleared = ~(COMPRESSION_CODEC_MASK | DELETE_HORIZON_BIT);
@@ -75,7 +75,7 @@ function sealed(bytes: Uint8Array, count: number): Uint8Array {
 }
 
 function timesOf(batch: RecordBatch, kept: KeptRecords): { first: number; largest: number } {
-  // With log append time every record has the batch's own.
+  // With LogAppendTime, every record has the batch's timestamp.
   if (batch.timestampType === "LogAppendTime") {
     return { first: batch.maxTimestamp, largest: batch.maxTimestamp };
   }
@@ -92,7 +92,7 @@ function timesOf(batch: RecordBatch, kept: KeptRecords): { first: number; larges
 
 function encodeRecords(batch: RecordBatch, kept: KeptRecords, baseTimestamp: number): Uint8Array {
   const hasAppendTime = batch.timestampType === "LogAppendTime";
-  // A new timestamp delta makes a record, and then its length, a few bytes longer at most.
+  // A new timestamp delta can add a few bytes to a record and to its length prefix.
   const encoded = new Uint8Array(kept.records.length + kept.count * 12);
   let end = 0;
   for (const cursor of keptRecords(kept)) {
@@ -101,7 +101,7 @@ function encodeRecords(batch: RecordBatch, kept: KeptRecords, baseTimestamp: num
       : batch.baseTimestamp + cursor.timestampDelta;
     const delta = timestamp - baseTimestamp;
     const keyLength = Math.max(-1, cursor.keyLength);
-    // From the key's bytes on nothing changes.
+    // The key, value and headers are copied unchanged.
     const rest = kept.records.subarray(cursor.keyAt, cursor.position);
     const body =
       1 +
@@ -120,7 +120,7 @@ function encodeRecords(batch: RecordBatch, kept: KeptRecords, baseTimestamp: num
   return encoded.subarray(0, end);
 }
 
-/** One cursor that goes from kept record to kept record. */
+/** Yields the same cursor, positioned at each retained record. */
 function* keptRecords({ records, isKept }: KeptRecords): Generator<RecordCursor> {
   const cursor = new RecordCursor(records);
   for (let index = 0; cursor.next(); index += 1) if (isKept[index] === 1) yield cursor;

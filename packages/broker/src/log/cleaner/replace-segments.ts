@@ -1,15 +1,16 @@
 /**
- * Puts a cleaned segment in the place of those that it was made of, so that a crash at any moment
- * leaves either them or it. A crash may keep any of the names since the last sync of the folder:
+ * Replaces source segments with a cleaned segment, so that a crash at any point leaves either the
+ * sources or the cleaned segment. A crash may persist any subset of the renames since the last
+ * directory sync, so the directory is synced after each step:
  *
- *   1. `.cleaned` -> `.swap`       one `.cleaned` left, and the next start drops them all
- *   2. old logs -> `.deleted`      the `.swap` is durable, and takes the place of what is left
- *   3. old indexes -> `.deleted`   without a log they are nothing
- *   4. `.swap` log -> `.log`       while its indexes are `.swap`, they are not taken for old ones
- *   5. `.swap` indexes -> theirs
+ *   1. `.cleaned` -> `.swap`       if any `.cleaned` file remains, startup discards the new segment
+ *   2. old logs -> `.deleted`      the `.swap` is durable, so startup completes the replacement
+ *   3. old indexes -> `.deleted`   startup deletes indexes that have no log
+ *   4. `.swap` log -> `.log`       its indexes keep `.swap`, so they cannot be mistaken for old ones
+ *   5. `.swap` indexes -> final names
  *
- * with a sync of the folder behind each. When all records at the end of the group were removed, a
- * crash may bring an old segment back. Its records are outdated, and the next pass removes them.
+ * If all records at the end of the group were removed, a crash may restore an old segment. Its
+ * records are obsolete, and the next pass removes them.
  */
 import { DELETED_SUFFIX, SWAP_SUFFIX } from "../file-names.ts";
 import type { LogCore } from "../log-core.ts";
@@ -19,11 +20,11 @@ import type { Segment } from "../segment.ts";
 export interface Replacement {
   readonly old: readonly Segment[];
   readonly cleaned: Segment;
-  /** Called when no other operation can change the segments. */
+  /** Returns whether the swap is still valid. Called while the segments cannot change. */
   readonly isStillTrue: () => boolean;
 }
 
-/** Returns false when the log has changed since the segments were cleaned. */
+/** Performs the swap. Returns false if the log has changed since the segments were cleaned. */
 export async function replaceSegments(
   core: LogCore,
   { old, cleaned, isStillTrue }: Replacement,
@@ -35,7 +36,7 @@ export async function replaceSegments(
     cleaned.renameLog(SWAP_SUFFIX);
     await core.syncFolder();
     core.segments.replace(old, cleaned);
-    // The hot tail may still hold records that were cleaned away.
+    // The hot tail may still hold records that compaction removed.
     const { segments } = core;
     core.tail.forgetBelow(segments.endOffset(segments.all.indexOf(cleaned), core.logEndOffset));
     const gone = old.flatMap((segment) => segment.markLogDeleted());
@@ -52,7 +53,7 @@ export async function replaceSegments(
   });
 }
 
-/** Whether these follow each other in the log still, none of them open for appends again. */
+/** Returns whether the segments are still contiguous in the log, and none is the active segment. */
 export function areClosedSegments(core: LogCore, segments: readonly Segment[]): boolean {
   const { all, active } = core.segments;
   const at = all.indexOf(segments[0]!);
@@ -62,7 +63,7 @@ export function areClosedSegments(core: LogCore, segments: readonly Segment[]): 
   );
 }
 
-/** A snapshot stands where a segment begins. */
+/** Deletes the producer snapshots at former segment boundaries, except for the newest snapshot. */
 async function dropSnapshots(
   core: LogCore,
   old: readonly Segment[],

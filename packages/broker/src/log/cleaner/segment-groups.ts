@@ -5,11 +5,11 @@ import { RELATIVE_OFFSET_MAX } from "../offset-index.ts";
 export interface GroupLimits {
   readonly segmentBytes: number;
   readonly indexBytes: number;
-  /** Where the last of the segments ends. */
+  /** The end offset of the last segment. */
   readonly endOffset: number;
 }
 
-/** Divides segments, oldest first, into those that fit into one, as they are before cleaning. */
+/** Groups consecutive segments that fit in one segment, based on their sizes before cleaning. */
 export function groupSegments(segments: readonly Segment[], limits: GroupLimits): Segment[][] {
   const groups: Segment[][] = [];
   let size = { bytes: 0, offsetEntries: 0, timeEntries: 0 };
@@ -27,7 +27,7 @@ export function groupSegments(segments: readonly Segment[], limits: GroupLimits)
       grown.bytes <= limits.segmentBytes &&
       grown.offsetEntries <= limits.indexBytes &&
       grown.timeEntries <= limits.indexBytes &&
-      // An empty segment has no offset that could be out of the index's reach.
+      // An empty segment has no offset that could overflow the index's relative offsets.
       (sizeBytes === 0 || lastOffset - group[0]!.baseOffset <= RELATIVE_OFFSET_MAX);
     if (fits) {
       group.push(segment);

@@ -1,13 +1,13 @@
 import type { Clock } from "@naru/runtime";
 
-/** A pause is taken once it is this long. */
+/** The minimum sleep. Shorter delays accumulate until they reach it. */
 const WINDOW_MS = 300;
 
-/** Limits bytes per second. A quiet time does not allow a burst afterwards. */
+/** Limits bytes per second. Idle time does not accumulate credit for a later burst. */
 export class Throttle {
   readonly #clock: Clock;
   readonly #bytesPerSecond: () => number;
-  /** The time at which all bytes so far are within the rate. */
+  /** The time at which the bytes recorded so far no longer exceed the rate. */
   #dueMs = 0;
 
   constructor(clock: Clock, bytesPerSecond: () => number) {
@@ -15,7 +15,7 @@ export class Throttle {
     this.#bytesPerSecond = bytesPerSecond;
   }
 
-  /** Resolves when more may follow. */
+  /** Records `bytes`, and sleeps if the rate is exceeded. */
   async passed(bytes: number, signal: AbortSignal | undefined): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
     const bytesPerSecond = Math.max(1, this.#bytesPerSecond());

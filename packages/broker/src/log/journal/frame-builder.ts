@@ -10,7 +10,7 @@ import {
 } from "./journal-format.ts";
 
 const FRAME_BYTES_MAX = 2_097_152;
-/** A frame takes at most this share of the journal, so that frames fit beside a checkpoint. */
+/** Limits a frame to a quarter of the journal, so that new frames fit during a checkpoint. */
 const FRAMES_PER_JOURNAL_MIN = 4;
 
 /** The last bytes of a log, which are to be copied into the journal. */
@@ -36,7 +36,7 @@ export class FrameBuilder {
     this.lengthBytes = HEAD_BYTES;
   }
 
-  /** Copies a range. Returns false if the frame has no room for it. */
+  /** Copies a range into the frame. Returns false if it does not fit. */
   add(range: SegmentRange): boolean {
     const start = this.lengthBytes + ENTRY_HEAD_BYTES;
     const end = start + range.lengthBytes;

@@ -13,7 +13,7 @@ import {
 /** Syncing a file that does not grow is cheaper, so the file is extended with zeros in advance. */
 const GROWTH_BYTES = 1_048_576;
 
-/** The place and the sequence number of a frame. */
+/** The file position and sequence number of a frame. */
 export interface JournalPosition {
   readonly position: number;
   readonly sequence: number;
@@ -55,7 +55,7 @@ export class JournalFile {
     }
   }
 
-  /** Where the next frame goes. */
+  /** The position and sequence number of the next frame. */
   get end(): JournalPosition {
     return this.#end;
   }
@@ -106,7 +106,7 @@ export class JournalFile {
     await this.#file.sync();
     this.#recordSize();
     this.#first = first;
-    // Starting over keeps the file small while the load is light.
+    // Restart at the beginning of the ring, which keeps the file small under light load.
     if (this.isEmpty) this.#first = this.#end = { ...first, position: BLOCK_BYTES };
   }
 
@@ -141,7 +141,7 @@ export class JournalFile {
     try {
       this.#file.append([new Uint8Array(wanted - bytes)]);
     } catch (error) {
-      // The last free space is left to the logs.
+      // Release the partial growth, so that the logs can use the remaining disk space.
       this.#file.truncate(bytes);
       throw error;
     }

@@ -33,7 +33,7 @@ function entryOf(bytes: Uint8Array, key: number): Uint8Array {
   return entry;
 }
 
-test("entries are read as they were written, up to a damaged frame", () => {
+test("entries round-trip through the journal format, up to the first corrupt frame", () => {
   fc.assert(
     fc.property(payloads, fc.nat(), fc.nat(), (all, frameChoice, byteChoice) => {
       const file = fileOf(all.map((bytes, key) => entryOf(bytes, key)));

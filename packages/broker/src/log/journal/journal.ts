@@ -38,7 +38,7 @@ const CHECKPOINT_BYTES_PER_LOG = 262_144;
 const CHECKPOINT_BYTES_MIN = 2_097_152;
 const CREATE_RETRY_MS = 60_000;
 
-/** A log, as the journal sees it. */
+/** The interface that a log implements for the journal. */
 export interface JournalClient {
   /** Returns the bytes that are not durable yet, or undefined if the log must sync them itself. */
   unsyncedRange(): SegmentRange | undefined;
@@ -123,7 +123,7 @@ export class Journal {
     this.#schedule();
   }
 
-  /** Returns a marker for a log that was told to join. */
+  /** Returns a new marker for a log that joins the journal. */
   newMarker(): JournalMarker {
     this.#keyCount += 1;
     return { journalId: this.#file!.journalId, key: this.#keyCount, generation: 0 };

@@ -22,9 +22,9 @@ interface Waiter {
   readonly failed: ((error: unknown) => void) | undefined;
 }
 
-/** The writer of a log's staged bytes. */
+/** Writes a log's staged bytes to its segment. */
 export interface StagedWriter {
-  /** Whether they would be written on the event loop, so that the outcome is known at once. */
+  /** Whether the write would run on the event loop, so that its outcome is known immediately. */
   readonly writesSynchronously: boolean;
   writeStaged(): void;
 }
@@ -61,7 +61,7 @@ export class JournaledLog implements JournalClient {
   #isRequested = false;
   #isLeaving = false;
   #isStopped = false;
-  /** When `stalledMs` first saw the present waiters. */
+  /** The time at which `stalledMs` first observed the current waiters. */
   #seenMs: number | undefined;
 
   constructor(options: JournaledLogOptions) {
@@ -79,19 +79,19 @@ export class JournaledLog implements JournalClient {
     return this.#options.journal?.holds(this) === true;
   }
 
-  /** While true, a replay could restore batches that were rolled back, so none may replace them. */
+  /** Whether a rolled-back entry could still be replayed. Appends are rejected until it cannot. */
   get isCancelling(): boolean {
     return this.#isCancelling;
   }
 
-  /** Returns how long one and the same sync has been in flight. Call it periodically. */
+  /** Returns how long the current sync has been in flight. Call it periodically. */
   stalledMs(nowMs: number): number {
     const isWaiting = this.#waiters.length + this.#inFrame.length > 0;
     this.#seenMs = isWaiting ? (this.#seenMs ?? nowMs) : undefined;
     return Math.max(nowMs - (this.#seenMs ?? nowMs), this.#flusher.stalledMs(nowMs));
   }
 
-  /** Calls back once everything that is written now is durable, or `failed` when the sync fails. */
+  /** Calls `callback` once all data written so far is durable, or `failed` if the sync fails. */
   syncSoon(callback: (syncedEndOffset: number) => void, failed?: (error: unknown) => void): void {
     const { journal } = this.#options;
     if (journal === undefined || this.#mustSyncSegments() || this.#isLarge()) {
@@ -113,7 +113,9 @@ export class JournaledLog implements JournalClient {
     this.#request(journal);
   }
 
-  /** Syncs the segments, and makes sure that no present entry of this log is ever replayed. */
+  /**
+   * Syncs the segments, and invalidates this log's journal entries so that they are never replayed.
+   */
   async leave(): Promise<void> {
     if (this.isInJournal || this.#waiters.length > 0) {
       this.#isLeaving = true;
@@ -131,7 +133,7 @@ export class JournaledLog implements JournalClient {
     await this.#options.disk.unlink(this.#pathOf(this.#marker));
   }
 
-  /** Called when the log closes. Its waiters get `failed`. */
+  /** Called when the log closes. Fails all waiters. */
   stop(reason: unknown): void {
     this.#isStopped = true;
     this.#flusher.stop(reason);
@@ -212,7 +214,8 @@ export class JournaledLog implements JournalClient {
     try {
       await this.#flusher.sync();
     } catch (error) {
-      // The journal is stopped before any log is closed for another reason than its deletion.
+      // A stopped log has been deleted, because otherwise the journal is stopped before its logs
+      // close.
       if (!this.#isStopped) throw error;
     }
   }

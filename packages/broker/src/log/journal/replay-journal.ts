@@ -26,9 +26,9 @@ import {
 } from "./journal-format.ts";
 import { markerName, parseMarkerName, type JournalMarker } from "./journal-marker.ts";
 
-/** An empty file that records the loss of a journal until the controller knows of it. */
+/** An empty file that records the loss of a journal until it is reported to the controller. */
 const LOST_FILE = `${JOURNAL_FILE}.lost`;
-/** A file system commits the syncs of many files together. */
+/** Concurrent syncs are faster, because the file system commits them together. */
 const CONCURRENCY = 16;
 
 export interface ReplayOptions<Log extends { readonly path: string }> {
@@ -130,7 +130,7 @@ function markersIn(disk: Disk, path: string): JournalMarker[] {
   return disk.list(path).flatMap(({ name }) => parseMarkerName(name) ?? []);
 }
 
-/** Skips the entries whose segment lacks bytes that were synced before them. */
+/** Replays one log's entries. Skips an entry if its segment is missing earlier synced bytes. */
 async function replayLog(
   disk: Disk,
   folder: string,
