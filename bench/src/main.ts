@@ -3,8 +3,8 @@ import { parseArgs } from "node:util";
 import { removeAllFolders } from "@naru/harness/temp-directories";
 import { endAllProcesses } from "@naru/harness/processes";
 import { Report } from "./measure/report.ts";
-import type { Question } from "./question.ts";
-import { questions } from "./questions/all.ts";
+import type { Benchmark } from "./benchmark.ts";
+import { benchmarks } from "./benchmarks/all.ts";
 import { partNames, speedTable } from "./table/speed-table.ts";
 
 const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the main table
@@ -17,7 +17,7 @@ const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the
   --save           overwrites the result in bench/RESULTS.md
 
 Benchmarks:
-${questions.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join("\n")}`;
+${benchmarks.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join("\n")}`;
 
 function commandLine() {
   const { values, positionals: names } = parseArgs({
@@ -45,36 +45,36 @@ function commandLine() {
 
 function checkNames(names: readonly string[], parts: readonly string[]): void {
   const unknown =
-    names.find((name) => !questions.some((each) => each.name === name)) ??
+    names.find((name) => !benchmarks.some((each) => each.name === name)) ??
     parts.find((part) => !partNames.includes(part));
   if (unknown !== undefined) throw new Error(`unknown benchmark or part '${unknown}'.`);
 }
 
 function checkQuickForms(names: readonly string[]): void {
-  const slow = questions.find(({ name, hasQuickForm }) => names.includes(name) && !hasQuickForm);
+  const slow = benchmarks.find(({ name, hasQuickForm }) => names.includes(name) && !hasQuickForm);
   if (slow !== undefined)
     throw new Error(`${slow.name} has no quick form. Use --rounds 1 instead.`);
 }
 
 async function measure(line: ReturnType<typeof commandLine>): Promise<void> {
   const { names, parts, rounds, quick: isQuick } = line;
-  const table: Question = {
+  const table: Benchmark = {
     name: "table",
     about: "Speed and memory of the broker and the client, compared with their targets",
-    ask: (report) =>
+    run: (report) =>
       speedTable(report, { isQuick, rounds, parts, hasKafka: !line["without-kafka"] }),
   };
-  const chosen = questions.filter(({ name }) => names.includes(name));
-  for (const question of chosen.length > 0 ? chosen : [table]) {
+  const chosen = benchmarks.filter(({ name }) => names.includes(name));
+  for (const benchmark of chosen.length > 0 ? chosen : [table]) {
     // A partial run is saved in its own section, so that it does not replace the full result.
-    const report = new Report(question.name + (line.isPartial ? "-partial" : ""), question.about);
-    await question.ask(report, {
-      rounds: rounds ?? (isQuick ? 1 : (question.rounds ?? 3)),
+    const report = new Report(benchmark.name + (line.isPartial ? "-partial" : ""), benchmark.about);
+    await benchmark.run(report, {
+      rounds: rounds ?? (isQuick ? 1 : (benchmark.rounds ?? 3)),
       isQuick,
     });
     const args = process.argv
       .slice(2)
-      .filter((arg) => arg === question.name || !names.includes(arg));
+      .filter((arg) => arg === benchmark.name || !names.includes(arg));
     if (line.save) console.log(`Saved to ${report.save(`npm run bench -- ${args.join(" ")}`)}`);
   }
 }

@@ -4,13 +4,8 @@ import { type Address, WireConnection } from "@naru/harness/wire/connection";
 import { assignmentBytes, subscriptionBytes } from "@naru/harness/wire/embedded-protocol";
 import { groupCalls } from "@naru/harness/wire/group-calls";
 import { nameOf } from "@naru/harness/wire/topic";
-import { askedOnce } from "./asked-once.ts";
-import {
-  HEARTBEAT_MS,
-  STABLE_LIMIT_MS,
-  type GroupToMake,
-  type StableGroup,
-} from "./stable-group.ts";
+import { captureRequest } from "./capture-request.ts";
+import { HEARTBEAT_MS, STABLE_LIMIT_MS, type GroupSpec, type StableGroup } from "./stable-group.ts";
 
 const JOIN_VERSION = 9;
 const SYNC_VERSION = 5;
@@ -20,10 +15,7 @@ const SESSION_MS = 300_000;
 const PROTOCOL = "range";
 
 /** Starts all members at once, each on its own connection, and waits until the group is stable. */
-export async function stableClassicGroup(
-  address: Address,
-  group: GroupToMake,
-): Promise<StableGroup> {
+export async function stableClassicGroup(address: Address, group: GroupSpec): Promise<StableGroup> {
   const members: ClassicMember[] = [];
   for (let at = 0; at < group.members; at += 1) {
     members.push(new ClassicMember(await WireConnection.open(address), group));
@@ -50,11 +42,11 @@ class ClassicMember {
   syncedGeneration = 0;
   syncedAtMs = 0;
   readonly #connection: WireConnection;
-  readonly #group: GroupToMake;
+  readonly #group: GroupSpec;
   #memberId = "";
   #generationId = -1;
 
-  constructor(connection: WireConnection, group: GroupToMake) {
+  constructor(connection: WireConnection, group: GroupSpec) {
     this.#connection = connection;
     this.#group = group;
   }
@@ -68,14 +60,14 @@ class ClassicMember {
       this.syncedAtMs = performance.now();
       while (!isOver()) {
         await timers.setTimeout(HEARTBEAT_MS);
-        if (isOver() || (await this.#beat()) !== "NONE") break;
+        if (isOver() || (await this.#sendHeartbeat()) !== "NONE") break;
       }
       if (!isOver()) this.syncedGeneration = 0;
     }
   }
 
-  heartbeat(): ReturnType<typeof askedOnce> {
-    return askedOnce(this.#connection, groupCalls.classicHeartbeat, {
+  heartbeat(): ReturnType<typeof captureRequest> {
+    return captureRequest(this.#connection, groupCalls.classicHeartbeat, {
       version: HEARTBEAT_VERSION,
       draft: this.#identity,
       errorCodes: ({ errorCode }) => [errorCode],
@@ -131,7 +123,7 @@ class ClassicMember {
     throw new Error(`SyncGroup: ${error}, expected NONE or REBALANCE_IN_PROGRESS.`);
   }
 
-  async #beat(): Promise<string> {
+  async #sendHeartbeat(): Promise<string> {
     const { classicHeartbeat } = groupCalls;
     const draft = this.#identity;
     const response = await this.#connection.response(classicHeartbeat, HEARTBEAT_VERSION, draft);

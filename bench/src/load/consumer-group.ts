@@ -4,13 +4,8 @@ import { within } from "@naru/harness/waiting";
 import { type Address, WireConnection } from "@naru/harness/wire/connection";
 import { groupCalls } from "@naru/harness/wire/group-calls";
 import { nameOf } from "@naru/harness/wire/topic";
-import { askedOnce } from "./asked-once.ts";
-import {
-  HEARTBEAT_MS,
-  STABLE_LIMIT_MS,
-  type GroupToMake,
-  type StableGroup,
-} from "./stable-group.ts";
+import { captureRequest } from "./capture-request.ts";
+import { HEARTBEAT_MS, STABLE_LIMIT_MS, type GroupSpec, type StableGroup } from "./stable-group.ts";
 
 const VERSION = 1;
 const REBALANCE_MS = 300_000;
@@ -22,7 +17,7 @@ type OwnedTopics = NonNullable<Heartbeat["topicPartitions"]>;
 /** Starts all KIP-848 members at once, each on its own connection, and waits for a stable group. */
 export async function stableConsumerGroup(
   address: Address,
-  group: GroupToMake,
+  group: GroupSpec,
 ): Promise<StableGroup> {
   const members: ConsumerMember[] = [];
   for (let at = 0; at < group.members; at += 1) {
@@ -52,18 +47,18 @@ class ConsumerMember {
   ownedCount = 0;
   changedAtMs = 0;
   readonly #connection: WireConnection;
-  readonly #group: GroupToMake;
+  readonly #group: GroupSpec;
   readonly #memberId = randomUUID();
   #owned: OwnedTopics = [];
 
-  constructor(connection: WireConnection, group: GroupToMake) {
+  constructor(connection: WireConnection, group: GroupSpec) {
     this.#connection = connection;
     this.#group = group;
   }
 
   /** Joins, then reports the owned partitions in heartbeats until `isOver` returns true. */
   async run(isOver: () => boolean): Promise<void> {
-    await this.#ask({
+    await this.#sendHeartbeat({
       ...this.#identity,
       rebalanceTimeoutMs: REBALANCE_MS,
       subscribedTopicNames: [this.#group.topic],
@@ -71,15 +66,15 @@ class ConsumerMember {
     });
     while (!isOver()) {
       await timers.setTimeout(HEARTBEAT_MS);
-      if (!isOver()) await this.#ask({ ...this.#identity, topicPartitions: this.#owned });
+      if (!isOver()) await this.#sendHeartbeat({ ...this.#identity, topicPartitions: this.#owned });
     }
   }
 
   /** Returns a steady-state heartbeat, which has only the group id, member id and epoch. */
-  async heartbeat(): ReturnType<typeof askedOnce> {
+  async heartbeat(): ReturnType<typeof captureRequest> {
     // Acknowledge the latest assignment first.
-    await this.#ask({ ...this.#identity, topicPartitions: this.#owned });
-    return askedOnce(this.#connection, groupCalls.heartbeat, {
+    await this.#sendHeartbeat({ ...this.#identity, topicPartitions: this.#owned });
+    return captureRequest(this.#connection, groupCalls.heartbeat, {
       version: VERSION,
       draft: this.#identity,
       errorCodes: ({ errorCode }) => [errorCode],
@@ -97,7 +92,7 @@ class ConsumerMember {
     return { groupId, memberId: this.#memberId, memberEpoch: this.epoch };
   }
 
-  async #ask(draft: Heartbeat): Promise<void> {
+  async #sendHeartbeat(draft: Heartbeat): Promise<void> {
     const response = await this.#connection.response(groupCalls.heartbeat, VERSION, draft);
     const { errorCode, errorMessage, assignment, memberEpoch } = response;
     if (errorCode !== 0) {

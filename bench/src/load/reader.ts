@@ -11,7 +11,7 @@ import { requestFrame } from "@naru/harness/wire/connection";
 const FETCH_VERSION = 11;
 const MAX_WAIT_MS = 500;
 /** fetch.max.bytes and max.partition.fetch.bytes of Kafka's consumer. */
-const ANSWER_BYTES_MAX = 52_428_800;
+const RESPONSE_BYTES_MAX = 52_428_800;
 const PARTITION_BYTES_MAX = 1_048_576;
 const BUFFER_BYTES = 16 * 1_048_576;
 
@@ -37,19 +37,19 @@ const socket = net.connect({
     buffer: () => buffer.subarray(received),
     callback(length) {
       received += length;
-      if (received >= 4 && received >= 4 + buffer.readInt32BE(0)) takeAnswer();
+      if (received >= 4 && received >= 4 + buffer.readInt32BE(0)) handleResponse();
       return true;
     },
   },
 });
 await once(socket, "connect");
 const startMs = performance.now();
-ask();
+sendFetch();
 await once(socket, "close");
 const seconds = (performance.now() - startMs) / 1000;
 console.log(JSON.stringify({ seconds, bytes: bytesRead }));
 
-function ask(): void {
+function sendFetch(): void {
   socket.write(requestFrame(calls.fetch, FETCH_VERSION, request(), 1));
 }
 
@@ -57,7 +57,7 @@ function request(): Parameters<typeof calls.fetch.encode>[1] {
   return {
     maxWaitMs: MAX_WAIT_MS,
     minBytes: 1,
-    maxBytes: ANSWER_BYTES_MAX,
+    maxBytes: RESPONSE_BYTES_MAX,
     topics: [
       {
         topic,
@@ -71,12 +71,12 @@ function request(): Parameters<typeof calls.fetch.encode>[1] {
   };
 }
 
-function takeAnswer(): void {
+function handleResponse(): void {
   const reader = new Reader(buffer.subarray(4, received));
   reader.int32("correlationId");
   received = 0;
   take(calls.fetch.decode(reader, FETCH_VERSION));
-  if (bytesRead < bytesWanted) ask();
+  if (bytesRead < bytesWanted) sendFetch();
   else socket.destroy();
 }
 

@@ -14,7 +14,7 @@ export interface StableGroup {
   end(): Promise<void>;
 }
 
-export interface GroupToMake {
+export interface GroupSpec {
   readonly groupId: string;
   readonly topic: string;
   readonly partitions: number;

@@ -4,7 +4,7 @@ import { Figure } from "./figure.ts";
 import type { Row } from "./row.ts";
 
 /** The target and relative length of one trial of a load. */
-export interface Turn {
+export interface Trial {
   readonly broker: MeasuredBroker;
   readonly topic: string;
   /** Scales the trial's length: 1 for a measured trial, less for a warm-up. */
@@ -22,12 +22,12 @@ export interface Load {
   readonly countsMachine?: boolean;
   /** Whether trials take long. The quick table runs only one round of such a load. */
   readonly isLong?: boolean;
-  prepare?(turn: Turn): Promise<unknown>;
-  run(turn: Turn): Promise<Work>;
+  prepare?(trial: Trial): Promise<unknown>;
+  run(trial: Trial): Promise<Work>;
 }
 
 /** Duration of one trial of a raw load. */
-export const TURN_MS = 500;
+export const TRIAL_MS = 500;
 const BOUND_SHARE = 0.9;
 const MB = 2 ** 20;
 
@@ -47,7 +47,7 @@ export class Measured {
   readonly brokerCores = new Figure();
   readonly loadCores = new Figure();
   readonly memoryMb = new Figure();
-  readonly longestTurnMs = new Figure();
+  readonly longestIterationMs = new Figure();
 
   constructor(name: string) {
     this.name = name;
@@ -57,7 +57,7 @@ export class Measured {
   row(unit: string, figure: Figure): Row {
     const loadCores = this.loadCores.ours.median;
     const isLoadBound = loadCores > BOUND_SHARE && loadCores > this.brokerCores.ours.median;
-    return { question: `${this.name}: ${unit}`, figure, isLoadBound };
+    return { label: `${this.name}: ${unit}`, figure, isLoadBound };
   }
 
   add(name: string, work: Work, cpuSeconds: { broker: number; machine: number }): void {

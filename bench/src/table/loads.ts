@@ -10,7 +10,7 @@ import {
 } from "../load/raw/raw-requests.ts";
 import type { WarmTools } from "../load/warm-tools.ts";
 import { cpuSecondsOf } from "../measure/process-usage.ts";
-import { type Load, TURN_MS } from "./load.ts";
+import { type Load, TRIAL_MS } from "./load.ts";
 
 const MB = 2 ** 20;
 
@@ -42,7 +42,11 @@ export function rawProduce(
         count: partitions,
       }),
     run: ({ broker, topic, share }) =>
-      rawLoad(broker, produceRequests(topic, options), { connections, depth, ms: share * TURN_MS }),
+      rawLoad(broker, produceRequests(topic, options), {
+        connections,
+        depth,
+        ms: share * TRIAL_MS,
+      }),
   };
 }
 
@@ -65,7 +69,7 @@ export function rawFetch(
       rawLoad(broker, fetchRequests(topic, offsets), {
         connections: 2,
         depth: 1,
-        ms: share * TURN_MS,
+        ms: share * TRIAL_MS,
       }),
   };
 }
@@ -82,7 +86,7 @@ export function rawCommits(name: string, groupCount: number): Load {
       rawLoad(broker, commitRequests(topic, groupIds), {
         connections: 20,
         depth: 1,
-        ms: share * TURN_MS,
+        ms: share * TRIAL_MS,
       }),
   };
 }

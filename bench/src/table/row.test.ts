@@ -7,7 +7,7 @@ import { type Aim, cellsOf } from "./row.ts";
 function judged(values: readonly number[], aim: Aim): string[] {
   const figure = new Figure();
   for (const [at, value] of values.entries()) figure.add([OURS, OURS_AGAIN, KAFKA][at]!, value);
-  return cellsOf({ question: "", figure, aim }).slice(3, 7);
+  return cellsOf({ label: "", figure, aim }).slice(3, 7);
 }
 
 test("a target applies to the ratio of Naru to Kafka, or to Naru's value if it is absolute", () => {

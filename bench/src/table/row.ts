@@ -11,7 +11,7 @@ export type Aim = ({ readonly atLeast: number } | { readonly atMost: number }) &
 
 /** One line of the table. */
 export interface Row {
-  readonly question: string;
+  readonly label: string;
   readonly figure: Figure;
   /** Default: Kafka. */
   readonly peer?: string;
@@ -25,10 +25,10 @@ export type Verdict = "met" | "MISSED" | "-";
 export const head = ["question", "ours", "Kafka's", "ratio", "aim", "", "", "before", "now/before"];
 
 export function cellsOf(row: Row): string[] {
-  const { question, figure, peer = KAFKA, aim, isLoadBound = false } = row;
+  const { label, figure, peer = KAFKA, aim, isLoadBound = false } = row;
   const marks = [isNoisy(figure) && "noisy", isLoadBound && "load-bound"];
   return [
-    question,
+    label,
     figure.ours.toString(),
     `${peer === KAFKA ? "" : `${peer}: `}${figure.of(peer).toString()}`,
     ratioText(figure, peer),

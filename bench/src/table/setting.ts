@@ -18,7 +18,7 @@ export interface Setting {
 /**
  * Repeats `all` once per round. Alternate rounds are reversed, so that drift affects all equally.
  */
-export function inTurns<Each>(all: readonly Each[], rounds: number): Each[] {
+export function interleave<Each>(all: readonly Each[], rounds: number): Each[] {
   return Array.from({ length: rounds }, (_, round) =>
     round % 2 === 0 ? all : all.toReversed(),
   ).flat();

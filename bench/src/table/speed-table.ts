@@ -5,7 +5,7 @@ import { limit } from "../brokers/limit.ts";
 import { bundle, naru } from "../brokers/naru.ts";
 import type { Report } from "../measure/report.ts";
 import { short } from "../measure/spread.ts";
-import { Field } from "./field.ts";
+import { Testbed } from "./testbed.ts";
 import { BEFORE, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
 import type { Measured } from "./load.ts";
 import { clientRows } from "./parts/client.ts";
@@ -21,7 +21,7 @@ import { warmUp } from "./warm-up.ts";
 
 /** The parts that share a set of running brokers. The "start" part runs before them. */
 const loadedParts: Readonly<
-  Record<string, (field: Field, setting: Setting) => AsyncIterable<Row>>
+  Record<string, (testbed: Testbed, setting: Setting) => AsyncIterable<Row>>
 > = {
   produce: produceRows,
   small: smallRequestRows,
@@ -55,10 +55,10 @@ export async function speedTable(report: Report, options: TableOptions): Promise
   let loads: readonly Measured[] = [];
   if (parts.length > 0) {
     setting.progress("warming up");
-    await using field = await Field.start(setting);
-    for (const name of field.brokers.keys()) report.line(await warmUp(field, name));
-    for (const [, part] of parts) for await (const row of part(field, setting)) rows.push(row);
-    loads = field.measured;
+    await using testbed = await Testbed.start(setting);
+    for (const name of testbed.brokers.keys()) report.line(await warmUp(testbed, name));
+    for (const [, part] of parts) for await (const row of part(testbed, setting)) rows.push(row);
+    loads = testbed.measured;
   }
   if (loads.length > 0) rows.push(...worstRows(loads));
   report.line(`${LEGEND}\n`);
@@ -106,20 +106,22 @@ function worstRows(loads: readonly Measured[]): Row[] {
   return (
     [
       ["MB after a load, at most", "memoryMb", 200],
-      ["longest event-loop iteration, ms", "longestTurnMs", 5],
+      ["longest event-loop iteration, ms", "longestIterationMs", 5],
     ] as const
-  ).map(([question, key, atMost]) => {
+  ).map(([label, key, atMost]) => {
     const worst = loads.reduce((a, b) => (a[key].ours.median >= b[key].ours.median ? a : b));
-    return { question, figure: worst[key], aim: { atMost, isAbsolute: true } };
+    return { label, figure: worst[key], aim: { atMost, isAbsolute: true } };
   });
 }
 
 function loadTable(loads: readonly Measured[]): string[][] {
   return [
     ["Naru under each load", "its cores", "the load's cores", "MB after", "longest iteration, ms"],
-    ...loads.map(({ name, brokerCores, loadCores, memoryMb, longestTurnMs }) => [
+    ...loads.map(({ name, brokerCores, loadCores, memoryMb, longestIterationMs }) => [
       name,
-      ...[brokerCores, loadCores, memoryMb, longestTurnMs].map(({ ours }) => short(ours.median)),
+      ...[brokerCores, loadCores, memoryMb, longestIterationMs].map(({ ours }) =>
+        short(ours.median),
+      ),
     ]),
   ];
 }

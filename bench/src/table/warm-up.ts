@@ -2,7 +2,7 @@ import { temporaryTopic } from "../load/topics.ts";
 import type { WarmTools } from "../load/warm-tools.ts";
 import { countCpu } from "../measure/process-usage.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
-import type { Field } from "./field.ts";
+import type { Testbed } from "./testbed.ts";
 import { KAFKA } from "./figure.ts";
 import type { Load } from "./load.ts";
 import {
@@ -31,15 +31,15 @@ const rawLoads: readonly Load[] = [
  * Runs load until the broker's requests per CPU-second level off, since both V8 and the JVM compile
  * just in time. Returns a line for the report.
  */
-export async function warmUp(field: Field, name: string): Promise<string> {
-  const broker = field.brokers.get(name)!;
+export async function warmUp(testbed: Testbed, name: string): Promise<string> {
+  const broker = testbed.brokers.get(name)!;
   const startMs = performance.now();
   const rates: number[] = [];
   const isFlat = (): boolean =>
     Math.max(...rates.slice(-FLAT_PASSES)) < RISE * Math.max(...rates.slice(0, -FLAT_PASSES));
   // Naru is warm after a few seconds, so later increases are noise and would only waste time.
   const passesMax = name === KAFKA ? PASSES_MAX : OUR_PASSES_MAX;
-  while (rates.length < passesMax && !isFlat()) rates.push(await pass(field, broker));
+  while (rates.length < passesMax && !isFlat()) rates.push(await pass(testbed, broker));
   const seconds = Math.round((performance.now() - startMs) / 1_000);
   const rise = (Math.max(...rates) / rates[0]!).toFixed(1);
   const end = name !== KAFKA || isFlat() ? "" : ", AND STILL ROSE";
@@ -58,16 +58,16 @@ function toolLoad(tools: WarmTools): Load {
 }
 
 /** Runs each load once, and returns the geometric mean of the requests per CPU-second. */
-async function pass(field: Field, broker: MeasuredBroker): Promise<number> {
-  const loads = field.tools === undefined ? rawLoads : [...rawLoads, toolLoad(field.tools)];
+async function pass(testbed: Testbed, broker: MeasuredBroker): Promise<number> {
+  const loads = testbed.tools === undefined ? rawLoads : [...rawLoads, toolLoad(testbed.tools)];
   await using stack = new AsyncDisposableStack();
   let product = 1;
   for (const load of loads) {
-    const turn = { broker, topic: field.newTopic(), share: 1 };
-    stack.use(await temporaryTopic(broker, { topic: turn.topic, partitions: 1 }));
-    await load.prepare?.(turn);
+    const trial = { broker, topic: testbed.newTopic(), share: 1 };
+    stack.use(await temporaryTopic(broker, { topic: trial.topic, partitions: 1 }));
+    await load.prepare?.(trial);
     const cpuSeconds = countCpu(broker.pid);
-    product *= (await load.run(turn)).count / cpuSeconds();
+    product *= (await load.run(trial)).count / cpuSeconds();
   }
   return product ** (1 / loads.length);
 }

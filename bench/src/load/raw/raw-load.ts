@@ -72,7 +72,7 @@ class RawStream {
   #headBytes = 0;
   /** Bytes of the current response that remain to be skipped after `#head`. */
   #restBytes = 0;
-  #underWay = 0;
+  #inFlight = 0;
 
   constructor({ host, port }: Address, run: Run, ca: string | undefined) {
     this.#run = run;
@@ -97,10 +97,10 @@ class RawStream {
     for (let left = count; left > 0 && run.sentCount < run.countMax; left -= 1) {
       this.socket.write(frames[run.sentCount % frames.length]!);
       run.sentCount += 1;
-      this.#underWay += 1;
+      this.#inFlight += 1;
     }
     if (count > 1) this.socket.uncork();
-    if (this.#underWay === 0) this.#done.resolve();
+    if (this.#inFlight === 0) this.#done.resolve();
   }
 
   #take(bytes: number): boolean {
@@ -123,7 +123,7 @@ class RawStream {
       answered += 1;
     }
     this.#run.receivedBytes += bytes;
-    this.#underWay -= answered;
+    this.#inFlight -= answered;
     this.#send(answered);
     return true;
   }

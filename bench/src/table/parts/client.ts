@@ -7,11 +7,11 @@ import { producerPerfTest } from "../../load/producer-perf-test.ts";
 import { rawLoad } from "../../load/raw/raw-load.ts";
 import { produceRequests } from "../../load/raw/raw-requests.ts";
 import { withTopic } from "../../load/topics.ts";
-import type { Field } from "../field.ts";
+import type { Testbed } from "../testbed.ts";
 import { BEFORE, Figure, KAFKA, OURS, OURS_AGAIN } from "../figure.ts";
 import { SMALL_RECORDS } from "../loads.ts";
 import type { Row } from "../row.ts";
-import { inTurns, type Setting } from "../setting.ts";
+import { interleave, type Setting } from "../setting.ts";
 
 const PARTITIONS = 6;
 const JAVA = "Java";
@@ -43,12 +43,12 @@ const consume: Case = {
  * Compares Naru's client with the others, each in its own process, with acks=all and 100 B values.
  * The broker is Apache Kafka if it is available.
  */
-export async function* clientRows(field: Field, setting: Setting): AsyncGenerator<Row> {
+export async function* clientRows(testbed: Testbed, setting: Setting): AsyncGenerator<Row> {
   const program = await compiled("clients");
   const programs = new Map([OURS, OURS_AGAIN, ...peers].map((name) => [name, program]));
   if (setting.before !== undefined)
     programs.set(BEFORE, await compiled("clients", [], setting.before));
-  const race = (each: Case) => raceOf(each, { field, setting, programs });
+  const race = (each: Case) => raceOf(each, { testbed, setting, programs });
   for (const [name, each] of [
     ["produce by 1 a call", single],
     ["produce by 100 a call", hundred],
@@ -56,11 +56,11 @@ export async function* clientRows(field: Field, setting: Setting): AsyncGenerato
   ] as const) {
     const { perSecond: figure, memoryMb } = await race(each);
     const peer = best(figure, (rate) => rate);
-    yield { question: `client, ${name}: records/s`, figure, peer, aim: { atLeast: 1.5 } };
-    yield { question: "  the same", figure, peer: JAVA, aim: { atLeast: 1 } };
+    yield { label: `client, ${name}: records/s`, figure, peer, aim: { atLeast: 1.5 } };
+    yield { label: "  the same", figure, peer: JAVA, aim: { atLeast: 1 } };
     if (each !== consume) continue;
     const aim = { atMost: 150, isAbsolute: true } as const;
-    yield { question: "  MB while reading 200 MB", figure: memoryMb, peer, aim };
+    yield { label: "  MB while reading 200 MB", figure: memoryMb, peer, aim };
   }
   for (const [name, each] of [
     ["a send awaited alone", { kind: "awaited", records: 1_000 }],
@@ -68,7 +68,7 @@ export async function* clientRows(field: Field, setting: Setting): AsyncGenerato
   ] as const) {
     const { p50: figure } = await race(each);
     const peer = best(figure, (ms) => -ms);
-    yield { question: `client, ${name}: p50 ms`, figure, peer, aim: { atMost: 1 } };
+    yield { label: `client, ${name}: p50 ms`, figure, peer, aim: { atMost: 1 } };
   }
 }
 
@@ -78,23 +78,23 @@ function best(figure: Figure, score: (median: number) => number): string {
 
 async function raceOf(
   each: Case,
-  by: { field: Field; setting: Setting; programs: ReadonlyMap<string, string> },
+  by: { testbed: Testbed; setting: Setting; programs: ReadonlyMap<string, string> },
 ): Promise<Record<"perSecond" | "memoryMb" | "p50", Figure>> {
-  const { field, setting, programs } = by;
+  const { testbed, setting, programs } = by;
   setting.progress(`clients, ${each.kind}`);
   const found = { perSecond: new Figure(), memoryMb: new Figure(), p50: new Figure() };
-  const broker = field.brokers.get(KAFKA) ?? field.brokers.get(OURS)!;
-  const topic = field.newTopic();
+  const broker = testbed.brokers.get(KAFKA) ?? testbed.brokers.get(OURS)!;
+  const topic = testbed.newTopic();
   await withTopic(broker, { topic, partitions: PARTITIONS }, async () => {
     if (each === consume) await fill(broker, topic);
-    const hasJava = field.tools !== undefined && each.fewer !== undefined;
-    const java = (): Promise<number> => javaRate(each, { field, broker, topic });
+    const hasJava = testbed.tools !== undefined && each.fewer !== undefined;
+    const java = (): Promise<number> => javaRate(each, { testbed, broker, topic });
     if (hasJava) await java();
-    for (const name of inTurns(
+    for (const name of interleave(
       [...programs.keys(), ...(hasJava ? [JAVA] : [])],
       setting.longRounds,
     )) {
-      await field.calm();
+      await testbed.untilIdle();
       if (name === JAVA) {
         found.perSecond.add(name, await java());
         continue;
@@ -121,9 +121,9 @@ function fill(broker: MeasuredBroker, topic: string): Promise<unknown> {
 /** Returns the rate of Kafka's perf tool. The Java producer calls `send` per record, unawaited. */
 async function javaRate(
   each: Case,
-  { field, broker, topic }: { field: Field; broker: MeasuredBroker; topic: string },
+  { testbed, broker, topic }: { testbed: Testbed; broker: MeasuredBroker; topic: string },
 ): Promise<number> {
-  const { run } = field.tools!;
+  const { run } = testbed.tools!;
   if (each === consume) return consumerPerfTest(broker, { topic, records: each.records }, run);
   const load = { topic, records: hundred.records, recordBytes: 100, producer: { acks: "all" } };
   return (await producerPerfTest(broker, load, run)).recordsPerSecond;

@@ -1,28 +1,28 @@
-import type { Field } from "../field.ts";
+import type { Testbed } from "../testbed.ts";
 import { KAFKA_FLUSHING } from "../figure.ts";
 import type { Measured } from "../load.ts";
 import { LARGE_RECORDS, rawCommits, rawProduce, toolProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
 
 /** Measures acks=all. Naru acknowledges after fsync. Kafka does so only with `flush.messages=1`. */
-export async function* durableRows(field: Field): AsyncGenerator<Row> {
+export async function* durableRows(testbed: Testbed): AsyncGenerator<Row> {
   const options = { others: [KAFKA_FLUSHING], countsMachine: true };
   const raw = rawProduce("acks=all, raw, 1 KB, 6 partitions", {
     ...LARGE_RECORDS,
     acks: -1,
     partitions: 6,
   });
-  yield* rowsOf(await field.measure({ ...raw, ...options }));
-  if (field.tools !== undefined) {
-    const tool = toolProduce("acks=all, Kafka's tool, 1 KB, 6 partitions", field.tools, {
+  yield* rowsOf(await testbed.measure({ ...raw, ...options }));
+  if (testbed.tools !== undefined) {
+    const tool = toolProduce("acks=all, Kafka's tool, 1 KB, 6 partitions", testbed.tools, {
       partitions: 6,
       records: 60_000,
       recordBytes: 1_024,
       producer: { acks: "all" },
     });
-    yield* rowsOf(await field.measure({ ...tool, ...options }));
+    yield* rowsOf(await testbed.measure({ ...tool, ...options }));
   }
-  const commits = await field.measure(rawCommits("offset commits, raw, 20 groups", 20));
+  const commits = await testbed.measure(rawCommits("offset commits, raw, 20 groups", 20));
   yield { ...commits.row("commits/s", commits.perSecond), aim: { atLeast: 1 } };
   yield { ...commits.row("commits/CPU-s", commits.perCpuSecond), aim: { atLeast: 1.5 } };
 }
@@ -31,8 +31,8 @@ function rowsOf(found: Measured): Row[] {
   const rate = found.row("MB/s", found.mbPerSecond);
   return [
     { ...rate, aim: { atLeast: 1 } },
-    { ...rate, question: "  the same, both on disk", peer: KAFKA_FLUSHING, aim: { atLeast: 10 } },
-    { ...rate, question: "  MB/CPU-s", figure: found.mbPerCpuSecond, aim: { atLeast: 1.5 } },
-    { ...rate, question: "  MB/CPU-s of the machine", figure: found.mbPerMachineSecond },
+    { ...rate, label: "  the same, both on disk", peer: KAFKA_FLUSHING, aim: { atLeast: 10 } },
+    { ...rate, label: "  MB/CPU-s", figure: found.mbPerCpuSecond, aim: { atLeast: 1.5 } },
+    { ...rate, label: "  MB/CPU-s of the machine", figure: found.mbPerMachineSecond },
   ];
 }

@@ -1,4 +1,4 @@
-import type { Field } from "../field.ts";
+import type { Testbed } from "../testbed.ts";
 import { LIMIT } from "../figure.ts";
 import { LARGE_RECORDS, rawFetch, SMALL_RECORDS } from "../loads.ts";
 import type { Row } from "../row.ts";
@@ -9,8 +9,8 @@ import type { Row } from "../row.ts";
 const NEWEST = { writtenMb: 16, readMb: 15 };
 const OLDER = { writtenMb: 130, readMb: 60 };
 
-export async function* fetchRows(field: Field): AsyncGenerator<Row> {
-  const newest = await field.measure(
+export async function* fetchRows(testbed: Testbed): AsyncGenerator<Row> {
+  const newest = await testbed.measure(
     rawFetch("fetch, just written", { ...LARGE_RECORDS, ...NEWEST }),
   );
   yield { ...newest.row("MB/CPU-s", newest.mbPerCpuSecond), aim: { atLeast: 1.8 } };
@@ -19,9 +19,9 @@ export async function* fetchRows(field: Field): AsyncGenerator<Row> {
     { size: "100 B", shape: SMALL_RECORDS, atLeast: 1 },
   ]) {
     const load = rawFetch(`fetch from the page cache, ${size}`, { ...shape, ...OLDER });
-    const found = await field.measure({ ...load, others: [LIMIT] });
+    const found = await testbed.measure({ ...load, others: [LIMIT] });
     const row = found.row("MB/CPU-s", found.mbPerCpuSecond);
     yield { ...row, aim: { atLeast } };
-    yield { ...row, question: "  the same", peer: LIMIT, aim: { atLeast: 0.85 } };
+    yield { ...row, label: "  the same", peer: LIMIT, aim: { atLeast: 0.85 } };
   }
 }

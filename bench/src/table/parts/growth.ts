@@ -1,4 +1,4 @@
-import type { Field } from "../field.ts";
+import type { Testbed } from "../testbed.ts";
 import { Figure } from "../figure.ts";
 import type { Load, Measured } from "../load.ts";
 import { ONE_RECORD, rawCommits, rawProduce } from "../loads.ts";
@@ -42,17 +42,17 @@ const growths: readonly Growth[] = [
 ];
 
 /** Runs each load at increasing sizes. The target is at most twice the smallest size's cost. */
-export async function* growthRows(field: Field, setting: Setting): AsyncGenerator<Row> {
+export async function* growthRows(testbed: Testbed, setting: Setting): AsyncGenerator<Row> {
   for (const growth of growths) {
     const costs: Figure[] = [];
     for (const size of setting.sizesOf(growth.sizes)) {
       const load = growth.load(size);
-      const found = await field.measure({ ...load, name: `growth, ${load.name}` });
+      const found = await testbed.measure({ ...load, name: `growth, ${load.name}` });
       costs.push(growth.cost(found));
       yield found.row(growth.unit, costs.at(-1)!);
     }
     const slowest = costs.slice(1).reduce((a, b) => (a.ours.median > b.ours.median ? a : b));
     const figure = Figure.ratio(slowest, costs[0]!);
-    yield { question: "  slowest / first", figure, aim: { atMost: 2, isAbsolute: true } };
+    yield { label: "  slowest / first", figure, aim: { atMost: 2, isAbsolute: true } };
   }
 }

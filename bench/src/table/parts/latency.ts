@@ -1,22 +1,22 @@
 import { endToEnd } from "../../load/raw/end-to-end.ts";
-import type { Field } from "../field.ts";
+import type { Testbed } from "../testbed.ts";
 import type { Row } from "../row.ts";
 
-const TURN_MS = 1_000;
+const TRIAL_MS = 1_000;
 
 /** Measures end-to-end latency, from the Produce request to the Fetch response. */
-export async function* latencyRows(field: Field): AsyncGenerator<Row> {
+export async function* latencyRows(testbed: Testbed): AsyncGenerator<Row> {
   const aim = { atMost: 2 / 3 };
   for (const acks of [1, -1]) {
     for (const perSecond of [200, 1_000, 10_000]) {
-      const found = await field.measure({
+      const found = await testbed.measure({
         name: `end to end, ${perSecond.toLocaleString("en")} records/s, acks=${acks === 1 ? 1 : "all"}`,
         isLong: true,
         run: ({ broker, topic, share }) =>
-          endToEnd(broker, { topic, perSecond, acks, ms: share ** 2 * TURN_MS }),
+          endToEnd(broker, { topic, perSecond, acks, ms: share ** 2 * TRIAL_MS }),
       });
       yield { ...found.row("average ms", found.averageMs), aim };
-      yield { question: "  p99", figure: found.p99Ms, aim };
+      yield { label: "  p99", figure: found.p99Ms, aim };
     }
   }
 }

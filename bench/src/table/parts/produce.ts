@@ -1,4 +1,4 @@
-import type { Field } from "../field.ts";
+import type { Testbed } from "../testbed.ts";
 import { LIMIT } from "../figure.ts";
 import { ONE_RECORD, rawProduce, SMALL_RECORDS, toolProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
@@ -9,13 +9,13 @@ const toolSizes = [
 ];
 
 /** Measures batched produce with acks=1. */
-export async function* produceRows(field: Field): AsyncGenerator<Row> {
+export async function* produceRows(testbed: Testbed): AsyncGenerator<Row> {
   const load = rawProduce("produce, raw, batches of 16 KiB with records of 100 B", SMALL_RECORDS);
-  const raw = await field.measure({ ...load, others: [LIMIT] });
+  const raw = await testbed.measure({ ...load, others: [LIMIT] });
   const row = raw.row("MB/CPU-s", raw.mbPerCpuSecond);
   yield { ...row, aim: { atLeast: 3 } };
-  yield { ...row, question: "  the same", peer: LIMIT, aim: { atLeast: 0.8 } };
-  if (field.tools === undefined) return;
+  yield { ...row, label: "  the same", peer: LIMIT, aim: { atLeast: 0.8 } };
+  if (testbed.tools === undefined) return;
   const cases = toolSizes.flatMap((size) =>
     [1, 6].flatMap((partitions) =>
       ["none", "lz4"].map((codec) => ({ ...size, partitions, codec })),
@@ -24,13 +24,13 @@ export async function* produceRows(field: Field): AsyncGenerator<Row> {
   for (const each of cases) {
     const name = `produce, Kafka's tool, ${each.size}, ${each.partitions} partition(s), ${each.codec}`;
     const producer = { acks: "1", "compression.type": each.codec };
-    const found = await field.measure(toolProduce(name, field.tools, { ...each, producer }));
+    const found = await testbed.measure(toolProduce(name, testbed.tools, { ...each, producer }));
     yield { ...found.row("MB/CPU-s", found.mbPerCpuSecond), aim: { atLeast: 3 } };
   }
 }
 
 /** Measures produce with one record per request and acks=1. */
-export async function* smallRequestRows(field: Field): AsyncGenerator<Row> {
+export async function* smallRequestRows(testbed: Testbed): AsyncGenerator<Row> {
   for (const { depth, atLeast } of [
     { depth: 1, atLeast: 0.8 },
     { depth: 5, atLeast: 0.7 },
@@ -39,15 +39,15 @@ export async function* smallRequestRows(field: Field): AsyncGenerator<Row> {
       ...ONE_RECORD,
       depth,
     });
-    const found = await field.measure({ ...load, others: [LIMIT] });
+    const found = await testbed.measure({ ...load, others: [LIMIT] });
     const row = found.row("requests/CPU-s", found.perCpuSecond);
     yield row;
-    yield { ...row, question: "  the same", peer: LIMIT, aim: { atLeast } };
+    yield { ...row, label: "  the same", peer: LIMIT, aim: { atLeast } };
   }
-  if (field.tools === undefined) return;
+  if (testbed.tools === undefined) return;
   const options = { partitions: 1, records: 15_000, recordBytes: 100 };
-  const found = await field.measure(
-    toolProduce("one record a request, Kafka's tool", field.tools, {
+  const found = await testbed.measure(
+    toolProduce("one record a request, Kafka's tool", testbed.tools, {
       ...options,
       producer: { acks: "1", "batch.size": "0" },
     }),

@@ -13,11 +13,11 @@ import { untilAcknowledged, untilListening } from "../../load/serving.ts";
 import { temporaryTopic } from "../../load/topics.ts";
 import { countCpu, memoryOf } from "../../measure/process-usage.ts";
 import { percentile } from "../../measure/spread.ts";
-import { remove } from "../field.ts";
+import { remove } from "../testbed.ts";
 import { BEFORE, Figure, KAFKA, LIMIT, OURS, OURS_AGAIN } from "../figure.ts";
 import { ONE_RECORD } from "../loads.ts";
 import type { Row } from "../row.ts";
-import { inTurns, type Setting } from "../setting.ts";
+import { interleave, type Setting } from "../setting.ts";
 
 /** Time for a broker to finish its post-startup garbage collection and become idle. */
 const CALM_MS = 10_000;
@@ -64,17 +64,17 @@ export async function startRows(setting: Setting): Promise<Row[]> {
   const below = { atMost: 1 };
   const { later, earliest } = await inProcess(setting);
   return [
-    { question: `${first}: new folder`, figure: found.fresh, aim: { atMost: 1 / 40 } },
-    { question: `${first}: existing folder`, figure: found.existing, aim: { atMost: 1 / 40 } },
-    { question: `${first}: after kill -9`, figure: found.killed, aim: { atMost: 1 / 100 } },
-    { question: `${first}: 1,000 partitions`, figure: found.manyPartitions, aim: below },
-    { question: "ms until it listens", figure: found.listens, peer: LIMIT, aim: { atMost: 2 } },
-    { question: "ms from startBroker to first record: later", figure: later, aim: absolute(10) },
-    { question: "the same, first in a process", figure: earliest, aim: absolute(60) },
-    { question: "idle: MB", figure: found.idleMb, aim: absolute(70) },
-    { question: "idle: % of a core", figure: found.idlePercent, aim: absolute(0.3) },
-    { question: "MB with 1,000 partitions", figure: found.manyPartitionsMb, aim: below },
-    { question: "MB with 1,000 idle connections", figure: found.manyConnectionsMb, aim: below },
+    { label: `${first}: new folder`, figure: found.fresh, aim: { atMost: 1 / 40 } },
+    { label: `${first}: existing folder`, figure: found.existing, aim: { atMost: 1 / 40 } },
+    { label: `${first}: after kill -9`, figure: found.killed, aim: { atMost: 1 / 100 } },
+    { label: `${first}: 1,000 partitions`, figure: found.manyPartitions, aim: below },
+    { label: "ms until it listens", figure: found.listens, peer: LIMIT, aim: { atMost: 2 } },
+    { label: "ms from startBroker to first record: later", figure: later, aim: absolute(10) },
+    { label: "the same, first in a process", figure: earliest, aim: absolute(60) },
+    { label: "idle: MB", figure: found.idleMb, aim: absolute(70) },
+    { label: "idle: % of a core", figure: found.idlePercent, aim: absolute(0.3) },
+    { label: "MB with 1,000 partitions", figure: found.manyPartitionsMb, aim: below },
+    { label: "MB with 1,000 idle connections", figure: found.manyConnectionsMb, aim: below },
   ];
 }
 
@@ -179,7 +179,7 @@ async function inProcess(setting: Setting): Promise<{ later: Figure; earliest: F
   const programs = new Map([OURS, OURS_AGAIN].map((name) => [name, ours]));
   if (setting.before !== undefined)
     programs.set(BEFORE, await compiled("in-process", [], setting.before));
-  for (const [name, program] of inTurns([...programs], setting.rounds)) {
+  for (const [name, program] of interleave([...programs], setting.rounds)) {
     const [first, ...rest] = JSON.parse(await output(process.execPath, [program])) as number[];
     earliest.add(name, first!);
     later.add(name, percentile(rest, 0.5));

@@ -1,0 +1,19 @@
+import type { Report } from "./measure/report.ts";
+
+/** A benchmark that can be selected by name on the command line. */
+export interface Benchmark {
+  /** The name on the command line and in the results page. */
+  readonly name: string;
+  readonly about: string;
+  /** The default number of rounds, if it is not 3. */
+  readonly rounds?: number;
+  /** Whether `--quick` selects a shorter run. */
+  readonly hasQuickForm?: boolean;
+  run(report: Report, options: BenchmarkOptions): Promise<void>;
+}
+
+export interface BenchmarkOptions {
+  /** Number of times each measurement is repeated. Medians and ranges are computed over rounds. */
+  readonly rounds: number;
+  readonly isQuick: boolean;
+}

@@ -1,0 +1,106 @@
+import * as path from "node:path";
+import { Kafka } from "@naru/client";
+import { repository, startNaru } from "@naru/harness/brokers/naru";
+import { output } from "@naru/harness/processes";
+import { Spreads } from "../measure/spread.ts";
+import type { Benchmark } from "../benchmark.ts";
+
+const program = path.join(import.meta.dirname, "../load/kafkajs-program.mjs");
+const READ_RECORDS = 1_000_000;
+const LIMIT_MS = 180_000;
+const columns = ["records/s", "records/CPU-s", "peak MB", "p50 ms", "p99 ms"];
+
+/** `fewer` is the record count for Confluent's client, which would take minutes per round. */
+const cases = [
+  { kind: "1", name: "each send awaited", topic: "written", records: 4_000, fewer: 100 },
+  {
+    kind: "100",
+    name: "sends made a hundred at a time; times are of all hundred",
+    topic: "written",
+    records: 15_000,
+    fewer: 10_000,
+  },
+  {
+    kind: "eachMessage",
+    name: "eachMessage",
+    topic: "read",
+    records: READ_RECORDS,
+    fewer: 200_000,
+  },
+  { kind: "eachBatch", name: "eachBatch", topic: "read", records: READ_RECORDS, fewer: 200_000 },
+];
+
+/** Compares KafkaJS-compatible packages with their defaults, each in its own process. */
+export const kafkajsBenchmark: Benchmark = {
+  name: "kafkajs",
+  about: "KafkaJS, @naru/kafkajs and Confluent's client with 100 B values and 6 partitions",
+  async run(report, { rounds }) {
+    await output(process.execPath, [path.join(repository, "tools/kafkajs-bundle.mjs")]);
+    const packages = Object.entries({
+      "@naru/kafkajs": path.join(repository, "packages/kafkajs/dist/bundle.js"),
+      kafkajs: "kafkajs",
+    });
+    const confluent = process.env["CONFLUENT_KAFKA_JAVASCRIPT"];
+    if (confluent === undefined)
+      report.line(
+        "Confluent's client is left out: CONFLUENT_KAFKA_JAVASCRIPT does not name its folder.",
+      );
+    else packages.push(["confluent", confluent]);
+    report.line(
+      "CPU and memory here are those of the client's process. The broker is Naru, in the page cache.",
+    );
+    const emptyKb = await output(process.execPath, [
+      "-p",
+      String.raw`/VmHWM:\s*(\d+)/.exec(fs.readFileSync("/proc/self/status"))[1]`,
+    ]);
+    report.line(
+      `Each peak includes the ${Math.round(Number(emptyKb) / 1_024)} MB of a Node process that does nothing.`,
+    );
+    await using broker = await startNaru({
+      settings: {
+        "naru.acks.all.flush": "page-cache",
+        "num.partitions": "6",
+        "group.initial.rebalance.delay.ms": "0",
+      },
+    });
+    await fill(broker.bootstrap);
+    for (const { kind, name: title, topic, records, fewer } of cases) {
+      const spreads = new Spreads();
+      for (let round = 0; round < rounds; round += 1) {
+        for (const [name, file] of round % 2 === 0 ? packages : packages.toReversed()) {
+          const words = [
+            program,
+            file,
+            kind,
+            broker.bootstrap,
+            topic,
+            String(file === confluent ? fewer : records),
+          ];
+          const figures: Record<string, number> = JSON.parse(
+            await output(process.execPath, words, { limitMs: LIMIT_MS }),
+          );
+          for (const [column, figure] of Object.entries(figures))
+            spreads.of(name, column).add(figure);
+        }
+      }
+      report.line(`\n${title} (${records} records; confluent: ${fewer})`);
+      report.table([
+        ["", ...columns],
+        ...packages.map(([name]) => [
+          name,
+          ...columns.map((column) => spreads.of(name, column).toString()),
+        ]),
+      ]);
+    }
+  },
+};
+
+async function fill(bootstrapServers: string): Promise<void> {
+  await using kafka = new Kafka({ bootstrapServers });
+  const value = Buffer.alloc(100, "x");
+  function* records() {
+    for (let index = 0; index < READ_RECORDS; index += 1)
+      yield { topic: "read", key: String(10_000_000 + index), value };
+  }
+  await kafka.producer().sendAll(records());
+}
