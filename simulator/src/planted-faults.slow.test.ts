@@ -74,15 +74,15 @@ describe("the simulator detects an injected bug", () => {
   });
 
   test("a follower counts unsynced records as replicated", async (context) => {
-    plant(context, [Partition.prototype, "isAllCounted"], ({ log }, isAllCounted) => {
-      if (!isAllCounted) log.syncSoon(() => {});
+    plant(context, [Partition.prototype, "meetsFlushPolicy"], ({ log }, meetsFlushPolicy) => {
+      if (!meetsFlushPolicy) log.syncSoon(() => {});
       return true;
     });
     await assertFound(context, LOSS, /slow disk/);
   });
 
   test("a leader counts its own unsynced records as replicated", async (context) => {
-    plant(context, [Partition.prototype, "countedEndOffset"], ({ log }) => log.writtenEndOffset);
+    plant(context, [Partition.prototype, "effectiveEndOffset"], ({ log }) => log.writtenEndOffset);
     await assertFound(context, LOSS, /slow disk/);
   });
 
@@ -150,8 +150,8 @@ describe("the simulator detects an injected bug", () => {
   });
 
   test("a replica joins the ISR before it reaches the start of the leader's epoch", async (context) => {
-    plant(context, [InSyncReplicas.prototype, "take"], (_, take) => (image, epoch) => {
-      take(image, epoch && { ...epoch, startOffset: 0 });
+    plant(context, [InSyncReplicas.prototype, "applyMetadata"], (_, apply) => (image, epoch) => {
+      apply(image, epoch && { ...epoch, startOffset: 0 });
     });
     await assertFound(context, LOSS, /two killed/);
   });

@@ -3,7 +3,7 @@
 import type { DiskErrorCode } from "@naru/runtime";
 import { SimulatedRandom, simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
 import { Guarantees, runWorkload, machineOf, startAt } from "./crash-workload.ts";
-import { checkGuarantees } from "./kept-promises-rig.test.ts";
+import { checkGuarantees } from "./crash-guarantees.ts";
 
 /**
  * Cuts the power at disk call `call` of the workload, and verifies `outcomes` random post-crash

@@ -5,7 +5,7 @@ import { trimStoppedLog } from "../src/log/trim-stopped-log.ts";
 import { StoppedLogs } from "../src/server/data-folder/stopped-logs.ts";
 import { connect, machineOf, orders, startAt } from "./crash-workload.ts";
 import { JournalRig } from "./journal-rig.test.ts";
-import { loggerInto } from "./kept-promises-rig.test.ts";
+import { loggerInto } from "./crash-guarantees.ts";
 import { batchOf } from "./test-client.ts";
 
 for (const [bytes, left] of [

@@ -84,12 +84,12 @@ describe("after a segment write has failed", () => {
   test("records that waited in the same entry become durable", async () => {
     await crashAtEveryCall(async (rig) => {
       await rig.write(0);
-      const written = [...rig.promises[0]!.written];
+      const written = [...rig.expected[0]!.written];
       const synced = rig.log(0).sync();
       synced.catch(() => {});
       const { others } = await failOneWrite(rig);
       await synced;
-      for (const [offset, value] of written) rig.promises[0]!.acknowledged.set(offset, value);
+      for (const [offset, value] of written) rig.expected[0]!.acknowledged.set(offset, value);
       await others;
     });
   });

@@ -17,7 +17,7 @@ import { HotTail, WriteTurn, defaultLogConfig, type Log, type LogConfig } from "
 import { SavedRecords } from "../src/log/saved-records.ts";
 import { DataFolder } from "../src/server/data-folder/data-folder.ts";
 import { Logs } from "../src/server/logs.ts";
-import { loggerInto } from "./kept-promises-rig.test.ts";
+import { loggerInto } from "./crash-guarantees.ts";
 
 export const JOURNAL = "/data/naru-journal";
 export const TOPIC_IDS = ["f5XKxW2bQMq5MayxYx2wnw", "AAXKxW2bQMq5MayxYx2wnw"] as const;
@@ -27,7 +27,7 @@ export const isJournalSync = ({ kind, path }: DiskCall): boolean =>
   kind === "sync" && path === JOURNAL;
 
 /** The expected state of one partition. Every record value is unique. */
-class Promises {
+class ExpectedState {
   topicId: string = TOPIC_IDS[0];
   /** The written values and the acknowledged values, by offset. */
   readonly written = new Map<number, string>();
@@ -43,7 +43,7 @@ export interface RigOptions {
 /** A simulated machine that can crash and restart its broker process. */
 export class JournalRig {
   readonly sim = simulatedRuntime({ seed: 1 });
-  readonly promises = PARTITIONS.map(() => new Promises());
+  readonly expected = PARTITIONS.map(() => new ExpectedState());
   disk = new SimulatedDisk({ clock: this.sim.clock, latencyMsMax: 3 });
   /** The log lines and failures of the current process. */
   lines: string[] = [];
@@ -136,13 +136,13 @@ export class JournalRig {
       if (error !== "NONE") onWritten(error);
       else if (expectsSync) log.expectSync();
     });
-    this.promises[partition]!.written.set(offset, value);
+    this.expected[partition]!.written.set(offset, value);
   }
 
   /** Appends and syncs one record, like acks=all. This also acknowledges all earlier records. */
   async produce(partition: number, shape?: { valueBytes?: number; key?: string }): Promise<void> {
     await this.write(partition, { ...shape, expectsSync: true });
-    const { written, acknowledged } = this.promises[partition]!;
+    const { written, acknowledged } = this.expected[partition]!;
     const covered = [...written];
     await this.log(partition).sync();
     for (const [offset, value] of covered) acknowledged.set(offset, value);
@@ -165,7 +165,7 @@ export class JournalRig {
     isRemoved: (offset: number) => boolean,
     work: (log: Log) => Promise<unknown>,
   ): Promise<void> {
-    const { written, acknowledged, removed } = this.promises[partition]!;
+    const { written, acknowledged, removed } = this.expected[partition]!;
     const gone = [...written].filter(([offset]) => isRemoved(offset));
     for (const [offset] of gone) {
       written.delete(offset);
@@ -186,14 +186,14 @@ export class JournalRig {
 
   /** Deletes a log and creates it again. */
   async recreate(partition: number, topicId: string): Promise<void> {
-    const promises = this.promises[partition]!;
-    const replica = { topic: "t", partition, topicId: promises.topicId };
+    const expected = this.expected[partition]!;
+    const replica = { topic: "t", partition, topicId: expected.topicId };
     await this.removing(
       partition,
       () => true,
       () => this.logs.delete([replica]),
     );
-    promises.topicId = topicId;
+    expected.topicId = topicId;
     await this.#openLog(partition);
   }
 
@@ -226,7 +226,7 @@ export class JournalRig {
    * Checks that no acknowledged record is lost, no removed record is back, and nothing is corrupt.
    */
   async check(): Promise<void> {
-    for (const [partition, { acknowledged, removed }] of this.promises.entries()) {
+    for (const [partition, { acknowledged, removed }] of this.expected.entries()) {
       const found = await this.read(partition);
       for (const [offset, value] of acknowledged) {
         assert.equal(found.get(offset), value, `t-${partition} lost offset ${offset}`);
@@ -268,7 +268,7 @@ export class JournalRig {
   }
 
   async #openLog(partition: number): Promise<void> {
-    const { topicId } = this.promises[partition]!;
+    const { topicId } = this.expected[partition]!;
     const config = { ...defaultLogConfig, ...this.#options.config };
     config.messageTimestampAfterMaxMs = Number.MAX_SAFE_INTEGER;
     this.#open[partition] = await this.logs.open({ topic: "t", partition, topicId }, config);

@@ -4,7 +4,7 @@ import { startBroker, startController, type ControllerOptions } from "@naru/brok
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { loggerInto } from "./kept-promises-rig.test.ts";
+import { loggerInto } from "./crash-guarantees.ts";
 
 const COPY = "/broker/naru-controller-settings.json";
 const authorizing = {

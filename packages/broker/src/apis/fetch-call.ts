@@ -28,7 +28,7 @@ const unknownCodes: readonly number[] = [
 ];
 
 /** Returns a response with a top-level error, after which the client starts a new fetch session. */
-export function refusedFetch(error: ErrorName, sessionId = 0): FetchResponseDraft {
+export function fetchErrorResponse(error: ErrorName, sessionId = 0): FetchResponseDraft {
   return { throttleTimeMs: 0, errorCode: codeOf(error), sessionId, responses: [] };
 }
 
@@ -49,8 +49,8 @@ export class FetchCall implements PartitionWaiter {
   #arrivedBytes = 0;
   #timer: Timer | undefined;
   #isReading = false;
-  #isOver = false;
-  #later: DeferredResponse<FetchResponseDraft> | undefined;
+  #isDone = false;
+  #deferred: DeferredResponse<FetchResponseDraft> | undefined;
 
   constructor(
     broker: Broker,
@@ -89,7 +89,7 @@ export class FetchCall implements PartitionWaiter {
     const awaitsBytes =
       partition.isLeader && (this.#follower === undefined || !this.#broker.selectsReplicaByRack);
     if (awaitsBytes && this.#arrivedBytes < this.#minBytes) return;
-    if (this.#isReading || this.#isOver) return;
+    if (this.#isReading || this.#isDone) return;
     this.#isReading = true;
     // Defer to the end of the event-loop iteration, so that one read covers all of its appends.
     this.#broker.clock.atEndOfTurn(() => this.#tryAgain("when-enough"));
@@ -111,8 +111,8 @@ export class FetchCall implements PartitionWaiter {
     }
     read.release();
     this.#arrivedBytes = read.bytes;
-    this.#later = new DeferredResponse();
-    this.#timer = this.#broker.clock.schedule(maxWaitMs, () => this.#tryAgain("time-is-over"));
+    this.#deferred = new DeferredResponse();
+    this.#timer = this.#broker.clock.schedule(maxWaitMs, () => this.#tryAgain("timeout"));
     for (const { partition, readableBytes } of read.partitions) {
       this.#watched.set(partition, readableBytes);
       partition.addWaiter(this);
@@ -122,16 +122,16 @@ export class FetchCall implements PartitionWaiter {
     for (const { partition } of read.partitions) this.progressed(partition);
     // Registered last, because `onClosed` fires synchronously if the client has disconnected.
     this.#context.onClosed(() => this.#end(undefined));
-    return this.#later;
+    return this.#deferred;
   }
 
   #isEnough(read: FetchRead): boolean {
     return read.bytes >= this.#minBytes || read.mustRespond;
   }
 
-  #tryAgain(reason: "when-enough" | "time-is-over"): void {
-    if (this.#isOver) return;
-    if (reason === "time-is-over") this.#stopWaiting();
+  #tryAgain(reason: "when-enough" | "timeout"): void {
+    if (this.#isDone) return;
+    if (reason === "timeout") this.#stopWaiting();
     // Catch errors here, because this runs in a timer callback.
     try {
       const read = this.#read();
@@ -147,14 +147,14 @@ export class FetchCall implements PartitionWaiter {
 
   #failed(error: unknown): void {
     this.#stopWaiting();
-    if (this.#isOver) return;
-    this.#isOver = true;
-    this.#later?.reject(error);
+    if (this.#isDone) return;
+    this.#isDone = true;
+    this.#deferred?.reject(error);
   }
 
-  #finish(read: FetchRead, reason: "when-enough" | "time-is-over"): void {
+  #finish(read: FetchRead, reason: "when-enough" | "timeout"): void {
     this.#isReading = false;
-    if (this.#isOver) return read.release();
+    if (this.#isDone) return read.release();
     if (reason === "when-enough" && !this.#isEnough(read)) {
       // The new records may belong to an open transaction, which read_committed cannot see yet.
       // Keep `#arrivedBytes`, so that the transaction marker wakes this request.
@@ -166,9 +166,9 @@ export class FetchCall implements PartitionWaiter {
 
   #end(response: FetchResponseDraft | undefined): void {
     this.#stopWaiting();
-    if (this.#isOver) return;
-    this.#isOver = true;
-    this.#later?.resolve(response);
+    if (this.#isDone) return;
+    this.#isDone = true;
+    this.#deferred?.resolve(response);
   }
 
   #stopWaiting(): void {
@@ -183,7 +183,7 @@ export class FetchCall implements PartitionWaiter {
     const { session, epoch } = this.#plan;
     if (session !== undefined && session.epoch !== epoch) {
       // A later request advanced the session's epoch while this one was waiting.
-      return refusedFetch("INVALID_FETCH_SESSION_EPOCH", session.id);
+      return fetchErrorResponse("INVALID_FETCH_SESSION_EPOCH", session.id);
     }
     const response: FetchResponseDraft = {
       throttleTimeMs: 0,
@@ -191,7 +191,7 @@ export class FetchCall implements PartitionWaiter {
       sessionId: this.#keptSessionId(read),
       responses: this.#isThrottled(read) ? [] : this.#topicResponses(read),
     };
-    if (read.hasMoved)
+    if (read.needsNodeEndpoints)
       response.nodeEndpoints = endpointsOf(this.#broker.image(), this.#context.listenerName);
     return response;
   }
@@ -228,8 +228,8 @@ export class FetchCall implements PartitionWaiter {
     const responses: TopicResponse[] = [];
     let current: { key: string; partitions: PartitionResponse[] } | undefined;
     for (const { asked, response } of read.responses) {
-      const isNews = session === undefined || session.isNews(asked, response);
-      if (kind === "incremental" && !isNews) continue;
+      const shouldInclude = session === undefined || session.shouldInclude(asked, response);
+      if (kind === "incremental" && !shouldInclude) continue;
       const key = asked.topic === "" ? asked.topicId : asked.topic;
       if (current?.key !== key) {
         current = { key, partitions: [] };

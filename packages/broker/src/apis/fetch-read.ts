@@ -88,7 +88,7 @@ export class FetchRead {
    */
   mustRespond = false;
   /** Whether a partition reports its current leader, so the response needs `nodeEndpoints`. */
-  hasMoved = false;
+  needsNodeEndpoints = false;
   readonly #broker: FetchBroker;
   readonly #version: number;
   readonly #isCommitted: boolean;
@@ -112,8 +112,8 @@ export class FetchRead {
     this.#caller = options.caller;
     this.#follower = followerOf(options.request);
     this.#isCommitted = options.request.isolationLevel === 1 && this.#follower === undefined;
-    const mayBeSent = broker.selectsReplicaByRack && this.#follower === undefined;
-    this.#rack = mayBeSent ? options.request.rackId : "";
+    const mayRedirect = broker.selectsReplicaByRack && this.#follower === undefined;
+    this.#rack = mayRedirect ? options.request.rackId : "";
     this.#listenerName = options.listenerName;
     this.#bytesLeft = Math.min(options.request.maxBytes, broker.fetchMaxBytes());
   }
@@ -122,9 +122,11 @@ export class FetchRead {
   run(partitions: Iterable<FetchedPartition>): this | Promise<this> {
     try {
       const run = this.#runFrom(partitions[Symbol.iterator]());
-      return run instanceof Promise ? run.catch((error: unknown) => this.#broken(error)) : run;
+      return run instanceof Promise
+        ? run.catch((error: unknown) => this.#releaseAndThrow(error))
+        : run;
     } catch (error) {
-      return this.#broken(error);
+      return this.#releaseAndThrow(error);
     }
   }
 
@@ -151,7 +153,7 @@ export class FetchRead {
     }
   }
 
-  #broken(error: unknown): never {
+  #releaseAndThrow(error: unknown): never {
     this.release();
     throw error;
   }
@@ -161,11 +163,11 @@ export class FetchRead {
       const asked = next.value;
       const response = emptyResponse(asked.index);
       this.responses.push({ asked, response });
-      const partition = this.#isRefused(asked)
-        ? this.#refuse(response)
+      const partition = this.#isUnauthorized(asked)
+        ? this.#deny(response)
         : this.#find(asked, response);
       if (partition === undefined || this.#diverges(partition, asked, response)) continue;
-      if (this.#sendsToFollower(partition, asked, response)) continue;
+      if (this.#redirectsToFollower(partition, asked, response)) continue;
       const read = this.#readLog(partition, asked, response);
       if (read instanceof Promise) {
         return read.then((done) => {
@@ -181,14 +183,14 @@ export class FetchRead {
   /**
    * Checks authorization on every read, so that a revoked ACL also applies to a waiting request.
    */
-  #isRefused({ topic, topicId }: FetchedPartition): boolean {
+  #isUnauthorized({ topic, topicId }: FetchedPartition): boolean {
     if (this.#follower !== undefined)
       return !may(this.#caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
     const named = this.#version < FIRST_VERSION_WITH_TOPIC_IDS ? { name: topic } : { topicId };
     return isTopicRefused(this.#broker, this.#caller, "READ", named);
   }
 
-  #refuse(response: PartitionResponse): undefined {
+  #deny(response: PartitionResponse): undefined {
     response.abortedTransactions = [];
     return this.#fail(response, "TOPIC_AUTHORIZATION_FAILED");
   }
@@ -201,7 +203,7 @@ export class FetchRead {
     const found = (needsLeader ? findLeader : findReadable)(this.#broker, named, index);
     if (found.partition === undefined) {
       if (found.error === "NOT_LEADER_OR_FOLLOWER") {
-        this.#tellLeader(response, topicImageOf(this.#broker, named)?.partitions.get(index));
+        this.#setCurrentLeader(response, topicImageOf(this.#broker, named)?.partitions.get(index));
       } else {
         // Kafka sends an empty list for an unknown topic, where other errors have null.
         response.abortedTransactions = [];
@@ -216,12 +218,12 @@ export class FetchRead {
     // stale and must not be returned.
     if (error !== "UNKNOWN_LEADER_EPOCH") {
       const { leaderId: leader, leaderEpoch } = partition;
-      this.#tellLeader(response, { leader, leaderEpoch });
+      this.#setCurrentLeader(response, { leader, leaderEpoch });
     }
     return undefined;
   }
 
-  #sendsToFollower(
+  #redirectsToFollower(
     partition: Partition,
     { fetchOffset }: FetchedPartition,
     response: PartitionResponse,
@@ -230,19 +232,19 @@ export class FetchRead {
     const consumer = { rack: this.#rack, listenerName: this.#listenerName, fetchOffset };
     const replicaId = preferredReadReplica(partition, this.#broker.image().brokers, consumer);
     if (replicaId === undefined) return false;
-    tellEnds(partition, response);
+    setLogOffsets(partition, response);
     response.preferredReadReplica = replicaId;
     this.mustRespond = true;
     return true;
   }
 
-  #tellLeader(
+  #setCurrentLeader(
     response: PartitionResponse,
     known: { readonly leader: number; readonly leaderEpoch: number } | undefined,
   ): void {
     if (known === undefined || this.#version < LEADER_SINCE_VERSION) return;
     response.currentLeader = { leaderId: known.leader, leaderEpoch: known.leaderEpoch };
-    this.hasMoved = true;
+    this.needsNodeEndpoints = true;
   }
 
   #mayRead(partition: Partition, asked: FetchedPartition): ErrorName {
@@ -265,7 +267,7 @@ export class FetchRead {
       if (partition.counters !== undefined) partition.counters.failedFetchRequests += 1;
       return this.#fail(response, partition.errorOf(error));
     };
-    if (this.#follower !== undefined) this.#countFollower(this.#follower, partition, asked);
+    if (this.#follower !== undefined) this.#recordFollowerFetch(this.#follower, partition, asked);
     const readableBytes = readableBytesOf(partition, this.#follower);
     this.partitions.push({ partition, readableBytes, readBytes: 0 });
     const allowedBytes = this.#allowedBytes(partition);
@@ -295,7 +297,7 @@ export class FetchRead {
    * request unless its broker epoch matches the current registration, because any client can send a
    * replica id.
    */
-  #countFollower(
+  #recordFollowerFetch(
     { replicaId, brokerEpoch }: FetchingFollower,
     partition: Partition,
     { fetchOffset, logStartOffset: startOffset }: FetchedPartition,
@@ -332,8 +334,8 @@ export class FetchRead {
       this.#fail(response, read.error);
       return;
     }
-    if (this.#isCommitted && !this.#tellAborted(partition, asked, response)) return;
-    tellEnds(partition, response);
+    if (this.#isCommitted && !this.#setAbortedTransactions(partition, asked, response)) return;
+    setLogOffsets(partition, response);
     response.records = read.chunks;
     this.partitions.at(-1)!.readBytes = read.bytes;
     this.bytes += read.bytes;
@@ -342,8 +344,8 @@ export class FetchRead {
     const { leaderThrottle, selectsReplicaByRack } = this.#broker;
     // Unlike Kafka, send a new high watermark immediately, because the follower's consumers need
     // it.
-    const told = asked.toldHighWatermark;
-    if (selectsReplicaByRack && told >= 0 && told < partition.highWatermark)
+    const sent = asked.sentHighWatermark;
+    if (selectsReplicaByRack && sent >= 0 && sent < partition.highWatermark)
       this.mustRespond = true;
     if (!leaderThrottle.covers(partition)) return;
     if (partition.inSync.counts(this.#follower.replicaId)) this.#inSyncBytes += read.bytes;
@@ -354,7 +356,7 @@ export class FetchRead {
    * Adds the aborted transactions to the response. If the transaction index cannot be read, sets
    * the error and returns false.
    */
-  #tellAborted(
+  #setAbortedTransactions(
     partition: Partition,
     asked: FetchedPartition,
     response: PartitionResponse,
@@ -384,7 +386,7 @@ export class FetchRead {
       return true;
     }
     if (epoch === asked.lastFetchedEpoch && endOffset >= asked.fetchOffset) return false;
-    tellEnds(partition, response);
+    setLogOffsets(partition, response);
     response.divergingEpoch = { epoch, endOffset };
     this.mustRespond = true;
     return true;
@@ -396,7 +398,7 @@ export class FetchRead {
   }
 }
 
-function tellEnds({ log }: Partition, response: PartitionResponse): void {
+function setLogOffsets({ log }: Partition, response: PartitionResponse): void {
   response.highWatermark = log.highWatermark;
   response.lastStableOffset = log.lastStableOffset;
   response.logStartOffset = log.logStartOffset;

@@ -175,15 +175,15 @@ describe("fetch sessions", () => {
       abortedTransactions: null,
       records: null,
     };
-    assert.equal(session.isNews(asked, quiet), true);
-    assert.equal(session.isNews(asked, quiet), false);
-    assert.equal(session.isNews(asked, { ...quiet, highWatermark: 6 }), true);
+    assert.equal(session.shouldInclude(asked, quiet), true);
+    assert.equal(session.shouldInclude(asked, quiet), false);
+    assert.equal(session.shouldInclude(asked, { ...quiet, highWatermark: 6 }), true);
     assert.equal(
-      session.isNews(asked, { ...quiet, highWatermark: 6, records: new Uint8Array(9) }),
+      session.shouldInclude(asked, { ...quiet, highWatermark: 6, records: new Uint8Array(9) }),
       true,
     );
-    assert.equal(session.isNews(asked, { ...quiet, errorCode: 1 }), true);
-    assert.equal(session.isNews(asked, { ...quiet, highWatermark: 6 }), true);
+    assert.equal(session.shouldInclude(asked, { ...quiet, errorCode: 1 }), true);
+    assert.equal(session.shouldInclude(asked, { ...quiet, highWatermark: 6 }), true);
   });
 
   test("a partition that returned records is read last next time, so that none starves", () => {
@@ -191,7 +191,7 @@ describe("fetch sessions", () => {
     const { session, partitions } = open(cache, 3);
     const [first] = partitions.values();
     assert.ok(session !== undefined && first !== undefined);
-    session.isNews(first, {
+    session.shouldInclude(first, {
       partitionIndex: 0,
       errorCode: 0,
       highWatermark: 5,

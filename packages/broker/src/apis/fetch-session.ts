@@ -19,8 +19,8 @@ export interface FetchedPartition {
    * The high watermark and log start offset last sent to the client, or -1 before the first
    * response.
    */
-  toldHighWatermark: number;
-  toldLogStartOffset: number;
+  sentHighWatermark: number;
+  sentLogStartOffset: number;
 }
 
 /**
@@ -76,24 +76,24 @@ export class FetchSession {
   /**
    * Returns whether an incremental response must include the partition, and records what is sent.
    */
-  isNews(partition: FetchedPartition, response: PartitionResponse): boolean {
+  shouldInclude(partition: FetchedPartition, response: PartitionResponse): boolean {
     const hasRecords = bytesOf(response.records) > 0;
     if (hasRecords) {
       const key = partitionKey(partition.topic, partition.topicId, partition.index);
       this.partitions.delete(key);
       this.partitions.set(key, partition);
     }
-    const isNews =
+    const shouldInclude =
       hasRecords ||
       response.errorCode !== 0 ||
       response.divergingEpoch !== undefined ||
       response.preferredReadReplica !== undefined ||
-      partition.toldHighWatermark !== response.highWatermark ||
-      partition.toldLogStartOffset !== response.logStartOffset;
+      partition.sentHighWatermark !== response.highWatermark ||
+      partition.sentLogStartOffset !== response.logStartOffset;
     // Reset after an error, so that the next successful response is always included.
-    partition.toldHighWatermark = response.errorCode === 0 ? response.highWatermark : -1;
-    partition.toldLogStartOffset = response.logStartOffset ?? -1;
-    return isNews;
+    partition.sentHighWatermark = response.errorCode === 0 ? response.highWatermark : -1;
+    partition.sentLogStartOffset = response.logStartOffset ?? -1;
+    return shouldInclude;
   }
 
   advance(): void {
@@ -115,8 +115,8 @@ export function partitionsOf(request: FetchRequest): Map<string, FetchedPartitio
         maxBytes: one.partitionMaxBytes,
         currentLeaderEpoch: one.currentLeaderEpoch,
         lastFetchedEpoch: one.lastFetchedEpoch,
-        toldHighWatermark: -1,
-        toldLogStartOffset: -1,
+        sentHighWatermark: -1,
+        sentLogStartOffset: -1,
       });
     }
   }

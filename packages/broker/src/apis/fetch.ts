@@ -17,7 +17,7 @@ import {
 } from "@naru/protocol/messages/fetch";
 import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
-import { FetchCall, refusedFetch } from "./fetch-call.ts";
+import { FetchCall, fetchErrorResponse } from "./fetch-call.ts";
 import { planFetch } from "./fetch-plan.ts";
 import { followerOf } from "./fetch-read.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
@@ -44,7 +44,7 @@ export function fetchApi(
       errorCode !== 0 ||
       responses.some(({ partitions }) => partitions.some((each) => each.errorCode !== 0)),
     encode: encodeFetchResponse,
-    failed: (_request, error) => refusedFetch(error),
+    failed: (_request, error) => fetchErrorResponse(error),
   };
 }
 
@@ -54,7 +54,7 @@ function handleFetch(
   { broker, sessions }: { broker: Broker; sessions: FetchSessionCache },
 ): EventualResponse<FetchResponseDraft> {
   const plan = planFetch(request, context.apiVersion, sessions);
-  if (typeof plan === "string") return refusedFetch(plan);
+  if (typeof plan === "string") return fetchErrorResponse(plan);
   if (followerOf(request) === undefined) {
     request.maxBytes = Math.min(request.maxBytes, context.guard.quotas.fetchBytesMax(context));
   }

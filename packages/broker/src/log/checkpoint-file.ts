@@ -83,13 +83,13 @@ export async function writeOffsetCheckpoint(
 }
 
 export function readCheckpointLines(disk: Disk, path: string, columns: number): CheckpointLines {
-  const bytes = readIfThere(disk, path, FILE_BYTES_MAX);
+  const bytes = readIfExists(disk, path, FILE_BYTES_MAX);
   if (bytes === undefined) return { lines: [], damage: undefined };
   return parseCheckpoint(Buffer.from(bytes).toString("utf8"), columns);
 }
 
 /** Reads a whole file. Returns undefined if it does not exist. */
-export function readIfThere(disk: Disk, path: string, maxBytes: number): Uint8Array | undefined {
+export function readIfExists(disk: Disk, path: string, maxBytes: number): Uint8Array | undefined {
   return disk.stat(path) === undefined ? undefined : disk.readWhole(path, maxBytes);
 }
 

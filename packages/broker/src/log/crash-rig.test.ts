@@ -94,7 +94,7 @@ export async function closeCleanly(rig: LogRig): Promise<void> {
  * Runs the workload: appends from several producers, transactions, rolls, snapshots, DeleteRecords,
  * retention, truncation and restarts.
  */
-export async function liveThrough(disk: SimulatedDisk, model: Model): Promise<void> {
+export async function runWorkload(disk: SimulatedDisk, model: Model): Promise<void> {
   let rig = await openLog(disk);
   const sequences = new Map<number, number>();
   const add = async (producerId: number, isTransactional = false): Promise<void> => {

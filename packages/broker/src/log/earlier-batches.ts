@@ -22,19 +22,19 @@ const FIRST_SPAN_OFFSETS = 64;
  * Loads the missing recent batches of this batch's producer, at most once. Returns undefined if the
  * batch cannot be a retry of a missing one.
  */
-export function recallEarlierBatches(core: LogCore, bytes: Uint8Array): Promise<void> | undefined {
+export function loadEarlierBatches(core: LogCore, bytes: Uint8Array): Promise<void> | undefined {
   const batch = RecordBatch.at(bytes);
   const entry = core.parts.producers.entry(batch.producerId);
   if (entry?.mayLack(batch) !== true) return undefined;
-  return (entry.recalled ??= recall(core, entry).catch((error: unknown) => {
+  return (entry.earlierBatchesLoad ??= loadBatches(core, entry).catch((error: unknown) => {
     // A segment may have been deleted during the read. The next retry searches again.
-    entry.recalled = undefined;
+    entry.earlierBatchesLoad = undefined;
     throw error;
   }));
 }
 
 /** Scans backwards from the oldest known batch, doubling the offset range at each step. */
-async function recall(core: LogCore, entry: ProducerEntry): Promise<void> {
+async function loadBatches(core: LogCore, entry: ProducerEntry): Promise<void> {
   const oldest = entry.recentBatches[0]!;
   const budget = { bytes: SEARCH_BYTES_MAX };
   let earlier: RecentBatch[] = [];

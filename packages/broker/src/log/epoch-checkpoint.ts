@@ -16,7 +16,7 @@ export class EpochCheckpoint {
   readonly #warn: (message: string) => void;
   #writtenVersion: number;
   #isPostponed = false;
-  #underWay: Promise<void> | undefined;
+  #inFlight: Promise<void> | undefined;
 
   constructor(options: {
     disk: Disk;
@@ -55,15 +55,15 @@ export class EpochCheckpoint {
 
   /** Resolves when the file matches the cache, or if the disk is full. */
   async write(): Promise<void> {
-    this.#underWay ??= this.#writeUntilCurrent().finally(() => {
-      this.#underWay = undefined;
+    this.#inFlight ??= this.#writeUntilCurrent().finally(() => {
+      this.#inFlight = undefined;
     });
-    await this.#underWay;
+    await this.#inFlight;
   }
 
   /** Resolves when no write is in progress. Never rejects. */
   async settled(): Promise<void> {
-    await this.#underWay?.catch(() => {});
+    await this.#inFlight?.catch(() => {});
   }
 
   async #writeUntilCurrent(): Promise<void> {

@@ -149,7 +149,7 @@ export class Flusher {
 
   async #run(): Promise<void> {
     do {
-      const askedOffset = (this.#covers = this.#log.writtenEndOffset);
+      const requestedOffset = (this.#covers = this.#log.writtenEndOffset);
       const turn = this.#place.enter({ isWholeSegment: this.hasSealed });
       if (turn !== undefined) await turn;
       this.#covers = this.#log.writtenEndOffset;
@@ -168,10 +168,10 @@ export class Flusher {
         this.#failed(error);
         return;
       } finally {
-        this.#place.leave({ wasWrittenTo: this.#log.writtenEndOffset > askedOffset });
+        this.#place.leave({ wasWrittenTo: this.#log.writtenEndOffset > requestedOffset });
       }
       this.#seenMs = undefined;
-      this.#tell();
+      this.#notifyWaiters();
     } while (this.#waiters.length > 0);
     this.#covers = -1;
   }
@@ -190,11 +190,11 @@ export class Flusher {
     await this.#log.syncFolder();
   }
 
-  #tell(): void {
+  #notifyWaiters(): void {
     // Waiters are sorted by offset.
     const firstLater = this.#waiters.findIndex(({ offset }) => offset > this.#syncedEndOffset);
-    const told = this.#waiters.splice(0, firstLater === -1 ? this.#waiters.length : firstLater);
-    for (const { callback } of told) this.#call(() => callback(this.#syncedEndOffset));
+    const ready = this.#waiters.splice(0, firstLater === -1 ? this.#waiters.length : firstLater);
+    for (const { callback } of ready) this.#call(() => callback(this.#syncedEndOffset));
   }
 
   /**

@@ -62,7 +62,7 @@ export class LogWriter implements StagedLog {
    * Set after a failed write. Later appends in the same event-loop iteration are rejected, because
    * they would leave a gap.
    */
-  #isRefusing = false;
+  #isRejecting = false;
   /** Callbacks of pending appends, oldest first. The first `#outcomes.length` have an outcome. */
   #callbacks: Pick<AppendOptions, "onWritten">[] = [];
   #outcomes: WriteOutcome[] = [];
@@ -86,7 +86,7 @@ export class LogWriter implements StagedLog {
     const hasAppendTime =
       core.config.messageTimestampType === "LogAppendTime" && options.origin !== "raft";
     const appendTimeMs = hasAppendTime ? context.nowMs : undefined;
-    const answered = this.#askProducers(valid.batches, options);
+    const answered = this.#checkProducers(valid.batches, options);
     if (answered !== undefined) return answered;
     const offsets = this.#stage(valid.batches, options, {
       leaderEpoch: options.leaderEpoch,
@@ -182,7 +182,7 @@ export class LogWriter implements StagedLog {
       activeSegment.write(tail.staged());
     } catch (error) {
       if (!isDiskError(error)) throw error;
-      this.#takeBack(error);
+      this.#rollBack(error);
       return;
     }
     core.writtenEndOffset = core.logEndOffset;
@@ -202,7 +202,7 @@ export class LogWriter implements StagedLog {
     this.#outcomes = [];
     this.#isInTurn = false;
     if (this.#callbacks.length > 0 && this.#background === undefined) this.#joinTurn();
-    this.#isRefusing = false;
+    this.#isRejecting = false;
     for (let index = 0; index < callbacks.length; index += 1)
       callbacks[index]!.onWritten(outcomes[index]!);
   }
@@ -250,7 +250,7 @@ export class LogWriter implements StagedLog {
   /** Whether the batches of a failed write could still reach the file, or be replayed into it. */
   #isRollingBack(): boolean {
     const isAbandoned = this.#background?.state === "abandoned";
-    return this.#isRefusing || isAbandoned || this.#core.journaled.isCancelling;
+    return this.#isRejecting || isAbandoned || this.#core.journaled.isCancelling;
   }
 
   #refuse(refusal: Parameters<typeof refusedAppend>[0]): AppendResult {
@@ -260,7 +260,7 @@ export class LogWriter implements StagedLog {
   /**
    * Checks producer state. Returns a result for a rejected or duplicate batch, otherwise undefined.
    */
-  #askProducers(bytes: Uint8Array, claim: AppendClaim): AppendResult | undefined {
+  #checkProducers(bytes: Uint8Array, claim: AppendClaim): AppendResult | undefined {
     const { producers } = this.#core.parts;
     for (let position = 0; position < bytes.length;) {
       const batch = RecordBatch.at(bytes, position);
@@ -370,7 +370,7 @@ export class LogWriter implements StagedLog {
   }
 
   /** Rolls back the staged batches after a failed write, restoring the log's previous state. */
-  #takeBack(error: DiskError): void {
+  #rollBack(error: DiskError): void {
     const core = this.#core;
     const { producers, epochs } = core.parts;
     const stagedBytes = core.tail.stagedBytes;
@@ -380,7 +380,7 @@ export class LogWriter implements StagedLog {
     producers.rollback(core.writtenEndOffset);
     if (this.#epochsBefore !== undefined) epochs.restore(this.#epochsBefore);
     this.#epochsBefore = undefined;
-    this.#isRefusing = true;
+    this.#isRejecting = true;
     this.#decide("KAFKA_STORAGE_ERROR");
     try {
       if (this.#aborted.length > 0) {
@@ -431,7 +431,7 @@ export class LogWriter implements StagedLog {
 
   #writtenInBackground(write: BackgroundWrite): void {
     const core = this.#core;
-    write.segment.noteWritten(write.views);
+    write.segment.indexWritten(write.views);
     core.writtenEndOffset = write.endOffset;
     core.tail.written(write.bytes);
     core.parts.producers.commitSetAside();

@@ -10,7 +10,7 @@ import type { CleanOptions } from "./cleaner/clean-log.ts";
 import { cleanableOf } from "./cleaner/cleanable.ts";
 import type { CleanableLog } from "./cleaner/cleanable.ts";
 import type { CleaningReport } from "./cleaner/cleaning-report.ts";
-import { recallEarlierBatches } from "./earlier-batches.ts";
+import { loadEarlierBatches } from "./earlier-batches.ts";
 import type { EpochEndOffset } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { LogCore } from "./log-core.ts";
@@ -189,8 +189,8 @@ export class Log {
    * Reloads the producer's recent batches if this rejected batch may be a duplicate of one. Returns
    * undefined if it cannot be.
    */
-  recallEarlierBatches(batch: Uint8Array): Promise<void> | undefined {
-    const search = recallEarlierBatches(this.#core, batch);
+  loadEarlierBatches(batch: Uint8Array): Promise<void> | undefined {
+    const search = loadEarlierBatches(this.#core, batch);
     return search && this.#reading(search);
   }
 

@@ -8,7 +8,7 @@
  */
 import type { Disk } from "@naru/runtime";
 
-import { readIfThere, replaceFile } from "./checkpoint-file.ts";
+import { readIfExists, replaceFile } from "./checkpoint-file.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
 
 const FILE_NAME = "partition.metadata";
@@ -16,7 +16,7 @@ const FILE_BYTES_MAX = 4096;
 
 /** Returns a partition directory's topic id, or undefined if it is missing or malformed. */
 export function readTopicId(disk: Disk, folder: string): string | undefined {
-  const bytes = readIfThere(disk, `${folder}/${FILE_NAME}`, FILE_BYTES_MAX);
+  const bytes = readIfExists(disk, `${folder}/${FILE_NAME}`, FILE_BYTES_MAX);
   if (bytes === undefined) return undefined;
   return /^topic_id: ?(\S{22})\s*$/m.exec(Buffer.from(bytes).toString("utf8"))?.[1];
 }

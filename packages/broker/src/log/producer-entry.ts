@@ -28,7 +28,7 @@ export class ProducerEntry {
   /** `recentBatches` as a flat array, which takes a third of the memory. Copies share it. */
   batchFields: readonly number[] = NO_BATCHES;
   /** The search for batches that a snapshot omitted. Undefined until such a batch is retried. */
-  recalled: Promise<void> | undefined;
+  earlierBatchesLoad: Promise<void> | undefined;
 
   constructor(producerId: number) {
     this.producerId = producerId;

@@ -85,7 +85,7 @@ export async function verifySegment(
   const take: BatchVisitor = (bytes, position, filePosition) => {
     problem = problemWith(segment, { bytes, position }, { endOffset, ...limits });
     if (problem !== undefined) return true;
-    segment.note(bytes, position, filePosition);
+    segment.indexBatch(bytes, position, filePosition);
     const batch = RecordBatch.at(bytes, position);
     const aborted = replayBatch(batch, state);
     if (aborted !== undefined) segment.transactionIndex.append(aborted);

@@ -150,7 +150,7 @@ export class Segment {
     this.startIndexes();
     const range = { from: 0, to: this.sizeBytes, pool: this.#context.pool };
     await scanBatches(this, range, (bytes, position, filePosition) => {
-      this.note(bytes, position, filePosition);
+      this.indexBatch(bytes, position, filePosition);
       return false;
     });
   }
@@ -215,14 +215,14 @@ export class Segment {
       this.file.truncate(before);
       throw error;
     }
-    this.noteWritten(views);
+    this.indexWritten(views);
   }
 
   /** Updates the indexes and the size for complete batches that were appended to the file. */
-  noteWritten(views: readonly Uint8Array[]): void {
+  indexWritten(views: readonly Uint8Array[]): void {
     for (const view of views) {
       for (let position = 0; position < view.length;) {
-        this.note(view, position, this.sizeBytes);
+        this.indexBatch(view, position, this.sizeBytes);
         const bytes = batchLengthBytes(view, position);
         this.sizeBytes += bytes;
         position += bytes;
@@ -231,7 +231,7 @@ export class Segment {
   }
 
   /** Indexes one batch. As in Kafka, an entry is added after every `index.interval.bytes` bytes. */
-  note(bytes: Uint8Array, position: number, filePosition: number): void {
+  indexBatch(bytes: Uint8Array, position: number, filePosition: number): void {
     const timestamp = batchMaxTimestamp(bytes, position);
     const lastOffset = batchLastOffset(bytes, position);
     this.#firstTimestamp ??= timestamp;
@@ -489,7 +489,7 @@ export class Segment {
     this.startIndexes();
     const range = { from: 0, to: this.sizeBytes };
     walkHeaders(this.file, range, (bytes, position, filePosition) => {
-      this.note(bytes, position, filePosition);
+      this.indexBatch(bytes, position, filePosition);
       return false;
     });
     if (wasSealed) this.seal();

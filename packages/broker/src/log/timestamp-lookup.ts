@@ -49,7 +49,7 @@ export async function findLargestTimestamp(core: LogCore): Promise<TimestampedOf
 async function findInSegment(
   core: LogCore,
   segment: Segment,
-  isIt: (record: RecordReader) => boolean,
+  matches: (record: RecordReader) => boolean,
   from: { timestamp: number; startOffset: number },
 ): Promise<TimestampedOffset | undefined> {
   const position = Math.max(
@@ -61,7 +61,7 @@ async function findInSegment(
   await scanBatches(segment, range, (bytes, at) => {
     const batch = RecordBatch.at(bytes, at);
     if (batch.maxTimestamp < from.timestamp || batch.lastOffset < from.startOffset) return false;
-    found = findInBatch(new RecordReader(batch, core.parts.decompressedBatchBytesMax), isIt);
+    found = findInBatch(new RecordReader(batch, core.parts.decompressedBatchBytesMax), matches);
     return found !== undefined;
   });
   return found;
@@ -70,10 +70,10 @@ async function findInSegment(
 /** Returns the first matching record of a batch. */
 function findInBatch(
   reader: RecordReader,
-  isIt: (record: RecordReader) => boolean,
+  matches: (record: RecordReader) => boolean,
 ): TimestampedOffset | undefined {
   while (reader.next()) {
-    if (!isIt(reader)) continue;
+    if (!matches(reader)) continue;
     const { offset, timestamp } = reader;
     return { offset, timestamp, leaderEpoch: reader.batch.partitionLeaderEpoch };
   }

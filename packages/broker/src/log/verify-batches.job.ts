@@ -14,7 +14,7 @@ const HEADS_BYTES_MAX = 262_144;
 
 const pool = new BufferPool({ freeBytesMax: 4_194_304 });
 
-interface Stretch {
+interface VerifyInput {
   readonly path: string;
   /** The file position of a batch. */
   readonly from: number;
@@ -26,7 +26,7 @@ export function headBytesOf(batch: RecordBatch): number {
 }
 
 /** Returns the concatenated headers of the next valid batches. Empty if there are none. */
-export async function verifyBatches({ path, from }: Stretch): Promise<Uint8Array> {
+export async function verifyBatches({ path, from }: VerifyInput): Promise<Uint8Array> {
   const file = nodeRuntime().disk.open(path, { mode: "existing" });
   // A worker thread can use blocking reads.
   const readCold = async (target: Uint8Array, at: number): Promise<number> =>
@@ -48,7 +48,7 @@ export async function verifyBatches({ path, from }: Stretch): Promise<Uint8Array
   return heads.slice(0, length);
 }
 
-export const verifyBatchesJob: Job<Stretch, Promise<Uint8Array>> = {
+export const verifyBatchesJob: Job<VerifyInput, Promise<Uint8Array>> = {
   moduleUrl: jobUrl("./verify-batches.job.ts", import.meta.url),
   exportName: "verifyBatches",
   run: verifyBatches,

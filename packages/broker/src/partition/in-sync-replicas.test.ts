@@ -9,7 +9,7 @@ const active = new Map([2, 3].map((id) => [id, { epoch: 10 + id, isActive: true 
 function led(isr: readonly number[], startOffset = 0): InSyncReplicas {
   const replicas = new InSyncReplicas(1);
   replicas.setMinInsync(2);
-  replicas.take({ replicas: [1, 2, 3], isr }, { startOffset, nowMs: 0 });
+  replicas.applyMetadata({ replicas: [1, 2, 3], isr }, { startOffset, nowMs: 0 });
   return replicas;
 }
 
@@ -79,9 +79,9 @@ describe("in-sync replicas", () => {
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 60);
     assert.equal(replicas.highWatermark(100), 100);
-    replicas.asked([own, { brokerId: 2, brokerEpoch: 12 }, { brokerId: 3, brokerEpoch: 13 }]);
+    replicas.proposed([own, { brokerId: 2, brokerEpoch: 12 }, { brokerId: 3, brokerEpoch: 13 }]);
     assert.equal(replicas.highWatermark(100), 60);
-    replicas.refused();
+    replicas.rejected();
     assert.equal(replicas.highWatermark(100), 100);
   });
 
@@ -103,7 +103,7 @@ describe("in-sync replicas", () => {
     const replicas = led([1, 2, 3]);
     const fetch = { replicaId: 3, offset: 100, brokerEpoch: 13, nowMs: 5, receivedMs: 5 };
     replicas.fetched(fetch, 100);
-    replicas.take({ replicas: [1, 2, 3], isr: [1, 2] });
+    replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2] });
     assert.equal(changeOf(replicas), undefined);
     replicas.fetched({ ...fetch, nowMs: 505 }, 100);
     assert.equal(changeOf(replicas), undefined, "the same long poll has ended");
@@ -123,14 +123,14 @@ describe("in-sync replicas", () => {
     const replicas = led([1, 2, 3]);
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 100);
-    replicas.take({ replicas: [1, 2, 3], isr: [1, 2, 3] }, { startOffset: 100, nowMs: 5 });
+    replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2, 3] }, { startOffset: 100, nowMs: 5 });
     assert.equal(replicas.highWatermark(100), undefined);
   });
 });
 
 test("a sole in-sync leader adds its first follower only after syncing its own log", () => {
   const replicas = new InSyncReplicas(1);
-  replicas.take({ replicas: [1, 2], isr: [1] }, { startOffset: 0, nowMs: 0 });
+  replicas.applyMetadata({ replicas: [1, 2], isr: [1] }, { startOffset: 0, nowMs: 0 });
   replicas.fetched({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 4);
   const view = {
     nowMs: 0,
@@ -148,10 +148,10 @@ test("a replica that is being added counts for min.insync.replicas once it can b
   const replicas = new InSyncReplicas(1);
   replicas.setMinInsync(2);
   replicas.setAdding({ adding: [2, 3], isr: [1], elr: [] });
-  replicas.take({ replicas: [1, 2, 3], isr: [1] });
+  replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1] });
   assert.equal(replicas.isEnough, true);
-  replicas.take({ replicas: [1, 2, 3], isr: [1, 2] });
-  replicas.take({ replicas: [1, 2, 3], isr: [1] });
+  replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2] });
+  replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1] });
   assert.equal(replicas.isEnough, false);
   replicas.setAdding({ adding: [2, 3], isr: [1], elr: [2] });
   assert.equal(replicas.isEnough, false);

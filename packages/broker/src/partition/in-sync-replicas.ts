@@ -86,7 +86,7 @@ export class InSyncReplicas {
   readonly #followers = new Map<number, Follower>();
   #committed: readonly number[] = [];
   /** The ISR of the pending AlterPartition request. */
-  #wanted: readonly WantedReplica[] | undefined;
+  #proposed: readonly WantedReplica[] | undefined;
   #epochStartOffset = 0;
   #needed = 1;
   /** Replicas that a reassignment adds, and that cannot be elected yet. */
@@ -107,11 +107,11 @@ export class InSyncReplicas {
   }
 
   get isChanging(): boolean {
-    return this.#wanted !== undefined;
+    return this.#proposed !== undefined;
   }
 
   /** Applies the partition's metadata. A new leader epoch resets the state of all followers. */
-  take(
+  applyMetadata(
     { replicas, isr }: Pick<PartitionImage, "replicas" | "isr">,
     epoch?: { readonly startOffset: number; readonly nowMs: number },
   ): void {
@@ -122,7 +122,7 @@ export class InSyncReplicas {
     }
     this.#committed = isr;
     this.#newcomers = this.#newcomers.filter((id) => !isr.includes(id));
-    this.#wanted = undefined;
+    this.#proposed = undefined;
     if (epoch !== undefined) {
       this.#epochStartOffset = epoch.startOffset;
       this.#followers.clear();
@@ -191,7 +191,7 @@ export class InSyncReplicas {
     return this.#followers.get(replicaId)?.startOffset ?? -1;
   }
 
-  /** Records a follower's fetch. `leaderEndOffset` is the leader's `countedEndOffset`. */
+  /** Records a follower's fetch. `leaderEndOffset` is the leader's `effectiveEndOffset`. */
   fetched(fetch: FollowerFetch, leaderEndOffset: number): void {
     const follower = this.#followers.get(fetch.replicaId);
     if (follower === undefined) return;
@@ -216,7 +216,7 @@ export class InSyncReplicas {
    * Returns whether every follower that the high watermark waits for has fetched after `timeMs`. If
    * so, none of them had become the leader by then.
    */
-  allFollowAfter(timeMs: number): boolean {
+  allFetchedAfter(timeMs: number): boolean {
     return [...this.#followers].every(
       ([id, { receivedMs }]) => receivedMs > timeMs || !this.counts(id),
     );
@@ -236,7 +236,7 @@ export class InSyncReplicas {
   /** Returns the ISR to propose, or undefined if it is unchanged or a proposal is pending. */
   change(at: LeaderView): readonly WantedReplica[] | undefined {
     this.#noteAwaited(at);
-    if (this.#wanted !== undefined) return undefined;
+    if (this.#proposed !== undefined) return undefined;
     const wanted: WantedReplica[] = [at.own];
     for (const [id, follower] of this.#followers) {
       const broker = at.broker(id);
@@ -257,20 +257,20 @@ export class InSyncReplicas {
   }
 
   /** Records that this ISR has been proposed to the controller. */
-  asked(wanted: readonly WantedReplica[]): void {
-    this.#wanted = wanted;
+  proposed(wanted: readonly WantedReplica[]): void {
+    this.#proposed = wanted;
   }
 
   /** Clears the pending proposal after the controller has rejected it. */
-  refused(): void {
-    this.#wanted = undefined;
+  rejected(): void {
+    this.#proposed = undefined;
   }
 
   #noteAwaited(at: LeaderView): void {
     for (const [id, follower] of this.#followers) {
       const isRecent = follower.keepsUp && at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs;
       follower.isAwaited =
-        isRecent && !this.#committed.includes(id) && isPresent(follower, at.broker(id));
+        isRecent && !this.#committed.includes(id) && hasCurrentEpoch(follower, at.broker(id));
     }
   }
 
@@ -278,7 +278,7 @@ export class InSyncReplicas {
     const isFetching = follower.isCandidate && at.nowMs - follower.receivedMs <= at.lagTimeMaxMs;
     if (!isFetching || at.leaderEndOffset < at.highWatermark) return false;
     const hasAll = follower.endOffset >= Math.max(at.highWatermark, this.#epochStartOffset);
-    return hasAll && isPresent(follower, broker);
+    return hasAll && hasCurrentEpoch(follower, broker);
   }
 
   /** Whether the high watermark waits for a follower. */
@@ -286,12 +286,12 @@ export class InSyncReplicas {
     return (
       this.#committed.includes(id) ||
       this.#followers.get(id)?.isAwaited === true ||
-      (this.#wanted?.some(({ brokerId }) => brokerId === id) ?? false)
+      (this.#proposed?.some(({ brokerId }) => brokerId === id) ?? false)
     );
   }
 }
 
 /** Returns whether the follower's broker is active, and last fetched with its current epoch. */
-function isPresent({ brokerEpoch }: Follower, broker: ReplicaBroker | undefined): boolean {
+function hasCurrentEpoch({ brokerEpoch }: Follower, broker: ReplicaBroker | undefined): boolean {
   return broker?.isActive === true && brokerEpoch === broker.epoch;
 }

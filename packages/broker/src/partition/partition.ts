@@ -146,10 +146,10 @@ export class Partition {
       // Like Kafka, record the epoch even before it has records, because followers request its end.
       if (isNewEpoch) this.log.assignEpochStart(this.leaderEpoch, startOffset);
       const epoch = isNewEpoch ? { startOffset, nowMs: this.#clock.monotonicMs() } : undefined;
-      if (isNewEpoch || !isKnown) this.inSync.take(image, epoch);
+      if (isNewEpoch || !isKnown) this.inSync.applyMetadata(image, epoch);
       this.#syncIfNeeded();
       this.#advance();
-    } else if (!this.#isLastHolder) {
+    } else if (!this.#isLastInSyncReplica) {
       this.#pending.failAll("NOT_LEADER_OR_FOLLOWER");
     }
     this.#notify();
@@ -171,7 +171,7 @@ export class Partition {
 
   /** Records a follower's fetch, which may advance the high watermark or expand the ISR. */
   followerFetched(fetch: FollowerFetch): void {
-    this.inSync.fetched(fetch, this.countedEndOffset);
+    this.inSync.fetched(fetch, this.effectiveEndOffset);
     // Most partitions of a fetch are idle, and their high watermark cannot rise.
     if (fetch.offset > this.highWatermark) this.#advance();
     if (!this.isr.includes(fetch.replicaId)) this.#onCaughtUp(this);
@@ -183,7 +183,7 @@ export class Partition {
     if (change.partitionEpoch <= this.partitionEpoch) return;
     this.partitionEpoch = change.partitionEpoch;
     this.#setIsr(change.isr);
-    this.inSync.take(this);
+    this.inSync.applyMetadata(this);
     this.#advance();
   }
 
@@ -191,13 +191,13 @@ export class Partition {
    * Recomputes the high watermark after an ISR evaluation, which may change the followers it waits
    * for.
    */
-  followersJudged(): void {
+  isrEvaluated(): void {
     this.#advance();
   }
 
   /** Handles the controller's rejection of an ISR change. */
-  isrRefused(): void {
-    this.inSync.refused();
+  isrRejected(): void {
+    this.inSync.rejected();
     this.#advance();
   }
 
@@ -222,18 +222,21 @@ export class Partition {
     const result = this.#appendToLog(request, (outcome) => {
       if (waits) this.#written(result.firstOffset, outcome);
       else {
-        if (outcome === "NONE") this.#wentOn();
+        if (outcome === "NONE") this.#onAppendWritten();
         request.done(outcome, result);
       }
     });
-    if (result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER" && this.#validations.recalls(request))
+    if (
+      result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER" &&
+      this.#validations.retriesAsDuplicate(request)
+    )
       return;
     this.counters?.appended(result, request.bytes.length);
     if (result.error !== "NONE") return request.done(result.error, result);
     this.appendedBytes += result.storedBytes;
     const { highWatermark, syncedEndOffset } = this.log;
     const syncOffset = this.#syncOffsetOf(result.lastOffset, needsAll);
-    if (syncOffset > syncedEndOffset || this.#countsSynced) this.log.expectSync();
+    if (syncOffset > syncedEndOffset || this.#requiresSync) this.log.expectSync();
     waits = syncOffset > syncedEndOffset || (needsAll && result.lastOffset >= highWatermark);
     if (waits) {
       this.#pending.add(result, syncOffset, (error, appended) => request.done(error, appended));
@@ -256,7 +259,7 @@ export class Partition {
       });
       if (outcome !== "NONE") return outcome;
       if (this.counters !== undefined) this.counters.replicationBytesIn += records.length;
-      if (!this.isAllCounted) await this.log.sync();
+      if (!this.meetsFlushPolicy) await this.log.sync();
     }
     const before = this.highWatermark;
     this.log.updateHighWatermark(leader.highWatermark);
@@ -368,11 +371,11 @@ export class Partition {
       this.#pending.fail(baseOffset, outcome);
       return;
     }
-    this.#wentOn();
+    this.#onAppendWritten();
   }
 
   /** Called after an append has been written. */
-  #wentOn(): void {
+  #onAppendWritten(): void {
     this.#syncIfNeeded();
     this.#advance();
     // Wake follower fetches, which read beyond the high watermark.
@@ -384,7 +387,7 @@ export class Partition {
    * shutdown. Appended batches cannot be truncated then, so pending appends may succeed, and
    * producers need not retry them.
    */
-  get #isLastHolder(): boolean {
+  get #isLastInSyncReplica(): boolean {
     return this.leaderId === -1 && this.isr.length === 1 && this.isr[0] === this.#nodeId;
   }
 
@@ -399,7 +402,7 @@ export class Partition {
   #syncIfNeeded(): void {
     // One sync is in flight at a time. The next one covers everything that is written meanwhile.
     const { syncedEndOffset, writtenEndOffset } = this.log;
-    const isBehind = this.#countsSynced && syncedEndOffset < writtenEndOffset;
+    const isBehind = this.#requiresSync && syncedEndOffset < writtenEndOffset;
     if (this.#isSyncing || !(isBehind || this.#pending.needSync(this.log))) return;
     this.#isSyncing = true;
     this.log.syncSoon(this.#synced);
@@ -412,12 +415,12 @@ export class Partition {
   };
 
   /** Whether the high watermark is limited to synced records: with followers and flush = "disk". */
-  get #countsSynced(): boolean {
+  get #requiresSync(): boolean {
     return this.#flush === "disk" && this.isLeader && !this.inSync.isAlone;
   }
 
-  /** Whether the whole log is durable enough for a follower to report it in its next fetch. */
-  get isAllCounted(): boolean {
+  /** Whether the log is written and synced as configured, so that a follower may report its end. */
+  get meetsFlushPolicy(): boolean {
     const { syncedEndOffset, writtenEndOffset, logEndOffset } = this.log;
     // flush.messages also applies to followers, because any of them may lead after a power loss.
     const syncOffset = this.#syncOffsetOf(logEndOffset - 1, true);
@@ -427,16 +430,16 @@ export class Partition {
   /**
    * This replica's end offset for the high watermark and ISR. Excludes records that await a sync.
    */
-  get countedEndOffset(): number {
+  get effectiveEndOffset(): number {
     const end = this.#pending.barrier(this.log);
-    return this.#countsSynced ? Math.min(end, this.log.syncedEndOffset) : end;
+    return this.#requiresSync ? Math.min(end, this.log.syncedEndOffset) : end;
   }
 
   /** Advances the high watermark as far as possible, and acknowledges the appends below it. */
   #advance(): void {
-    if (!this.isLeader && !this.#isLastHolder) return;
+    if (!this.isLeader && !this.#isLastInSyncReplica) return;
     const before = this.log.highWatermark;
-    const own = this.countedEndOffset;
+    const own = this.effectiveEndOffset;
     const limit = this.isLeader ? (this.inSync.highWatermark(own) ?? before) : own;
     if (limit > before) {
       this.#countReadable(before, limit);

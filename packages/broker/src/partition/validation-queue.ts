@@ -9,7 +9,7 @@ const WAITING_BYTES_MAX = 67_108_864;
 export interface ValidatedAppend extends AppendRequest {
   readonly valid?: ValidAppend | undefined;
   /** Whether the producer's earlier batches have already been reloaded for this request. */
-  readonly isRecalled?: boolean;
+  readonly hasLoadedEarlierBatches?: boolean;
 }
 
 interface Waiting {
@@ -69,11 +69,15 @@ export class ValidationQueue {
    * Retries an out-of-order batch after reloading its producer's earlier batches. Returns false if
    * it cannot be a duplicate. Later batches need not wait, because a duplicate appends nothing.
    */
-  recalls(request: ValidatedAppend): boolean {
-    if (request.isRecalled === true) return false;
-    const search = this.#log.recallEarlierBatches(request.valid?.batches ?? request.bytes);
+  retriesAsDuplicate(request: ValidatedAppend): boolean {
+    if (request.hasLoadedEarlierBatches === true) return false;
+    const search = this.#log.loadEarlierBatches(request.valid?.batches ?? request.bytes);
     if (search === undefined) return false;
-    const again = { ...request, bytes: new Uint8Array(request.bytes), isRecalled: true };
+    const again = {
+      ...request,
+      bytes: new Uint8Array(request.bytes),
+      hasLoadedEarlierBatches: true,
+    };
     search.then(
       () => this.#append(again),
       () => this.#refuse(again, { error: "KAFKA_STORAGE_ERROR", message: null }),

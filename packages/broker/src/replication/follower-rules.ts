@@ -34,7 +34,7 @@ export type FollowerStep =
   | { readonly kind: "report" };
 
 /** Transient errors that occur while the leader and the follower have different metadata. */
-const passingErrors: ReadonlySet<ErrorName> = new Set([
+const transientErrors: ReadonlySet<ErrorName> = new Set([
   "NOT_LEADER_OR_FOLLOWER",
   "FENCED_LEADER_EPOCH",
   "UNKNOWN_LEADER_EPOCH",
@@ -45,7 +45,7 @@ const passingErrors: ReadonlySet<ErrorName> = new Set([
 
 export function afterFetch(log: FollowedLog, { error, diverging }: FetchOutcome): FollowerStep {
   if (error === "OFFSET_OUT_OF_RANGE") return { kind: "find-start" };
-  if (error !== "NONE") return { kind: passingErrors.has(error) ? "wait" : "report" };
+  if (error !== "NONE") return { kind: transientErrors.has(error) ? "wait" : "report" };
   if (diverging === undefined || diverging.epoch < 0) return { kind: "append" };
   return { kind: "truncate", offset: truncationOffset(log, diverging) };
 }

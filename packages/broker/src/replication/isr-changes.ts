@@ -17,7 +17,7 @@ export interface IsrChangesOptions {
   readonly config: () => { readonly replicaLagTimeMaxMs: number };
 }
 
-interface Asked {
+interface Proposal {
   readonly partition: Partition;
   readonly wanted: readonly WantedReplica[];
   readonly leaderEpoch: number;
@@ -27,7 +27,7 @@ interface Asked {
 /** Delay before retrying a failed request. Kafka uses the same value. */
 const RETRY_MS = 50;
 /** After these errors, the proposal stays pending until newer metadata resolves it. */
-const metadataFollows: ReadonlySet<string> = new Set([
+const awaitMetadataErrors: ReadonlySet<string> = new Set([
   "FENCED_LEADER_EPOCH",
   "INVALID_UPDATE_VERSION",
   "UNKNOWN_TOPIC_ID",
@@ -44,26 +44,26 @@ export class IsrChanges {
   readonly #options: IsrChangesOptions;
   readonly #changed = new Set<Partition>();
   #timer: Timer | undefined;
-  #isAsking = false;
+  #isProposing = false;
   #isClosed = false;
 
   constructor(options: IsrChangesOptions) {
     this.#options = options;
-    this.#lookLater();
+    this.#scheduleLagCheck();
   }
 
   /**
    * Schedules an ISR evaluation for a partition, for example because a follower may have caught up.
    */
-  mayGrow(partition: Partition): void {
-    if (this.#changed.size === 0) this.#options.clock.atEndOfTurn(() => void this.#ask());
+  scheduleEvaluation(partition: Partition): void {
+    if (this.#changed.size === 0) this.#options.clock.atEndOfTurn(() => void this.#propose());
     this.#changed.add(partition);
   }
 
   /** Schedules an ISR evaluation for every replicated partition that this broker leads. */
-  lookAtAll(): void {
+  evaluateAll(): void {
     for (const partition of this.#options.partitions()) {
-      if (partition.isLeader && !partition.inSync.isAlone) this.mayGrow(partition);
+      if (partition.isLeader && !partition.inSync.isAlone) this.scheduleEvaluation(partition);
     }
   }
 
@@ -73,36 +73,36 @@ export class IsrChanges {
   }
 
   /** As in Kafka, checks for lagging followers twice per replica.lag.time.max.ms. */
-  #lookLater(): void {
+  #scheduleLagCheck(): void {
     const { clock, config } = this.#options;
     this.#timer = scheduleExpiry(clock, config().replicaLagTimeMaxMs / 2, () => {
-      this.lookAtAll();
-      if (!this.#isClosed) this.#lookLater();
+      this.evaluateAll();
+      if (!this.#isClosed) this.#scheduleLagCheck();
     });
   }
 
-  async #ask(): Promise<void> {
-    if (this.#isAsking) return;
-    this.#isAsking = true;
-    let unanswered: readonly Asked[] = [];
-    while (this.#changed.size + unanswered.length > 0 && !this.#isClosed) {
+  async #propose(): Promise<void> {
+    if (this.#isProposing) return;
+    this.#isProposing = true;
+    let retries: readonly Proposal[] = [];
+    while (this.#changed.size + retries.length > 0 && !this.#isClosed) {
       const changed = [...this.#changed];
       this.#changed.clear();
       const asked = changed.flatMap((partition) => this.#changeOf(partition) ?? []);
-      asked.push(...unanswered.filter(isOpen));
-      unanswered = asked.length === 0 ? [] : await this.#send(asked);
+      asked.push(...retries.filter(isPending));
+      retries = asked.length === 0 ? [] : await this.#send(asked);
     }
-    this.#isAsking = false;
+    this.#isProposing = false;
   }
 
-  #changeOf(partition: Partition): Asked | undefined {
+  #changeOf(partition: Partition): Proposal | undefined {
     if (!partition.isLeader) return undefined;
     const { clock, identity, brokers, config } = this.#options;
     const image = brokers();
     const wanted = partition.inSync.change({
       nowMs: clock.monotonicMs(),
       highWatermark: partition.highWatermark,
-      leaderEndOffset: partition.countedEndOffset,
+      leaderEndOffset: partition.effectiveEndOffset,
       lagTimeMaxMs: config().replicaLagTimeMaxMs,
       own: identity(),
       broker: (id) => {
@@ -111,8 +111,8 @@ export class IsrChanges {
         return broker && { epoch: broker.epoch, isActive: isOnline };
       },
     });
-    if (wanted !== undefined) partition.inSync.asked(wanted);
-    partition.followersJudged();
+    if (wanted !== undefined) partition.inSync.proposed(wanted);
+    partition.isrEvaluated();
     if (wanted === undefined) return undefined;
     const { leaderEpoch, partitionEpoch } = partition;
     return { partition, wanted, leaderEpoch, partitionEpoch };
@@ -122,7 +122,7 @@ export class IsrChanges {
    * Sends the proposals, and returns those to retry. If the response is lost, the controller may
    * have added a replica and could elect it, so the high watermark keeps waiting for that replica.
    */
-  async #send(asked: readonly Asked[]): Promise<readonly Asked[]> {
+  async #send(asked: readonly Proposal[]): Promise<readonly Proposal[]> {
     const { clock, controller, logger, identity } = this.#options;
     try {
       const response = await controller.request(controllerCalls.alterPartition, {
@@ -141,7 +141,7 @@ export class IsrChanges {
       });
       if (response.errorCode !== codeOf("NONE")) throw new Error(errorByCode(response.errorCode));
       for (const [index, { partitions }] of response.topics.entries()) {
-        this.#answered(asked[index]!, partitions[0]!);
+        this.#onResponse(asked[index]!, partitions[0]!);
       }
       return [];
     } catch (error) {
@@ -151,15 +151,15 @@ export class IsrChanges {
     }
   }
 
-  #answered(asked: Asked, answer: Answer): void {
-    if (!isOpen(asked)) return;
+  #onResponse(asked: Proposal, answer: Answer): void {
+    if (!isPending(asked)) return;
     const error = errorByCode(answer.errorCode);
     if (error === "NONE") asked.partition.isrChanged(answer);
-    else if (!metadataFollows.has(error)) asked.partition.isrRefused();
+    else if (!awaitMetadataErrors.has(error)) asked.partition.isrRejected();
   }
 }
 
 /** Returns whether a proposal is still current, and not superseded by newer metadata. */
-function isOpen({ partition, partitionEpoch }: Asked): boolean {
+function isPending({ partition, partitionEpoch }: Proposal): boolean {
   return partition.isLeader && partition.partitionEpoch === partitionEpoch;
 }

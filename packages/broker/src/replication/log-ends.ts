@@ -29,7 +29,7 @@ export interface BrokerRequests {
 /**
  * Requests the log end offset and last epoch of another broker's replica of a leaderless partition.
  */
-export async function askLogEnd(
+export async function requestLogEnd(
   others: BrokerRequests,
   brokerId: number,
   { topic, index, leaderEpoch }: Partition,

@@ -9,7 +9,7 @@ import { LOST_DIRECTORY, lostReplicas, type PartitionImage } from "../metadata/p
 import type { Partition } from "../partition/partition.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import { assignDirectory, type ReplicaId } from "./assign-directory.ts";
-import { askLogEnd, type BrokerRequests } from "./log-ends.ts";
+import { requestLogEnd, type BrokerRequests } from "./log-ends.ts";
 import { afterComparison, offlineStep, type OfflineStep } from "./offline-rules.ts";
 
 const REVIEW_MS = 1_000;
@@ -200,7 +200,7 @@ export class OfflineReplicas {
     const ownEnd = { brokerId, offset, epoch: own.log.epochAt(offset - 1) };
     const ends = partition.replicas
       .filter((id) => isActive(brokers, id))
-      .map(async (id) => (id === brokerId ? ownEnd : await askLogEnd(others, id, own)));
+      .map(async (id) => (id === brokerId ? ownEnd : await requestLogEnd(others, id, own)));
     return afterComparison(partition, brokerId, await Promise.all(ends));
   }
 

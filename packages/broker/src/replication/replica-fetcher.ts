@@ -76,7 +76,7 @@ interface Followed {
   isNew: boolean;
   /** The latest append or truncation, which may still be in progress. */
   working: Promise<unknown> | undefined;
-  isGone: boolean;
+  isRemoved: boolean;
 }
 
 /** Replicates partitions from one leader, like Kafka's ReplicaFetcherThread. */
@@ -86,7 +86,7 @@ export class ReplicaFetcher {
   readonly #session = new FetchSession();
   readonly #buffer = new ResponseBuffer();
   #connection: BrokerConnection | undefined;
-  #line = new AbortController();
+  #connectionAbort = new AbortController();
   /** Set while a long-polling Fetch is in flight. */
   #longPoll: { interrupt?: Timer } | undefined;
   #wake: () => void = () => {};
@@ -117,7 +117,7 @@ export class ReplicaFetcher {
       lag: 0,
       isNew: true,
       working: undefined,
-      isGone: false,
+      isRemoved: false,
     };
     this.#followed.set(key, followed);
     this.#wake();
@@ -125,7 +125,7 @@ export class ReplicaFetcher {
     // interrupt the long poll instead of waiting for it.
     if (this.#longPoll !== undefined) {
       this.#longPoll.interrupt ??= this.#options.runtime.clock.schedule(INTERRUPT_MS, () =>
-        this.#hangUp(),
+        this.#disconnect(),
       );
     }
     if (this.#isRunning) return;
@@ -138,9 +138,9 @@ export class ReplicaFetcher {
     const key = keyOf(partition.topicId, partition.index);
     const followed = this.#followed.get(key);
     if (followed === undefined) return;
-    followed.isGone = true;
+    followed.isRemoved = true;
     this.#followed.delete(key);
-    if (this.#followed.size === 0) this.#hangUp();
+    if (this.#followed.size === 0) this.#disconnect();
     // The fetch loop reports any failure.
     await followed.working?.catch(() => {});
   }
@@ -154,9 +154,9 @@ export class ReplicaFetcher {
   }
 
   /** Closes the connection or aborts the attempt to connect. The next Fetch reconnects. */
-  #hangUp(): void {
-    this.#line.abort();
-    this.#line = new AbortController();
+  #disconnect(): void {
+    this.#connectionAbort.abort();
+    this.#connectionAbort = new AbortController();
     this.#connection?.close();
     this.#connection = undefined;
     this.#session.renew();
@@ -166,15 +166,15 @@ export class ReplicaFetcher {
   async #run(): Promise<void> {
     const { runtime, config } = this.#options;
     while (!this.#isClosed) {
-      const { signal } = this.#line;
+      const { signal } = this.#connectionAbort;
       try {
         await this.#step(signal);
       } catch (error) {
-        const wasMeant = signal.aborted;
-        this.#hangUp();
-        if (wasMeant) continue;
+        const wasIntentional = signal.aborted;
+        this.#disconnect();
+        if (wasIntentional) continue;
         this.#logFailure(messageOf(error));
-        await this.#rest(config().replicaFetchBackoffMs, runtime.clock);
+        await this.#sleep(config().replicaFetchBackoffMs, runtime.clock);
       }
     }
   }
@@ -194,10 +194,10 @@ export class ReplicaFetcher {
     const ready = this.#ready();
     // A fetch offset acknowledges all earlier records, so sync first. A former leader may have
     // unsynced records.
-    const uncounted = ready.filter(({ partition }) => !partition.isAllCounted);
+    const unsynced = ready.filter(({ partition }) => !partition.meetsFlushPolicy);
     if (ready.length === 0) await this.#untilReady();
-    else if (uncounted.length > 0)
-      await Promise.all(uncounted.map(({ partition }) => partition.log.sync()));
+    else if (unsynced.length > 0)
+      await Promise.all(unsynced.map(({ partition }) => partition.log.sync()));
     else if (this.#connection === undefined) this.#connection = await this.#connect(signal);
     else await this.#fetch(this.#connection, ready);
     signal.throwIfAborted();
@@ -230,11 +230,11 @@ export class ReplicaFetcher {
   async #untilReady(): Promise<void> {
     const { clock } = this.#options.runtime;
     const due = Array.from(this.#followed.values(), ({ retryAtMs }) => retryAtMs);
-    const restMs = due.length === 0 ? Infinity : Math.min(...due) - clock.monotonicMs();
-    await this.#rest(restMs, clock);
+    const sleepMs = due.length === 0 ? Infinity : Math.min(...due) - clock.monotonicMs();
+    await this.#sleep(sleepMs, clock);
   }
 
-  async #rest(delayMs: number, clock: Runtime["clock"]): Promise<void> {
+  async #sleep(delayMs: number, clock: Runtime["clock"]): Promise<void> {
     await new Promise<void>((resolve) => {
       const timer = Number.isFinite(delayMs) ? clock.schedule(delayMs, resolve) : undefined;
       this.#wake = () => {
@@ -257,7 +257,7 @@ export class ReplicaFetcher {
       maxWaitMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
-      ...this.#session.next(asked.map((each) => askFor(each, maxBytesOf(each)))),
+      ...this.#session.next(asked.map((each) => fetchEntryOf(each, maxBytesOf(each)))),
     };
     const request = connection.request(fetchCall, draft, {
       timeoutMs: this.#timeoutMs(asked),
@@ -279,8 +279,9 @@ export class ReplicaFetcher {
         const followed = this.#followed.get(keyOf(topicId, answer.partitionIndex));
         // Ignore the response for a partition that was re-added since the request, in a new leader
         // epoch.
-        if (followed?.isNew === false) working.push(this.#take(followed, answer, connection));
-        else this.#askAgain();
+        if (followed?.isNew === false)
+          working.push(this.#handlePartition(followed, answer, connection));
+        else this.#renewSession();
       }
     }
     // Wait for all partitions even if one fails, so that the next fetch cannot repeat a truncation.
@@ -305,7 +306,7 @@ export class ReplicaFetcher {
    * value only once, so on an idle partition this replica would never receive it, and could not
    * serve consumers as a leader without followers.
    */
-  #askAgain(): void {
+  #renewSession(): void {
     this.#session.renew();
   }
 
@@ -322,7 +323,7 @@ export class ReplicaFetcher {
     return waitMs;
   }
 
-  async #take(
+  async #handlePartition(
     followed: Followed,
     answer: PartitionAnswer,
     connection: BrokerConnection,
@@ -334,7 +335,7 @@ export class ReplicaFetcher {
     const diverging = divergingEpoch.epoch < 0 ? undefined : divergingEpoch;
     const step = afterFetch(log, { error, diverging });
     if (step.kind === "append") {
-      const records = ofEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
+      const records = upToEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
       const appending = this.#append(partition, records, { highWatermark, logStartOffset });
       const problem = await (followed.working = appending);
       followed.lag = Math.max(0, highWatermark - log.logEndOffset);
@@ -345,7 +346,7 @@ export class ReplicaFetcher {
         followed.waitingSinceMs = undefined;
       } else this.#backOff(followed, problem);
     } else if (step.kind === "truncate") {
-      this.#askAgain();
+      this.#renewSession();
       const truncating = this.#options.truncation.truncate(partition, step.offset);
       const problem = await (followed.working = truncating);
       if (problem !== undefined) this.#backOff(followed, problem);
@@ -390,7 +391,7 @@ export class ReplicaFetcher {
     const { partition } = followed;
     const ends = [];
     for (const timestamp of [LATEST, EARLIEST]) {
-      const offset = await this.#askOffset(partition, timestamp, connection);
+      const offset = await this.#listOffset(partition, timestamp, connection);
       if (offset === undefined) {
         this.#backOff(followed, undefined);
         return;
@@ -399,12 +400,12 @@ export class ReplicaFetcher {
     }
     const [endOffset, startOffset] = ends as [number, number];
     const next = afterOutOfRange(partition.log, { startOffset, endOffset });
-    if (followed.isGone) return;
+    if (followed.isRemoved) return;
     const working = this.#options.truncation[next.kind](partition, next.offset);
     this.#backOff(followed, await (followed.working = working));
   }
 
-  async #askOffset(
+  async #listOffset(
     { topic, index, leaderEpoch }: Partition,
     timestamp: number,
     connection: BrokerConnection,
@@ -452,7 +453,7 @@ function keyOf(topicId: string, index: number): string {
   return `${topicId} ${index}`;
 }
 
-function askFor(partition: Partition, partitionMaxBytes: number): FetchedFrom {
+function fetchEntryOf(partition: Partition, partitionMaxBytes: number): FetchedFrom {
   const { topic, topicId, index, log, leaderEpoch } = partition;
   return {
     topic,
@@ -472,7 +473,7 @@ function askFor(partition: Partition, partitionMaxBytes: number): FetchedFrom {
  * Drops the batches from the first one with a newer leader epoch. They come from a leader that this
  * follower has not seen yet, whose log may diverge from the requested one (KAFKA-18723).
  */
-function ofEpoch(records: Uint8Array, leaderEpoch: number): Uint8Array {
+function upToEpoch(records: Uint8Array, leaderEpoch: number): Uint8Array {
   for (const batch of batchesIn(records)) {
     if (batch.partitionLeaderEpoch > leaderEpoch) return records.subarray(0, batch.position);
   }

@@ -86,7 +86,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     acksAllFlush: settings.config.naruAcksAllFlush === "page-cache" ? "page-cache" : "disk",
     topicMetrics: options.metrics?.topics,
     fetchers: replication.fetchers,
-    onCaughtUp: (partition) => replication.isrChanges.mayGrow(partition),
+    onCaughtUp: (partition) => replication.isrChanges.scheduleEvaluation(partition),
     onUnwritable,
     onFailure,
   });

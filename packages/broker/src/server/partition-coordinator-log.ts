@@ -105,7 +105,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     const startMs = this.#clock.monotonicMs();
     const check = (): void => {
       if (!this.#isElected || this.#clock.monotonicMs() > startMs + CONFIRM_MS_MAX) done(false);
-      else if (this.#partition.inSync.allFollowAfter(startMs)) done(true);
+      else if (this.#partition.inSync.allFetchedAfter(startMs)) done(true);
       else this.#clock.schedule(CONFIRM_STEP_MS, check);
     };
     check();

@@ -119,5 +119,5 @@ export function followBrokers(
     others.forget(id);
     deadLetterLeaders.forget(id);
   }
-  if (brokers.length > 0) isrChanges.lookAtAll();
+  if (brokers.length > 0) isrChanges.evaluateAll();
 }

@@ -9,12 +9,12 @@ export function checkRecords(
   batch: RecordBatch,
   verdict: BatchVerdict,
   rules: RecordRules,
-  opened?: Uint8Array,
+  decompressed?: Uint8Array,
 ): RecordErrors | undefined {
   const hasBadKey = verdict.hasNullKey && rules.requiresKeys;
   const hasAppendTimes = batch.timestampType === "LogAppendTime";
   if (timestampsAreInRange(verdict, rules) && !hasBadKey && !hasAppendTimes) return undefined;
-  return findRecordErrors(batch, rules, opened);
+  return findRecordErrors(batch, rules, decompressed);
 }
 
 function timestampsAreInRange(

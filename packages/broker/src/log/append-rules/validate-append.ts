@@ -55,19 +55,19 @@ function validateProducedBatch(
   let verdict = validateBatch(records, context.produceVersion ?? NEWEST_PRODUCE_VERSION);
   if (verdict.error !== "NONE") return refusalOf(verdict);
   const batch = RecordBatch.at(records);
-  let opened: Uint8Array | undefined;
-  if (mustBeOpened(batch, config)) {
-    const result = openBatch(batch, context);
+  let decompressed: Uint8Array | undefined;
+  if (needsDecompression(batch, config)) {
+    const result = decompressBatch(batch, context);
     if ("error" in result) return result;
-    opened = result;
-    verdict = validateRecords(batch, opened);
+    decompressed = result;
+    verdict = validateRecords(batch, decompressed);
     if (verdict.error !== "NONE") return refusalOf(verdict);
-    const largeRecord = checkDecompressedSizes(opened, config);
+    const largeRecord = checkDecompressedSizes(decompressed, config);
     if (largeRecord !== undefined) return largeRecord;
   }
-  const badRecords = checkRecords(batch, verdict, recordRulesOf(config, context), opened);
+  const badRecords = checkRecords(batch, verdict, recordRulesOf(config, context), decompressed);
   if (badRecords !== undefined) return badRecords;
-  const batches = storedBytes(batch, config, opened);
+  const batches = storedBytes(batch, config, decompressed);
   const { maxTimestamp } = verdict;
   const refusal = checkStoredSize(batches, config, context.topicPartition);
   return refusal ?? { error: "NONE", batches, maxTimestamp };
@@ -95,7 +95,7 @@ function recordRulesOf(
  * Returns whether the leader must decompress a batch: to check its keys or record sizes, to
  * recompress it, or to compute its maximum timestamp.
  */
-function mustBeOpened(batch: RecordBatch, config: LogConfig): boolean {
+function needsDecompression(batch: RecordBatch, config: LogConfig): boolean {
   if (batch.compressionCodec === compressionCodecs.none) return false;
   if (config.cleanupCompact || isRecompressed(batch, config.compression)) return true;
   if (config.maxDecompressedMessageBytes < defaultLogConfig.maxDecompressedMessageBytes)
@@ -111,23 +111,27 @@ function lacksMaxTimestamp({ baseTimestamp, maxTimestamp }: RecordBatch): boolea
   return maxTimestamp < baseTimestamp;
 }
 
-function openBatch(
+function decompressBatch(
   batch: RecordBatch,
   { decompressedBatchBytesMax }: AppendContext,
 ): Uint8Array | AppendError {
-  const opened = decompress(batch.compressionType!, batch.recordsBytes, decompressedBatchBytesMax);
-  if (opened.ok) return opened.bytes;
-  const error = opened.fault === "damaged" ? "CORRUPT_MESSAGE" : "MESSAGE_TOO_LARGE";
-  return { error, message: `The record batch ${opened.reason}.` };
+  const decompressed = decompress(
+    batch.compressionType!,
+    batch.recordsBytes,
+    decompressedBatchBytesMax,
+  );
+  if (decompressed.ok) return decompressed.bytes;
+  const error = decompressed.fault === "damaged" ? "CORRUPT_MESSAGE" : "MESSAGE_TOO_LARGE";
+  return { error, message: `The record batch ${decompressed.reason}.` };
 }
 
 function storedBytes(
   batch: RecordBatch,
   { compression }: LogConfig,
-  opened: Uint8Array | undefined,
+  decompressed: Uint8Array | undefined,
 ): Uint8Array {
   if (isRecompressed(batch, compression)) {
-    return recompress(batch, opened ?? batch.recordsBytes, compression);
+    return recompress(batch, decompressed ?? batch.recordsBytes, compression);
   }
   const { bytes, lengthBytes } = batch;
   return lengthBytes === bytes.length ? bytes : batch.batchBytes;
@@ -141,9 +145,9 @@ function storeOwnBatch(
 ): ValidAppend | AppendError {
   const batch = RecordBatch.at(valid.batches);
   if (!isRecompressed(batch, config.compression)) return valid;
-  const opened = openBatch(batch, context);
-  if ("error" in opened) return opened;
-  return { ...valid, batches: recompress(batch, opened, config.compression) };
+  const decompressed = decompressBatch(batch, context);
+  if ("error" in decompressed) return decompressed;
+  return { ...valid, batches: recompress(batch, decompressed, config.compression) };
 }
 
 /**
@@ -158,5 +162,5 @@ export function isSlowToValidate(records: Uint8Array, config: LogConfig): boolea
   const { lengthBytes } = batch;
   if (lengthBytes > maxMessageBytes || batch.compressionType === undefined) return false;
   if (isRecompressed(batch, compression)) return isSlowToRecompress(batch, compression);
-  return mustBeOpened(batch, config) && lengthBytes > DECOMPRESS_OFF_LOOP_BYTES;
+  return needsDecompression(batch, config) && lengthBytes > DECOMPRESS_OFF_LOOP_BYTES;
 }

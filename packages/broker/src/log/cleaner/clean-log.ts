@@ -162,7 +162,7 @@ class CleaningPass {
     const startOffset = cleanable.firstDirtyOffset;
     const from = segment.locate(startOffset)?.position ?? segment.sizeBytes;
     for await (const { bytes, fault } of readChunks(segment, { from, chunkBytes })) {
-      this.#goOn(fault);
+      this.#checkInterrupted(fault);
       const counts: number[] = [];
       let records = 0;
       for (const batch of batchesIn(bytes)) {
@@ -171,9 +171,11 @@ class CleaningPass {
         if (hasKeys) records += batch.count;
       }
       const read = bytes.length;
-      this.#goOn(await map.add(bytes, { counts: Uint8Array.from(counts), records, startOffset }));
+      this.#checkInterrupted(
+        await map.add(bytes, { counts: Uint8Array.from(counts), records, startOffset }),
+      );
       await this.#options.throttle.passed(read, this.#options.signal);
-      this.#goOn();
+      this.#checkInterrupted();
       if (map.isFull) return;
     }
   }
@@ -181,7 +183,7 @@ class CleaningPass {
   async #cleanGroup(group: readonly Segment[], map: KeyMap): Promise<void> {
     const core = this.#core;
     this.#sources = group;
-    this.#goOn();
+    this.#checkInterrupted();
     const cleaned = Segment.create(core.parts.context, group[0]!.baseOffset, CLEANED_SUFFIX);
     this.#cleaned = cleaned;
     let isInPlace = false;
@@ -190,7 +192,7 @@ class CleaningPass {
       for (const segment of group) await this.#cleanSegment(segment, cleaned, map, last);
       cleaned.seal();
       await cleaned.sync({ indexes: true });
-      this.#goOn();
+      this.#checkInterrupted();
       await core.syncFolder();
       this.#bytesAfter += cleaned.sizeBytes;
       // From here on `replaceSegments` checks that the segments have not changed.
@@ -198,7 +200,7 @@ class CleaningPass {
       isInPlace = await replaceSegments(core, {
         old: group,
         cleaned,
-        isStillTrue: () => !this.isInterrupted,
+        isStillValid: () => !this.isInterrupted,
       });
       if (!isInPlace) throw new Interruption("The segments have changed.");
     } finally {
@@ -215,16 +217,16 @@ class CleaningPass {
     const { chunkBytes, throttle, signal } = this.#options;
     this.#transactions.add(this.#abortedIn(segment));
     for await (const { bytes, fault } of readChunks(segment, { from: 0, chunkBytes })) {
-      this.#goOn(fault);
+      this.#checkInterrupted(fault);
       const plans = this.#plan(bytes, lastOfProducers);
       const read = bytes.length;
       const filtered = await this.#filter(bytes, plans, map);
-      this.#goOn(filtered.fault);
+      this.#checkInterrupted(filtered.fault);
       if (filtered.bytes.length > 0) cleaned.write([filtered.bytes]);
       this.#recordsBefore += filtered.recordsRead;
       this.#recordsAfter += filtered.recordsKept;
       await throttle.passed(read + filtered.bytes.length, signal);
-      this.#goOn();
+      this.#checkInterrupted();
     }
   }
 
@@ -275,7 +277,7 @@ class CleaningPass {
   }
 
   /** Throws if the pass must abort. Called after every await, because the log may have changed. */
-  #goOn(fault?: string): void {
+  #checkInterrupted(fault?: string): void {
     if (this.isInterrupted) throw new Interruption("The log changed during compaction.");
     if (fault !== undefined) throw new UncleanableError(fault);
   }

@@ -43,7 +43,7 @@ export class CleanedTransactions {
    */
   isDiscarded(batch: RecordBatch): boolean {
     this.#reach(batch.lastOffset);
-    if (batch.isControl) return this.#isMarkerOfNothing(batch);
+    if (batch.isControl) return this.#isMarkerWithoutData(batch);
     if (!batch.isTransactional) return false;
     const aborted = this.#aborted.get(batch.producerId);
     if (aborted === undefined) {
@@ -65,7 +65,7 @@ export class CleanedTransactions {
     }
   }
 
-  #isMarkerOfNothing(batch: RecordBatch): boolean {
+  #isMarkerWithoutData(batch: RecordBatch): boolean {
     // An earlier pass removed this marker's record.
     if (batch.count === 0) return true;
     const marker = readTransactionMarker(batch);

@@ -34,7 +34,7 @@ interface Written extends SeenRecord {
 }
 
 /** The expected state, recorded while the workload runs. */
-export class Life {
+export class History {
   readonly written: Written[] = [];
   syncedEndOffset = 0;
   /** The range of disk call numbers of each pass. */
@@ -65,17 +65,17 @@ export async function openLog(disk: SimulatedDisk): Promise<LogRig> {
 }
 
 /** Runs the workload until it completes or the disk crashes. */
-export async function liveThrough(disk: SimulatedDisk, life: Life): Promise<void> {
+export async function runWorkload(disk: SimulatedDisk, history: History): Promise<void> {
   const rig = await openLog(disk);
   try {
-    await liveOn(rig, life);
+    await runRounds(rig, history);
   } catch (error) {
     // The crash may have happened in a background operation.
     throw rig.failures[0] ?? error;
   }
 }
 
-async function liveOn(rig: LogRig, life: Life): Promise<void> {
+async function runRounds(rig: LogRig, history: History): Promise<void> {
   const sequences = new Map<number, number>();
   const random = new SimulatedRandom("life");
   let open: Written[] = [];
@@ -95,7 +95,7 @@ async function liveOn(rig: LogRig, life: Life): Promise<void> {
         decidedAt: isTransactional ? undefined : first + at,
         isAborted: false,
       }));
-      life.written.push(...written);
+      history.written.push(...written);
       if (isTransactional) open.push(...written);
       const baseSequence = sequences.get(producerId) ?? 0;
       sequences.set(producerId, baseSequence + RECORDS);
@@ -104,58 +104,55 @@ async function liveOn(rig: LogRig, life: Life): Promise<void> {
       const compression = count % 4 === 0 ? "gzip" : "none";
       await put(rig, pairs(batch, { ...options, compression }));
       // Sync each batch, since gaps in unsynced segments would be mistaken for compaction gaps.
-      life.syncedEndOffset = await rig.log.sync();
+      history.syncedEndOffset = await rig.log.sync();
       if (count % 9 !== 8) continue;
       const isAborted = count % 2 === 0;
       for (const each of open) Object.assign(each, { decidedAt: rig.log.logEndOffset, isAborted });
       open = [];
       await put(rig, marker(isAborted ? "ABORT" : "COMMIT", { producerId: 7 }), "coordinator");
     }
-    await pass(rig, life);
+    await pass(rig, history);
     await rig.clock.advance(1_000);
   }
 }
 
 /** Runs one pass and writes its checkpoints, as `LogCleaner` does. */
-async function pass(rig: LogRig, life: Life): Promise<void> {
+async function pass(rig: LogRig, history: History): Promise<void> {
   const { disk, log } = rig;
   const at = { topic: "orders", partition: 0 };
-  life.syncedEndOffset = await log.sync();
+  history.syncedEndOffset = await log.sync();
   await writeOffsetCheckpoint(disk, RECOVERY_POINTS, [{ ...at, offset: log.recoveryPoint }]);
   const from = disk.callCount;
   const report = await clean(rig, { chunkBytes: 1_500 });
   assert.ok(report !== undefined && report.recordsAfter < report.recordsBefore);
   await writeOffsetCheckpoint(disk, CLEANED_OFFSETS, [{ ...at, offset: log.cleanedOffset! }]);
-  life.passes.push({ from, to: disk.callCount });
+  history.passes.push({ from, to: disk.callCount });
 }
 
 /** Recovers the log after a crash, verifies it, compacts it, and verifies it again. */
-export async function checkAfterCrash(disk: SimulatedDisk, life: Life): Promise<void> {
+export async function checkAfterCrash(disk: SimulatedDisk, history: History): Promise<void> {
   const rig = await openLog(disk);
   const { log } = rig;
   log.updateHighWatermark(log.logEndOffset);
-  assert.ok(log.logEndOffset >= life.syncedEndOffset, "nothing that was synced is lost");
+  assert.ok(log.logEndOffset >= history.syncedEndOffset, "nothing that was synced is lost");
   assert.equal(log.logStartOffset, 0);
-  await checkLog(rig, life);
+  await checkLog(rig, history);
   await clean(rig);
-  await checkLog(rig, life);
+  await checkLog(rig, history);
   assert.deepEqual(rig.failures, []);
   const names = disk.list("/data/orders-0").map(({ name }) => name);
   assert.ok(!names.some((name) => /\.(cleaned|swap)$/.test(name)), names.join(" "));
 }
 
-export async function checkLog(rig: LogRig, life: Life): Promise<void> {
+export async function checkLog(rig: LogRig, history: History): Promise<void> {
   const { log } = rig;
   const batches = await rig.batches();
   let end = -1;
   for (const batch of batches) {
-    assert.ok(
-      batch.crcIsValid && batch.baseOffset > end,
-      "batches are valid and in order",
-    );
+    assert.ok(batch.crcIsValid && batch.baseOffset > end, "batches are valid and in order");
     end = batch.lastOffset;
   }
-  const byOffset = new Map(life.written.map((each) => [each.offset, each]));
+  const byOffset = new Map(history.written.map((each) => [each.offset, each]));
   const stableOffset = log.lastStableOffset;
   const seen = new Map<string, string>();
   for (const { offset, key, value } of committedRecords(batches, rig)) {
@@ -166,19 +163,19 @@ export async function checkLog(rig: LogRig, life: Life): Promise<void> {
     if (value === null) seen.delete(key!);
     else seen.set(key!, value);
   }
-  assert.deepEqual(seen, life.valuesBelow(stableOffset));
+  assert.deepEqual(seen, history.valuesBelow(stableOffset));
 }
 
 /** Runs the workload with a crash at the given disk call, and verifies each crash outcome. */
 export async function crashAt(call: number, outcomes: readonly string[]): Promise<void> {
   const disk = newDisk("cleaning");
   await disk.syncFolder("/");
-  const life = new Life();
+  const history = new History();
   disk.crashAt(disk.callCount + call);
-  await untilCrash(() => liveThrough(disk, life));
+  await untilCrash(() => runWorkload(disk, history));
   for (const outcome of outcomes) {
     const left = disk.crash(new SimulatedRandom(`${outcome} of ${call}`));
-    await checkAfterCrash(left, life).catch((error: unknown) => {
+    await checkAfterCrash(left, history).catch((error: unknown) => {
       throw new Error(`crash at call ${call}, outcome ${outcome}`, { cause: error });
     });
   }
@@ -187,14 +184,14 @@ export async function crashAt(call: number, outcomes: readonly string[]): Promis
 /**
  * Runs the workload without a crash. Returns the number of disk calls and each pass's call range.
  */
-export async function wholeLife(): Promise<{ calls: number; life: Life }> {
+export async function runWithoutCrash(): Promise<{ calls: number; history: History }> {
   const disk = newDisk("cleaning");
   await disk.syncFolder("/");
   const before = disk.callCount;
-  const life = new Life();
-  await liveThrough(disk, life);
-  await checkAfterCrash(disk.crash(new SimulatedRandom("end")), life);
-  const passes = life.passes.map(({ from, to }) => ({ from: from - before, to: to - before }));
-  life.passes.splice(0, passes.length, ...passes);
-  return { calls: disk.callCount - before, life };
+  const history = new History();
+  await runWorkload(disk, history);
+  await checkAfterCrash(disk.crash(new SimulatedRandom("end")), history);
+  const passes = history.passes.map(({ from, to }) => ({ from: from - before, to: to - before }));
+  history.passes.splice(0, passes.length, ...passes);
+  return { calls: disk.callCount - before, history };
 }

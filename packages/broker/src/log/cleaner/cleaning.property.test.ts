@@ -48,7 +48,7 @@ const commands = fc.array(
 type Command = typeof commands extends fc.Arbitrary<readonly (infer One)[]> ? One : never;
 
 /** Runs commands against a log, and records the appended and the committed records. */
-class Life {
+class History {
   rig: LogRig;
   readonly #sequences = new Map<number, number>();
   readonly #open = new Map<number, SeenRecord[]>();
@@ -154,32 +154,32 @@ test("compaction preserves each key's latest committed value and the producer st
   await fc.assert(
     fc.asyncProperty(commands, async (list) => {
       const config = { segmentBytes: 400, deleteRetentionMs: 1_000 };
-      const life = new Life(await openCompacted({ config }));
-      for (const command of list) await life.run(command);
-      await life.endAll();
-      life.rig.log.roll();
-      await clean(life.rig);
-      await life.check();
-      const { logEndOffset } = life.rig.log;
-      const before = producersOf(life.rig);
+      const history = new History(await openCompacted({ config }));
+      for (const command of list) await history.run(command);
+      await history.endAll();
+      history.rig.log.roll();
+      await clean(history.rig);
+      await history.check();
+      const { logEndOffset } = history.rig.log;
+      const before = producersOf(history.rig);
 
       // Delete all snapshots, so that producer state is rebuilt from the compacted log.
-      const { disk, clock } = life.rig;
-      await life.rig.log.close({ clean: true });
+      const { disk, clock } = history.rig;
+      await history.rig.log.close({ clean: true });
       const folder = "/data/orders-0";
       for (const { name } of disk.list(folder)) {
         if (name.endsWith(".snapshot")) await disk.unlink(`${folder}/${name}`);
       }
-      life.rig = await LogRig.open({
+      history.rig = await LogRig.open({
         disk,
         clock,
         config: { ...compacted, ...config },
         tailBytes: 0,
       });
-      life.rig.log.updateHighWatermark(logEndOffset);
-      assert.equal(life.rig.log.logEndOffset, logEndOffset);
-      assert.deepEqual(producersOf(life.rig), before);
-      await life.check();
+      history.rig.log.updateHighWatermark(logEndOffset);
+      assert.equal(history.rig.log.logEndOffset, logEndOffset);
+      assert.deepEqual(producersOf(history.rig), before);
+      await history.check();
     }),
     { numRuns: 60 },
   );

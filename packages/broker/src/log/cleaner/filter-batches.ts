@@ -72,7 +72,7 @@ function filterBatch(
 ): { bytes: Uint8Array | undefined; count: number } | string {
   // Check the CRC, because the rebuilt batch gets a new one that would hide any corruption.
   if (!batch.crcIsValid) return `${nameOf(batch)} is damaged: its CRC does not match.`;
-  const records = opened(batch, filter.decompressedBatchBytesMax);
+  const records = decompressRecords(batch, filter.decompressedBatchBytesMax);
   if (typeof records === "string") return records;
   const found = keptRecords(batch, plan, { ...filter, records });
   if (typeof found === "string") return found;
@@ -101,7 +101,7 @@ function keptRecords(
     if (!cursor.next()) {
       return `${nameOf(batch)} is damaged: record ${index} ${cursor.fault ?? "is missing"}.`;
     }
-    if (!staysInLog(batch, cursor, plan, filter)) continue;
+    if (!shouldRetain(batch, cursor, plan, filter)) continue;
     isKept[index] = 1;
     count += 1;
     if (cursor.valueLength < 0) hasTombstone = true;
@@ -109,7 +109,7 @@ function keptRecords(
   return { isKept, count, hasTombstone };
 }
 
-function staysInLog(
+function shouldRetain(
   batch: RecordBatch,
   record: RecordCursor,
   plan: BatchPlan,
@@ -127,7 +127,7 @@ function staysInLog(
 }
 
 /** Returns the decompressed records of a batch, or an error message. */
-export function opened(batch: RecordBatch, bytesMax: number): Uint8Array | string {
+export function decompressRecords(batch: RecordBatch, bytesMax: number): Uint8Array | string {
   const type = batch.compressionType;
   if (type === undefined)
     return `${nameOf(batch)} has compression codec ${batch.compressionCodec}.`;

@@ -1,6 +1,6 @@
 import { RecordCursor, batchesIn } from "@naru/protocol";
 
-import { opened } from "./filter-batches.ts";
+import { decompressRecords } from "./filter-batches.ts";
 import { OffsetMap } from "./offset-map.ts";
 import type { OffsetMapState } from "./offset-map.ts";
 
@@ -34,7 +34,7 @@ export function indexKeys(input: IndexInput): IndexedKeys {
   for (const batch of batchesIn(input.bytes)) {
     const hasKeys = input.counts[index] === 1;
     index += 1;
-    const records = hasKeys ? opened(batch, input.decompressedBatchBytesMax) : undefined;
+    const records = hasKeys ? decompressRecords(batch, input.decompressedBatchBytesMax) : undefined;
     if (typeof records === "string") {
       return { count: map.count, latestOffset, isFull: false, fault: records };
     }

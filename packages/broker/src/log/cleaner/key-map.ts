@@ -44,7 +44,7 @@ export class KeyMap {
     bytes: Uint8Array<ArrayBuffer>,
     which: { counts: Uint8Array; records: number; startOffset: number },
   ): Promise<string | undefined> {
-    await this.#makeRoom(which.records);
+    await this.#ensureCapacity(which.records);
     const { counts, startOffset } = which;
     const { decompressedBatchBytesMax } = this.#limits;
     const map = this.#state;
@@ -58,7 +58,7 @@ export class KeyMap {
   }
 
   /** Grows the map, up to its limit, so that `keys` more keys fit. */
-  async #makeRoom(keys: number): Promise<void> {
+  async #ensureCapacity(keys: number): Promise<void> {
     const from = this.#state;
     const slots = slotsOf(from);
     const needed = from.count + keys;

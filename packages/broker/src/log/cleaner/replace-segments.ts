@@ -6,7 +6,7 @@
  *   1. `.cleaned` -> `.swap`       if any `.cleaned` file remains, startup discards the new segment
  *   2. old logs -> `.deleted`      the `.swap` is durable, so startup completes the replacement
  *   3. old indexes -> `.deleted`   startup deletes indexes that have no log
- *   4. `.swap` log -> `.log`       its indexes keep `.swap`, so they cannot be mistaken for old ones
+ *   4. `.swap` log -> `.log`       its indexes keep `.swap`, so they are not mistaken for old ones
  *   5. `.swap` indexes -> final names
  *
  * If all records at the end of the group were removed, a crash may restore an old segment. Its
@@ -21,17 +21,17 @@ export interface Replacement {
   readonly old: readonly Segment[];
   readonly cleaned: Segment;
   /** Returns whether the swap is still valid. Called while the segments cannot change. */
-  readonly isStillTrue: () => boolean;
+  readonly isStillValid: () => boolean;
 }
 
 /** Performs the swap. Returns false if the log has changed since the segments were cleaned. */
 export async function replaceSegments(
   core: LogCore,
-  { old, cleaned, isStillTrue }: Replacement,
+  { old, cleaned, isStillValid }: Replacement,
 ): Promise<boolean> {
   return await core.exclusively(async () => {
     await core.journaled.leave();
-    if (!isStillTrue() || !areClosedSegments(core, old)) return false;
+    if (!isStillValid() || !areClosedSegments(core, old)) return false;
     cleaned.renameIndexes(SWAP_SUFFIX);
     cleaned.renameLog(SWAP_SUFFIX);
     await core.syncFolder();

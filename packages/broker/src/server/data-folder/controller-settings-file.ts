@@ -8,7 +8,7 @@
 import { decodeText } from "@naru/config";
 import { messageOf, TextDecoder, type Disk } from "@naru/runtime";
 import { controllerSettingsOf, type ControllerSettings } from "../../config/controller-settings.ts";
-import { readIfThere } from "../../log/checkpoint-file.ts";
+import { readIfExists } from "../../log/checkpoint-file.ts";
 import { DataFolderError } from "./data-folder-error.ts";
 import type { DataFolder } from "./data-folder.ts";
 
@@ -23,7 +23,7 @@ export function formatSettings(settings: ControllerSettings): string {
 
 /** Returns undefined if the file does not exist. Throws if it is damaged. */
 export function readSettings(disk: Disk, file: string): ControllerSettings | undefined {
-  const bytes = readIfThere(disk, file, FILE_BYTES_MAX);
+  const bytes = readIfExists(disk, file, FILE_BYTES_MAX);
   if (bytes === undefined) return undefined;
   try {
     const text = decodeText(bytes, file);
@@ -54,7 +54,7 @@ export async function recordSettings(
   const file = `${folder.path}/${CONTROLLER_SETTINGS}`;
   if (settings !== undefined) {
     const text = formatSettings(settings);
-    if (text === new TextDecoder().decode(readIfThere(disk, file, FILE_BYTES_MAX))) return;
+    if (text === new TextDecoder().decode(readIfExists(disk, file, FILE_BYTES_MAX))) return;
     if (await folder.writeOrPostpone(CONTROLLER_SETTINGS, text)) return;
   }
   // Delete the file, because missing settings cause a warning but stale ones would be trusted.

@@ -7,7 +7,7 @@ import {
   Model,
   checkAfterCrash,
   checkLog,
-  liveThrough,
+  runWorkload,
   newDisk,
   openLog,
   untilCrash,
@@ -18,14 +18,14 @@ import {
 // Method: repeat the workload, crashing one disk call later each time. Each crash is checked with
 // several random losses of unsynced data.
 test("a crash at any disk call loses nothing that was synced", async () => {
-  const calls = await callsOfAWholeLife();
+  const calls = await countWorkloadCalls();
   assert.ok(calls > 300, `the workload is long enough: ${calls} calls`);
   for (let call = 1; call <= calls; call += 1) {
     const disk = newDisk("life");
     await disk.syncFolder("/");
     const model = new Model();
     disk.crashAt(disk.callCount + call);
-    await untilCrash(() => liveThrough(disk, model));
+    await untilCrash(() => runWorkload(disk, model));
     for (const outcome of ["first", "second", "third", "fourth"]) {
       const left = disk.crash(new SimulatedRandom(`${outcome} of ${call}`));
       await checkAfterCrash(left, model).catch((error: unknown) => {
@@ -37,13 +37,13 @@ test("a crash at any disk call loses nothing that was synced", async () => {
 
 // Goal: recovery can be interrupted at any point and restarted.
 test("a crash at any disk call during recovery loses nothing that was synced", async () => {
-  const calls = await callsOfAWholeLife();
+  const calls = await countWorkloadCalls();
   for (let call = 7; call <= calls; call += 11) {
     const disk = newDisk("life");
     await disk.syncFolder("/");
     const model = new Model();
     disk.crashAt(disk.callCount + call);
-    await untilCrash(() => liveThrough(disk, model));
+    await untilCrash(() => runWorkload(disk, model));
     for (let second = 1; ; second += 1) {
       const left = disk.crash(new SimulatedRandom(`${call}`));
       left.crashAt(second);
@@ -64,11 +64,11 @@ test("a crash at any disk call during recovery loses nothing that was synced", a
   }
 });
 
-async function callsOfAWholeLife(): Promise<number> {
+async function countWorkloadCalls(): Promise<number> {
   const disk = newDisk("life");
   const model = new Model();
   const before = disk.callCount;
-  await liveThrough(disk, model);
+  await runWorkload(disk, model);
   const calls = disk.callCount - before;
   await checkLog(await openLog(disk), model);
   return calls;

@@ -7,7 +7,7 @@ import {
   Model,
   checkAfterCrash,
   checkLog,
-  liveThrough,
+  runWorkload,
   newDisk,
   openLog,
   untilCrash,
@@ -18,15 +18,15 @@ import {
 // Method: repeat the workload, crashing a few disk calls later each time, with a random loss of
 // unsynced data.
 test("a crash at a sampled disk call loses nothing that was synced", async () => {
-  const calls = await callsOfAWholeLife();
+  const calls = await countWorkloadCalls();
   assert.ok(calls > 300, `the workload is long enough: ${calls} calls`);
-  // Samples every third call. `life.crash.slow.test.ts` covers all of them.
+  // Samples every third call. `workload.crash.slow.test.ts` covers all of them.
   for (let call = 1; call <= calls; call += 3) {
     const disk = newDisk("life");
     await disk.syncFolder("/");
     const model = new Model();
     disk.crashAt(disk.callCount + call);
-    await untilCrash(() => liveThrough(disk, model));
+    await untilCrash(() => runWorkload(disk, model));
     for (const outcome of ["first"]) {
       const left = disk.crash(new SimulatedRandom(`${outcome} of ${call}`));
       await checkAfterCrash(left, model).catch((error: unknown) => {
@@ -36,11 +36,11 @@ test("a crash at a sampled disk call loses nothing that was synced", async () =>
   }
 });
 
-async function callsOfAWholeLife(): Promise<number> {
+async function countWorkloadCalls(): Promise<number> {
   const disk = newDisk("life");
   const model = new Model();
   const before = disk.callCount;
-  await liveThrough(disk, model);
+  await runWorkload(disk, model);
   const calls = disk.callCount - before;
   await checkLog(await openLog(disk), model);
   return calls;

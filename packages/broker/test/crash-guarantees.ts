@@ -100,6 +100,7 @@ function hasRecords(topics: ReadonlyMap<string, number>, { durable }: Guarantees
   });
 }
 
+/** Returns a logger that appends all messages except debug messages to `lines`. */
 export function loggerInto(lines: string[]): Logger {
   const add = (line: string): void => void lines.push(line);
   return { error: add, warn: add, info: add, debug() {} };
