@@ -3,7 +3,7 @@
 // Method: the real SDK, set up for the whole process, collects them in memory.
 import assert from "node:assert/strict";
 import { before, test } from "node:test";
-import { KafkaListeners, KafkaTemplate } from "@naru/listener";
+import { Hold, KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { context, metrics, propagation, SpanKind, trace } from "@opentelemetry/api";
 import { AsyncLocalStorageContextManager } from "@opentelemetry/context-async-hooks";
@@ -116,4 +116,34 @@ test("metrics have the names and attributes of the conventions", async () => {
   const sent = ["audit - -", "t - -", "t-dlt - -", "t-retry - -"];
   assert.deepEqual(points("messaging.client.sent.messages"), sent);
   assert.deepEqual(points("messaging.client.operation.duration"), sent);
+});
+
+test("a batch's span counts only the records that the handler receives", async () => {
+  const sizes: number[] = [];
+  const consumer = { autoOffsetReset: "earliest" } as const;
+  await besideBroker(1, async (sim, kafka) => {
+    const template = new KafkaTemplate(kafka);
+    await Promise.all(["a", "b", "c", "d", "e"].map((value) => template.send("parts", "k", value)));
+    // The first listener completes only "c", so the second receives two parts of one batch.
+    for (const fails of [true, false]) {
+      await using listeners = new KafkaListeners(kafka);
+      const options = { groupId: "parts", batch: true, consumer } as const;
+      listeners.listen("parts", options, (messages, batch) => {
+        sizes.push(messages.length);
+        for (const [index, message] of messages.entries()) {
+          if (fails && message !== "c") batch.fail(index, new Hold());
+        }
+      });
+      await listeners.start();
+      await sim.clock.after(10_000);
+    }
+    await kafka.close();
+  });
+
+  assert.deepEqual(sizes.slice(-2), [2, 2]);
+  const counts = spans
+    .getFinishedSpans()
+    .filter(({ name }) => name === "process parts")
+    .map(({ attributes }) => attributes["messaging.batch.message_count"] ?? 1);
+  assert.deepEqual(counts, sizes);
 });

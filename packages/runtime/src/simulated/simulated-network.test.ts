@@ -250,3 +250,14 @@ test("a crashed machine resets its peers, fires no timers, and keeps its synced 
     },
   );
 });
+
+test("a Buffer can be reused once the connection has drained", async () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  const { client, atClient, atServer } = await local(sim);
+  const sent = Buffer.alloc(200_000, 1);
+  atClient.drained = () => void sent.fill(2);
+  client.write([sent]);
+  await sim.clock.runUntilIdle();
+  assert.equal(sent[0], 2, "the connection has drained");
+  assert.ok(atServer.bytes().equals(Buffer.alloc(200_000, 1)));
+});
