@@ -1,9 +1,13 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
+import { javaWords } from "@naru/harness/apache-kafka/installation";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import { apacheKafka } from "@naru/harness/prerequisites";
-import { run } from "@naru/harness/processes";
+import { output, run } from "@naru/harness/processes";
+import { errorByCode } from "@naru/protocol";
+import { javaException } from "../../../packages/cli/src/kafka-tools/framework/java-exception.ts";
+import { exceptionsFile } from "../runner/java-programs.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 import { checkConfigs } from "./parity/configs-tool.ts";
 
@@ -65,5 +69,14 @@ export const adminToolParity: Suite = {
     }
     await ours("--create --topic second");
     await checkConfigs(server, { tools, check });
+    await check("every error is printed with Kafka's exception class", checkExceptionClasses);
   },
 };
+
+async function checkExceptionClasses(): Promise<void> {
+  const printed = await output("java", javaWords([exceptionsFile]), { limitMs: 30_000 });
+  for (const line of printed.trim().split("\n")) {
+    const [code, className] = line.split(" ");
+    assert.equal(javaException(errorByCode(Number(code)), "message"), `${className}: message`);
+  }
+}

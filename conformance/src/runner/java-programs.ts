@@ -11,3 +11,5 @@ export const groupRulesFile = path.join(directory, "GroupRules.java");
 export const partitionsFile = path.join(directory, "Partitions.java");
 /** Runs the Java consumer's assignors. */
 export const clientAssignorsFile = path.join(directory, "ClientAssignors.java");
+/** Lists the exception class of each error code. */
+export const exceptionsFile = path.join(directory, "Exceptions.java");
