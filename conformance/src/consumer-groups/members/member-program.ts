@@ -6,6 +6,7 @@
  * commit that covers them, and a revocation before any later records. When standard input closes,
  * the members leave the group and the program exits.
  */
+import { writeSync } from "node:fs";
 import { performance } from "node:perf_hooks";
 
 export interface MemberOptions {
@@ -69,9 +70,10 @@ export class EventPrinter {
     this.member = member;
   }
 
-  print(said: EventBody): void {
+  /** Writes synchronously. `process.stdout` would buffer lines, which a kill then discards. */
+  print(event: EventBody): void {
     const at = performance.timeOrigin + performance.now();
-    process.stdout.write(`${JSON.stringify({ at, member: this.member, ...said })}\n`);
+    writeSync(1, `${JSON.stringify({ at, member: this.member, ...event })}\n`);
   }
 
   /** Sets the full assignment, and prints the revoked and newly assigned partitions. */
