@@ -110,7 +110,7 @@ export default defineConfig({
     },
     {
       // A `describe` callback can span the whole file, so only the file limit applies.
-      files: ["**/*.test.ts"],
+      files: ["**/*.{test,fixture}.ts"],
       rules: { "eslint/max-lines-per-function": "off" },
     },
     {

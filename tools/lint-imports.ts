@@ -71,7 +71,7 @@ function overridesOf(folder: string, layers: Ban[]): Override[] {
   const real = realTestSuffixes.map((suffix) => `${folder}/**/*${suffix}`);
   return [
     override([`${folder}/**`], [...layers, bans.node]),
-    override([`${folder}/**/*.test.ts`], [...layers, bans.nodeInTests]),
+    override([`${folder}/**/*.{test,fixture}.ts`], [...layers, bans.nodeInTests]),
     override(real, layers),
   ];
 }

@@ -11,7 +11,7 @@ import {
   savedRecords,
   segmentsOf,
 } from "./disk-damage.ts";
-import { ORDERS, ordersTest, type OrdersRig } from "./orders-rig.test.ts";
+import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 
 const SEGMENTS = { "segment.ms": "1000" };
 const DAMAGE = /^ERROR .*(copy the records from the leader|older copy|only replica)/;

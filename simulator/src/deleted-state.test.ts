@@ -1,7 +1,7 @@
 // Deleted keys, aborted records and the offsets of deleted topics must not reappear.
 import assert from "node:assert/strict";
 import { copyDirectory, restoreDirectory, savedRecords, segmentsOf } from "./disk-damage.ts";
-import { ORDERS, ordersTest, type OrdersRig } from "./orders-rig.test.ts";
+import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 import { BROKERS } from "./simulated-cluster.ts";
 
 const compacted = {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ORDERS, ordersTest } from "./orders-rig.test.ts";
+import { ORDERS, ordersTest } from "./orders.fixture.ts";
 import { BROKERS } from "./simulated-cluster.ts";
 
 ordersTest(

@@ -1,7 +1,7 @@
 // The last leader has acknowledged records only in its journal when the power fails.
 import assert from "node:assert/strict";
 import { removeJournal } from "./disk-damage.ts";
-import { ordersTest, type OrdersRig } from "./orders-rig.test.ts";
+import { ordersTest, type OrdersRig } from "./orders.fixture.ts";
 
 const setup = { topic: { "min.insync.replicas": "1" } };
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { ORDERS, ordersTest, type OrdersRig } from "./orders-rig.test.ts";
+import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 import { BROKERS, CONTROLLER } from "./simulated-cluster.ts";
 
 const partitionOf = ({ cluster }: OrdersRig) =>

@@ -1,7 +1,7 @@
 // Tests the second line of defence: the leader has lost records in a way that no check can detect.
 import assert from "node:assert/strict";
 import { copyDirectory, restoreDirectory, savedRecords } from "./disk-damage.ts";
-import { ORDERS, ordersTest, type OrdersRig } from "./orders-rig.test.ts";
+import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 
 const SMALL = { "naru.saved.records.max.bytes": 100 };
 

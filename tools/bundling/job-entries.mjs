@@ -6,7 +6,9 @@ export function sourceFiles(folder) {
   if (!fs.existsSync(folder)) return [];
   return fs
     .readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".ts") && !/\.test\.ts$|(^|[\\/])testdata[\\/]/.test(name))
+    .filter(
+      (name) => name.endsWith(".ts") && !/\.(test|fixture)\.ts$|(^|[\\/])testdata[\\/]/.test(name),
+    )
     .map((name) => path.join(folder, name));
 }
 

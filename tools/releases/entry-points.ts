@@ -125,7 +125,7 @@ function entryPointsOf(root: string, directory: string, from: "dist" | "src"): E
 function matchesOf(pattern: string): string[] {
   return fs
     .readdirSync(path.dirname(pattern), { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts"))
+    .filter((name) => name.endsWith(".ts") && !/\.(test|fixture)\.ts$/.test(name))
     .map((name) => name.slice(0, -".ts".length).replaceAll(path.sep, "/"))
     .toSorted();
 }

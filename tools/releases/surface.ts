@@ -120,7 +120,7 @@ function metricsOf(root: string): string[] {
   const textOf = (pattern: string): string =>
     fs
       .globSync(pattern, { cwd: root })
-      .filter((file) => !file.endsWith(".test.ts"))
+      .filter((file) => !/\.(test|fixture)\.ts$/.test(file))
       .map((file) => fs.readFileSync(path.join(root, file), "utf8"))
       .join("\n");
   return [

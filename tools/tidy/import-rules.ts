@@ -155,6 +155,7 @@ export const clockPlaces: readonly string[] = [
 /** Suffixes of tests that may use real files, sockets and processes, unlike quick tests. */
 export const realTestSuffixes: readonly string[] = [
   ".golden.test.ts",
+  ".golden.fixture.ts",
   ".cluster.test.ts",
   ".slow.test.ts",
 ];

@@ -53,9 +53,9 @@ export function isGenerated(name: string): boolean {
   return /(^|\/)(generated|testdata|golden)\//.test(name);
 }
 
-/** Returns whether a path is a test file of any kind. */
+/** Returns whether a path is a test file of any kind, or a fixture that tests import. */
 export function isTest(name: string): boolean {
-  return name.endsWith(".test.ts");
+  return /\.(test|fixture)\.ts$/.test(name);
 }
 
 /** Returns whether `name` is `folder` or a path inside it. */

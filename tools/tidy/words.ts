@@ -61,6 +61,11 @@ const bannedWords: readonly BannedWord[] = [
     applies: isTest,
   },
   {
+    pattern: /from "\.[^"]*\.test\.ts"/,
+    reason: "imports a test file. Move the shared code to a *.fixture.ts file.",
+    applies: isCode,
+  },
+  {
     pattern: pattern("oxlint-dis~able(?!.* -- )"),
     reason: "needs a reason after ' -- '.",
     applies: isCode,

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { orders } from "./crash-workload.ts";
-import { JournalRig } from "./journal-rig.test.ts";
+import { JournalRig } from "./journal.fixture.ts";
 import { afterKill, inWorld, isOfLog, valuesOf } from "./world.ts";
 
 test("journal replay writes entries that are already readable in their segment", async () => {

@@ -4,7 +4,7 @@ import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 import { trimStoppedLog } from "../src/log/trim-stopped-log.ts";
 import { StoppedLogs } from "../src/server/data-folder/stopped-logs.ts";
 import { connect, machineOf, orders, startAt } from "./crash-workload.ts";
-import { JournalRig } from "./journal-rig.test.ts";
+import { JournalRig } from "./journal.fixture.ts";
 import { loggerInto } from "./crash-guarantees.ts";
 import { batchOf } from "./test-client.ts";
 

@@ -1,5 +1,5 @@
 import { test } from "node:test";
-import { simulateGroup } from "./group-simulation-rig.test.ts";
+import { simulateGroup } from "./group-simulation.fixture.ts";
 
 const FIRST_SEED = 1_000;
 const SEEDS = 150;

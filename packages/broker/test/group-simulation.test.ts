@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { simulateGroup } from "./group-simulation-rig.test.ts";
+import { simulateGroup } from "./group-simulation.fixture.ts";
 
 const SEEDS = 5;
 

@@ -3,7 +3,7 @@
 // Method: each script runs repeatedly, with a power loss before each of its disk calls.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { JOURNAL, TOPIC_IDS, crashAtEveryCall } from "./journal-rig.test.ts";
+import { JOURNAL, TOPIC_IDS, crashAtEveryCall } from "./journal.fixture.ts";
 
 describe("a power loss at any disk call loses no acknowledged record and restores no removed one", () => {
   test("while the journal and the markers are created", async () => {

@@ -3,7 +3,7 @@
 // Method: three logs on a simulated disk, with a power loss before each disk call.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { crashAtEveryCall, isJournalSync, JournalRig } from "./journal-rig.test.ts";
+import { crashAtEveryCall, isJournalSync, JournalRig } from "./journal.fixture.ts";
 
 const SEGMENT = "/data/t-0/00000000000000000000.log";
 

@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import { tidyLeftovers } from "../src/log/leftovers.ts";
 import { BLOCK_BYTES, encodeHeader } from "../src/log/journal/journal-format.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
-import { JOURNAL, JournalRig, isJournalSync, type RigOptions } from "./journal-rig.test.ts";
+import { JOURNAL, JournalRig, isJournalSync, type RigOptions } from "./journal.fixture.ts";
 
 const SEGMENT = "/data/t-0/00000000000000000000.log";
 

@@ -6,7 +6,7 @@ import { silentLogger, type Disk } from "@naru/runtime";
 import { offsetFileName } from "../src/log/file-names.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
 import { orders } from "./crash-workload.ts";
-import { JOURNAL, JournalRig } from "./journal-rig.test.ts";
+import { JOURNAL, JournalRig } from "./journal.fixture.ts";
 import { afterKill, fillSegments, inWorld, valuesOf, type World } from "./world.ts";
 
 const segment = (offset: number) => `/data/orders-0/${offsetFileName(offset, ".log")}`;

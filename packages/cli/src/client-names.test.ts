@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { CommandRig } from "./command-rig.test.ts";
+import { CommandRig } from "./command.fixture.ts";
 
 const HOSTILE = "x\u001b[2J\nforged\u009b";
 

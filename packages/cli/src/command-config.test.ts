@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "./command-rig.test.ts";
+import { CommandRig } from "./command.fixture.ts";
 
 test("commands that connect to a cluster apply the settings in --command-config", async () => {
   const rig = await CommandRig.start();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type CommandResult } from "./command-rig.test.ts";
+import { CommandRig, type CommandResult } from "./command.fixture.ts";
 
 const AT = "--bootstrap-server dead:9092,localhost:9092";
 

@@ -3,7 +3,7 @@ import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { test } from "node:test";
 import type { BatchMessage, SendMessage, SendOutcome } from "./diagnostics.ts";
 import { Producer } from "./producer/producer.ts";
-import { startLeaders } from "./producer/scripted-leaders.test.ts";
+import { startLeaders } from "./producer/scripted-leaders.fixture.ts";
 
 test("a tracer receives send and batch events, and can add headers to a record", async () => {
   const [cluster, leaders] = await startLeaders();

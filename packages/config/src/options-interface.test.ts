@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { exampleConfigs } from "./example-configs.test.ts";
+import { exampleConfigs } from "./example-configs.fixture.ts";
 import { optionsInterface } from "./options-interface.ts";
 
 test("the generated interface documents the description, Kafka key and default of each option", () => {

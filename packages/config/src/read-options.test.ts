@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { exampleConfigs } from "./example-configs.test.ts";
+import { exampleConfigs } from "./example-configs.fixture.ts";
 import type { ConfigOptions } from "./option-types.ts";
 import { readOptions, type ConfigCheck } from "./read-options.ts";
 

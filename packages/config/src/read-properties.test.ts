@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { exampleConfigs } from "./example-configs.test.ts";
+import { exampleConfigs } from "./example-configs.fixture.ts";
 import { parseProperties } from "./properties.ts";
 import { readProperties, type ReadProperties } from "./read-properties.ts";
 

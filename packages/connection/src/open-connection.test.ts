@@ -8,7 +8,7 @@ import { apiCall } from "./api-call.ts";
 import { BrokerConnection } from "./broker-connection.ts";
 import { openConnection } from "./open-connection.ts";
 import type { SaslOptions } from "./sasl/sasl-options.ts";
-import { ScriptedListener } from "./scripted-listener.test.ts";
+import { ScriptedListener } from "./scripted-listener.fixture.ts";
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 const alice = { mechanism: "PLAIN", username: "alice", password: "hunter2" } as const;

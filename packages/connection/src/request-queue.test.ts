@@ -6,7 +6,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { apiCall } from "./api-call.ts";
 import type { ConnectionOptions } from "./broker-connection.ts";
 import { openConnection } from "./open-connection.ts";
-import { ScriptedListener } from "./scripted-listener.test.ts";
+import { ScriptedListener } from "./scripted-listener.fixture.ts";
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dogStatsdDatagrams } from "./exporters/dogstatsd.ts";
 import { LagView } from "./lag-view.ts";
-import { KEEPING_UP, ModelledGroup } from "./modelled-group.test.ts";
+import { KEEPING_UP, ModelledGroup } from "./modelled-group.fixture.ts";
 import { ClusterState } from "./state/cluster-state.ts";
 
 /** Returns a view of a stalled group that consumes `orders` and is also assigned `payroll`. */

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startCluster, type ClusterOptions } from "./index.ts";
-import { withShop } from "./shop-fixture.test.ts";
+import { withShop } from "./shop.fixture.ts";
 
 const refusals: readonly [ClusterOptions, RegExp][] = [
   [{ brokers: 0 }, /^brokers: found 0, expected an integer from 1 to 99\.$/],

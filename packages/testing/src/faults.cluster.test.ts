@@ -4,7 +4,7 @@ import * as os from "node:os";
 import { test } from "node:test";
 import { nodeRuntime } from "@naru/runtime/node";
 import { freePorts } from "./free-ports.ts";
-import { withShop } from "./shop-fixture.test.ts";
+import { withShop } from "./shop.fixture.ts";
 
 test("a broker on real files can be killed and restarted, but cannot lose power", async (context) => {
   const dataDir = fs.mkdtempSync(`${os.tmpdir()}/naru-cluster-`);

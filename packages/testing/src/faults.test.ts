@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withShop } from "./shop-fixture.test.ts";
+import { withShop } from "./shop.fixture.ts";
 
 test("a broker stops on an injected disk failure, recovers on heal, and does not fail close", () =>
   withShop({}, async ({ cluster, order, untilInSync }) => {

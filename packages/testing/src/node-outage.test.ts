@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withShop } from "./shop-fixture.test.ts";
+import { withShop } from "./shop.fixture.ts";
 
 test("without the controller, a new producer can write, but no topic can be created", () =>
   withShop({}, async ({ cluster, order }) => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withShop, type Shop } from "./shop-fixture.test.ts";
+import { withShop, type Shop } from "./shop.fixture.ts";
 
 const ORDERS = { topic: "orders", partition: 0 };
 

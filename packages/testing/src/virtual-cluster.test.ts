@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "./index.ts";
-import { withShop } from "./shop-fixture.test.ts";
+import { withShop } from "./shop.fixture.ts";
 
 test("a cluster in virtual time fails over with Kafka's default timeouts", async () => {
   const cluster = await startCluster({ time: "virtual", seed: 7 });

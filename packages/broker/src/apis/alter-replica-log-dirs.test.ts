@@ -7,7 +7,7 @@ import {
 } from "@naru/protocol/messages/alter-replica-log-dirs";
 
 import { alterReplicaLogDirsApi } from "./alter-replica-log-dirs.ts";
-import { call, testBroker, withTopic } from "./api-rig.test.ts";
+import { call, testBroker, withTopic } from "./api.fixture.ts";
 
 const codec = {
   encode: encodeAlterReplicaLogDirsRequest,

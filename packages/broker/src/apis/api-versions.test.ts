@@ -8,7 +8,7 @@ import {
 } from "@naru/protocol/messages/api-versions";
 
 import { SortedMap } from "../metadata/sorted-map.ts";
-import { call, testBroker, testContext } from "./api-rig.test.ts";
+import { call, testBroker, testContext } from "./api.fixture.ts";
 import { apiVersionsApi } from "./api-versions.ts";
 import type { AnyApi } from "./api.ts";
 import { metadataApi } from "./metadata.ts";

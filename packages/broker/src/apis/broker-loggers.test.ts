@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Logger } from "@naru/runtime";
 
-import { loggerInto } from "../network/network-rig.test.ts";
+import { loggerInto } from "../network/network.fixture.ts";
 import { alterLoggers, describeLoggers } from "./broker-loggers.ts";
 import { RootLogger } from "./root-logger.ts";
 

@@ -19,7 +19,7 @@ import {
 } from "@naru/protocol/messages/list-config-resources";
 
 import { SortedMap } from "../metadata/sorted-map.ts";
-import { call, testBroker, topicId, withBroker, withTopic } from "./api-rig.test.ts";
+import { call, testBroker, topicId, withBroker, withTopic } from "./api.fixture.ts";
 import { deleteTopicsApi } from "./delete-topics.ts";
 import { describeClusterApi } from "./describe-cluster.ts";
 import { describeLogDirsApi } from "./describe-log-dirs.ts";

@@ -16,7 +16,7 @@ import {
 
 import { SortedMap } from "../metadata/sorted-map.ts";
 import { alterConfigsApi } from "./alter-configs.ts";
-import { call, testBroker, withTopic } from "./api-rig.test.ts";
+import { call, testBroker, withTopic } from "./api.fixture.ts";
 import { describeConfigsApi } from "./describe-configs.ts";
 import { incrementalAlterConfigsApi } from "./incremental-alter-configs.ts";
 

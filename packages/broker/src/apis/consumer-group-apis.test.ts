@@ -14,7 +14,7 @@ import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
 import { GroupCoordinator } from "../coordinator/group/group-coordinator.ts";
 import { GROUP_VERSION } from "../metadata/feature-levels.ts";
-import { call, testBroker, type TestBroker } from "./api-rig.test.ts";
+import { call, testBroker, type TestBroker } from "./api.fixture.ts";
 import { consumerGroupDescribeApi } from "./consumer-group-describe.ts";
 import { consumerGroupHeartbeatApi } from "./consumer-group-heartbeat.ts";
 

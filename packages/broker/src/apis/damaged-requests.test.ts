@@ -19,7 +19,7 @@ import { encodeMetadataRequest } from "@naru/protocol/messages/metadata";
 import fc from "fast-check";
 
 import { alterConfigsApi } from "./alter-configs.ts";
-import { testBroker, testContext, withTopic, type TestBroker } from "./api-rig.test.ts";
+import { testBroker, testContext, withTopic, type TestBroker } from "./api.fixture.ts";
 import { apiVersionsApi } from "./api-versions.ts";
 import type { AnyApi } from "./api.ts";
 import { createPartitionsApi } from "./create-partitions.ts";

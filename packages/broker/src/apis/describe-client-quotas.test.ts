@@ -7,8 +7,8 @@ import {
 } from "@naru/protocol/messages/describe-client-quotas";
 
 import { alterClientQuotas } from "../controller/alter-client-quotas.ts";
-import { ControllerRig } from "../controller/controller-rig.test.ts";
-import { call } from "./api-rig.test.ts";
+import { ControllerRig } from "../controller/controller.fixture.ts";
+import { call } from "./api.fixture.ts";
 import { describeClientQuotasApi } from "./describe-client-quotas.ts";
 
 const codec = {

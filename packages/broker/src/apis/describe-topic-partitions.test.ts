@@ -6,7 +6,7 @@ import {
   encodeDescribeTopicPartitionsRequest,
 } from "@naru/protocol/messages/describe-topic-partitions";
 
-import { call, testBroker, withTopic } from "./api-rig.test.ts";
+import { call, testBroker, withTopic } from "./api.fixture.ts";
 import { describeTopicPartitionsApi } from "./describe-topic-partitions.ts";
 
 const codec = {

@@ -3,8 +3,8 @@ import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
 import type { FetchRequestDraft, FetchResponse } from "@naru/protocol/messages/fetch";
 import { DiskError } from "@naru/runtime";
-import { batch, marker } from "../log/log-rig.test.ts";
-import { topicId } from "./api-rig.test.ts";
+import { batch, marker } from "../log/log.fixture.ts";
+import { topicId } from "./api.fixture.ts";
 import {
   Client,
   NEWEST,
@@ -13,8 +13,8 @@ import {
   onlyOf,
   requestOf,
   type Asked,
-} from "./fetch-rig.test.ts";
-import { recordRig, type RecordRig } from "./record-rig.test.ts";
+} from "./fetch.fixture.ts";
+import { recordRig, type RecordRig } from "./record.fixture.ts";
 
 const READ_COMMITTED = 1;
 

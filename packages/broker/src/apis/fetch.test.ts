@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
 import type { FetchRequestDraft } from "@naru/protocol/messages/fetch";
-import { batch } from "../log/log-rig.test.ts";
-import { image } from "../partition/partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { image } from "../partition/partition.fixture.ts";
 import {
   Client,
   NEWEST,
@@ -12,8 +12,8 @@ import {
   onlyOf,
   requestOf,
   type Asked,
-} from "./fetch-rig.test.ts";
-import { LEADER_EPOCH, recordRig } from "./record-rig.test.ts";
+} from "./fetch.fixture.ts";
+import { LEADER_EPOCH, recordRig } from "./record.fixture.ts";
 
 describe("Fetch", () => {
   test("reads records in every API version, by topic name or topic id", async () => {

@@ -5,7 +5,7 @@ import type { ApiCall } from "@naru/connection";
 import { ZERO_UUID } from "@naru/protocol";
 
 import { controllerCalls } from "../controller/controller-calls.ts";
-import { call, testBroker, topicId, type TestBroker } from "./api-rig.test.ts";
+import { call, testBroker, topicId, type TestBroker } from "./api.fixture.ts";
 import { alterClientQuotasApi } from "./alter-client-quotas.ts";
 import { alterPartitionReassignmentsApi } from "./alter-partition-reassignments.ts";
 import { alterUserScramCredentialsApi } from "./alter-user-scram-credentials.ts";

@@ -6,10 +6,10 @@ import {
   encodeListOffsetsRequest,
   type ListOffsetsResponseListOffsetsPartitionResponse as PartitionResponse,
 } from "@naru/protocol/messages/list-offsets";
-import { batch, marker } from "../log/log-rig.test.ts";
-import { image } from "../partition/partition-rig.test.ts";
+import { batch, marker } from "../log/log.fixture.ts";
+import { image } from "../partition/partition.fixture.ts";
 import { listOffsetsApi } from "./list-offsets.ts";
-import { LEADER_EPOCH, recordRig, type RecordRig } from "./record-rig.test.ts";
+import { LEADER_EPOCH, recordRig, type RecordRig } from "./record.fixture.ts";
 
 const codec = { encode: encodeListOffsetsRequest, decode: decodeListOffsetsResponse };
 const NEWEST = 11;

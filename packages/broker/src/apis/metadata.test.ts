@@ -11,7 +11,7 @@ import {
   withBroker,
   withTopic,
   type TestBroker,
-} from "./api-rig.test.ts";
+} from "./api.fixture.ts";
 import { metadataApi } from "./metadata.ts";
 
 const codec = { encode: encodeMetadataRequest, decode: decodeMetadataResponse };

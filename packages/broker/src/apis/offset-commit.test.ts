@@ -8,7 +8,7 @@ import {
 } from "@naru/protocol/messages/offset-commit";
 import type { GroupRequest } from "../coordinator/group/group-coordinator.ts";
 import type { ApiBroker } from "./api-broker.ts";
-import { call, testBroker, topicId, withTopic } from "./api-rig.test.ts";
+import { call, testBroker, topicId, withTopic } from "./api.fixture.ts";
 import { offsetCommitApi } from "./offset-commit.ts";
 
 const codec = { encode: encodeOffsetCommitRequest, decode: decodeOffsetCommitResponse };

@@ -6,10 +6,10 @@ import {
   encodeProduceRequest,
   type ProduceResponsePartitionProduceResponse as PartitionResponse,
 } from "@naru/protocol/messages/produce";
-import type { BatchShape } from "../log/log-rig.test.ts";
-import { batch, marker } from "../log/log-rig.test.ts";
+import type { BatchShape } from "../log/log.fixture.ts";
+import { batch, marker } from "../log/log.fixture.ts";
 import { produceApi } from "./produce.ts";
-import { recordRig, watchedContext, type RecordRig } from "./record-rig.test.ts";
+import { recordRig, watchedContext, type RecordRig } from "./record.fixture.ts";
 
 const codec = { encode: encodeProduceRequest, decode: decodeProduceResponse };
 /** From this version on the broker adds partitions to a transaction for the client. */

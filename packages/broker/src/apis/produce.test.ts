@@ -7,11 +7,11 @@ import {
   type ProduceRequest,
   type ProduceResponsePartitionProduceResponse as PartitionResponse,
 } from "@naru/protocol/messages/produce";
-import { batch } from "../log/log-rig.test.ts";
-import { image } from "../partition/partition-rig.test.ts";
-import { topicId } from "./api-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { image } from "../partition/partition.fixture.ts";
+import { topicId } from "./api.fixture.ts";
 import { produceApi } from "./produce.ts";
-import { recordRig, watchedContext, type RecordRig } from "./record-rig.test.ts";
+import { recordRig, watchedContext, type RecordRig } from "./record.fixture.ts";
 
 const codec = { encode: encodeProduceRequest, decode: decodeProduceResponse };
 const NEWEST = 13;

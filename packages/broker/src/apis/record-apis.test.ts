@@ -22,13 +22,13 @@ import {
 import { resolveBrokerConfig } from "../config/broker-config.ts";
 import { emptyLayers } from "../config/config-layers.ts";
 import { TransactionCoordinator } from "../coordinator/transaction/transaction-coordinator.ts";
-import { batch } from "../log/log-rig.test.ts";
-import { image } from "../partition/partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { image } from "../partition/partition.fixture.ts";
 import { deleteRecordsApi } from "./delete-records.ts";
 import { describeProducersApi } from "./describe-producers.ts";
 import { initProducerIdApi } from "./init-producer-id.ts";
 import { offsetForLeaderEpochApi } from "./offset-for-leader-epoch.ts";
-import { LEADER_EPOCH, recordRig, type RecordRig } from "./record-rig.test.ts";
+import { LEADER_EPOCH, recordRig, type RecordRig } from "./record.fixture.ts";
 
 async function withRecords(count: number, topic = "orders"): Promise<RecordRig> {
   const rig = await recordRig({ [topic]: 1 });

@@ -11,8 +11,8 @@ import * as tokenExpirations from "@naru/protocol/messages/expire-delegation-tok
 import * as tokenRenewals from "@naru/protocol/messages/renew-delegation-token";
 
 import { createAcls, deleteAcls } from "../controller/alter-acls.ts";
-import { ControllerRig } from "../controller/controller-rig.test.ts";
-import { call, testBroker } from "./api-rig.test.ts";
+import { ControllerRig } from "../controller/controller.fixture.ts";
+import { call, testBroker } from "./api.fixture.ts";
 import { createAclsApi } from "./create-acls.ts";
 import { createDelegationTokenApi } from "./create-delegation-token.ts";
 import { deleteAclsApi } from "./delete-acls.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { batch } from "../log/log-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
 import {
   ACCEPT,
   ack,
@@ -11,7 +11,7 @@ import {
   shareRig,
   topicsOf,
   type ShareRig,
-} from "./share-rig.test.ts";
+} from "./share.fixture.ts";
 
 /** Creates two members, of which `a` has acquired all records. */
 async function acquired(records: number): Promise<{ rig: ShareRig; a: Member; b: Member }> {

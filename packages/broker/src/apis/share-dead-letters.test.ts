@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readRecords, RecordBatch } from "@naru/protocol";
-import { batch } from "../log/log-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
 import type { DeadLetterFailure } from "../share-partition/dead-letters/dead-letter-topics.ts";
-import { ack, Member, REJECT, RELEASE, shareRig, type ShareRig } from "./share-rig.test.ts";
+import { ack, Member, REJECT, RELEASE, shareRig, type ShareRig } from "./share.fixture.ts";
 
 const unavailable: DeadLetterFailure = { kind: "retriable", message: "No leader." };
 

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { batchesIn } from "@naru/protocol";
-import { batch, marker } from "../log/log-rig.test.ts";
-import { image } from "../partition/partition-rig.test.ts";
+import { batch, marker } from "../log/log.fixture.ts";
+import { image } from "../partition/partition.fixture.ts";
 import { fullAccess } from "../security/access.ts";
-import { withBroker } from "./api-rig.test.ts";
+import { withBroker } from "./api.fixture.ts";
 import {
   ACCEPT,
   ack,
@@ -15,7 +15,7 @@ import {
   shareRig,
   summaryOf,
   topicsOf,
-} from "./share-rig.test.ts";
+} from "./share.fixture.ts";
 
 const recordLimit = (maxRecords: number): object => ({ shareAcquireMode: 1, maxRecords });
 

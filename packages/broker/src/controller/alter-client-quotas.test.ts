@@ -4,7 +4,7 @@ import { errorByCode } from "@naru/protocol";
 
 import { recordsOf } from "../metadata/image-records.ts";
 import { alterClientQuotas } from "./alter-client-quotas.ts";
-import { ControllerRig } from "./controller-rig.test.ts";
+import { ControllerRig } from "./controller.fixture.ts";
 
 type Parts = Readonly<Record<string, string | null>>;
 

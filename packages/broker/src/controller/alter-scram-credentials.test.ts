@@ -4,7 +4,7 @@ import { errorByCode } from "@naru/protocol";
 
 import { recordsOf } from "../metadata/image-records.ts";
 import { alterScramCredentials } from "./alter-scram-credentials.ts";
-import { ControllerRig } from "./controller-rig.test.ts";
+import { ControllerRig } from "./controller.fixture.ts";
 
 /** The example from RFC 7677: user "user", password "pencil". */
 const pencil = {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { codeOf } from "@naru/protocol";
-import { rigWith } from "./placement-rig.test.ts";
+import { rigWith } from "./placement.fixture.ts";
 
 test("after a controller restart, a broker can register again once its old connection is known to be lost", () => {
   const rig = rigWith([1, 2]);

@@ -6,7 +6,7 @@ import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { alterPartition } from "./alter-partition.ts";
 import { fenceExpired, unregisterBroker } from "./broker-heartbeat.ts";
 import { incrementalAlterConfigs } from "./controller-configs.ts";
-import { ControllerRig } from "./controller-rig.test.ts";
+import { ControllerRig } from "./controller.fixture.ts";
 import { createPartitions } from "./create-partitions.ts";
 import { createTopics } from "./create-topics.ts";
 import { deleteTopics } from "./delete-topics.ts";

@@ -12,7 +12,7 @@ import { changedPartitions } from "../metadata/metadata-delta.ts";
 import { MetadataReplay } from "../metadata/metadata-replay.ts";
 import { fenceExpired } from "./broker-heartbeat.ts";
 import { incrementalAlterConfigs } from "./controller-configs.ts";
-import { ControllerRig } from "./controller-rig.test.ts";
+import { ControllerRig } from "./controller.fixture.ts";
 import { createPartitions } from "./create-partitions.ts";
 import { createTopics } from "./create-topics.ts";
 import { deleteTopics } from "./delete-topics.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ControllerRig } from "./controller-rig.test.ts";
+import { ControllerRig } from "./controller.fixture.ts";
 import { createTopics } from "./create-topics.ts";
 
 test("the response returns each config value as the client sent it, including undocumented keys", () => {

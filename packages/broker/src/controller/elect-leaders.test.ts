@@ -3,9 +3,9 @@ import { test } from "node:test";
 import { errorByCode } from "@naru/protocol";
 
 import { alterPartition } from "./alter-partition.ts";
-import type { ControllerRig } from "./controller-rig.test.ts";
+import type { ControllerRig } from "./controller.fixture.ts";
 import { electLeaders } from "./elect-leaders.ts";
-import { placeOf, rigWith } from "./placement-rig.test.ts";
+import { placeOf, rigWith } from "./placement.fixture.ts";
 
 const PREFERRED = 0;
 const UNCLEAN = 1;

@@ -4,7 +4,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { alterPartition } from "./alter-partition.ts";
 import { incrementalAlterConfigs } from "./controller-configs.ts";
 import { runPeriodicElections, PeriodicElections } from "./periodic-elections.ts";
-import { placeOf, rigWith } from "./placement-rig.test.ts";
+import { placeOf, rigWith } from "./placement.fixture.ts";
 
 test("leadership returns to the preferred replica automatically once it is in sync", () => {
   const rig = rigWith([1, 2]);

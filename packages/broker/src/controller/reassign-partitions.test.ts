@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { errorByCode } from "@naru/protocol";
 
-import type { ControllerRig } from "./controller-rig.test.ts";
-import { placeOf, rigWith } from "./placement-rig.test.ts";
+import type { ControllerRig } from "./controller.fixture.ts";
+import { placeOf, rigWith } from "./placement.fixture.ts";
 import { reassignPartitions } from "./reassign-partitions.ts";
 
 function reassign(

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { errorByCode, ONE_UUID } from "@naru/protocol";
 import { recordsOf } from "../metadata/image-records.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
-import { ControllerRig } from "./controller-rig.test.ts";
+import { ControllerRig } from "./controller.fixture.ts";
 import { unregisterController } from "./unregister-controller.ts";
 
 test("from metadata.version 33, an unregistered controller is absent from snapshots", () => {

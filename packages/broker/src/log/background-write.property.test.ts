@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import fc from "fast-check";
-import { LogRig, batch, marker, type RigOptions } from "./log-rig.test.ts";
+import { LogRig, batch, marker, type RigOptions } from "./log.fixture.ts";
 import { WriteTurn } from "./log.ts";
 
 const SEGMENT = "/data/orders-0/00000000000000000000.log";

@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { RecordBatch } from "@naru/protocol";
 import { SimulatedDisk } from "@naru/runtime/simulated";
 
-import { FOLDER, LogRig, batch } from "./log-rig.test.ts";
-import type { RigOptions } from "./log-rig.test.ts";
+import { FOLDER, LogRig, batch } from "./log.fixture.ts";
+import type { RigOptions } from "./log.fixture.ts";
 import { CorruptLogError } from "./log.ts";
 
 const ACTIVE = `${FOLDER}/00000000000000000000.log`;

@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 
-import { LogRig, batch } from "./log-rig.test.ts";
-import type { RigOptions } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
+import type { RigOptions } from "./log.fixture.ts";
 
 /** Opens a log on a disk with latency, and records the names of the synced files. */
 async function slowDisk(

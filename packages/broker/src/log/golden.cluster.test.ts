@@ -7,8 +7,8 @@ import { readRecords } from "@naru/protocol";
 import { nodeRuntime } from "@naru/runtime/node";
 import { SimulatedClock, SimulatedDisk } from "@naru/runtime/simulated";
 
-import { FOLDER, LogRig } from "./log-rig.test.ts";
-import type { RigOptions } from "./log-rig.test.ts";
+import { FOLDER, LogRig } from "./log.fixture.ts";
+import type { RigOptions } from "./log.fixture.ts";
 import { readTopicId } from "./partition-metadata.ts";
 
 const YEAR_MS = 31_536_000_000;

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { SimulatedClock } from "@naru/runtime/simulated";
 
 import { HotTail } from "./hot-tail.ts";
-import { batch } from "./log-rig.test.ts";
+import { batch } from "./log.fixture.ts";
 import { LogTail } from "./log-tail.ts";
 import { WriteTurn } from "./write-turn.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
 
-import { LogRig, batch, marker } from "./log-rig.test.ts";
+import { LogRig, batch, marker } from "./log.fixture.ts";
 
 test("the last stable offset never passes an open transaction", async () => {
   const producer = fc.integer({ min: 1, max: 4 });

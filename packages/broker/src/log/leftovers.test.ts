@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { Timer } from "@naru/runtime";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 
-import { FOLDER, LogRig, batch } from "./log-rig.test.ts";
+import { FOLDER, LogRig, batch } from "./log.fixture.ts";
 
 const config = { segmentBytes: 250, indexIntervalBytes: 60 };
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { Flusher } from "./flusher.ts";
-import { LogRig, batch } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
 
 test("appended batches are read back with their offsets and leader epoch", async () => {
   const rig = await LogRig.open();

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LogRig, batch } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
 
 const SEGMENT_COUNT = 40;
 const OPEN_SEGMENTS_MAX = 3;

@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { RecordBatch } from "@naru/protocol";
 
-import { batch, marker } from "./log-rig.test.ts";
-import type { BatchShape } from "./log-rig.test.ts";
+import { batch, marker } from "./log.fixture.ts";
+import type { BatchShape } from "./log.fixture.ts";
 import { ProducerState } from "./producer-state.ts";
 
 const SEQUENCE_MAX = 2_147_483_647;

@@ -5,7 +5,7 @@ import { batchesIn } from "@naru/protocol";
 import { SimulatedDisk } from "@naru/runtime/simulated";
 import fc from "fast-check";
 
-import { LogRig, batch } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
 
 interface Read {
   readonly startOffset: number;

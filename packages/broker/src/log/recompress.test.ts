@@ -4,8 +4,8 @@ import { suite, test } from "node:test";
 import { RecordBatch, compressionCodecs, readRecords } from "@naru/protocol";
 import type { CompressionType } from "@naru/protocol";
 
-import { pairs } from "./cleaner/cleaner-rig.test.ts";
-import { LogRig, batch, marker } from "./log-rig.test.ts";
+import { pairs } from "./cleaner/cleaner.fixture.ts";
+import { LogRig, batch, marker } from "./log.fixture.ts";
 
 const codecs = Object.keys(compressionCodecs) as CompressionType[];
 const long = (letters: string): string => letters.repeat(200);

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { RecordBatch } from "@naru/protocol";
 
-import { LogRig, batch } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
 
 async function follow(
   rig: LogRig,

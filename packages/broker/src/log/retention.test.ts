@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { SimulatedClock } from "@naru/runtime/simulated";
 
-import { FOLDER, LogRig, batch } from "./log-rig.test.ts";
-import type { RigOptions } from "./log-rig.test.ts";
+import { FOLDER, LogRig, batch } from "./log.fixture.ts";
+import type { RigOptions } from "./log.fixture.ts";
 
 const HOUR_MS = 3_600_000;
 

@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 
-import { Model, checkAfterCrash, newDisk, openLog, untilCrash } from "./crash-rig.test.ts";
-import { FOLDER, LogRig, batch, marker } from "./log-rig.test.ts";
+import { Model, checkAfterCrash, newDisk, openLog, untilCrash } from "./crash.fixture.ts";
+import { FOLDER, LogRig, batch, marker } from "./log.fixture.ts";
 
 // Segments must be deleted in order. A crash may leave some of them, but never a gap between two
 // remaining segments.

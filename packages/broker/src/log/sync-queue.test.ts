@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { deferred, DiskError, type Deferred } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk } from "@naru/runtime/simulated";
 
-import { LogRig, batch } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
 import { Segment } from "./segment.ts";
 import { SyncQueue } from "./sync-queue.ts";
 

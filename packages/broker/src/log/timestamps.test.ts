@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { readRecords } from "@naru/protocol";
 import fc from "fast-check";
 
-import { LogRig, batch } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
 
 const START = 1_767_225_600_000;
 

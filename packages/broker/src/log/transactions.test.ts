@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LogRig, batch, marker } from "./log-rig.test.ts";
+import { LogRig, batch, marker } from "./log.fixture.ts";
 
 const begin = (producerId: number, sequence = 0): Uint8Array =>
   batch({ producerId, sequence, isTransactional: true });

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LogRig, batch, marker } from "./log-rig.test.ts";
-import type { BatchShape } from "./log-rig.test.ts";
+import { LogRig, batch, marker } from "./log.fixture.ts";
+import type { BatchShape } from "./log.fixture.ts";
 import { NO_GUARD } from "./verification-states.ts";
 
 const PRODUCER = 1;

@@ -11,7 +11,7 @@ import {
   newDisk,
   openLog,
   untilCrash,
-} from "./crash-rig.test.ts";
+} from "./crash.fixture.ts";
 
 // Goal: after a power loss at any point, no record reported as durable is missing or changed, and
 // all state derived from the log is consistent with it.

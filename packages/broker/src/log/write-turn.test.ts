@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { SimulatedClock } from "@naru/runtime/simulated";
 
 import { WriteTurn } from "./log.ts";
-import { LogRig, batch } from "./log-rig.test.ts";
+import { LogRig, batch } from "./log.fixture.ts";
 
 test("an append made from another log's callback is written before its own callback runs", async () => {
   const clock = new SimulatedClock();

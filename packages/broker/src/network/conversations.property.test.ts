@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import fc from "fast-check";
 
-import { echoApi, echoRequest, startRig, type RawClient } from "./network-rig.test.ts";
+import { echoApi, echoRequest, startRig, type RawClient } from "./network.fixture.ts";
 
 const PLAIN = 3;
 const PIPELINED = 10;

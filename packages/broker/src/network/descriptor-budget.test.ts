@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { DescriptorBudget } from "./descriptor-budget.ts";
-import { echoApi, echoRequest, startRig, type RawClient } from "./network-rig.test.ts";
+import { echoApi, echoRequest, startRig, type RawClient } from "./network.fixture.ts";
 
 const PLAIN = 3;
 

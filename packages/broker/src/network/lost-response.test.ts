@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { echoApi, echoRequest, gate, startRig } from "./network-rig.test.ts";
+import { echoApi, echoRequest, gate, startRig } from "./network.fixture.ts";
 
 const PLAIN = 3;
 

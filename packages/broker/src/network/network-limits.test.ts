@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { defaultNetworkLimits } from "./network-limits.ts";
-import { echoApi, echoRequest, gate, startRig, type RawClient } from "./network-rig.test.ts";
+import { echoApi, echoRequest, gate, startRig, type RawClient } from "./network.fixture.ts";
 
 const PLAIN = 3;
 const echo = echoApi(PLAIN, (text) => text);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import type { RequestContext } from "./api.ts";
-import { connectTo, echoApi, echoRequest, gate, startRig } from "./network-rig.test.ts";
+import { connectTo, echoApi, echoRequest, gate, startRig } from "./network.fixture.ts";
 
 // API keys whose version 0 has a non-flexible header: Metadata and FindCoordinator.
 const PLAIN = 3;

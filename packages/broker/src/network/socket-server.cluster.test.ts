@@ -10,7 +10,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 import type { Api } from "./api.ts";
 import { ClientConnection } from "./client-connection.ts";
 import { defaultNetworkLimits, type NetworkLimits } from "./network-limits.ts";
-import { echoApi, echoRequest, loggerInto, requestFrame } from "./network-rig.test.ts";
+import { echoApi, echoRequest, loggerInto, requestFrame } from "./network.fixture.ts";
 import { SocketServer } from "./socket-server.ts";
 
 const ECHO = 3;

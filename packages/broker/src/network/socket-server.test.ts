@@ -13,7 +13,7 @@ import {
   requestFrame,
   startRig,
   type RawClient,
-} from "./network-rig.test.ts";
+} from "./network.fixture.ts";
 import { DeferredResponse } from "./deferred-response.ts";
 import { defaultNetworkLimits } from "./network-limits.ts";
 import { SocketServer } from "./socket-server.ts";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { batch } from "../log/log-rig.test.ts";
-import { PartitionRig, SYNC_MS } from "./partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { PartitionRig, SYNC_MS } from "./partition.fixture.ts";
 
 const BATCH_COUNT = 10;
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { batch } from "../log/log-rig.test.ts";
-import { PartitionRig } from "./partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { PartitionRig } from "./partition.fixture.ts";
 
 describe("flush.messages=1", () => {
   for (const [acks, flush] of [

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
-import { TOPIC_ID, batch } from "../log/log-rig.test.ts";
+import { TOPIC_ID, batch } from "../log/log.fixture.ts";
 import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from "../log/log.ts";
 import { Partition } from "./partition.ts";
-import { image } from "./partition-rig.test.ts";
+import { image } from "./partition.fixture.ts";
 
 // Goal: a partition with an in-memory log does not starve the event loop.
 // Method: each response callback sends the next append and schedules a `setImmediate`, which must

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { batch } from "../log/log-rig.test.ts";
-import { PartitionRig, type Sent } from "./partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { PartitionRig, type Sent } from "./partition.fixture.ts";
 
 type Step =
   | { readonly kind: "send"; readonly acks: -1 | 0 | 1 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { batch } from "../log/log-rig.test.ts";
-import { PartitionRig, image, type Sent } from "./partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { PartitionRig, image, type Sent } from "./partition.fixture.ts";
 
 describe("an append", () => {
   test("with acks=0 or 1 is acknowledged and readable once it is written", async () => {

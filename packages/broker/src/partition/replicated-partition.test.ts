@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { batch } from "../log/log-rig.test.ts";
-import { image, PartitionRig } from "./partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { image, PartitionRig } from "./partition.fixture.ts";
 
 const BROKER_EPOCH = 9;
 

@@ -4,8 +4,8 @@ import { suite, test } from "node:test";
 import { batchesIn } from "@naru/protocol";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
-import { pairs } from "../log/cleaner/cleaner-rig.test.ts";
-import { PartitionRig, image } from "./partition-rig.test.ts";
+import { pairs } from "../log/cleaner/cleaner.fixture.ts";
+import { PartitionRig, image } from "./partition.fixture.ts";
 
 /** Builds a batch that exceeds 256 KiB even when compressed. */
 function largeBatch(key: string | null, sequence = 0): Uint8Array {

@@ -7,8 +7,8 @@ import type {
 } from "@naru/protocol/messages/broker-heartbeat";
 import type { BrokerRegistrationResponse } from "@naru/protocol/messages/broker-registration";
 import { SimulatedClock } from "@naru/runtime/simulated";
-import { scriptedController } from "../controller/scripted-controller.test.ts";
-import { loggerInto } from "../network/network-rig.test.ts";
+import { scriptedController } from "../controller/scripted-controller.fixture.ts";
+import { loggerInto } from "../network/network.fixture.ts";
 import { BrokerLifecycle } from "./broker-lifecycle.ts";
 
 const HEARTBEAT_MS = 2_000;

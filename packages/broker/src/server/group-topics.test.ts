@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { withBroker, withTopic } from "../apis/api-rig.test.ts";
+import { withBroker, withTopic } from "../apis/api.fixture.ts";
 import { emptyImage } from "../metadata/metadata-image.ts";
 import { GroupTopics } from "./group-topics.ts";
 

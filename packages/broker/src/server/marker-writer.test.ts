@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ErrorName } from "@naru/protocol";
-import { recordRig, type RecordRig } from "../apis/record-rig.test.ts";
+import { recordRig, type RecordRig } from "../apis/record.fixture.ts";
 import type { EndMarker } from "../coordinator/runtime/coordinator-log.ts";
-import { batch } from "../log/log-rig.test.ts";
-import { image } from "../partition/partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { image } from "../partition/partition.fixture.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import { PartitionMarkers } from "./marker-writer.ts";
 

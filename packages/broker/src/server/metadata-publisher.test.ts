@@ -5,7 +5,7 @@ import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import { HotTail } from "../log/hot-tail.ts";
-import { batch } from "../log/log-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
 import { SavedRecords } from "../log/saved-records.ts";
 import { WriteTurn } from "../log/write-turn.ts";
 import { parseBrokerConfig } from "../config/parse-broker-config.ts";

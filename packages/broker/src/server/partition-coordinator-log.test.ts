@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LoadListener } from "../coordinator/runtime/coordinator-log.ts";
-import { batch } from "../log/log-rig.test.ts";
-import { image, PartitionRig } from "../partition/partition-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
+import { image, PartitionRig } from "../partition/partition.fixture.ts";
 import { PartitionCoordinatorLog } from "./partition-coordinator-log.ts";
 
 function logOf({ partition, clock }: PartitionRig): PartitionCoordinatorLog {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { codeOf, type ErrorName } from "@naru/protocol";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
-import { scriptedController } from "../controller/scripted-controller.test.ts";
+import { scriptedController } from "../controller/scripted-controller.fixture.ts";
 import { ProducerIds } from "./producer-ids.ts";
 
 const BLOCK = 10;

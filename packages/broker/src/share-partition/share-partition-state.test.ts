@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BASE_OFFSET_AT, putInt64 } from "@naru/protocol";
-import { batch } from "../log/log-rig.test.ts";
+import { batch } from "../log/log.fixture.ts";
 import type { LogRange } from "./acquisition.ts";
 import { SharePartitionState, type StoredState } from "./share-partition-state.ts";
 import { ShareRead } from "./share-read.ts";

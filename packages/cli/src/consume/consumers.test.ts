@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 async function filled(): Promise<CommandRig> {
   const rig = await CommandRig.start();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 test("feature commands describe, upgrade and downgrade feature levels", async () => {
   const rig = await CommandRig.start();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 /** Creates topic orders with ten records in partition 0, and commits offset 4 for group billing. */
 async function filled(): Promise<CommandRig> {

@@ -7,7 +7,7 @@ import type { ConfigTable } from "@naru/config";
 import { combineGoals, connect, goals, profile, topicChanges } from "@naru/lab/tools";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 test("the defaults listed for goals match the client and broker config definitions", () => {
   const tables: Record<string, ConfigTable> = {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { GroupLag } from "@naru/monitor";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 import { ESCAPE, LagScreen } from "./lag-screen.ts";
 
 /** Creates group `billing` with a lag of three records for 45 s, and `audit` with no lag. */

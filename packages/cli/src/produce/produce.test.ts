@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 async function records(rig: CommandRig): Promise<Record<string, unknown>[]> {
   const { out } = await rig.line("consume t --from-beginning --exit-at-end --json");

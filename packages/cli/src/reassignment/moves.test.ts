@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { readPartitions, type PlacedPartition } from "@naru/client/tools";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { KafkaStreams } from "@naru/streams";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 import { builder, effects } from "./testdata/sales.ts";
 
 const file = `${import.meta.dirname}/testdata/sales.ts`;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 test("a topic can be created, listed, described, altered and deleted", async () => {
   const rig = await CommandRig.start();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 test("a fenced transactional ID is listed and described with no open transaction", async () => {
   const rig = await CommandRig.start();

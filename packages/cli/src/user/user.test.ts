@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fromProperties } from "@naru/client/config";
-import { CommandRig } from "../command-rig.test.ts";
+import { CommandRig } from "../command.fixture.ts";
 
 test("a user can be created only once, given quotas, and deleted", async () => {
   const rig = await CommandRig.start();

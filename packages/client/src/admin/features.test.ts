@@ -6,7 +6,7 @@ import {
   encodeUpdateFeaturesResponse,
   type UpdateFeaturesRequest,
 } from "@naru/protocol/messages/update-features";
-import { script, ScriptedCluster } from "../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../scripted-broker.fixture.ts";
 import { ToolAdmin as Admin } from "./tool-admin.ts";
 
 interface Rig {

@@ -18,7 +18,7 @@ import {
   encodeFindCoordinatorResponse,
 } from "@naru/protocol/messages/find-coordinator";
 import type { PartialFailureError } from "../partial-failure-error.ts";
-import { script, ScriptedCluster } from "../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../scripted-broker.fixture.ts";
 import { Admin } from "./admin.ts";
 
 async function start(): Promise<{ cluster: ScriptedCluster; admin: Admin }> {

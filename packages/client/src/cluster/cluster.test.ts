@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
 import { decodeMetadataRequest, encodeMetadataResponse } from "@naru/protocol/messages/metadata";
-import { script, ScriptedCluster } from "../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../scripted-broker.fixture.ts";
 
 test("the client uses the highest version that an older broker supports", async () => {
   const cluster = await ScriptedCluster.start();

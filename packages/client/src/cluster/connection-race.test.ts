@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ScriptedCluster } from "../scripted-broker.test.ts";
+import { ScriptedCluster } from "../scripted-broker.fixture.ts";
 import type { Cluster } from "./cluster.ts";
 
 /** Returns the duration of a metadata request, in tenths of a second. */

@@ -17,7 +17,7 @@ import {
 import { ProtocolError } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { Cluster } from "./cluster.ts";
-import { ScriptedCluster, script, TOPIC_ID } from "../scripted-broker.test.ts";
+import { ScriptedCluster, script, TOPIC_ID } from "../scripted-broker.fixture.ts";
 
 function asksOf(cluster: ScriptedCluster, api: string): string[] {
   return cluster.asked.filter((asked) => asked.startsWith(`${api}@`));

@@ -5,7 +5,7 @@ import {
   decodeDescribeClusterRequest,
   encodeDescribeClusterResponse,
 } from "@naru/protocol/messages/describe-cluster";
-import { script, ScriptedCluster } from "../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../scripted-broker.fixture.ts";
 import type { Cluster } from "./cluster.ts";
 
 async function controllers(isController: boolean): Promise<[ScriptedCluster, Cluster]> {

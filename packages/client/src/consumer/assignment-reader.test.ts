@@ -6,8 +6,8 @@ import { apis, codeOf } from "@naru/protocol";
 import { topic } from "../serdes/topic.ts";
 import type { Serde } from "../serdes/serde.ts";
 import { Consumer } from "./consumer.ts";
-import { ScriptedCoordinator } from "./group/scripted-coordinator.test.ts";
-import { batch, Broker } from "./scripted-log.test.ts";
+import { ScriptedCoordinator } from "./group/scripted-coordinator.fixture.ts";
+import { batch, Broker } from "./scripted-log.fixture.ts";
 
 function damaged(bytes: Uint8Array): Uint8Array {
   return bytes.with(bytes.length - 1, bytes.at(-1)! ^ 1);

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis, RecordBatchBuilder, type BatchOptions } from "@naru/protocol";
 import type { Consumer, LoopOptions } from "./consumer.ts";
-import { ScriptedCoordinator } from "./group/scripted-coordinator.test.ts";
-import { batch, Broker } from "./scripted-log.test.ts";
+import { ScriptedCoordinator } from "./group/scripted-coordinator.fixture.ts";
+import { batch, Broker } from "./scripted-log.fixture.ts";
 
 /** A broker whose topic "t" has two records. */
 async function start(): Promise<Broker> {

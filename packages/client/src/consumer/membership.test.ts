@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
-import { ScriptedCluster } from "../scripted-broker.test.ts";
+import { ScriptedCluster } from "../scripted-broker.fixture.ts";
 import { Consumer } from "./consumer.ts";
-import { ScriptedCoordinator } from "./group/scripted-coordinator.test.ts";
+import { ScriptedCoordinator } from "./group/scripted-coordinator.fixture.ts";
 
 async function start(): Promise<[ScriptedCluster, ScriptedCoordinator, Consumer]> {
   const brokers = await ScriptedCluster.start();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders } from "./scripted-leaders.test.ts";
+import { startLeaders } from "./scripted-leaders.fixture.ts";
 
 const values = (count: number, bytes = 1_000): string[] =>
   Array.from({ length: count }, (_, index) => String(index).padEnd(bytes));

@@ -7,9 +7,9 @@ import {
   decodeInitProducerIdRequest,
   encodeInitProducerIdResponse,
 } from "@naru/protocol/messages/init-producer-id";
-import { script } from "../scripted-broker.test.ts";
+import { script } from "../scripted-broker.fixture.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders } from "./scripted-leaders.test.ts";
+import { startLeaders } from "./scripted-leaders.fixture.ts";
 
 const record = { topic: "t", value: "v" };
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import { topic } from "../serdes/topic.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders } from "./scripted-leaders.test.ts";
+import { startLeaders } from "./scripted-leaders.fixture.ts";
 
 /** Invalid records that untyped code might send, with the expected errors. */
 const refused: readonly (readonly [record: object, message: RegExp])[] = [

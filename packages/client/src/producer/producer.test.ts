@@ -7,7 +7,7 @@ import { apis } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import type { PartitionedRecord } from "./partitioners/simple-partitioners.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders, words, type Fault } from "./scripted-leaders.test.ts";
+import { startLeaders, words, type Fault } from "./scripted-leaders.fixture.ts";
 
 test("records sent in the same tick share one request, with one batch per partition", async () => {
   const [cluster, produce] = await startLeaders([1, 1]);

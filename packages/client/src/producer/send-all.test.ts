@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders } from "./scripted-leaders.test.ts";
+import { startLeaders } from "./scripted-leaders.fixture.ts";
 
 describe("sendAll", () => {
   test("applies backpressure to the source, and returns the record count", async () => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Producer } from "./producer.ts";
-import { startLeaders } from "./scripted-leaders.test.ts";
+import { startLeaders } from "./scripted-leaders.fixture.ts";
 
 test("max.block.ms still applies after the records of another topic were rejected", async () => {
   const [cluster] = await startLeaders();

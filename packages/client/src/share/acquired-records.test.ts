@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { batch } from "../consumer/scripted-log.test.ts";
+import { batch } from "../consumer/scripted-log.fixture.ts";
 import { readAcquired } from "./acquired-records.ts";
 
 function read(batches: readonly Uint8Array[], ranges: readonly [number, number][]) {

@@ -19,8 +19,8 @@ import {
   decodeShareGroupHeartbeatRequest,
   encodeShareGroupHeartbeatResponse,
 } from "@naru/protocol/messages/share-group-heartbeat";
-import { batch } from "../consumer/scripted-log.test.ts";
-import { script, ScriptedCluster, TOPIC_ID as topicId } from "../scripted-broker.test.ts";
+import { batch } from "../consumer/scripted-log.fixture.ts";
+import { script, ScriptedCluster, TOPIC_ID as topicId } from "../scripted-broker.fixture.ts";
 import { ShareConsumer } from "./share-consumer.ts";
 
 /** Starts a broker that returns one record per fetch, and these results for acknowledgements. */

@@ -6,8 +6,8 @@ import { encodeEndTxnResponse } from "@naru/protocol/messages/end-txn";
 import { encodeInitProducerIdResponse } from "@naru/protocol/messages/init-producer-id";
 import { encodeProduceResponse } from "@naru/protocol/messages/produce";
 import { Producer } from "../producer/producer.ts";
-import { TOPIC_ID } from "../scripted-broker.test.ts";
-import { startCoordinator } from "./scripted-transactions.test.ts";
+import { TOPIC_ID } from "../scripted-broker.fixture.ts";
+import { startCoordinator } from "./scripted-transactions.fixture.ts";
 
 const producerId = 2n ** 62n + 12_345n;
 const idBytes = Buffer.from(producerId.toString(16), "hex");

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { ConsumerBatch } from "../consumer/consumer-batch.ts";
 import { Producer } from "../producer/producer.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
-import { startCoordinator } from "./scripted-transactions.test.ts";
+import { startCoordinator } from "./scripted-transactions.fixture.ts";
 
 const options = { transactionalId: "tx" };
 const record = { topic: "t", partition: 0, value: "v" };

@@ -8,7 +8,7 @@ import fc from "fast-check";
 import { singlesOf, type Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
-import { deliveriesOf } from "./example-deliveries.test.ts";
+import { deliveriesOf } from "./example-deliveries.fixture.ts";
 
 function workOn(
   batches: readonly (readonly number[])[],

@@ -7,7 +7,7 @@ import fc from "fast-check";
 import type { Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker, type Ordering, type Progress } from "./partition-worker.ts";
-import { deliveriesOf, epochAt, type LogRecord } from "./example-deliveries.test.ts";
+import { deliveriesOf, epochAt, type LogRecord } from "./example-deliveries.fixture.ts";
 
 /** Successive members process one log, and each step is checked against the processed set. */
 class Model {

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker } from "./partition-worker.ts";
-import { deliveriesOf } from "./example-deliveries.test.ts";
+import { deliveriesOf } from "./example-deliveries.fixture.ts";
 
 for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {
   test(`a partition starts no new records when its offset metadata is full, with offsets ${what}`, () => {

@@ -4,7 +4,7 @@ import { deferred, type Deferred } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { Delivery } from "./delivery.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
-import { deliveriesOf } from "./example-deliveries.test.ts";
+import { deliveriesOf } from "./example-deliveries.fixture.ts";
 import { WorkQueue, type Verdict } from "./work-queue.ts";
 
 /** The offset gap between unordered records, as in a compacted log. */

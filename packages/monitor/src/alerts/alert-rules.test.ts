@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Health } from "../findings.ts";
-import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
+import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
 import { HOUR_MS } from "../time-units.ts";
 import { AlertRules } from "./alert-rules.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
+import { KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
 import { settingsOf, type MonitorOptions } from "../monitor-options.ts";
 import { HistoryFile, IN_MEMORY } from "../node/history-file.ts";
 import { ClusterState } from "../state/cluster-state.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.test.ts";
+import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { evaluateGroup } from "./evaluate-group.ts";
 

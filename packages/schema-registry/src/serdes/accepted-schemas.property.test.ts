@@ -7,7 +7,7 @@ import { parseJson } from "../formats/exact-json.ts";
 import { InvalidSchemaError } from "../formats/invalid-schema-error.ts";
 import { loadFormat, type SchemaType } from "../formats/parse-schema.ts";
 import { avroFormat } from "./avro/avro-codec.ts";
-import { codecRig } from "./codec-rig.test.ts";
+import { codecRig } from "./codec.fixture.ts";
 import { jsonFormat } from "./json/json-codec.ts";
 
 const RUNS = { numRuns: 300 };

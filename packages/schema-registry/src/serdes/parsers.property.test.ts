@@ -6,7 +6,7 @@ import { toError } from "@naru/runtime";
 import fc from "fast-check";
 import { avroFormat } from "./avro/avro-codec.ts";
 import { decimalBytes, decimalText } from "./avro/decimal.ts";
-import { codecRig, record } from "./codec-rig.test.ts";
+import { codecRig, record } from "./codec.fixture.ts";
 import { readMessageIndexes, readSchemaId, writeSchemaId } from "./wire-format.ts";
 
 const RUNS = { numRuns: 1_000 };

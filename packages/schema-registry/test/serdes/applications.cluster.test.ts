@@ -19,7 +19,7 @@ import {
 } from "@naru/schema-registry/serdes";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { record } from "../../src/serdes/codec-rig.test.ts";
+import { record } from "../../src/serdes/codec.fixture.ts";
 
 const config = { "offsets.topic.num.partitions": 1, "group.initial.rebalance.delay.ms": 0 };
 const broker = await startBroker({ memory: true, config });

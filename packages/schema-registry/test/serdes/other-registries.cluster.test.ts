@@ -8,7 +8,7 @@ import { recordHeaders } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { avro, SchemaRegistryClient } from "@naru/schema-registry/serdes";
 import { sendHttp } from "../../src/node/send-http.ts";
-import { record } from "../../src/serdes/codec-rig.test.ts";
+import { record } from "../../src/serdes/codec.fixture.ts";
 
 const contextOf = (topic: string, isKey = false) => ({ topic, isKey, headers: recordHeaders([]) });
 const one = Buffer.from("000000000102", "hex");

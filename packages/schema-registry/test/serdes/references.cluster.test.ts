@@ -9,7 +9,7 @@ import { SeededRandom } from "@naru/harness/seeded-random";
 import { silentLogger } from "@naru/runtime";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import { avro, jsonSchema, SchemaRegistryClient } from "@naru/schema-registry/serdes";
-import { record } from "../../src/serdes/codec-rig.test.ts";
+import { record } from "../../src/serdes/codec.fixture.ts";
 
 const broker = await startBroker({ memory: true });
 const server = await startSchemaRegistry({

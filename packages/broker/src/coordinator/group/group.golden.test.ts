@@ -10,8 +10,8 @@ import {
 } from "@naru/protocol";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
 import type { TxnOffsetCommitResponseDraft } from "@naru/protocol/messages/txn-offset-commit";
-import { commandIn, testGoldenScripts, type Options } from "../script-rig.golden.test.ts";
-import { errorOf, GroupRig, recordsOf, untagged } from "./group-rig.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../script.golden.fixture.ts";
+import { errorOf, GroupRig, recordsOf, untagged } from "./group.fixture.ts";
 import type { GroupRecord } from "./group-step.ts";
 import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
 import {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
 import fc from "fast-check";
-import { errorOf, GroupRig, untagged } from "./group-rig.test.ts";
+import { errorOf, GroupRig, untagged } from "./group.fixture.ts";
 import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
 import { heartbeat } from "./requests/heartbeat.ts";
 import { leaveGroup } from "./requests/leave-group.ts";

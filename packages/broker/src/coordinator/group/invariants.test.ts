@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import { groupRecord } from "./classic/classic-group-record.ts";
 import { ClassicGroup } from "./classic/classic-group.ts";
 import { groupEpochRecord } from "./consumer/consumer-group-records.ts";
-import { GroupRig } from "./group-rig.test.ts";
+import { GroupRig } from "./group.fixture.ts";
 import type { GroupRecord } from "./group-step.ts";
 
 /** Writes a record as a handler would. The rig throws any error that the shard logs. */

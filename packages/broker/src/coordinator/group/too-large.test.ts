@@ -3,8 +3,8 @@ import { describe, test } from "node:test";
 import { ZERO_UUID, errorByCode } from "@naru/protocol";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
 import type { SyncGroupResponseDraft } from "@naru/protocol/messages/sync-group";
-import { ConsumerClient, type MemberSettings } from "./consumer/consumer-rig.test.ts";
-import { GroupRig, untagged } from "./group-rig.test.ts";
+import { ConsumerClient, type MemberSettings } from "./consumer/consumer.fixture.ts";
+import { GroupRig, untagged } from "./group.fixture.ts";
 import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
 
 // Appending an oversized batch fails and forces the shard to reload all its groups. An oversized

@@ -9,7 +9,7 @@ import {
   type CountStep,
   type Record,
   type Seen,
-} from "./count-rig.test.ts";
+} from "./count.fixture.ts";
 import { Shard } from "./shard.ts";
 
 class Rig {

@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import { RecordBatchBuilder } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
-import { ManualLog, CountMachine, type Record, type Seen } from "./count-rig.test.ts";
+import { ManualLog, CountMachine, type Record, type Seen } from "./count.fixture.ts";
 import { Shards } from "./shards.ts";
 
 /** Creates a coordinator with two partitions. The keys "a" and "b" map to different ones. */

@@ -4,7 +4,7 @@ import { ONE_UUID, batchesIn, readRecords } from "@naru/protocol";
 import { decodeShareRecord } from "@naru/protocol/messages/share-records";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
-import { MemoryLog, untagged } from "../group/group-rig.test.ts";
+import { MemoryLog, untagged } from "../group/group.fixture.ts";
 import { ShareCoordinator } from "./share-coordinator.ts";
 import type { ShareStateUpdate, StateBatch } from "./share-state-persister.ts";
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { endTransactionV2 } from "./end-transaction-v2.ts";
 import { initProducerId } from "./init-producer-id.ts";
 import type { ProducerIdentity } from "./transaction-metadata.ts";
-import { TransactionRig } from "./transaction-rig.test.ts";
+import { TransactionRig } from "./transaction.fixture.ts";
 
 const transactionalId = "t";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { batchesIn } from "@naru/protocol";
 import { initProducerId } from "./init-producer-id.ts";
-import { TransactionRig } from "./transaction-rig.test.ts";
+import { TransactionRig } from "./transaction.fixture.ts";
 
 const KAFKA_BATCH_BYTES = 16_384;
 

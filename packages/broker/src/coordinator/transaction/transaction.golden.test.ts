@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { batchesIn, readRecords, type ErrorName } from "@naru/protocol";
 import type { TransactionLogValue } from "@naru/protocol/messages/transaction-log-record";
 import { decodeTransactionRecord } from "@naru/protocol/messages/transaction-records";
-import { commandIn, testGoldenScripts, type Options } from "../script-rig.golden.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../script.golden.fixture.ts";
 import { addPartitions } from "./add-partitions.ts";
 import { describeTransaction } from "./describe-transaction.ts";
 import { endTransactionV2 } from "./end-transaction-v2.ts";
@@ -10,7 +10,7 @@ import { endTransaction } from "./end-transaction.ts";
 import { initProducerId } from "./init-producer-id.ts";
 import { listTransactions } from "./list-transactions.ts";
 import type { ProducerIdentity } from "./transaction-metadata.ts";
-import { nameOf, partitionNamed, TransactionRig } from "./transaction-rig.test.ts";
+import { nameOf, partitionNamed, TransactionRig } from "./transaction.fixture.ts";
 import { transactionStateById } from "./transaction-state.ts";
 
 // Golden tests of the transactional id `t`. Each block has commands, a "----" line and the expected

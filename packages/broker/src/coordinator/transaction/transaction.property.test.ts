@@ -6,7 +6,7 @@ import { endTransactionV2 } from "./end-transaction-v2.ts";
 import { endTransaction } from "./end-transaction.ts";
 import { initProducerId } from "./init-producer-id.ts";
 import type { ProducerIdentity, TransactionMetadata } from "./transaction-metadata.ts";
-import { partitionNamed, TransactionRig } from "./transaction-rig.test.ts";
+import { partitionNamed, TransactionRig } from "./transaction.fixture.ts";
 import { isPrepared, mayBeEntered } from "./transaction-state.ts";
 
 const ids = ["t", "u"] as const;

@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { RecordBatch } from "@naru/protocol";
 
-import { pairs } from "../cleaner/cleaner-rig.test.ts";
-import { LogRig } from "../log-rig.test.ts";
+import { pairs } from "../cleaner/cleaner.fixture.ts";
+import { LogRig } from "../log.fixture.ts";
 
 const compacted = { cleanupCompact: true } as const;
 const withoutKey = pairs([

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pairs } from "../cleaner/cleaner-rig.test.ts";
-import { LogRig } from "../log-rig.test.ts";
+import { pairs } from "../cleaner/cleaner.fixture.ts";
+import { LogRig } from "../log.fixture.ts";
 
 test("max.decompressed.message.bytes limits each record of a compressed batch", async () => {
   const rig = await LogRig.open({ config: { maxDecompressedMessageBytes: 1_000 } });

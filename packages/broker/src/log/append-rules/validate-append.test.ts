@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { DECOMPRESS_OFF_LOOP_BYTES, RecordBatch, RecordBatchBuilder } from "@naru/protocol";
 
-import { LogRig, batch, marker } from "../log-rig.test.ts";
+import { LogRig, batch, marker } from "../log.fixture.ts";
 import { isSlowToValidate } from "./validate-append.ts";
 
 test("a batch larger than max.message.bytes is rejected, and one of exactly that size is accepted", async () => {

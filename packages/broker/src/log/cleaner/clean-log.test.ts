@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { marker } from "../log-rig.test.ts";
-import { clean, describeLog, openCompacted, pairs, put } from "./cleaner-rig.test.ts";
-import type { Pair } from "./cleaner-rig.test.ts";
+import { marker } from "../log.fixture.ts";
+import { clean, describeLog, openCompacted, pairs, put } from "./cleaner.fixture.ts";
+import type { Pair } from "./cleaner.fixture.ts";
 import { Throttle } from "./throttle.ts";
 
 const fillers: readonly Pair[] = [["z", "last"]];

@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { RecordBatch } from "@naru/protocol";
 
-import { marker } from "../log-rig.test.ts";
-import { clean, openCompacted, pairs, put } from "./cleaner-rig.test.ts";
+import { marker } from "../log.fixture.ts";
+import { clean, openCompacted, pairs, put } from "./cleaner.fixture.ts";
 import { CleanedTransactions } from "./cleaned-transactions.ts";
 
 const aborted = { producerId: 1, firstOffset: 0, lastOffset: 2, lastStableOffset: 3 };

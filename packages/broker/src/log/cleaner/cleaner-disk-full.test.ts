@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { DiskError } from "@naru/runtime";
 
-import { LogRig, marker } from "../log-rig.test.ts";
-import { clean, compacted, latestValues, openCompacted, pairs, put } from "./cleaner-rig.test.ts";
+import { LogRig, marker } from "../log.fixture.ts";
+import { clean, compacted, latestValues, openCompacted, pairs, put } from "./cleaner.fixture.ts";
 
 async function aLog(): Promise<LogRig> {
   const rig = await openCompacted();

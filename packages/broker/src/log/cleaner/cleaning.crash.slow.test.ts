@@ -1,6 +1,6 @@
 import { test } from "node:test";
 
-import { crashAt, runWithoutCrash } from "./cleaning-crash-rig.test.ts";
+import { crashAt, runWithoutCrash } from "./cleaning-crash.fixture.ts";
 
 // The same test as `cleaning.crash.test.ts`, with a crash at every disk call.
 test("a crash at any disk call preserves the latest value of every key", async () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { crashAt, runWithoutCrash } from "./cleaning-crash-rig.test.ts";
+import { crashAt, runWithoutCrash } from "./cleaning-crash.fixture.ts";
 
 // Goal: after a power loss, even in the middle of a pass, every key has its latest value, no
 // aborted record is visible, and no synced record is lost.

@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import fc from "fast-check";
 
-import { LogRig, marker } from "../log-rig.test.ts";
+import { LogRig, marker } from "../log.fixture.ts";
 import {
   clean,
   committedRecords,
@@ -11,8 +11,8 @@ import {
   openCompacted,
   pairs,
   put,
-} from "./cleaner-rig.test.ts";
-import type { Pair, SeenRecord } from "./cleaner-rig.test.ts";
+} from "./cleaner.fixture.ts";
+import type { Pair, SeenRecord } from "./cleaner.fixture.ts";
 
 const keys = fc.integer({ min: 0, max: 5 }).map((number) => `key-${number}`);
 const values = fc.option(fc.nat({ max: 999 }).map(String), { freq: 4 });

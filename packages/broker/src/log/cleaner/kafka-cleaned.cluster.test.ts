@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { nodeRuntime } from "@naru/runtime/node";
 
-import { clean, openCompacted } from "./cleaner-rig.test.ts";
-import { describeBatch, mixedLoad } from "./mixed-load.test.ts";
+import { clean, openCompacted } from "./cleaner.fixture.ts";
+import { describeBatch, mixedLoad } from "./mixed-load.fixture.ts";
 
 const kafkasFile = `${import.meta.dirname}/testdata/kafka-cleaned.txt`;
 

@@ -3,9 +3,9 @@ import { test } from "node:test";
 
 import type { Logger } from "@naru/runtime";
 
-import type { LogRig } from "../log-rig.test.ts";
-import { clean, describeLog, latestValues, openCompacted, pairs, put } from "./cleaner-rig.test.ts";
-import type { Pair } from "./cleaner-rig.test.ts";
+import type { LogRig } from "../log.fixture.ts";
+import { clean, describeLog, latestValues, openCompacted, pairs, put } from "./cleaner.fixture.ts";
+import type { Pair } from "./cleaner.fixture.ts";
 import { LogCleaner } from "./log-cleaner.ts";
 import type { CleanerConfig, NamedLog } from "./log-cleaner.ts";
 

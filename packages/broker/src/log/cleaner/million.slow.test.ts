@@ -3,8 +3,8 @@ import { test } from "node:test";
 
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
-import { clean, latestValues, openCompacted, pairs, put } from "./cleaner-rig.test.ts";
-import type { Pair } from "./cleaner-rig.test.ts";
+import { clean, latestValues, openCompacted, pairs, put } from "./cleaner.fixture.ts";
+import type { Pair } from "./cleaner.fixture.ts";
 
 const RECORDS = 1_000_000;
 const KEYS = 10_000;

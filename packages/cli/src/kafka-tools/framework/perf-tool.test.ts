@@ -2,7 +2,7 @@
 // conformance suite compares their output with that of Kafka's tools.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../../command-rig.test.ts";
+import { CommandRig } from "../../command.fixture.ts";
 
 const THERE = "--bootstrap-server localhost:9092 --topic load";
 

@@ -1,7 +1,7 @@
 // The expected output was captured from Apache Kafka 4.3.1's kafka-console-consumer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 const FORMATTERS = "org.apache.kafka.tools.consumer";

@@ -1,7 +1,7 @@
 // The expected records and output were captured from Apache Kafka 4.3.1's kafka-console-producer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 

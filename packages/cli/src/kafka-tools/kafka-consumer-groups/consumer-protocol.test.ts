@@ -9,7 +9,7 @@ import {
   decodeConsumerGroupHeartbeatResponse,
   encodeConsumerGroupHeartbeatRequest,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { CommandRig } from "../../command-rig.test.ts";
+import { CommandRig } from "../../command.fixture.ts";
 
 const heartbeat = {
   api: apis.ConsumerGroupHeartbeat,

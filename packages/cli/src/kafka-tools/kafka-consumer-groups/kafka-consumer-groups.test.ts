@@ -2,7 +2,7 @@
 // Method: compare with output captured from the real tool for the same flags.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig, type CommandResult } from "../../command-rig.test.ts";
+import { CommandRig, type CommandResult } from "../../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 

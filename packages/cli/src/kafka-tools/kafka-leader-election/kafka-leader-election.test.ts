@@ -1,7 +1,7 @@
 // The expected output was captured from Apache Kafka 4.3.1's kafka-leader-election.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../../command-rig.test.ts";
+import { CommandRig } from "../../command.fixture.ts";
 
 const PREFERRED = "--election-type preferred";
 const UNKNOWN =

@@ -1,7 +1,7 @@
 // The side-by-side conformance suite compares all messages with Kafka's tool on a Kafka controller.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../../command-rig.test.ts";
+import { CommandRig } from "../../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 const PLAN = "--reassignment-json-file plan.json";

@@ -1,7 +1,7 @@
 // The expected output was captured from Apache Kafka 4.3.1's kafka-transactions.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CommandRig } from "../../command-rig.test.ts";
+import { CommandRig } from "../../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 const PRODUCERS =

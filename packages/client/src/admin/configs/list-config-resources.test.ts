@@ -5,7 +5,7 @@ import {
   decodeListConfigResourcesRequest,
   encodeListConfigResourcesResponse,
 } from "@naru/protocol/messages/list-config-resources";
-import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../../scripted-broker.fixture.ts";
 import { listConfigResources } from "./list-config-resources.ts";
 
 // Version 0 of the request has no resource types. Kafka before 4.1 lists only client metrics.

@@ -10,7 +10,7 @@ import {
   encodeOffsetCommitResponse,
   type OffsetCommitRequest,
 } from "@naru/protocol/messages/offset-commit";
-import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../../scripted-broker.fixture.ts";
 import { Admin } from "../admin.ts";
 
 const offsets = [{ topic: "t", partition: 0, offset: 7, metadata: "note" }];

@@ -5,7 +5,7 @@ import {
   decodeListOffsetsRequest,
   encodeListOffsetsResponse,
 } from "@naru/protocol/messages/list-offsets";
-import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../../scripted-broker.fixture.ts";
 import { Admin } from "../admin.ts";
 
 test("one call can list both the earliest and the latest offset of a partition", async () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ScriptedCluster } from "../../scripted-broker.test.ts";
+import { ScriptedCluster } from "../../scripted-broker.fixture.ts";
 import { Admin } from "../admin.ts";
 
 test("an empty or undefined password is rejected", async () => {

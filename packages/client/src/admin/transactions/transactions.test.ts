@@ -8,7 +8,7 @@ import * as coordinators from "@naru/protocol/messages/find-coordinator";
 import * as producerIds from "@naru/protocol/messages/init-producer-id";
 import * as listing from "@naru/protocol/messages/list-transactions";
 import * as markers from "@naru/protocol/messages/write-txn-markers";
-import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../../scripted-broker.fixture.ts";
 import { ToolAdmin as Admin } from "../tool-admin.ts";
 
 const NO_ERROR = codeOf("NONE");

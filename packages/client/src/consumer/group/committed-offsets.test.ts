@@ -9,7 +9,7 @@ import {
   decodeOffsetFetchRequest,
   encodeOffsetFetchResponse,
 } from "@naru/protocol/messages/offset-fetch";
-import { script, ScriptedCluster } from "../../scripted-broker.test.ts";
+import { script, ScriptedCluster } from "../../scripted-broker.fixture.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import { fetchCommitted } from "./committed-offsets.ts";
 

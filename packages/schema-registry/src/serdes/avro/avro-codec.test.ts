@@ -1,7 +1,7 @@
 /* oxlint-disable no-restricted-globals -- dates are test data */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { codecRig, record, type CodecRig } from "../codec-rig.test.ts";
+import { codecRig, record, type CodecRig } from "../codec.fixture.ts";
 import type { SchemaInput } from "../serde-options.ts";
 import { avroFormat } from "./avro-codec.ts";
 

@@ -2,7 +2,7 @@
 /* oxlint-disable no-restricted-globals -- dates are test data */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { codecRig, record } from "../codec-rig.test.ts";
+import { codecRig, record } from "../codec.fixture.ts";
 import { avroFormat } from "./avro-codec.ts";
 
 const event = (name: string, ...aliases: string[]) => ({ ...record(name, { id: "int" }), aliases });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { z } from "zod";
 import { z as zod3 } from "zod/v3";
-import { codecRig } from "../codec-rig.test.ts";
+import { codecRig } from "../codec.fixture.ts";
 import { jsonFormat } from "./json-codec.ts";
 
 const order = {

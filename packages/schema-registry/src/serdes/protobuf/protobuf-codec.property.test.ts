@@ -4,7 +4,7 @@ import { toError } from "@naru/runtime";
 import fc from "fast-check";
 import { InvalidSchemaError } from "../../formats/invalid-schema-error.ts";
 import { ProtobufSchema } from "../../formats/protobuf/protobuf-schema.ts";
-import { codecRig } from "../codec-rig.test.ts";
+import { codecRig } from "../codec.fixture.ts";
 import { protobufFormat } from "./protobuf-codec.ts";
 
 /** The parser names the root file `default`. */

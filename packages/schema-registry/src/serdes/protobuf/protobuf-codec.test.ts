@@ -1,7 +1,7 @@
 /* oxlint-disable no-restricted-globals -- dates are test data */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { codecRig, type CodecRig } from "../codec-rig.test.ts";
+import { codecRig, type CodecRig } from "../codec.fixture.ts";
 import type { SchemaOptions } from "../serde-options.ts";
 import { generatedSchema } from "./generated-schema.ts";
 import { ProtoFile } from "./proto-file.ts";

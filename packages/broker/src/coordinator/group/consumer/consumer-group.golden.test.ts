@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { errorByCode } from "@naru/protocol";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { commandIn, testGoldenScripts, type Options } from "../../script-rig.golden.test.ts";
-import { batchText, groupText, parsePartitions } from "../conversion/conversion-rig.test.ts";
-import { GroupRig, errorOf, untagged } from "../group-rig.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../../script.golden.fixture.ts";
+import { batchText, groupText, parsePartitions } from "../conversion/conversion.fixture.ts";
+import { GroupRig, errorOf, untagged } from "../group.fixture.ts";
 import { deleteOffsets, failedOffsetDelete } from "../offsets/delete-offsets.ts";
 import { fetchError, fetchOffsets } from "../offsets/fetch-offsets.ts";
 import { deleteGroup } from "../requests/delete-group.ts";
 import { describeGroup } from "../requests/describe-groups.ts";
 import { listGroups } from "../requests/list-groups.ts";
-import { ConsumerClient, GROUP, type MemberSettings } from "./consumer-rig.test.ts";
+import { ConsumerClient, GROUP, type MemberSettings } from "./consumer.fixture.ts";
 import { describeConsumerGroup } from "./describe-consumer-group.ts";
 import { topicsChanged } from "./group-epoch.ts";
 

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
 import fc from "fast-check";
-import { GroupRig, errorOf } from "../group-rig.test.ts";
+import { GroupRig, errorOf } from "../group.fixture.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
 import type { ConsumerMember } from "./consumer-member.ts";
-import { ConsumerClient, GROUP, type Reported, type MemberSettings } from "./consumer-rig.test.ts";
+import { ConsumerClient, GROUP, type Reported, type MemberSettings } from "./consumer.fixture.ts";
 import { topicsChanged } from "./group-epoch.ts";
 
 const names = ["a", "b", "c", "d"] as const;

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import type { LeaveGroupResponseDraft } from "@naru/protocol/messages/leave-group";
-import { GroupRig, errorOf } from "../group-rig.test.ts";
+import { GroupRig, errorOf } from "../group.fixture.ts";
 import { leaveGroup } from "../requests/leave-group.ts";
 import type { ConsumerGroup } from "./consumer-group.ts";
-import { ConsumerClient, GROUP } from "./consumer-rig.test.ts";
+import { ConsumerClient, GROUP } from "./consumer.fixture.ts";
 
 function groupOf(rig: GroupRig): ConsumerGroup {
   const group = rig.state.groups.get(GROUP);

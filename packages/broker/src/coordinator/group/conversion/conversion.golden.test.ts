@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { codeOf } from "@naru/protocol";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { commandIn, testGoldenScripts, type Options } from "../../script-rig.golden.test.ts";
+import { commandIn, testGoldenScripts, type Options } from "../../script.golden.fixture.ts";
 import { failedJoin } from "../classic/rebalance.ts";
 import { failedSync } from "../classic/sync-classic-group.ts";
-import { GroupRig, errorOf, untagged } from "../group-rig.test.ts";
+import { GroupRig, errorOf, untagged } from "../group.fixture.ts";
 import { consumerGroupHeartbeat, failedHeartbeat } from "../requests/consumer-group-heartbeat.ts";
 import { heartbeat } from "../requests/heartbeat.ts";
 import { joinGroup } from "../requests/join-group.ts";
@@ -17,7 +17,7 @@ import {
   groupText,
   parsePartitions,
   subscriptionBytes,
-} from "./conversion-rig.test.ts";
+} from "./conversion.fixture.ts";
 
 // Golden tests of a group `g` with members of both protocols. Each block has commands, a "----"
 // line and the expected output. Classic members use the commands join, sync, heartbeat and leave.

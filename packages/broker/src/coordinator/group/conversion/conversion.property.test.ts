@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { ConsumerClient, GROUP } from "../consumer/consumer-rig.test.ts";
-import { GroupRig, errorOf } from "../group-rig.test.ts";
-import { ClassicClient } from "./classic-client.test.ts";
+import { ConsumerClient, GROUP } from "../consumer/consumer.fixture.ts";
+import { GroupRig, errorOf } from "../group.fixture.ts";
+import { ClassicClient } from "./classic-client.fixture.ts";
 
 const TOPIC = "orders";
 const PARTITIONS = 4;

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JoinGroupResponseDraft } from "@naru/protocol/messages/join-group";
 import { failedJoin } from "../classic/rebalance.ts";
-import { ConsumerClient, GROUP } from "../consumer/consumer-rig.test.ts";
-import { GroupRig, errorOf, untagged } from "../group-rig.test.ts";
+import { ConsumerClient, GROUP } from "../consumer/consumer.fixture.ts";
+import { GroupRig, errorOf, untagged } from "../group.fixture.ts";
 import { joinGroup } from "../requests/join-group.ts";
-import { groupText, subscriptionBytes } from "./conversion-rig.test.ts";
+import { groupText, subscriptionBytes } from "./conversion.fixture.ts";
 
 type Protocols = Readonly<Record<string, Uint8Array>>;
 

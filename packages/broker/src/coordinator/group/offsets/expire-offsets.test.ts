@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ZERO_UUID } from "@naru/protocol";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
-import { GroupRig, untagged } from "../group-rig.test.ts";
+import { GroupRig, untagged } from "../group.fixture.ts";
 import { commitOffsets, failedCommit } from "./commit-offsets.ts";
 import { deleteOffsetsOfTopics } from "./delete-offsets.ts";
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { codeOf, ZERO_UUID } from "@naru/protocol";
 import fc from "fast-check";
-import { GroupRig, untagged } from "../group-rig.test.ts";
+import { GroupRig, untagged } from "../group.fixture.ts";
 import {
   commitTransactionalOffsets,
   failedTxnOffsetCommit,

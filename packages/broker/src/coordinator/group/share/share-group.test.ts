@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ShareGroupHeartbeatResponseDraft as Response } from "@naru/protocol/messages/share-group-heartbeat";
-import { GroupRig, errorOf, untagged } from "../group-rig.test.ts";
+import { GroupRig, errorOf, untagged } from "../group.fixture.ts";
 import { failedHeartbeat } from "../requests/consumer-group-heartbeat.ts";
 import { completeOperation } from "./complete-operation.ts";
 import { shareGroupHeartbeat } from "./share-heartbeat.ts";

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
 import { deferred } from "@naru/runtime";
-import { startMember } from "../scripted-coordinator.test.ts";
+import { startMember } from "../scripted-coordinator.fixture.ts";
 
 test("a member rejoins with its assigned member id, and sends LeaveGroup when it leaves", async () => {
   const { brokers, coordinator, owner, member } = await startMember();

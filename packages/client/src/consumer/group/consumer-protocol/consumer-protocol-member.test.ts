@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis } from "@naru/protocol";
-import { startMember } from "../scripted-coordinator.test.ts";
+import { startMember } from "../scripted-coordinator.fixture.ts";
 
 const consumer = { groupProtocol: "consumer" } as const;
 

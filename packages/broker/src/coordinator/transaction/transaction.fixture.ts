@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import type { ErrorName } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
-import { MemoryLog } from "../group/group-rig.test.ts";
+import { MemoryLog } from "../group/group.fixture.ts";
 import type { EndMarker } from "../runtime/coordinator-log.ts";
 import { LogReplay } from "../runtime/log-replay.ts";
 import type { ReplyTo } from "../runtime/step.ts";

@@ -7,7 +7,7 @@ import type { ControllerChannel } from "../controller/controller-channel.ts";
 import {
   scriptedController,
   type ScriptedResponses,
-} from "../controller/scripted-controller.test.ts";
+} from "../controller/scripted-controller.fixture.ts";
 import type { BrokerImage } from "../metadata/brokers-image.ts";
 import { resolveBrokerConfig } from "../config/broker-config.ts";
 import { emptyLayers } from "../config/config-layers.ts";

@@ -6,10 +6,10 @@ import { SimulatedRandom } from "@naru/runtime/simulated";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 
 import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../checkpoint-file.ts";
-import { newDisk, untilCrash } from "../crash-rig.test.ts";
-import { LogRig, marker } from "../log-rig.test.ts";
-import { clean, committedRecords, compacted, pairs, put } from "./cleaner-rig.test.ts";
-import type { Pair, SeenRecord } from "./cleaner-rig.test.ts";
+import { newDisk, untilCrash } from "../crash.fixture.ts";
+import { LogRig, marker } from "../log.fixture.ts";
+import { clean, committedRecords, compacted, pairs, put } from "./cleaner.fixture.ts";
+import type { Pair, SeenRecord } from "./cleaner.fixture.ts";
 
 const RECOVERY_POINTS = "/data/recovery-point-offset-checkpoint";
 const CLEANED_OFFSETS = "/data/cleaner-offset-checkpoint";

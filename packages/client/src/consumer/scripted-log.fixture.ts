@@ -9,7 +9,7 @@ import {
   decodeListOffsetsRequest,
   encodeListOffsetsResponse,
 } from "@naru/protocol/messages/list-offsets";
-import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.test.ts";
+import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
 import { Consumer } from "./consumer.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
 

@@ -10,10 +10,10 @@ import {
   type FetchResponsePartitionData as PartitionResponse,
 } from "@naru/protocol/messages/fetch";
 import { SimulatedRandom } from "@naru/runtime/simulated";
-import { topicId } from "./api-rig.test.ts";
+import { topicId } from "./api.fixture.ts";
 import { FetchSessionCache } from "./fetch-session-cache.ts";
 import { fetchApi } from "./fetch.ts";
-import { watchedContext, type RecordRig } from "./record-rig.test.ts";
+import { watchedContext, type RecordRig } from "./record.fixture.ts";
 
 export const NEWEST_WITH_NAMES = 12;
 export const NEWEST = 18;

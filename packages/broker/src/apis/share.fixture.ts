@@ -25,9 +25,9 @@ import type { AcknowledgementBatch } from "../share-partition/acknowledgements.t
 import type { DeadLetterFailure } from "../share-partition/dead-letters/dead-letter-topics.ts";
 import { DeadLetterWriter } from "../share-partition/dead-letters/dead-letter-writer.ts";
 import { SharePartitions } from "../share-partition/share-partitions.ts";
-import { call, testContext, topicId } from "./api-rig.test.ts";
+import { call, testContext, topicId } from "./api.fixture.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
-import { recordRig, type RecordRig } from "./record-rig.test.ts";
+import { recordRig, type RecordRig } from "./record.fixture.ts";
 import { shareAcknowledgeApi } from "./share-acknowledge.ts";
 import { shareFetchApi } from "./share-fetch.ts";
 import type { ShareBroker } from "./share-request.ts";

@@ -10,7 +10,7 @@ import {
   simulatedRuntime,
   type DiskCall,
 } from "@naru/runtime/simulated";
-import { pairs } from "../src/log/cleaner/cleaner-rig.test.ts";
+import { pairs } from "../src/log/cleaner/cleaner.fixture.ts";
 import { Throttle } from "../src/log/cleaner/throttle.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
 import { HotTail, WriteTurn, defaultLogConfig, type Log, type LogConfig } from "../src/log/log.ts";

@@ -6,7 +6,7 @@ import { RecordBatch, batchesIn } from "@naru/protocol";
 import { CrashError, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 
 import { readOffsetCheckpoint, replaceFile, writeOffsetCheckpoint } from "./checkpoint-file.ts";
-import { LogRig, batch, marker } from "./log-rig.test.ts";
+import { LogRig, batch, marker } from "./log.fixture.ts";
 import { ProducerState } from "./producer-state.ts";
 
 const RECOVERY_POINTS = "/data/recovery-point-offset-checkpoint";

@@ -21,7 +21,7 @@ import type { Group } from "./group.ts";
 import { joinGroup } from "./requests/join-group.ts";
 import { syncGroup } from "./requests/sync-group.ts";
 import type { StateOperation } from "./share/operation-effect.ts";
-import { TopicsRig } from "./topics-rig.test.ts";
+import { TopicsRig } from "./topics.fixture.ts";
 
 type Request<Response> = ShardRequest<
   GroupShardState,

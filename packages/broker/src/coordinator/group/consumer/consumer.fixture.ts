@@ -6,7 +6,7 @@ import type {
   OffsetCommitRequest,
   OffsetCommitResponseDraft,
 } from "@naru/protocol/messages/offset-commit";
-import { GroupRig, untagged } from "../group-rig.test.ts";
+import { GroupRig, untagged } from "../group.fixture.ts";
 import { commitOffsets, failedCommit } from "../offsets/commit-offsets.ts";
 import { consumerGroupHeartbeat, failedHeartbeat } from "../requests/consumer-group-heartbeat.ts";
 import { checkHeartbeat } from "./check-heartbeat.ts";

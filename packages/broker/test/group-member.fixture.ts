@@ -8,7 +8,7 @@ import {
   SESSION_MS,
   type GroupWorld,
   type Owner,
-} from "./group-world-rig.test.ts";
+} from "./group-world.fixture.ts";
 import type { TestClient } from "./test-client.ts";
 
 const REST_MS_MAX = 25_000;

@@ -2,7 +2,7 @@
 import type { ErrorName } from "@naru/protocol";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import type { LogConfig } from "../log/log.ts";
-import { LogRig, TOPIC_ID } from "../log/log-rig.test.ts";
+import { LogRig, TOPIC_ID } from "../log/log.fixture.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import { Partition, type AcksAllFlush } from "./partition.ts";
 

@@ -8,7 +8,7 @@ import type { ConsumerGroupMemberMetadataValueDraft } from "@naru/protocol/messa
 import type { GroupMetadataValueDraft } from "@naru/protocol/messages/group-metadata-record";
 import { encodeConsumerProtocolSubscription } from "@naru/protocol/messages/consumer-protocol-subscription";
 import type { PartitionsByTopic } from "../consumer/assignor.ts";
-import { recordsOf } from "../group-rig.test.ts";
+import { recordsOf } from "../group.fixture.ts";
 import type { GroupRecord } from "../group-step.ts";
 import type { Group } from "../group.ts";
 

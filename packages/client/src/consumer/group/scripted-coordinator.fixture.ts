@@ -34,7 +34,7 @@ import {
 } from "@naru/protocol/messages/sync-group";
 import assert from "node:assert/strict";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { script, ScriptedCluster, TOPIC_ID } from "../../scripted-broker.test.ts";
+import { script, ScriptedCluster, TOPIC_ID } from "../../scripted-broker.fixture.ts";
 import { consumerSettings, type ConsumerKeys } from "../consumer-settings.ts";
 import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupMember, PartitionOwner } from "./group-member.ts";

@@ -12,8 +12,8 @@ import {
 } from "@naru/protocol/messages/consumer-protocol-assignment";
 import { encodeConsumerProtocolSubscription } from "@naru/protocol/messages/consumer-protocol-subscription";
 import { groupCodecs } from "./group-client.ts";
-import { RetriableError, GroupMember } from "./group-member-rig.test.ts";
-import { GROUP, SESSION_MS, type GroupWorld } from "./group-world-rig.test.ts";
+import { RetriableError, GroupMember } from "./group-member.fixture.ts";
+import { GROUP, SESSION_MS, type GroupWorld } from "./group-world.fixture.ts";
 import type { TestClient } from "./test-client.ts";
 
 const heartbeat = {

@@ -3,12 +3,12 @@ import { decodeConsumerProtocolAssignment } from "@naru/protocol/messages/consum
 import type { JoinGroupResponseDraft } from "@naru/protocol/messages/join-group";
 import { failedJoin } from "../classic/rebalance.ts";
 import { failedSync } from "../classic/sync-classic-group.ts";
-import { errorOf, untagged, type GroupRig } from "../group-rig.test.ts";
+import { errorOf, untagged, type GroupRig } from "../group.fixture.ts";
 import { heartbeat } from "../requests/heartbeat.ts";
 import { joinGroup } from "../requests/join-group.ts";
 import { leaveGroup } from "../requests/leave-group.ts";
 import { syncGroup } from "../requests/sync-group.ts";
-import { assignmentBytes, subscriptionBytes } from "./conversion-rig.test.ts";
+import { assignmentBytes, subscriptionBytes } from "./conversion.fixture.ts";
 
 const TOPIC = "orders";
 

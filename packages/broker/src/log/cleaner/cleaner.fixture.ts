@@ -3,8 +3,8 @@
 import { RecordBatchBuilder, readRecords } from "@naru/protocol";
 import type { BatchOptions, RecordBatch } from "@naru/protocol";
 
-import { LogRig } from "../log-rig.test.ts";
-import type { RigOptions } from "../log-rig.test.ts";
+import { LogRig } from "../log.fixture.ts";
+import type { RigOptions } from "../log.fixture.ts";
 import type { CleaningReport } from "./cleaning-report.ts";
 import { Throttle } from "./throttle.ts";
 

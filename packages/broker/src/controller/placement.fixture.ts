@@ -1,4 +1,4 @@
-import { ControllerRig } from "./controller-rig.test.ts";
+import { ControllerRig } from "./controller.fixture.ts";
 import { createTopics } from "./create-topics.ts";
 
 /** Creates brokers 1, 2 and 3, and a topic `orders` with one partition on the given replicas. */

@@ -4,7 +4,7 @@ import { RecordBatchBuilder, buildEndTransactionBatch, readRecords } from "@naru
 import type { RecordBatch, RecordToWrite } from "@naru/protocol";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 
-import { START_MS } from "./cleaner-rig.test.ts";
+import { START_MS } from "./cleaner.fixture.ts";
 
 const BATCHES = 400;
 const KEYS = 60;

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { Random } from "@naru/runtime";
 import { Producer } from "./producer.ts";
-import { startLeaders, type Fault } from "./scripted-leaders.test.ts";
+import { startLeaders, type Fault } from "./scripted-leaders.fixture.ts";
 
 const passing: readonly Fault[] = [
   "NONE",

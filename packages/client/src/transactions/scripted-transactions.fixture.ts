@@ -21,8 +21,8 @@ import {
   decodeTxnOffsetCommitRequest,
   encodeTxnOffsetCommitResponse,
 } from "@naru/protocol/messages/txn-offset-commit";
-import { startLeaders, type ScriptedLeaders } from "../producer/scripted-leaders.test.ts";
-import { script, type ScriptedCluster } from "../scripted-broker.test.ts";
+import { startLeaders, type ScriptedLeaders } from "../producer/scripted-leaders.fixture.ts";
+import { script, type ScriptedCluster } from "../scripted-broker.fixture.ts";
 
 /** The fault to inject. "hang-up" disconnects before the request is applied, and "lost" after. */
 type Fault = ErrorName | "hang-up" | "lost" | "silent";

@@ -7,7 +7,7 @@ import {
   type ProduceRequest,
   type ProduceResponseDraft,
 } from "@naru/protocol/messages/produce";
-import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.test.ts";
+import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
 
 export interface Arrived {
   readonly partition: number;

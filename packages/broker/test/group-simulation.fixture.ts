@@ -7,9 +7,9 @@ import {
   encodeCreatePartitionsRequest,
 } from "@naru/protocol/messages/create-partitions";
 import type { SimulatedRandom } from "@naru/runtime/simulated";
-import { ClassicMember, ConsumerMember } from "./group-members-rig.test.ts";
-import type { GroupMember } from "./group-member-rig.test.ts";
-import { GroupWorld } from "./group-world-rig.test.ts";
+import { ClassicMember, ConsumerMember } from "./group-members.fixture.ts";
+import type { GroupMember } from "./group-member.fixture.ts";
+import { GroupWorld } from "./group-world.fixture.ts";
 import { batchOf, codecs, type TestClient } from "./test-client.ts";
 
 const STEPS = 40;

@@ -5,10 +5,10 @@ import { silentLogger } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import type { WrittenPartitions } from "../coordinator/transaction/add-partitions.ts";
 import type { TransactionCoordinator } from "../coordinator/transaction/transaction-coordinator.ts";
-import { LogRig } from "../log/log-rig.test.ts";
+import { LogRig } from "../log/log.fixture.ts";
 import type { LogConfig } from "../log/log.ts";
 import { emptyImage, type MetadataImage } from "../metadata/metadata-image.ts";
-import { image as partitionImage } from "../partition/partition-rig.test.ts";
+import { image as partitionImage } from "../partition/partition.fixture.ts";
 import { Partition } from "../partition/partition.ts";
 import { Replicas } from "../partition/replicas.ts";
 import {
@@ -18,7 +18,7 @@ import {
   withBroker,
   withTopic,
   type ClientCodec,
-} from "./api-rig.test.ts";
+} from "./api.fixture.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { RootLogger } from "./root-logger.ts";
