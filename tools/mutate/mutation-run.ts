@@ -1,0 +1,97 @@
+import * as path from "node:path";
+import type { Mutant } from "./mutant.ts";
+import { runTests } from "./run-tests.ts";
+import { type Instrumented, instrument } from "./stryker.ts";
+import type { TestRun } from "./test-process.ts";
+
+/** `unreached` means that no test executes the mutated code. It counts as a survivor. */
+export type Verdict = "killed" | "timeout" | "survived" | "unreached";
+
+export interface Outcome {
+  readonly verdict: Verdict;
+  /** The failure that killed the mutant. */
+  readonly reason?: string;
+}
+
+const BASELINE_STALL_MS = 180_000;
+// A timeout counts as a kill, so the limit is generous: a busy machine must not raise the score.
+const STALL_FACTOR = 5;
+const STALL_MARGIN_MS = 20_000;
+/** Most mutants fail in the first few files, so these run without loading the others. */
+const FIRST_FILES = 3;
+
+/** Runs each mutant against the tests that reach it. */
+export class MutationRun {
+  readonly #code: Instrumented;
+  readonly #tests: readonly TestRun[];
+  readonly #reachedOutsideTests: ReadonlySet<string>;
+
+  private constructor(code: Instrumented, tests: TestRun[], reachedOutsideTests: string[]) {
+    this.#code = code;
+    this.#tests = tests;
+    this.#reachedOutsideTests = new Set(reachedOutsideTests);
+  }
+
+  /** Runs the tests without a mutant to measure coverage. Throws if one fails. */
+  static async start(
+    mutants: readonly Mutant[],
+    testFiles: readonly string[],
+    jobs: number,
+  ): Promise<MutationRun> {
+    const code = await instrument(mutants);
+    const shards = Map.groupBy(testFiles, (_, index) => index % jobs).values();
+    const results = await Promise.all(
+      shards.map((files) =>
+        runTests({ sources: code.sources, files }, { stallMs: BASELINE_STALL_MS }),
+      ),
+    );
+    const passed = results.map((result) => {
+      if (result.status === "passed") return result;
+      const reason = result.status === "failed" ? result.reason : "a test timed out";
+      throw new Error(`the tests fail without a mutant: ${reason}`);
+    });
+    return new MutationRun(
+      code,
+      passed.flatMap(({ tests }) => tests),
+      passed.flatMap(({ reachedOutsideTests }) => reachedOutsideTests),
+    );
+  }
+
+  async test(mutant: Mutant): Promise<Outcome> {
+    const id = this.#code.switches.get(mutant.id)!;
+    // Code that runs while a module loads can affect any test.
+    const tests = this.#reachedOutsideTests.has(id)
+      ? this.#tests
+      : this.#tests.filter(({ reached }) => reached.includes(id));
+    if (tests.length === 0) return { verdict: "unreached" };
+
+    const files = likeliestFirst(tests, mutant);
+    for (const batch of [files.slice(0, FIRST_FILES), files.slice(FIRST_FILES)]) {
+      if (batch.length === 0) continue;
+      const selected = tests.filter(({ file }) => batch.includes(file));
+      const slowestMs = Math.max(...selected.map(({ ms }) => ms));
+      const result = await runTests(
+        { sources: this.#code.sources, files: batch, mutant: id },
+        {
+          names: selected.map(({ name }) => name),
+          stallMs: STALL_FACTOR * slowestMs + STALL_MARGIN_MS,
+        },
+      );
+      if (result.status === "failed") return { verdict: "killed", reason: result.reason };
+      if (result.status === "timeout") return { verdict: "timeout" };
+    }
+    return { verdict: "survived" };
+  }
+}
+
+/** Orders test files: the mutated module's own tests, and then the quickest. */
+function likeliestFirst(tests: readonly TestRun[], mutant: Mutant): string[] {
+  const ownPrefix = path.resolve(mutant.file.replace(/ts$/, ""));
+  return [...Map.groupBy(tests, ({ file }) => file)]
+    .map(([file, own]) => ({
+      file,
+      cost: file.startsWith(ownPrefix) ? 0 : own.reduce((sum, { ms }) => sum + ms, 0) / own.length,
+    }))
+    .sort((left, right) => left.cost - right.cost)
+    .map(({ file }) => file);
+}
