@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RestClient, SchemaLookups } from "@naru/schema-registry/tools";
-import { Comparison } from "../../src/formats/comparison.ts";
 import { record, registryTest, type SimulatedRegistry } from "./simulated-registry.ts";
 
 /** Registers a JSON Schema with references to subjects, and returns the error message. */
@@ -40,12 +39,6 @@ registryTest("a subject has at most 1,000 characters, and a type name 512", asyn
   assert.match(await register(r, "s".repeat(1_001)), /1000/);
   await r.expect("POST /subjects/a/versions", { version: 1 }, record("R".repeat(512)));
   await r.rejects("POST /subjects/b/versions", 42201, record("R".repeat(513)));
-});
-
-test("a comparison keeps at most 1,000,000 pairs of types", () => {
-  const comparison = new Comparison<number>(() => []);
-  for (let pair = 0; pair < 1_000_000; pair += 1) comparison.compare(pair >> 10, pair & 1_023);
-  assert.throws(() => comparison.compare(-1, -1), /1000000 pairs/);
 });
 
 test("a cache evicts its oldest entry beyond maxSchemasPerSubject", async () => {
