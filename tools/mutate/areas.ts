@@ -39,6 +39,6 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
   compatibility: [
     "packages/schema-registry/src/formats/*/*-compatibility.ts",
     "packages/schema-registry/src/formats/json-schema/{value,structure}-rules.ts",
-    "packages/schema-registry/src/formats/comparison.ts",
+    "packages/schema-registry/src/formats/{comparison,json-schema/evaluated-members}.ts",
   ],
 };

@@ -1,11 +1,13 @@
 // Decides whether a reader schema accepts every document that a writer schema accepts.
 //
 // A schema is split into a conjunction of its own constraints, its $ref and its combinators. The
-// parts are compared keyword by keyword, so an equivalent rewrite can fail. Three changes are
+// parts are compared keyword by keyword, so an equivalent rewrite can fail. Four changes are
 // accepted although they can reject old documents: a new required property that has a default, a
-// new or wider oneOf branch that overlaps another, and a property pattern that overlaps another.
+// new or wider oneOf branch that overlaps another, a property pattern that overlaps another, and
+// moving a declaration between conditional branches under an `unevaluated` keyword.
 import { Comparison, problem, type Problems } from "../comparison.ts";
 import type { Json, JsonObject } from "../exact-json.ts";
+import { withEvaluatedMembers } from "./evaluated-members.ts";
 import { constraintKeywords } from "./keywords.ts";
 import { arrayProblems, conditionProblems, objectProblems } from "./structure-rules.ts";
 import { typeProblems, typesOf, valueProblems } from "./value-rules.ts";
@@ -60,7 +62,7 @@ export class JsonCompatibility {
       .map((kind) => combine(kind, schema.get(kind) as Json[]));
     if (this.#targets.has(schema)) parts.push(combine("allOf", [this.#targets.get(schema)!]));
     if ([...schema.keys()].some((key) => Object.hasOwn(constraintKeywords, key)))
-      parts.unshift({ kind: "plain", schema });
+      parts.unshift({ kind: "plain", schema: withEvaluatedMembers(schema, this.#targets) });
     return parts.length > 1 ? { kind: "allOf", parts: () => parts } : (parts[0] ?? ANYTHING);
   }
 

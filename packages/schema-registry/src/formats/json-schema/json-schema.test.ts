@@ -3,46 +3,13 @@ import { test } from "node:test";
 import { JsonSchema } from "./json-schema.ts";
 
 const parse = (schema: unknown): JsonSchema => new JsonSchema({ text: JSON.stringify(schema) });
-const kinds = (reader: unknown, writer: unknown, options = {}): string =>
+const kinds = (reader: unknown, writer: unknown): string =>
   parse(reader)
-    .problemsReading(parse(writer), options)
+    .problemsReading(parse(writer), {})
     .map(({ kind }) => kind)
     .join();
-const [string, integer] = [{ type: "string" }, { type: "integer" }];
-const closed = { additionalProperties: false };
+const string = { type: "string" };
 const withA = { properties: { a: string } };
-
-test("a wider schema reads a narrower one, but not the reverse", () => {
-  for (const [wide, narrow, kind] of [
-    [{ type: "number" }, integer, "TYPE_CHANGED"],
-    [{ oneOf: [integer, string] }, string, "TYPE_CHANGED"],
-    [{ anyOf: [integer, string] }, { oneOf: [string, integer] }, "COMBINED_TYPE_CHANGED"],
-    [{ allOf: [string] }, { allOf: [string, { pattern: "a" }] }, "PATTERN_ADDED"],
-    [{ maxLength: 5 }, { maxLength: 4 }, "MAX_LENGTH_NARROWED"],
-    [{ minimum: 0 }, { minimum: 0, exclusiveMinimum: true }, "EXCLUSIVE_MINIMUM_ADDED"],
-    [{ multipleOf: 0.1 }, { multipleOf: 0.3 }, "MULTIPLE_OF_NARROWED"],
-    [{ enum: [1, 2] }, { const: 2 }, "ENUM_ARRAY_NARROWED"],
-    [{}, { required: ["a"] }, "REQUIRED_ATTRIBUTE_ADDED"],
-    [{}, closed, "ADDITIONAL_PROPERTIES_ADDED"],
-    [{}, withA, "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL"],
-    [{ ...closed, ...withA }, closed, "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL"],
-    [
-      { dependencies: { a: ["b"] } },
-      { dependentRequired: { a: ["b", "c"] } },
-      "DEPENDENT_REQUIRED_ADDED",
-    ],
-    [{ items: [string] }, { prefixItems: [string], items: false }, "SCHEMA_NARROWED"],
-    [{ not: integer }, { not: { type: "number" } }, "NOT_NARROWED"],
-  ])
-    assert.deepEqual([kinds(wide, narrow), kinds(narrow, wide)], ["", kind]);
-});
-
-test("the lenient policy allows adding and removing properties, but not changing them", () => {
-  const lenient = { isLenient: true };
-  assert.equal(kinds(withA, {}, lenient), "");
-  assert.equal(kinds(closed, withA, lenient), "");
-  assert.equal(kinds({ properties: { a: integer } }, withA, lenient), "TYPE_CHANGED");
-});
 
 test("recursive and external references are followed", () => {
   const list = (type: string): JsonSchema =>

@@ -178,7 +178,8 @@ function restOf(schema: JsonObject): Json {
   return rest instanceof Map && rest.size === 0 ? true : rest;
 }
 
-function itemsOf(schema: JsonObject): { tuple: Json[]; rest: Json } {
+/** Returns the schemas of an array's items, from the keywords of any draft. */
+export function itemsOf(schema: JsonObject): { tuple: Json[]; rest: Json } {
   const items = schema.get("items");
   const unevaluated = schema.get("unevaluatedItems") ?? true;
   if (Array.isArray(items))
@@ -186,6 +187,6 @@ function itemsOf(schema: JsonObject): { tuple: Json[]; rest: Json } {
   return { tuple: (schema.get("prefixItems") ?? []) as Json[], rest: items ?? unevaluated };
 }
 
-function membersOf(schema: JsonObject, keyword: string): JsonObject {
+export function membersOf(schema: JsonObject, keyword: string): JsonObject {
   return (schema.get(keyword) as JsonObject | undefined) ?? new Map();
 }
