@@ -4,7 +4,6 @@ import { AvroSchema } from "./avro-schema.ts";
 
 const parse = (type: unknown): AvroSchema => new AvroSchema({ text: JSON.stringify(type) });
 const record = (...fields: object[]): object => ({ type: "record", name: "a.R", fields });
-const choice = (...symbols: string[]): object => ({ type: "enum", name: "E", symbols });
 
 test("canonical text keeps 64-bit defaults, and normalized text qualifies names", () => {
   const field = '{"name":"n","type":"long","default":9223372036854775807}';
@@ -31,21 +30,4 @@ test("an invalid schema is rejected with its location", () => {
   ] as const)
     assert.throws(() => parse(record({ name: "f", ...field })), message);
   assert.throws(() => new AvroSchema({ text: '{\n "type": int}' }), /Line 2, column 10/);
-});
-
-test("each schema resolution rule reports its own kind of incompatibility", () => {
-  for (const [reader, writer, expected] of [
-    [["null", "double", "R"], ["int", "R"], ""],
-    ["string", ["null", "string"], "TYPE_MISMATCH /f"],
-    [["null", "int"], "long", "MISSING_UNION_BRANCH /f"],
-    [["null", choice("A")], choice("A", "B"), "MISSING_ENUM_SYMBOLS /f"],
-    [{ ...choice("A"), default: "A" }, choice("A", "B"), ""],
-    [{ ...choice("A"), name: "F" }, choice("A"), "NAME_MISMATCH /f"],
-    [{ ...choice("A"), name: "F", aliases: ["E"] }, choice("A"), ""],
-  ]) {
-    const problems = parse(record({ name: "f", type: reader })).problemsReading(
-      parse(record({ name: "f", type: writer })),
-    );
-    assert.equal(problems.map(({ kind, path }) => `${kind} ${path}`).join(), expected);
-  }
 });

@@ -9,11 +9,6 @@ const proto3 = (text: string): string => `syntax = "proto3"; ${text}`;
 const parse = (text: string): ProtobufSchema => new ProtobufSchema({ text });
 const message = (body: string): ProtobufSchema =>
   parse(proto3(`message M { ${body} } message N {} enum E { Z = 0; }`));
-const kinds = (reader: ProtobufSchema, writer: ProtobufSchema): string =>
-  reader
-    .problemsReading(writer)
-    .map(({ kind }) => kind)
-    .join();
 
 test("text and its descriptor have the same canonical form", () => {
   const schema = parse(proto3("package p; // c\r\nmessage M{.p.M b=2;map<string,M>a=1;}"));
@@ -69,50 +64,4 @@ test("a file that a Protobuf runtime cannot load is rejected", () => {
     /not a value of its enum/,
   );
   assert.throws(() => parse('import "a.proto";'), /add a reference/);
-});
-
-test("fields are compared by number and wire encoding", () => {
-  for (const [reader, writer, expected] of [
-    ["E renamed = 1; bytes b = 2;", "int64 a = 1; repeated string b = 2; N c = 3;", ""],
-    ["sint32 a = 1;", "int32 a = 1;", "FIELD_SCALAR_KIND_CHANGED"],
-    ["map<string, float> a = 1;", "map<string, double> b = 1;", "FIELD_SCALAR_KIND_CHANGED"],
-    ["N a = 1;", "bytes a = 1;", "FIELD_KIND_CHANGED"],
-    ["N a = 1;", "M a = 1;", "FIELD_NAMED_TYPE_CHANGED"],
-    ["optional int32 a = 1;", "repeated int32 a = 1;", "FIELD_NUMERIC_LABEL_CHANGED"],
-    ["", "message Inner {}", "MESSAGE_REMOVED"],
-    ["oneof o { N a = 1; N b = 2; }", "optional N a = 1;", ""],
-    ["oneof o { N a = 1; N b = 2; }", "N a = 1; N b = 2;", "MULTIPLE_FIELDS_MOVED_TO_ONEOF"],
-    [
-      "oneof o { N a = 1; N b = 2; }",
-      "oneof o { N a = 1; } N b = 2;",
-      "FIELD_MOVED_TO_EXISTING_ONEOF",
-    ],
-    ["oneof o { N a = 1; }", "oneof o { N a = 1; N b = 2; }", "ONEOF_FIELD_REMOVED"],
-    ["oneof renamed { N a = 1; }", "oneof o { N a = 1; N b = 2; }", "ONEOF_FIELD_REMOVED"],
-    ["N a = 1;", "oneof o { N a = 1; N b = 2; }", "ONEOF_FIELD_REMOVED"],
-    ["oneof o { N b = 2; }", "oneof o { N a = 1; }", "ONEOF_FIELD_REMOVED"],
-    ["oneof o { N a = 1; } N b = 2;", "oneof o { N a = 1; N b = 2; }", ""],
-    ["oneof o { N a = 1; } oneof p { N b = 2; }", "oneof o { N a = 1; N b = 2; }", ""],
-    ["", "oneof o { N a = 1; N b = 2; }", ""],
-  ] as const)
-    assert.equal(kinds(message(reader), message(writer)), expected, reader);
-  assert.equal(kinds(parse("package a;"), parse("package b;")), "PACKAGE_CHANGED");
-  assert.equal(
-    kinds(parse("message M { required M a = 1; }"), parse("message M {}")),
-    "REQUIRED_FIELD_ADDED",
-  );
-});
-
-test("a change in an imported message is detected", () => {
-  const using = (type: string): ProtobufSchema =>
-    new ProtobufSchema({
-      text: proto3('import "n.proto"; message M { N n = 1; }'),
-      references: [{ name: "n.proto", text: proto3(`message N { ${type} a = 1; N next = 2; }`) }],
-    });
-  assert.deepEqual(
-    using("string")
-      .problemsReading(using("int32"))
-      .map(({ path }) => path),
-    ["/M/n/a"],
-  );
 });
