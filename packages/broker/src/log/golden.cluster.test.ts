@@ -92,7 +92,9 @@ test("producer state loaded from Kafka's snapshots equals the state rebuilt from
 
 test("producers' last sequence numbers are restored from Kafka's directory", async () => {
   const rig = await open("clicks-0");
-  for (const producer of rig.log.producers()) assert.equal(producer.lastSequence, 29 % 30);
+  // Each of the five rounds used a new producer, which sent 30 records.
+  const sequences = rig.log.producers().map(({ lastSequence }) => lastSequence);
+  assert.deepEqual(sequences, [29, 29, 29, 29, 29]);
 });
 
 test("retention deletes expired segments with cleanup.policy=delete, but not with compact", async () => {
