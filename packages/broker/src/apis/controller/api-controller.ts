@@ -25,8 +25,8 @@ export interface MetadataSource {
     position: number,
     maxBytes: number,
   ): { readonly bytes: Uint8Array; readonly sizeBytes: number } | undefined;
-  /** Calls back once when the log grows past `offset`. Returns a function that cancels the wait. */
-  onAppendPast(offset: number, callback: () => void): () => void;
+  /** Calls back once after the next committed append. Returns a function that cancels it. */
+  onNextAppend(callback: () => void): () => void;
 }
 
 /** The controller's interface for the API handlers of the controller listener. */

@@ -72,7 +72,7 @@ function handleFetch(
     later.resolve(answer());
   };
   const timer = clock.schedule(Math.min(request.maxWaitMs, WAIT_MS_MAX), end);
-  const stop = metadataLog.onAppendPast(asked.fetchOffset, end);
+  const stop = metadataLog.onNextAppend(end);
   context.onClosed(end);
   return later;
 }

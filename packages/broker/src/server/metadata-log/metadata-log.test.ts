@@ -336,3 +336,17 @@ test("a data directory that was one of several log.dirs is rejected", async () =
     message: /partition orders-0 of node 1 is assigned to directory Am-XCiRAStKSHutMdHHJZg, but/,
   });
 });
+
+test("a waiting reader is called once, after the next append, unless it has cancelled", async () => {
+  const { sim, open } = await world(1);
+  const log = await open();
+  await sim.run(log.lead());
+  const { endOffset } = log;
+  const seen: number[] = [];
+  log.onNextAppend(() => seen.push(log.endOffset));
+  const cancel = log.onNextAppend(() => seen.push(-1));
+  cancel();
+  await sim.run(log.append([level]));
+  await sim.run(log.append([config(1)]));
+  assert.deepEqual(seen, [endOffset + 1]);
+});

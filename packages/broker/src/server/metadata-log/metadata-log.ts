@@ -160,8 +160,8 @@ export class MetadataLog implements MetadataSource {
     return this.#reads.readSnapshot(id, position, maxBytes);
   }
 
-  onAppendPast(offset: number, callback: () => void): () => void {
-    return this.#reads.onAppendPast(offset, callback);
+  onNextAppend(callback: () => void): () => void {
+    return this.#reads.onNextAppend(callback);
   }
 
   close(): void {

@@ -27,7 +27,7 @@ export class MetadataReads {
   readonly #options: MetadataReadsOptions;
   readonly #recent: RecentBatch[] = [];
   #recentBytes = 0;
-  #waiting: { readonly offset: number; readonly callback: () => void }[] = [];
+  #waiting: { readonly callback: () => void }[] = [];
 
   constructor(options: MetadataReadsOptions) {
     this.#options = options;
@@ -45,8 +45,8 @@ export class MetadataReads {
     for (const { callback } of due) callback();
   }
 
-  onAppendPast(offset: number, callback: () => void): () => void {
-    const waiting = { offset, callback };
+  onNextAppend(callback: () => void): () => void {
+    const waiting = { callback };
     this.#waiting.push(waiting);
     return () => {
       this.#waiting = this.#waiting.filter((each) => each !== waiting);
