@@ -3,22 +3,26 @@ import { test } from "node:test";
 import { ProtocolError } from "@naru/protocol";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { withRetries, type RetryPolicy } from "./retry.ts";
+import { intervalsOf, withFixedJitter } from "./scripted-broker.fixture.ts";
 
 const policy: RetryPolicy = { backoffMs: 100, backoffMaxMs: 1_000, timeoutMs: 20_000 };
 const busy = new ProtocolError("COORDINATOR_LOAD_IN_PROGRESS", "busy");
 
 test("a retriable error is retried with exponential backoff until the call succeeds", async () => {
-  const sim = simulatedRuntime({ seed: 5 });
-  const triesMs: number[] = [];
-  const options = { clock: sim.clock, random: sim.random, policy };
-  const result = withRetries("work", options, () => {
-    triesMs.push(sim.clock.monotonicMs());
-    return triesMs.length < 8 ? Promise.reject(busy) : Promise.resolve("done");
-  });
-  assert.equal(await sim.run(result), "done");
-  const waitsMs = triesMs.slice(1).map((atMs, index) => atMs - triesMs[index]!);
-  for (const [index, waitMs] of waitsMs.entries()) {
-    assert.ok(waitMs <= Math.min(1_000, 100 * 2 ** index), `wait ${index} was ${waitMs} ms`);
+  // Full jitter: each wait is a random fraction of 100, 200, 400, 800 and then 1,000 ms.
+  for (const [jitter, expectedMs] of [
+    [0.9, [90, 180, 360, 720, 900, 900]],
+    [0.1, [10, 20, 40, 80, 100, 100]],
+  ] as const) {
+    const sim = simulatedRuntime({ seed: 5 });
+    const attemptsMs: number[] = [];
+    const options = { clock: sim.clock, random: withFixedJitter(sim.random, jitter), policy };
+    const result = withRetries("work", options, () => {
+      attemptsMs.push(sim.clock.monotonicMs());
+      return attemptsMs.length < 7 ? Promise.reject(busy) : Promise.resolve("done");
+    });
+    assert.equal(await sim.run(result), "done");
+    assert.deepEqual(intervalsOf(attemptsMs), expectedMs);
   }
 });
 

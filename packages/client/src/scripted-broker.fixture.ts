@@ -23,7 +23,7 @@ import {
 } from "@naru/protocol/messages/metadata";
 import { decodeRequestHeader } from "@naru/protocol/messages/request-header";
 import { encodeResponseHeader } from "@naru/protocol/messages/response-header";
-import type { Connection, Receiver } from "@naru/runtime";
+import { silentLogger, type Connection, type Random, type Receiver } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { Cluster, type ClusterOptions } from "./cluster/cluster.ts";
 
@@ -55,6 +55,30 @@ export function script<Request, Response extends object>(
 export interface ScriptedTopic {
   leaders: number[];
   error?: ErrorName;
+  /** Default: `TOPIC_ID`. */
+  topicId?: string;
+}
+
+export interface ScriptedClusterOptions {
+  readonly seed?: number;
+  readonly brokerCount?: number;
+  /** Maximum one-way latency. With 0, a test can assert exact times. Default: 2. */
+  readonly networkLatencyMsMax?: number;
+}
+
+/** Returns a stream whose `next` is always `value`, which makes a jittered backoff exact. */
+export function withFixedJitter(random: Random, value: number): Random {
+  return {
+    next: () => value,
+    integer: (limit) => random.integer(limit),
+    bytes: (target) => random.bytes(target),
+    fork: (name) => random.fork(name),
+  };
+}
+
+/** Returns the rounded intervals between consecutive times. */
+export function intervalsOf(timesMs: readonly number[]): number[] {
+  return timesMs.slice(1).map((atMs, index) => Math.round(atMs - timesMs[index]!));
 }
 
 export const TOPIC_ID = "AAAAAAAAAAAAAAAAAAAAAg";
@@ -73,30 +97,35 @@ export class ScriptedCluster {
   readonly features = new Map<string, number>();
   /** Connections that the brokers have accepted. */
   connectionCount = 0;
+  /** Accepted connections that have since been closed. */
+  closedCount = 0;
   /** Added to every response, as the round-trip time of a network. */
   roundTripMs = 0;
+  /** The warnings that the clients have logged. */
+  readonly warnings: string[] = [];
   readonly #brokerCount: number;
 
-  private constructor(seed: number, brokerCount: number) {
-    this.sim = simulatedRuntime({ seed });
+  private constructor({ seed = 1, brokerCount = 1, ...network }: ScriptedClusterOptions) {
+    this.sim = simulatedRuntime({ seed, ...network });
     this.#brokerCount = brokerCount;
     this.scripts.set(apis.Metadata.key, this.#metadata);
     this.scripts.set(apis.InitProducerId.key, this.#initProducerId);
   }
 
-  static async start(
-    options: { seed?: number; brokerCount?: number } = {},
-  ): Promise<ScriptedCluster> {
-    const cluster = new ScriptedCluster(options.seed ?? 1, options.brokerCount ?? 1);
+  static async start(options: ScriptedClusterOptions = {}): Promise<ScriptedCluster> {
+    const cluster = new ScriptedCluster(options);
     for (let nodeId = 1; nodeId <= cluster.#brokerCount; nodeId += 1) {
-      const { network } = cluster.sim.node(`broker${nodeId}`);
-      await cluster.sim.run(
-        network.listen({ host: `broker${nodeId}`, port: 9092 }, (connection) =>
-          cluster.#accept(nodeId, connection),
-        ),
-      );
+      await cluster.listen(nodeId, `broker${nodeId}`);
     }
     return cluster;
+  }
+
+  /** Starts a broker. The metadata lists only the first `brokerCount` brokers. */
+  async listen(nodeId: number, host: string): Promise<void> {
+    const { network } = this.sim.node(host);
+    await this.sim.run(
+      network.listen({ host, port: 9092 }, (connection) => this.#accept(nodeId, connection)),
+    );
   }
 
   on(api: ApiDefinition, answer: Script): void {
@@ -104,7 +133,28 @@ export class ScriptedCluster {
   }
 
   client(options: Partial<ClusterOptions> = {}): Cluster {
-    return new Cluster({ runtime: this.sim, bootstrapServers: "broker1:9092", ...options });
+    const logger = { ...silentLogger, warn: (line: string) => void this.warnings.push(line) };
+    return new Cluster({ runtime: this.sim, bootstrapServers: "broker1:9092", logger, ...options });
+  }
+
+  /** Creates a client whose jitter is always `value`, in the range 0 <= value < 1. */
+  clientWithJitter(value: number, options: Partial<ClusterOptions> = {}): Cluster {
+    const runtime = { ...this.sim, random: withFixedJitter(this.sim.random, value) };
+    return this.client({ runtime, ...options });
+  }
+
+  get nowMs(): number {
+    return this.sim.clock.monotonicMs();
+  }
+
+  /** Advances virtual time. */
+  pass(ms: number): Promise<void> {
+    return this.sim.run(this.sim.clock.after(ms));
+  }
+
+  /** Returns the number of requests to this API. */
+  countOf(api: ApiDefinition): number {
+    return this.asked.filter((each) => each.startsWith(`${api.name}@`)).length;
   }
 
   run<T>(promise: Promise<T>): Promise<T> {
@@ -118,7 +168,7 @@ export class ScriptedCluster {
       receiveInto: () => frames.free,
       received: (bytes) => frames.add(bytes),
       drained() {},
-      closed() {},
+      closed: () => void (this.closedCount += 1),
     };
   }
 
@@ -197,7 +247,7 @@ export class ScriptedCluster {
             topic === undefined ? "UNKNOWN_TOPIC_OR_PARTITION" : (topic.error ?? "NONE"),
           ),
           name,
-          topicId: TOPIC_ID,
+          topicId: topic?.topicId ?? TOPIC_ID,
           partitions: (topic?.leaders ?? []).map((leaderId, partitionIndex) => ({
             errorCode: 0,
             partitionIndex,

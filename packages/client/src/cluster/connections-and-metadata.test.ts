@@ -17,7 +17,7 @@ import {
 import { ProtocolError } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { Cluster } from "./cluster.ts";
-import { ScriptedCluster, script, TOPIC_ID } from "../scripted-broker.fixture.ts";
+import { intervalsOf, ScriptedCluster, script, TOPIC_ID } from "../scripted-broker.fixture.ts";
 
 function asksOf(cluster: ScriptedCluster, api: string): string[] {
   return cluster.asked.filter((asked) => asked.startsWith(`${api}@`));
@@ -168,6 +168,33 @@ describe("connections", () => {
     assert.equal(second.isOpen, true);
     client.close();
   });
+
+  // The backoff starts at 50 ms, doubles up to 1,000 ms, and varies by 20% (KIP-144).
+  for (const [jitter, expectedMs] of [
+    [0, [40, 80, 160, 320, 640, 800, 800]],
+    [0.75, [55, 110, 220, 440, 880, 1_100, 1_100]],
+  ] as const) {
+    test(`are reopened with exponential backoff, which a success resets: jitter ${jitter}`, async () => {
+      const brokers = await ScriptedCluster.start({ networkLatencyMsMax: 0 });
+      const client = brokers.clientWithJitter(jitter);
+      client.metadata.learnBrokers([{ nodeId: 2, host: "late", port: 9092, rack: null }]);
+      const connect = () => brokers.run(Promise.resolve(client.connection(2)));
+      const backoffsMs = async (count: number): Promise<number[]> => {
+        const failuresMs: number[] = [];
+        while (failuresMs.length <= count) {
+          await assert.rejects(connect(), { code: "CONNECTION_FAILED" });
+          failuresMs.push(brokers.nowMs);
+        }
+        return intervalsOf(failuresMs);
+      };
+      assert.deepEqual(await backoffsMs(7), expectedMs);
+      await brokers.listen(2, "late");
+      (await connect()).close();
+      brokers.sim.links.crash("late");
+      assert.deepEqual(await backoffsMs(2), expectedMs.slice(0, 2));
+      client.close();
+    });
+  }
 
   test("skip an unreachable bootstrap server, and use the other brokers", async () => {
     const brokers = await ScriptedCluster.start({ brokerCount: 2 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis, codeOf } from "@naru/protocol";
+import { intervalsOf } from "../scripted-broker.fixture.ts";
 import { topic } from "../serdes/topic.ts";
 import type { Serde } from "../serdes/serde.ts";
 import { Consumer } from "./consumer.ts";
@@ -83,11 +84,17 @@ test("a record is redelivered after its asynchronous serde fails", async () => {
 
 test("an unauthorized partition is retried with backoff, and only one error is queued", async () => {
   const broker = await Broker.start();
-  broker.answer = () => ({ errorCode: codeOf("TOPIC_AUTHORIZATION_FAILED") });
+  const fetchesMs: number[] = [];
+  broker.answer = () => {
+    fetchesMs.push(broker.cluster.nowMs);
+    return { errorCode: codeOf("TOPIC_AUTHORIZATION_FAILED") };
+  };
   const consumer = broker.consumer();
   await assert.rejects(broker.cluster.run(consumer.poll()), { code: "TOPIC_AUTHORIZATION_FAILED" });
   await broker.pass(10_000);
-  assert.ok(broker.fetchCount < 30, `${broker.fetchCount} fetches`);
+  // Rounding down removes the network latency.
+  const backoffsMs = intervalsOf(fetchesMs).map((ms) => ms - (ms % 10));
+  assert.deepEqual(backoffsMs.slice(0, 6), [100, 200, 400, 800, 1_000, 1_000]);
   broker.answer = () => undefined;
   await broker.pass(2_000);
   await assert.rejects(broker.cluster.run(consumer.poll()), { code: "TOPIC_AUTHORIZATION_FAILED" });
