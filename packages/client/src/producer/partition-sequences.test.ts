@@ -3,9 +3,33 @@ import { test } from "node:test";
 import { PartitionSequences, type NumberedBatch } from "./partition-sequences.ts";
 
 const identity = { producerId: 1, producerEpoch: 0 };
+const nextEpoch = { producerId: 1, producerEpoch: 1 };
 
-function batch(): NumberedBatch {
-  return { count: 1, identity: undefined, baseSequence: -1, isRenumbered: false, ordinal: 0 };
+function batch(count = 1): NumberedBatch {
+  return { count, identity: undefined, baseSequence: -1, isRenumbered: false, ordinal: 0 };
+}
+
+/** Returns a partition that has sent batches of these sizes. Only the first is acknowledged. */
+function partitionAfter(...counts: number[]): [PartitionSequences, ...NumberedBatch[]] {
+  const sequences = new PartitionSequences();
+  const batches = counts.map((count) => batch(count));
+  for (const each of batches) sequences.number(each, identity);
+  sequences.acknowledged(batches[0]!);
+  return [sequences, ...batches.slice(1)];
+}
+
+/** Sends new batches until one has to wait, and returns their base sequences. */
+function fill(sequences: PartitionSequences, as = identity): number[] {
+  const baseSequences: number[] = [];
+  for (
+    let next = batch();
+    baseSequences.length < 9 && sequences.canSend(next, as);
+    next = batch()
+  ) {
+    sequences.number(next, as);
+    baseSequences.push(next.baseSequence);
+  }
+  return baseSequences;
 }
 
 // A leader detects duplicates only among a producer's last five batches. After a sixth, a retry of
@@ -16,7 +40,7 @@ test("a new batch waits if it would push the oldest unacknowledged one out of th
   sequences.number(first, identity);
   assert.equal(sequences.canSend(batch(), identity), false, "the first batch is sent alone");
   sequences.acknowledged(first);
-  const [oldest, ...others] = Array.from({ length: 5 }, batch);
+  const [oldest, ...others] = Array.from({ length: 5 }, () => batch());
   for (const each of [oldest!, ...others]) {
     assert.equal(sequences.canSend(each, identity), true);
     sequences.number(each, identity);
@@ -26,4 +50,118 @@ test("a new batch waits if it would push the oldest unacknowledged one out of th
   assert.equal(sequences.canSend(oldest!, identity), true);
   sequences.acknowledged(oldest!);
   assert.equal(sequences.canSend(batch(), identity), true);
+});
+
+test("each batch starts at the sequence after the previous batch's last record", () => {
+  for (const count of [1, 2, 3]) {
+    const [sequences] = partitionAfter(count, 10);
+    assert.deepEqual(fill(sequences), [count + 10, count + 11, count + 12, count + 13]);
+  }
+});
+
+test("only the oldest unacknowledged batch is retried", () => {
+  const [sequences, a, b] = partitionAfter(1, 1, 1);
+  const retriable = (): boolean[] => [a!, b!].map((each) => sequences.canSend(each, identity));
+  assert.deepEqual(retriable(), [true, false]);
+  sequences.remove(a!);
+  sequences.remove(a!);
+  assert.deepEqual(retriable(), [false, true]);
+  sequences.remove(b!);
+  assert.deepEqual(retriable(), [true, true]);
+});
+
+test("a new epoch waits for the batches of the old one, and then sends sequence 0 alone", () => {
+  const [sequences, old] = partitionAfter(3, 2);
+  assert.deepEqual(fill(sequences, nextEpoch), []);
+  sequences.acknowledged(old!);
+  assert.deepEqual(fill(sequences, nextEpoch), [0]);
+});
+
+test("the next expected batch follows the highest acknowledged one, in any order of responses", () => {
+  const [sequences, a, b, c] = partitionAfter(2, 3, 1, 4);
+  const expected = (): boolean[] => [a!, b!, c!].map((each) => sequences.isNext(each));
+  assert.deepEqual(expected(), [true, false, false]);
+  sequences.acknowledged(b!);
+  sequences.acknowledged(a!);
+  assert.deepEqual(expected(), [false, false, true]);
+});
+
+test("sequences wrap from 2^31 - 1 to 0", () => {
+  const [sequences, a, b, c] = partitionAfter(2 ** 31 - 3, 2, 3, 1);
+  assert.deepEqual([b!.baseSequence, c!.baseSequence], [2 ** 31 - 1, 2]);
+  sequences.acknowledged(b!);
+  sequences.acknowledged(a!);
+  assert.equal(sequences.isNext(c!), true);
+});
+
+test("an abandoned batch blocks new batches until a later acknowledgement proves it written", () => {
+  const [sequences, a, b, c] = partitionAfter(1, 2, 1, 1);
+  sequences.giveUp(a!);
+  assert.deepEqual([sequences.isNext(b!), sequences.isNext(c!)], [true, false]);
+  assert.equal(sequences.resolve(), "open");
+  sequences.acknowledged(b!);
+  sequences.acknowledged(c!);
+  assert.equal(sequences.isUnresolved, true);
+  assert.deepEqual(fill(sequences), []);
+  assert.equal(sequences.resolve(), "resolved");
+  assert.equal(sequences.isNext(b!), false);
+  assert.deepEqual(fill(sequences), [5, 6, 7, 8, 9]);
+});
+
+test("an abandoned batch without a later acknowledgement is a gap", () => {
+  const [sequences, a] = partitionAfter(1, 2);
+  sequences.giveUp(a!);
+  assert.equal(sequences.resolve(), "gap");
+});
+
+test("renumbering restarts the in-flight batches at sequence 0, in order", () => {
+  const [sequences, abandoned, a, b] = partitionAfter(4, 1, 2, 3);
+  sequences.giveUp(abandoned!);
+  sequences.renumber(nextEpoch);
+  assert.deepEqual(
+    [a!, b!].map((each) => [each.identity, each.baseSequence, each.isRenumbered]),
+    [
+      [nextEpoch, 0, true],
+      [nextEpoch, 2, true],
+    ],
+  );
+  sequences.acknowledged(abandoned!);
+  assert.equal(sequences.isNext(a!), true, "a response for the old epoch is ignored");
+  sequences.acknowledged(a!);
+  assert.deepEqual(fill(sequences, nextEpoch), [5, 6, 7, 8]);
+});
+
+test("a batch that failed before a renumbering does not count against the duplicate window", () => {
+  const [sequences, a, b, failed] = partitionAfter(1, 1, 1, 1);
+  sequences.remove(failed!);
+  sequences.renumber(nextEpoch);
+  sequences.acknowledged(a!);
+  assert.equal(b!.baseSequence, 1);
+  assert.deepEqual(fill(sequences, nextEpoch), [2, 3, 4, 5]);
+});
+
+test("the parts of a split batch take over its sequences and its place in the send order", () => {
+  const [sequences, whole, later] = partitionAfter(1, 5, 1);
+  const parts = [batch(2), batch(3)];
+  sequences.replace(whole!, parts);
+  assert.deepEqual(
+    parts.map((part) => [part.identity, part.baseSequence]),
+    [
+      [identity, 1],
+      [identity, 3],
+    ],
+  );
+  assert.deepEqual(fill(sequences), [7, 8], "both parts count against the duplicate window");
+  const unsent = [...parts, later!];
+  while (unsent.length > 0) {
+    const sendable = unsent.filter((each) => sequences.canSend(each, identity));
+    assert.deepEqual(sendable, [unsent[0]]);
+    sequences.acknowledged(unsent.shift()!);
+  }
+});
+
+test("splitting a batch without a sequence leaves nothing in flight", () => {
+  const sequences = new PartitionSequences();
+  sequences.replace(batch(2), [batch(), batch()]);
+  assert.equal(sequences.resolve(), "resolved");
 });

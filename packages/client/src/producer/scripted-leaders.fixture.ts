@@ -6,8 +6,14 @@ import {
   encodeProduceResponse,
   type ProduceRequest,
   type ProduceResponseDraft,
+  type ProduceResponsePartitionProduceResponseDraft as PartitionDraft,
 } from "@naru/protocol/messages/produce";
-import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
+import {
+  script,
+  ScriptedCluster,
+  TOPIC_ID,
+  type ScriptedClusterOptions,
+} from "../scripted-broker.fixture.ts";
 
 export interface Arrived {
   readonly partition: number;
@@ -38,7 +44,15 @@ interface KnownProducer {
 export class ScriptedLeaders {
   /** All requests, including failed ones. */
   readonly requests: Arrived[][] = [];
+  /** All batches, as in "1/0#5 a b": producer id, epoch, base sequence and values. */
+  readonly batches: string[] = [];
+  /** The arrival time of each request. */
+  readonly arrivalsMs: number[] = [];
   readonly errors: Fault[] = [];
+  /** Overrides fields of every response. */
+  responseFields: Partial<ProduceResponseDraft> = {};
+  /** Overrides fields of every partition response. */
+  partitionFields: Partial<PartitionDraft> = {};
   /** The records of each partition's log. */
   readonly written = new Map<number, string[]>();
   /** The headers of the last written record. */
@@ -54,6 +68,8 @@ export class ScriptedLeaders {
       script(decodeProduceRequest, encodeProduceResponse, (request) => {
         const fault = this.errors.shift() ?? "NONE";
         this.requests.push(arrivedIn(request));
+        this.batches.push(...batchesIn(request));
+        this.arrivalsMs.push(cluster.nowMs);
         if (fault === "hang-up" || fault === "silent") return fault;
         const response = this.#response(request, fault === "lost" ? "NONE" : fault);
         if (fault === "lost") return "hang-up";
@@ -81,12 +97,13 @@ export class ScriptedLeaders {
         const batch = RecordBatch.at(records!);
         const { error, offset } =
           fault === "NONE" ? this.#append(index, batch) : { error: fault, offset: -1 };
-        return { index, errorCode: codeOf(error), baseOffset: offset, logStartOffset: 0 };
+        const fields = { index, errorCode: codeOf(error), baseOffset: offset, logStartOffset: 0 };
+        return { ...fields, ...this.partitionFields };
       }),
     );
     // Sets both the name and the id, because the request may use either.
     const name = topicData[0]?.name ?? "";
-    return { responses: [{ name, topicId: TOPIC_ID, partitionResponses }] };
+    return { responses: [{ name, topicId: TOPIC_ID, partitionResponses }], ...this.responseFields };
   }
 
   #append(partition: number, batch: RecordBatch): { error: ErrorName; offset: number } {
@@ -140,10 +157,20 @@ function arrivedIn({ topicData }: ProduceRequest): Arrived[] {
   );
 }
 
+function batchesIn({ topicData }: ProduceRequest): string[] {
+  return topicData.flatMap(({ partitionData }) =>
+    partitionData.map(({ records }) => {
+      const batch = RecordBatch.at(records!);
+      const values = readRecords(batch).map(({ value }) => String(value));
+      return `${batch.producerId}/${batch.producerEpoch}#${batch.baseSequence} ${values.join(" ")}`;
+    }),
+  );
+}
+
 /** Starts a scripted cluster with a topic "t" whose partitions have these leaders. */
 export async function startLeaders(
   leaders: number[] = [1],
-  options: { readonly brokerCount?: number; readonly seed?: number } = {},
+  options: ScriptedClusterOptions = {},
 ): Promise<[ScriptedCluster, ScriptedLeaders]> {
   const cluster = await ScriptedCluster.start(options);
   cluster.topics.set("t", { leaders });
