@@ -22,7 +22,11 @@ import {
   encodeTxnOffsetCommitResponse,
 } from "@naru/protocol/messages/txn-offset-commit";
 import { startLeaders, type ScriptedLeaders } from "../producer/scripted-leaders.fixture.ts";
-import { script, type ScriptedCluster } from "../scripted-broker.fixture.ts";
+import {
+  script,
+  type ScriptedCluster,
+  type ScriptedClusterOptions,
+} from "../scripted-broker.fixture.ts";
 
 /** The fault to inject. "hang-up" disconnects before the request is applied, and "lost" after. */
 type Fault = ErrorName | "hang-up" | "lost" | "silent";
@@ -33,11 +37,17 @@ const PRODUCER_ID = 7;
 export class ScriptedCoordinator {
   /** The requests, as in "EndTxn 5 commit 7/0": API, version, arguments and producer id/epoch. */
   readonly heard: string[] = [];
+  /** The arrival time of each request in `heard`. */
+  readonly arrivalsMs: number[] = [];
+  /** The last decoded request, by API name. */
+  readonly lastRequests = new Map<string, object>();
   /** The faults to inject into the next requests, by API name. */
   readonly faults = new Map<string, Fault[]>();
+  readonly #cluster: ScriptedCluster;
   #epoch = -1;
 
   constructor(cluster: ScriptedCluster) {
+    this.#cluster = cluster;
     cluster.on(
       apis.FindCoordinator,
       script(decodeFindCoordinatorRequest, encodeFindCoordinatorResponse, (request) => ({
@@ -54,7 +64,7 @@ export class ScriptedCoordinator {
     cluster.on(
       apis.InitProducerId,
       script(decodeInitProducerIdRequest, encodeInitProducerIdResponse, (request, version) =>
-        this.#answer(`InitProducerId ${version} ${nameOf(request)}`, (errorCode) => {
+        this.#answer(request, `InitProducerId ${version} ${nameOf(request)}`, (errorCode) => {
           this.#epoch += 1;
           return { errorCode, producerId: PRODUCER_ID, producerEpoch: this.#epoch };
         }),
@@ -64,11 +74,15 @@ export class ScriptedCoordinator {
       apis.EndTxn,
       script(decodeEndTxnRequest, encodeEndTxnResponse, (request, version) => {
         const outcome = request.committed ? "commit" : "abort";
-        return this.#answer(`EndTxn ${version} ${outcome} ${nameOf(request)}`, (errorCode) => {
-          if (version < 5) return { errorCode };
-          this.#epoch = request.producerEpoch + 1;
-          return { errorCode, producerId: PRODUCER_ID, producerEpoch: this.#epoch };
-        });
+        return this.#answer(
+          request,
+          `EndTxn ${version} ${outcome} ${nameOf(request)}`,
+          (errorCode) => {
+            if (version < 5) return { errorCode };
+            this.#epoch = request.producerEpoch + 1;
+            return { errorCode, producerId: PRODUCER_ID, producerEpoch: this.#epoch };
+          },
+        );
       }),
     );
     this.#scriptAdditions(cluster);
@@ -85,7 +99,7 @@ export class ScriptedCoordinator {
         decodeAddPartitionsToTxnRequest,
         encodeAddPartitionsToTxnResponse,
         (request, version) =>
-          this.#answer(`AddPartitionsToTxn ${version}`, (partitionErrorCode) => ({
+          this.#answer(request, `AddPartitionsToTxn ${version}`, (partitionErrorCode) => ({
             resultsByTopicV3AndBelow: request.v3AndBelowTopics.map(({ name, partitions }) => ({
               name,
               resultsByPartition: partitions.map((partitionIndex) => ({
@@ -99,7 +113,7 @@ export class ScriptedCoordinator {
     cluster.on(
       apis.AddOffsetsToTxn,
       script(decodeAddOffsetsToTxnRequest, encodeAddOffsetsToTxnResponse, (request, version) =>
-        this.#answer(`AddOffsetsToTxn ${version} ${request.groupId}`, (errorCode) => ({
+        this.#answer(request, `AddOffsetsToTxn ${version} ${request.groupId}`, (errorCode) => ({
           errorCode,
         })),
       ),
@@ -112,7 +126,7 @@ export class ScriptedCoordinator {
         const { committedOffset: offset, committedLeaderEpoch: epoch } = first!;
         const place = epoch < 0 ? offset : `${offset} after epoch ${epoch}`;
         const words = `${groupId} ${memberId}/${generationId} at ${place}`;
-        return this.#answer(`TxnOffsetCommit ${version} ${words}`, (errorCode) => ({
+        return this.#answer(request, `TxnOffsetCommit ${version} ${words}`, (errorCode) => ({
           topics: topics.map(({ name, partitions }) => ({
             name,
             partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
@@ -123,11 +137,15 @@ export class ScriptedCoordinator {
   }
 
   #answer<Response extends object>(
+    request: object,
     heard: string,
     respond: (errorCode: number) => Response,
   ): (Response & { throttleTimeMs: number }) | "hang-up" | "silent" {
     this.heard.push(heard);
-    const fault = this.faults.get(heard.split(" ")[0]!)?.shift() ?? "NONE";
+    this.arrivalsMs.push(this.#cluster.nowMs);
+    const api = heard.split(" ")[0]!;
+    this.lastRequests.set(api, request);
+    const fault = this.faults.get(api)?.shift() ?? "NONE";
     if (fault === "hang-up" || fault === "silent") return fault;
     const response = { throttleTimeMs: 0, ...respond(codeOf(fault === "lost" ? "NONE" : fault)) };
     return fault === "lost" ? "hang-up" : response;
@@ -147,8 +165,9 @@ function nameOf({
 /** Starts a coordinator and the leaders of topic "t", at the given transaction.version. */
 export async function startCoordinator(
   level: number,
+  options: ScriptedClusterOptions = {},
 ): Promise<[ScriptedCluster, ScriptedCoordinator, ScriptedLeaders]> {
-  const [cluster, leaders] = await startLeaders([1, 1]);
+  const [cluster, leaders] = await startLeaders([1, 1], options);
   cluster.features.set("transaction.version", level);
   return [cluster, new ScriptedCoordinator(cluster), leaders];
 }

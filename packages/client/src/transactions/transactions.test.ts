@@ -5,6 +5,7 @@ import { test } from "node:test";
 import type { ConsumerBatch } from "../consumer/consumer-batch.ts";
 import { Producer } from "../producer/producer.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
+import { intervalsOf } from "../scripted-broker.fixture.ts";
 import { startCoordinator } from "./scripted-transactions.fixture.ts";
 
 const options = { transactionalId: "tx" };
@@ -210,6 +211,7 @@ test("a batch's commit is retried until its outcome is known", async () => {
   coordinator.fail("EndTxn", ...Array.from({ length: 30 }, () => "NOT_COORDINATOR" as const));
   assert.equal(await cluster.run(producer.transaction(batch, (tx) => tx.send(record))), true);
   assert.ok(cluster.sim.clock.monotonicMs() > 2_000);
+  assert.match(cluster.warnings[0]!, /The outcome of the transaction is unknown\..* Retrying\.$/);
 });
 
 test("a batch is rejected if its consumer auto-commits or has no group", async () => {
@@ -224,4 +226,61 @@ test("a batch is rejected if its consumer auto-commits or has no group", async (
       expected,
     );
   }
+});
+
+test("the consumer is notified once its batch is committed, and not if the batch is redelivered", async () => {
+  const [cluster, coordinator] = await startCoordinator(2);
+  const producer = new Producer(cluster.client(), options);
+  const committedAfter: string[] = [];
+  const committed = (): void => void committedAfter.push(coordinator.heard.at(-1)!);
+  const { batch } = batchOf({ committed } as object);
+  coordinator.fail("EndTxn", "TRANSACTION_ABORTABLE");
+  assert.equal(await cluster.run(producer.transaction(batch, () => {})), false);
+  assert.equal(await cluster.run(producer.transaction(batch, () => {})), true);
+  assert.deepEqual(committedAfter, ["EndTxn 5 commit 7/1"]);
+});
+
+test("the output of a batch whose partition was revoked is aborted", async () => {
+  const [cluster, coordinator] = await startCoordinator(2);
+  const producer = new Producer(cluster.client(), options);
+  const { batch } = batchOf({ isOwned: () => false });
+  assert.equal(await cluster.run(producer.transaction(batch, (tx) => tx.send(record))), false);
+  assert.deepEqual(coordinator.heard.slice(1), ["EndTxn 5 abort 7/0"]);
+});
+
+test("redelivery backs off exponentially, and a committed batch resets the backoff", async () => {
+  const [cluster, coordinator] = await startCoordinator(2, { networkLatencyMsMax: 0 });
+  const producer = new Producer(cluster.client(), { ...options, retryBackoffMaxMs: 500 });
+  const { batch } = batchOf();
+  const stale = "UNKNOWN_MEMBER_ID";
+  coordinator.fail("TxnOffsetCommit", stale, stale, stale, stale, "NONE", stale);
+  const timesMs = [cluster.nowMs];
+  while (timesMs.length <= 6) {
+    await cluster.run(producer.transaction(batch, () => {}));
+    timesMs.push(cluster.nowMs);
+  }
+  assert.deepEqual(intervalsOf(timesMs), [100, 200, 400, 500, 0, 100]);
+  assert.equal(cluster.warnings.length, 5);
+  assert.match(cluster.warnings[0]!, /UNKNOWN_MEMBER_ID.* The batch will be redelivered\.$/);
+});
+
+test("a batch is redelivered if its transaction cannot begin yet, unless the producer is fenced", async () => {
+  const [cluster, coordinator] = await startCoordinator(2);
+  const producer = new Producer(cluster.client(), { ...options, maxBlockMs: 0 });
+  const { batch, givenBack } = batchOf();
+  const run = (): Promise<boolean> => cluster.run(producer.transaction(batch, () => {}));
+  coordinator.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", "PRODUCER_FENCED");
+  assert.equal(await run(), false);
+  await assert.rejects(run(), { code: "PRODUCER_FENCED" });
+  assert.equal(givenBack(), 1);
+});
+
+test("a batch is redelivered after a transient failure, even if work throws another error", async () => {
+  const [cluster, , leaders] = await startCoordinator(2);
+  const producer = new Producer(cluster.client(), options);
+  leaders.errors.push("TRANSACTION_ABORTABLE");
+  const committed = producer.transaction(batchOf().batch, (tx) =>
+    tx.send(record).catch((cause: unknown) => Promise.reject(new Error("no invoice", { cause }))),
+  );
+  assert.equal(await cluster.run(committed), false);
 });
