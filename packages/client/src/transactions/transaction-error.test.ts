@@ -35,6 +35,7 @@ const asInJava: Readonly<Record<string, Table>> = {
     // Java also throws the authorization errors, but allows another initTransactions.
     CLUSTER_AUTHORIZATION_FAILED: "fatal",
     INVALID_TRANSACTION_TIMEOUT: "fatal",
+    UNKNOWN_SERVER_ERROR: "fatal",
   },
   AddPartitionsToTxn: {
     ...openTransactionErrors,

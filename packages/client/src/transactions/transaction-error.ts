@@ -20,8 +20,11 @@ export class TransactionError extends NaruError {
 
   constructor(situation: keyof typeof situations, cause: Error) {
     const code = "code" in cause ? String(cause.code) : "UNKNOWN";
-    const fatal = fatalCodes.has(code) || ("fatal" in cause && cause.fatal === true);
-    const retriable = !fatal && (isRetriable(cause) || transientCodes.has(code));
+    const isTransient = isRetriable(cause) || transientCodes.has(code);
+    const isFatalCause = fatalCodes.has(code) || ("fatal" in cause && cause.fatal === true);
+    // Without a producer id, there is no transaction whose abort could restore the producer.
+    const fatal = isFatalCause || (situation === "beginning" && !isTransient);
+    const retriable = !fatal && isTransient;
     const consequence = fatal
       ? "This producer can no longer be used. Create a new one."
       : situations[situation];
