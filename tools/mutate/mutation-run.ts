@@ -13,10 +13,9 @@ export interface Outcome {
   readonly reason?: string;
 }
 
-const BASELINE_STALL_MS = 180_000;
-// A timeout counts as a kill, so the limit is generous: a busy machine must not raise the score.
-const STALL_FACTOR = 5;
-const STALL_MARGIN_MS = 20_000;
+// A timeout counts as a kill, so a test may use several times its usual CPU time.
+const LIMIT_FACTOR = 5;
+const LIMIT_MARGIN_MS = 5_000;
 /** Most mutants fail in the first few files, so these run without loading the others. */
 const FIRST_FILES = 3;
 
@@ -41,9 +40,7 @@ export class MutationRun {
     const code = await instrument(mutants);
     const shards = Map.groupBy(testFiles, (_, index) => index % jobs).values();
     const results = await Promise.all(
-      shards.map((files) =>
-        runTests({ sources: code.sources, files }, { stallMs: BASELINE_STALL_MS }),
-      ),
+      shards.map((files) => runTests({ sources: code.sources, files })),
     );
     const passed = results.map((result) => {
       if (result.status === "passed") return result;
@@ -68,20 +65,26 @@ export class MutationRun {
     const files = likeliestFirst(tests, mutant);
     for (const batch of [files.slice(0, FIRST_FILES), files.slice(FIRST_FILES)]) {
       if (batch.length === 0) continue;
-      const selected = tests.filter(({ file }) => batch.includes(file));
-      const slowestMs = Math.max(...selected.map(({ ms }) => ms));
-      const result = await runTests(
-        { sources: this.#code.sources, files: batch, mutant: id },
-        {
-          names: selected.map(({ name }) => name),
-          stallMs: STALL_FACTOR * slowestMs + STALL_MARGIN_MS,
-        },
-      );
+      const result = await runTests({
+        sources: this.#code.sources,
+        files: batch,
+        mutant: id,
+        limitsMs: limitsOf(tests.filter(({ file }) => batch.includes(file))),
+      });
       if (result.status === "failed") return { verdict: "killed", reason: result.reason };
       if (result.status === "timeout") return { verdict: "timeout" };
     }
     return { verdict: "survived" };
   }
+}
+
+/** Tests with the same name share the limit of the slowest. */
+function limitsOf(tests: readonly TestRun[]): Record<string, number> {
+  return Object.fromEntries(
+    tests
+      .toSorted((left, right) => left.ms - right.ms)
+      .map(({ name, ms }) => [name, LIMIT_FACTOR * ms + LIMIT_MARGIN_MS]),
+  );
 }
 
 /** Orders test files: the mutated module's own tests, and then the quickest. */

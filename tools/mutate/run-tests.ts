@@ -14,13 +14,6 @@ export type RunResult =
   | { readonly status: "failed"; readonly reason: string }
   | { readonly status: "timeout" };
 
-export interface RunOptions {
-  /** The process is killed if no test finishes for this long. */
-  readonly stallMs: number;
-  /** Names of the tests to run. Default: all. */
-  readonly names?: readonly string[];
-}
-
 const nodeOptions = [
   "--conditions=@naru/source",
   "--test-force-exit",
@@ -38,8 +31,8 @@ function namePattern(name: string): string {
 }
 
 /** Runs tests in a new process until the first failure. */
-export async function runTests(plan: TestPlan, options: RunOptions): Promise<RunResult> {
-  const patterns = [...new Set(options.names)].map(namePattern);
+export async function runTests(plan: TestPlan): Promise<RunResult> {
+  const patterns = Object.keys(plan.limitsMs ?? {}).map(namePattern);
   const script = path.join(import.meta.dirname, "test-process.ts");
   const child = spawn(process.execPath, [...nodeOptions, ...patterns, script], {
     stdio: ["pipe", "ignore", "ignore", "pipe"],
@@ -49,18 +42,13 @@ export async function runTests(plan: TestPlan, options: RunOptions): Promise<Run
 
   const tests: TestRun[] = [];
   let result: RunResult | undefined;
-  const watchdog = setTimeout(() => {
-    result ??= { status: "timeout" };
-    child.kill("SIGKILL");
-  }, options.stallMs);
   createInterface(child.stdio[3] as Readable).on("line", (line) => {
     const event: TestEvent = JSON.parse(line);
-    watchdog.refresh();
     if (event.type === "ran") tests.push(event);
     else if (event.type === "finished") result = { status: "passed", tests, ...event };
+    else if (event.type === "timeout") result = { status: "timeout" };
     else result = { status: "failed", reason: `${event.name}: ${event.error}` };
   });
   const [code, signal] = await once(child, "close");
-  clearTimeout(watchdog);
   return result ?? { status: "failed", reason: `the test process exited with ${code ?? signal}` };
 }
