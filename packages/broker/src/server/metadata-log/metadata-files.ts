@@ -94,9 +94,9 @@ export class MetadataFiles {
    */
   async snapshotWhenDue(image: MetadataImage, quorum: Quorum): Promise<void> {
     if (!this.snapshots.isDue(image)) return;
-    const rolls = await this.snapshots.write(image, quorum, this.#end);
+    await this.snapshots.write(image, quorum, this.#end);
     // If an append is in flight, the roll is skipped until the next snapshot.
-    if (rolls && !this.#isWriting) this.#roll();
+    if (!this.#isWriting) this.#roll();
   }
 
   close(): void {

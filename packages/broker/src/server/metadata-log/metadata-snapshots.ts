@@ -88,19 +88,17 @@ export class MetadataSnapshots {
     return intervalMs > 0 && runtime.clock.monotonicMs() - this.#lastMs >= intervalMs;
   }
 
-  /**
-   * Writes a snapshot and applies retention. Resolves to true, meaning that the log should roll.
-   */
-  async write(image: MetadataImage, quorum: Quorum, end: LogEnd): Promise<boolean> {
+  /** Writes a snapshot and applies retention. */
+  async write(image: MetadataImage, quorum: Quorum, end: LogEnd): Promise<void> {
     this.#isWriting = true;
     try {
-      return await this.#writeAndClean(image, quorum, end);
+      await this.#writeAndClean(image, quorum, end);
     } finally {
       this.#isWriting = false;
     }
   }
 
-  async #writeAndClean(image: MetadataImage, quorum: Quorum, end: LogEnd): Promise<boolean> {
+  async #writeAndClean(image: MetadataImage, quorum: Quorum, end: LogEnd): Promise<void> {
     const { runtime, logger, folder } = this.#options;
     const id = { endOffset: image.offset + 1, epoch: image.epoch };
     const bytesBefore = this.#bytesSince;
@@ -131,7 +129,6 @@ export class MetadataSnapshots {
     this.#snapshots.push(id);
     logger.info(`${path}: wrote a metadata snapshot up to offset ${image.offset}.`);
     await this.#clean();
-    return true;
   }
 
   /**
