@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import * as timers from "node:timers/promises";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { procFiles } from "@naru/harness/prerequisites";
 import { residentBytes } from "@naru/harness/processes";
@@ -18,6 +17,8 @@ const AT_ONCE = 20;
 const ANSWER_MS_MAX = 2_000;
 const GROWTH_BYTES_MAX = 64 * 1024 * 1024;
 const CLOSE_MS_MAX = 5_000;
+/** Enough requests for responses of 18 MB each to exceed the growth limit several times. */
+const SERVED_COUNT = 40;
 
 /** Checks that misbehaving clients neither block other clients nor cause memory growth. */
 export const misbehavingConnections: Suite = {
@@ -74,7 +75,12 @@ export const misbehavingConnections: Suite = {
     });
     await check("memory is where it was", async () => {
       for (const one of openConnections) one[Symbol.dispose]();
-      await timers.setTimeout(500);
+      await within(
+        "the closes",
+        CLOSE_MS_MAX,
+        Promise.all(openConnections.map(({ closed }) => closed)),
+      );
+      await checkServed(broker, writer);
       const grownBytes = (await residentBytes(broker.pid)) - startBytes;
       note(`resident memory grew by ${Math.round(grownBytes / 1024 / 1024)} MB`);
       if (target.name === "naru")
@@ -180,8 +186,9 @@ async function checkNeverReading(
     topics: [{ topic: "large", partitions }],
   };
   for (let i = 0; i < 200; i += 1) greedy.send(requestFrame(calls.fetch, 11, draft, i));
-  await timers.setTimeout(1_000);
-  await checkServed(broker, writer);
+  await until("the first response", ANSWER_MS_MAX, () => greedy.socket.readableLength || undefined);
+  // A broker without backpressure would handle a fetch at least as often as it serves others.
+  for (let i = 0; i < SERVED_COUNT; i += 1) await checkServed(broker, writer);
   const grownBytes = (await residentBytes(broker.pid)) - beforeBytes;
   assert.ok(grownBytes < 2 * GROWTH_BYTES_MAX, `memory grew by ${grownBytes} bytes`);
 }

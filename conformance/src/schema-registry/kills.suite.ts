@@ -10,6 +10,7 @@ const WRITER_COUNT = 6;
 const SUBJECT_COUNT = 20;
 const STORE_TIMED_OUT = 50002;
 const LIMIT_MS = 240_000;
+const PROGRESS_LIMIT_MS = 120_000;
 
 interface Registered {
   readonly subject: string;
@@ -24,6 +25,7 @@ export const schemaRegistryKills: Suite = {
   about: "two schema registries under concurrent registration and kill -9",
   targets: bothTargets,
   needs: [],
+  limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   run: (context) =>
     context.check("no acknowledged schema is lost, and no id is reused", () =>
@@ -68,7 +70,7 @@ async function registerAndKill({ target, note, isLong }: SuiteContext): Promise<
     const goals = counts.map((count) => count + random.between(1, 20));
     await until(
       "both instances register schemas",
-      LIMIT_MS,
+      PROGRESS_LIMIT_MS,
       () => goals.every((goal, index) => counts[index]! >= goal) || undefined,
     );
     const victim = random.below(2);

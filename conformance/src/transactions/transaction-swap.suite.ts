@@ -33,29 +33,27 @@ const settings = {
 /** Alternates Naru and Apache Kafka on one directory. Each inherits unfinished transactions. */
 export const transactionSwap: Suite = {
   name: "transaction-swap",
-  about: "the next broker on a data directory completes open and prepared transactions",
+  about: "the next broker on a data directory keeps committed transactions and ends open ones",
   targets: ["naru"],
   needs: [apacheKafka, command("kcat")],
   limitMs: 400_000,
   checkLimitMs: 120_000,
   async run({ check, folder }) {
-    for (const end of ["stop"] as const) {
-      const data = path.join(folder, end);
-      const lives: readonly (readonly [string, Start])[] = [
-        ["Naru", startNaru],
-        ["Apache Kafka on its folder", startKafka],
-        ["Naru on what that leaves", startNaru],
-        ["Apache Kafka again", startKafka],
-      ];
-      for (const [index, [name, start]] of lives.entries()) {
-        await check(`${name}: ends what was left, and is ended by ${end}`, async () => {
-          await using broker = await start({ folder: data, settings });
-          using connection = await WireConnection.open(broker);
-          if (index > 0) await checkLeft(broker, connection, { life: index - 1, end });
-          await leave(connection, index);
-          await broker[end]();
-        });
-      }
+    const data = path.join(folder, "data");
+    const lives: readonly (readonly [string, Start])[] = [
+      ["Naru", startNaru],
+      ["Apache Kafka on its directory", startKafka],
+      ["Naru again", startNaru],
+      ["Apache Kafka again", startKafka],
+    ];
+    for (const [index, [name, start]] of lives.entries()) {
+      await check(`${name}: handles the inherited transactions, and leaves new ones`, async () => {
+        await using broker = await start({ folder: data, settings });
+        using connection = await WireConnection.open(broker);
+        if (index > 0) await checkLeft(broker, connection, index - 1);
+        await leave(connection, index);
+        await broker.stop();
+      });
     }
   },
 };
@@ -80,13 +78,13 @@ async function leave(connection: WireConnection, life: number): Promise<void> {
 async function checkLeft(
   broker: RunningBroker,
   connection: WireConnection,
-  { life, end }: { life: number; end: "stop" },
+  life: number,
 ): Promise<void> {
   await findCoordinator(connection, 0, GROUP);
   const [open, timed, decided] = ["open", "timed", "decided"].map((kind) => topicOf(kind, life));
   await untilIn(connection, decided!, /^CompleteCommit$/);
   await untilIn(connection, timed!, /^CompleteAbort$/);
-  assert.equal(await transactionState(connection, open!), "Ongoing", `after ${end}`);
+  assert.equal(await transactionState(connection, open!), "Ongoing");
   assert.equal(await lastStableOffset(connection, { topic: open!, partition: 0 }), 0);
   await new TransactionalWriter(connection, open!).init(LONG_MS);
   for (const topic of [open!, timed!, decided!]) {

@@ -1,14 +1,17 @@
 import assert from "node:assert/strict";
 import * as diagnosticsChannel from "node:diagnostics_channel";
 import * as timers from "node:timers/promises";
-import { Kafka, type ConsumerRecord } from "@naru/client";
+import { Kafka, type Admin, type ConsumerRecord } from "@naru/client";
 import { KafkaCluster } from "@naru/harness/apache-kafka/cluster";
+import { untilInSync } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { until } from "@naru/harness/waiting";
 import type { Suite } from "../../runner/suite.ts";
 
 const PARTITION_COUNT = 6;
 const RECORD_COUNT = { some: 20_000, all: 100_000 } as const;
+const UPTIME_MS = 3_000;
+const OUTAGE_MS = 2_000;
 const MARKERS_LIMIT_MS = 30_000;
 const LIMIT_MS = { some: 240_000, all: 900_000 } as const;
 
@@ -32,7 +35,7 @@ export const clientFailover: Suite = {
       readNearby(kafka, cluster),
     );
     const count = isLong ? RECORD_COUNT.all : RECORD_COUNT.some;
-    const killer = new Killer(cluster);
+    const killer = new Killer(cluster, admin);
     try {
       await check(`${count} records of an idempotent producer stand once, in order`, async () => {
         await produce(kafka, count);
@@ -100,8 +103,8 @@ class Killer {
   #kills = 0;
   readonly #done: Promise<void>;
 
-  constructor(cluster: KafkaCluster) {
-    this.#done = this.#run(cluster);
+  constructor(cluster: KafkaCluster, admin: Admin) {
+    this.#done = this.#run(cluster, admin);
     // `stop` rethrows the error.
     this.#done.catch(() => {});
   }
@@ -112,15 +115,15 @@ class Killer {
     return this.#kills;
   }
 
-  async #run(cluster: KafkaCluster): Promise<void> {
+  async #run(cluster: KafkaCluster, admin: Admin): Promise<void> {
     for (let nodeId = 2; !this.#isStopped; nodeId = 5 - nodeId) {
-      await timers.setTimeout(3_000);
+      await timers.setTimeout(UPTIME_MS);
       await cluster.killNode(nodeId);
       this.#kills += 1;
-      await timers.setTimeout(2_000);
+      await timers.setTimeout(OUTAGE_MS);
       await cluster.startNode(nodeId);
-      // Let its replicas catch up before the next kill, because min.insync.replicas is 2.
-      await timers.setTimeout(4_000);
+      // Its replicas must catch up before the next kill, because min.insync.replicas is 2.
+      await untilInSync(admin);
     }
   }
 }

@@ -59,7 +59,7 @@ const secondMember: GroupScript = {
     await session.beat("a");
     await session.beat("b");
     await session.describe();
-    await session.pause(3_100);
+    await session.elapse(3_100);
     await session.beat("a");
     await session.describe();
     await session.beat("b");
@@ -68,7 +68,7 @@ const secondMember: GroupScript = {
     await session.describe();
     await session.leave("a");
     await session.beat("b");
-    await session.pause(3_100);
+    await session.elapse(3_100);
     await settle(session, "b");
   },
 };
@@ -238,12 +238,12 @@ const patterns: GroupScript = {
     await session.change("b", { pattern: `${pattern}s` });
     await session.beat("b");
     // The coordinator resolves regular expressions at most once every ten seconds.
-    await session.pause(10_000);
+    await session.elapse(10_000);
     await session.beat("b");
     await session.untilPatternsResolved(2);
     await settle(session, "a", "b");
     await session.create("ordeal", 1);
-    await session.pause(10_500);
+    await session.elapse(10_500);
     await session.beat("a");
     await session.untilPatternsResolved(3);
     await settle(session, "a", "b");
@@ -262,7 +262,7 @@ const deaths: GroupScript = {
     await session.join("a", { topics: ["orders"] });
     await session.join("b", { topics: ["orders"], rebalanceTimeoutMs: 2_000 });
     await settle(session, "a", "b");
-    await session.pause(2_500);
+    await session.elapse(2_500);
     await session.beat("a");
     await session.untilMemberCount(1);
     await session.beat("a");

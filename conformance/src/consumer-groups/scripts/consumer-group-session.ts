@@ -100,7 +100,8 @@ export class ConsumerGroupSession {
     await untilMetadataApplied(this.#connection);
   }
 
-  async pause(ms: number): Promise<void> {
+  /** Lets a coordinator interval elapse whose end shows only in the response to a heartbeat. */
+  async elapse(ms: number): Promise<void> {
     await timers.setTimeout(ms);
   }
 

@@ -154,10 +154,10 @@ const stayingAway: MixedScript = {
     await session.sync("b");
     await session.join("y", { topics: ["orders"] });
     await session.heartbeat("b");
-    await session.pause(2_000);
+    await session.elapse(2_000);
     await session.heartbeat("b");
     // Past the first deadline, but before the one that the second heartbeat would have set.
-    await session.pause(2_000);
+    await session.elapse(2_000);
     await session.heartbeat("b");
     await session.describe();
   },

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
+import * as os from "node:os";
 import * as path from "node:path";
 import type { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
@@ -109,7 +110,10 @@ export async function checkConfigs(
     });
   }
   await check("kafka-configs takes properties from a file and leaves out the server", async () => {
-    const file = path.join(fs.mkdtempSync("/tmp/naru-configs-"), "added.properties");
+    const file = path.join(
+      fs.mkdtempSync(path.join(os.tmpdir(), "naru-configs-")),
+      "added.properties",
+    );
     fs.writeFileSync(file, "# two\nflush.ms : 8\nretention.ms=7777\n");
     const altered = await ours(["--alter", "--topic", "second", "--add-config-file", file]);
     fs.rmSync(path.dirname(file), { recursive: true });

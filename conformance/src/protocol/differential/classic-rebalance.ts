@@ -1,8 +1,7 @@
-import { setTimeout as pause } from "node:timers/promises";
 import { Writer, errorByCode } from "@naru/protocol";
 import { encodeConsumerProtocolAssignment } from "@naru/protocol/messages/consumer-protocol-assignment";
 import { encodeConsumerProtocolSubscription } from "@naru/protocol/messages/consumer-protocol-subscription";
-import { within } from "@naru/harness/waiting";
+import { until, within } from "@naru/harness/waiting";
 import { groupCalls } from "@naru/harness/wire/group-calls";
 import type { BrokerSide } from "./broker-side.ts";
 import type { GroupMember } from "./group-member.ts";
@@ -12,7 +11,7 @@ const JOIN_VERSION = 9;
 const SYNC_VERSION = 5;
 const PROTOCOL_VERSION = 1;
 const WAIT_LIMIT_MS = 1_500;
-const GAP_MS = 15;
+const JOIN_LIMIT_MS = 10_000;
 /** A timeout that never expires during a run. */
 const LONG_MS = 300_000;
 const MEMBER_ID_REQUIRED = 79;
@@ -53,13 +52,7 @@ export async function rebalanceClassic(
 ): Promise<{ joined: GroupMember[]; isStuck: boolean }> {
   const outcomes: string[][] = [];
   for (const side of pair.sides) {
-    const joining: Promise<Joined>[] = [];
-    for (const member of members) {
-      joining.push(join(member, side, topics));
-      // Stagger the joins, because the first member to join becomes the leader.
-      await pause(GAP_MS);
-    }
-    const joins = await Promise.all(joining);
+    const joins = await joinInOrder(members, side, topics);
     const syncs = await Promise.all(
       members.map((member, index) =>
         joins[index]!.error === "NONE"
@@ -79,6 +72,48 @@ export async function rebalanceClassic(
 interface Joined {
   readonly error: string;
   readonly text: string;
+}
+
+/** Sends each JoinGroup after the previous one took effect, because the first member leads. */
+async function joinInOrder(
+  members: readonly GroupMember[],
+  side: BrokerSide,
+  topics: readonly string[],
+): Promise<Joined[]> {
+  const joins: Promise<Joined>[] = [];
+  /** The original members that have not sent their request yet. */
+  let absent: string[] | undefined;
+  for (const member of members) {
+    const before = await describe(side, member.groupId);
+    const { memberId } = member.state(side);
+    absent = (absent ?? before.memberIds).filter((id) => id !== memberId);
+    let isAnswered = false;
+    joins.push(join(member, side, topics).finally(() => (isAnswered = true)));
+    await until("the JoinGroup request", JOIN_LIMIT_MS, async () => {
+      const { isRebalancing, memberIds } = await describe(side, member.groupId);
+      // The request of a known member is not visible, but its order does not matter while the
+      // rebalance waits for another member.
+      const isWaiting = before.memberIds.includes(memberId)
+        ? isRebalancing && memberIds.some((id) => absent!.includes(id))
+        : memberIds.some((id) => !before.memberIds.includes(id)) && isRebalancing;
+      return isAnswered || isWaiting || undefined;
+    });
+  }
+  return Promise.all(joins);
+}
+
+async function describe(
+  { connection }: BrokerSide,
+  groupId: string,
+): Promise<{ isRebalancing: boolean; memberIds: string[] }> {
+  const { groups } = await connection.response(groupCalls.describeClassic, 5, {
+    groups: [groupId],
+    includeAuthorizedOperations: false,
+  });
+  return {
+    isRebalancing: groups[0]!.groupState === "PreparingRebalance",
+    memberIds: groups[0]!.members.map(({ memberId }) => memberId),
+  };
 }
 
 async function join(

@@ -1,7 +1,7 @@
-import { setTimeout as pause } from "node:timers/promises";
 import type { SeededRandom } from "@naru/harness/seeded-random";
 import { until } from "@naru/harness/waiting";
 import { groupCalls } from "@naru/harness/wire/group-calls";
+import { untilMetadataApplied } from "@naru/harness/wire/metadata-barrier";
 import type { BrokerSide } from "./broker-side.ts";
 import { joinRequest, rebalanceClassic } from "./classic-rebalance.ts";
 import { createCommonTopic } from "./common-topic.ts";
@@ -14,8 +14,6 @@ const STEPS = 50;
 const MEMBERS_MAX = 4;
 /** A timeout that never expires during a run. */
 const LONG_MS = 300_000;
-/** Initial wait for Kafka, which resolves regular expressions on another thread. */
-const LOOKED_UP_MS = 60;
 const SETTLED_LIMIT_MS = 5_000;
 
 /**
@@ -233,8 +231,10 @@ class GroupRun {
     if (drafts[0]!.subscribedTopicRegex !== undefined) await this.#untilLookedUp(groupId);
   }
 
+  /** Both brokers resolve a pattern after they respond, and then increment the group epoch. */
   async #untilLookedUp(groupId: string): Promise<void> {
-    await pause(LOOKED_UP_MS);
+    // Naru resolves it on its only thread, so it has finished once later writes are applied.
+    await untilMetadataApplied(this.#pair.naru.connection);
     const epochOf = async (side: BrokerSide): Promise<number> => {
       const response = await side.connection.response(groupCalls.describeConsumer, 1, {
         groupIds: [groupId],
