@@ -41,6 +41,10 @@ for (const [text, damage] of [
   ["0\n2\norders 0 5\n", /1 entries, expected "2"/],
   ["0\n1\norders 0\n", /not have 3 fields/],
   ["0\n1\norders 0 5x\n", /an integer/],
+  ["0\n2\norders 0 5\norders 1 5 6\n", /not have 3 fields/],
+  ["0\n2\norders 0 5\norders 1 1e3\n", /an integer/],
+  ["0\n1\norders 0 5.0\n", /an integer/],
+  ["0\n1\norders 0 9007199254740992\n", /an integer/],
   ["\0\0\0\0", /version/],
 ] as const) {
   test(`${JSON.stringify(text)} is reported as corrupt`, () => {
@@ -49,6 +53,21 @@ for (const [text, damage] of [
     assert.match(parsed.damage ?? "", damage);
   });
 }
+
+test("fields may be separated by any whitespace, and an offset may be negative", () => {
+  const lines = [["orders", "0", "-1"]];
+  assert.deepEqual(parseCheckpoint("0\n1\norders \t0  -1", 3), { lines, damage: undefined });
+});
+
+test("replaceFile overwrites a leftover temporary file, and closes it even on failure", async () => {
+  const disk = new SimulatedDisk();
+  const repair = disk.failAt(({ kind }) => kind === "sync", "EIO");
+  await assert.rejects(replaceFile(disk, "/data", Buffer.from("leftover")), { code: "EIO" });
+  repair();
+  await replaceFile(disk, "/data", Buffer.from("new"));
+  const text = Buffer.from(disk.readWhole("/data", 100)).toString();
+  assert.deepEqual([text, disk.openFileCount], ["new", 0]);
+});
 
 test("a crash at any disk call of replaceFile leaves either the old or the new file", async () => {
   for (let call = 1; call < 12; call += 1) {

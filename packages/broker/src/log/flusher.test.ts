@@ -5,6 +5,7 @@ import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/si
 
 import { LogRig, batch } from "./log.fixture.ts";
 import type { RigOptions } from "./log.fixture.ts";
+import { SYNC_MS, StubLog, recordCalls } from "./segment.fixture.ts";
 
 /** Opens a log on a disk with latency, and records the names of the synced files. */
 async function slowDisk(
@@ -182,4 +183,94 @@ test("a callback that throws fails the log, and the other callbacks still run", 
   rig.log.syncSoon((offset) => told.push(offset));
   await rig.clock.advance(100);
   assert.deepEqual(told, [1, 1]);
+});
+
+test("a failed sync fails its waiters and all later ones, and is not retried", async () => {
+  const log = new StubLog();
+  const { clock, disk, flusher } = log;
+  const calls = recordCalls(disk, "sync");
+  disk.failAt(({ kind }) => kind === "sync", "EIO");
+  log.append();
+  flusher.syncSoon(() => assert.fail("the sync has failed"));
+  await assert.rejects(clock.run(flusher.sync()), { code: "EIO" });
+  flusher.syncSoon(() => assert.fail("the sync has failed"));
+  await assert.rejects(flusher.sync(), { code: "EIO" });
+  assert.deepEqual([calls.length, log.failures.length, flusher.syncedEndOffset], [1, 1, 0]);
+  flusher.stop(new Error("closed"));
+  await assert.rejects(flusher.sync(), { code: "EIO" });
+});
+
+test("a stopped flusher reports neither the failure nor the success of its last sync", async () => {
+  for (const fails of [true, false]) {
+    const log = new StubLog();
+    log.disk.failAt(({ kind }) => fails && kind === "sync", "EIO");
+    log.append();
+    log.roll();
+    log.flusher.syncSoon(() => assert.fail("the log is closed"));
+    log.flusher.stop("closed");
+    await log.clock.runUntilIdle();
+    assert.deepEqual([log.failures, log.segmentSyncedCount], [[], 0]);
+  }
+});
+
+test("a sync covers the directory and the indexes only after a roll", async () => {
+  const log = new StubLog();
+  log.append();
+  log.roll();
+  const calls = recordCalls(log.disk, "sync", "syncFolder");
+  for (let count = 0; count < 2; count += 1) await log.clock.run(log.flusher.sync());
+  const names = calls.map((call) => call.replace(/^\w+ (0{19})?/, ""));
+  assert.deepEqual(names, ["0.log", "0.index", "0.timeindex", "orders-0", "1.log", "1.log"]);
+  assert.deepEqual([log.segmentSyncedCount, log.flusher.hasSealed], [1, false]);
+});
+
+test("the synced size of a segment is its size when the sync started, until a truncation", async () => {
+  const log = new StubLog();
+  const { clock, flusher } = log;
+  log.append(100);
+  const first = flusher.sync();
+  log.append(70);
+  await clock.run(first);
+  assert.equal(flusher.syncedSegment?.sizeBytes, 100);
+  const second = flusher.sync();
+  flusher.truncated(1);
+  await clock.run(second);
+  assert.equal(flusher.syncedSegment, undefined);
+});
+
+test("a truncation never raises the synced offset, and a restart sets it", async () => {
+  const log = new StubLog();
+  const { clock, flusher } = log;
+  const offsets = (): number[] => [flusher.syncedEndOffset, flusher.recoveryPoint];
+  for (let count = 0; count < 3; count += 1) log.append();
+  const sync = flusher.sync();
+  flusher.truncated(5);
+  assert.deepEqual(offsets(), [0, 0]);
+  await clock.run(sync);
+  assert.deepEqual(offsets(), [3, 3]);
+  flusher.truncated(2);
+  assert.deepEqual([...offsets(), flusher.isIdle], [2, 2, true]);
+  log.roll();
+  flusher.restarted(50);
+  assert.deepEqual([...offsets(), flusher.hasSealed], [50, 50, false]);
+});
+
+test("a sync that is in flight during a restart does not cover the new log", async () => {
+  const log = new StubLog();
+  for (let count = 0; count < 3; count += 1) log.append();
+  const sync = log.flusher.sync();
+  log.flusher.restarted(1);
+  assert.deepEqual([await log.clock.run(sync), log.flusher.syncedSegment], [1, undefined]);
+});
+
+test("a sync counts as stalled from its first observation until it ends", async () => {
+  const log = new StubLog();
+  const { clock, flusher } = log;
+  assert.deepEqual([flusher.stalledMs(100), flusher.stalledMs(150)], [0, 0]);
+  flusher.syncSoon(() => {});
+  log.append();
+  flusher.syncSoon(() => {});
+  assert.deepEqual([flusher.stalledMs(200), flusher.stalledMs(230)], [0, 30]);
+  await clock.advance(SYNC_MS);
+  assert.deepEqual([flusher.isIdle, flusher.stalledMs(300)], [false, 0]);
 });

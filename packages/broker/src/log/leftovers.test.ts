@@ -2,9 +2,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import type { Timer } from "@naru/runtime";
-import type { SimulatedDisk } from "@naru/runtime/simulated";
+import { SimulatedDisk } from "@naru/runtime/simulated";
 
+import { tidyLeftovers } from "./leftovers.ts";
 import { FOLDER, LogRig, batch } from "./log.fixture.ts";
+import { putFile, recordCalls, sizedBatch } from "./segment.fixture.ts";
 
 const config = { segmentBytes: 250, indexIntervalBytes: 60 };
 
@@ -70,6 +72,52 @@ test("orphaned indexes and snapshots beyond the log end offset are removed", asy
     namesIn(disk).filter((name) => name.includes("500")),
     [],
   );
+});
+
+// Offsets are abbreviated. `3.log.swap` holds the offsets 3 to 6, and all other files are empty.
+for (const [title, before, after] of [
+  [
+    "a .swap log replaces exactly the segments that start within its offsets",
+    "0.log 3.index 3.index.swap 3.log 3.log.swap 6.log 6.snapshot 6.txnindex 7.log notes.txt",
+    "0.log 3.index 3.log 6.snapshot 7.log notes.txt",
+  ],
+  ["an empty .swap log replaces one segment", "0.index 0.log 0.log.swap 1.log", "0.log 1.log"],
+  ["overlapping .swap logs are both kept", "3.log.swap 5.log 5.log.swap", "3.log 5.log"],
+  ["a .swap index does not replace its log", "0.index.swap 0.log", "0.index 0.log"],
+  [
+    "only .swap files before the first .cleaned file are complete",
+    "0.log.swap 3.index.cleaned 3.log 3.log.swap 6.log 9.log.cleaned",
+    "0.log 3.log 6.log",
+  ],
+  [
+    "the log start marker is the only .deleted file that stays",
+    "0.log.deleted naru-journal.1.2.3.deleted naru-log-start.5.deleted",
+    "naru-log-start.5.deleted",
+  ],
+] as const) {
+  test(title, async () => {
+    const disk = new SimulatedDisk();
+    const expand = (names: string): string[] =>
+      names.split(" ").map((name) => name.replace(/^\d/, (digit) => digit.padStart(20, "0")));
+    for (const name of expand(before)) {
+      const batches = name.endsWith("3.log.swap") ? [sizedBatch(3), sizedBatch(4, 100, 2)] : [];
+      putFile(disk, `${FOLDER}/${name}`, ...batches);
+    }
+    const calls = recordCalls(disk, "unlink", "rename", "syncFolder");
+    const touched = await tidyLeftovers(disk, FOLDER);
+    assert.deepEqual([namesIn(disk), disk.openFileCount], [expand(after), 0]);
+    assert.deepEqual(
+      calls.map((call) => call.split(" ")[1]),
+      [...touched, "orders-0"],
+    );
+  });
+}
+
+test("a directory is not a leftover, and nothing is synced without leftovers", async () => {
+  const disk = new SimulatedDisk();
+  disk.makeFolder(`${FOLDER}/backup.deleted`);
+  const calls = recordCalls(disk, "syncFolder");
+  assert.deepEqual([await tidyLeftovers(disk, FOLDER), calls], [[], []]);
 });
 
 test("an unknown file is not deleted", async () => {

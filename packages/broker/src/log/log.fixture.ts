@@ -14,12 +14,15 @@ import {
 
 import { parentOf } from "./file-names.ts";
 import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from "./log.ts";
-import type { AppendOptions, AppendResult, LogConfig, WriteOutcome } from "./log.ts";
+import type { AppendOptions, AppendResult, LogConfig, LogOptions, WriteOutcome } from "./log.ts";
 
 export const FOLDER = "/data/orders-0";
 export const TOPIC_ID = "f5XKxW2bQMq5MayxYx2wnw";
 
-export interface RigOptions {
+export interface RigOptions extends Pick<
+  LogOptions,
+  "acceptsGaps" | "checkpointLogStart" | "cutsCompactedAtGap" | "recoveryWorkers"
+> {
   readonly disk?: SimulatedDisk;
   readonly config?: Partial<LogConfig>;
   readonly tailBytes?: number;
@@ -65,6 +68,7 @@ export class LogRig {
     const { folder = FOLDER } = options;
     const failures: DiskError[] = [];
     const log = await Log.open({
+      ...options,
       runtime: runtimeOf(disk, clock),
       logger: options.logger ?? silentLogger,
       folder,

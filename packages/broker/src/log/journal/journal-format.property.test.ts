@@ -1,42 +1,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
+import { entryOf, fileOf, header } from "./journal-format.fixture.ts";
 import {
   BLOCK_BYTES,
   ENTRY_HEAD_BYTES,
   HEAD_BYTES,
   decodeHeader,
-  encodeHeader,
-  putEntryHead,
   readEntries,
-  sealFrame,
 } from "./journal-format.ts";
 
-const header = { version: 1, journalId: 2 ** 47 + 5, firstSequence: 7 };
 const payloads = fc.array(fc.uint8Array({ maxLength: 200 }), { minLength: 1, maxLength: 6 });
-
-function fileOf(frames: readonly Uint8Array[], journalId = header.journalId): Buffer {
-  const file = Buffer.alloc((frames.length + 1) * BLOCK_BYTES);
-  file.set(encodeHeader(header));
-  for (const [index, body] of frames.entries()) {
-    const frame = Buffer.concat([Buffer.alloc(HEAD_BYTES), body]);
-    sealFrame(frame, { journalId, sequence: header.firstSequence + index });
-    file.set(frame, (index + 1) * BLOCK_BYTES);
-  }
-  return file;
-}
-
-function entryOf(bytes: Uint8Array, key: number): Uint8Array {
-  const entry = Buffer.concat([Buffer.alloc(ENTRY_HEAD_BYTES), bytes]);
-  const place = { baseOffset: 2 ** 40, endOffset: 2 ** 41, position: 2 ** 30 };
-  putEntryHead(entry, 0, { key, generation: 3, ...place, lengthBytes: bytes.length });
-  return entry;
-}
 
 test("entries round-trip through the journal format, up to the first corrupt frame", () => {
   fc.assert(
     fc.property(payloads, fc.nat(), fc.nat(), (all, frameChoice, byteChoice) => {
-      const file = fileOf(all.map((bytes, key) => entryOf(bytes, key)));
+      const file = fileOf(all.map((bytes, key) => entryOf(bytes, { key })));
       const read = () => readEntries(file, decodeHeader(file)!);
       const bytesOf = () => read().entries.map(({ bytes }) => new Uint8Array(bytes));
       assert.deepEqual([bytesOf(), read().hasGap], [all, false]);
@@ -50,7 +29,7 @@ test("entries round-trip through the journal format, up to the first corrupt fra
 });
 
 test("frames of another journal are ignored", () => {
-  const file = fileOf([entryOf(Uint8Array.of(1), 0)], header.journalId + 1);
+  const file = fileOf([entryOf("a")], { journalId: header.journalId + 1 });
   assert.deepEqual(readEntries(file, header), { entries: [], hasGap: false });
 });
 

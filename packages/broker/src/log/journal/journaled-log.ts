@@ -17,6 +17,9 @@ import type { Journal, JournalClient } from "./journal.ts";
 /** A larger range is synced in its segment, because writing it twice costs more than one sync. */
 const RANGE_BYTES_MAX = 131_072;
 
+/** The parts of the journal that a log uses. */
+type SharedJournal = Pick<Journal, "isInUse" | "holds" | "request" | "newMarker">;
+
 interface Waiter {
   readonly callback: (syncedEndOffset: number) => void;
   readonly failed: ((error: unknown) => void) | undefined;
@@ -37,7 +40,7 @@ export interface JournaledLogOptions {
   };
   readonly flusher: Flusher;
   /** Without a journal, every sync goes to the flusher. */
-  readonly journal: Journal | undefined;
+  readonly journal: SharedJournal | undefined;
   readonly disk: Disk;
   readonly folder: string;
 }
@@ -225,7 +228,7 @@ export class JournaledLog implements JournalClient {
     this.stop(error);
   }
 
-  #request(journal: Journal): void {
+  #request(journal: SharedJournal): void {
     if (this.#isRequested) return;
     this.#isRequested = true;
     journal.request(this);
