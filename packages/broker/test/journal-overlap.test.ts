@@ -3,6 +3,9 @@
 // Method: three logs on a simulated disk, with a power loss before each disk call.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { batch, TOPIC_ID } from "../src/log/log.fixture.ts";
+import { image, leaderBatches } from "../src/partition/partition.fixture.ts";
+import { Partition } from "../src/partition/partition.ts";
 import { crashAtEveryCall, isJournalSync, JournalRig } from "./journal.fixture.ts";
 
 const SEGMENT = "/data/t-0/00000000000000000000.log";
@@ -32,18 +35,52 @@ async function retry(rig: JournalRig, append: () => Promise<void>): Promise<void
   assert.fail("the log accepts no appends");
 }
 
-test("the journal's sync starts before the segment writes, and one sync is enough", async () => {
-  const rig = new JournalRig();
-  await rig.sim.run(rig.startJournaling());
+/** Records the journal syncs and the calls on segments from now on. */
+function recordCalls(rig: JournalRig): string[] {
   const calls: string[] = [];
   rig.disk.failAt((call) => {
     if (isJournalSync(call)) calls.push("journal sync");
     else if (call.path.endsWith(".log")) calls.push(`segment ${call.kind}`);
     return false;
   }, "EIO");
+  return calls;
+}
+
+test("the journal's sync starts before the segment writes, and one sync is enough", async () => {
+  const rig = new JournalRig();
+  await rig.sim.run(rig.startJournaling());
+  const calls = recordCalls(rig);
   await rig.sim.run(rig.round());
   assert.deepEqual(calls, ["journal sync", ...Array(3).fill("segment append")]);
 });
+
+for (const [who, acksAllFlush, requiredAcks, leader, replicas, isSynced] of [
+  ["an only replica", "disk", -1, 1, [1], true],
+  ["an only replica", "disk", 1, 1, [1], false],
+  ["a leader", "disk", 1, 1, [1, 2], true],
+  ["a leader", "page-cache", 1, 1, [1, 2], false],
+  ["a follower", "disk", 1, 2, [1, 2], true],
+  ["a follower", "page-cache", 1, 2, [1, 2], false],
+] as const) {
+  const outcome = isSynced ? "overlaps a write with its sync" : "does not sync a write";
+  test(`${who} with flush=${acksAllFlush} ${outcome} with acks=${requiredAcks}`, async () => {
+    const rig = new JournalRig();
+    await rig.sim.run(rig.startJournaling());
+    const { clock } = rig.sim;
+    const log = rig.log(0);
+    const replica = { topic: "t", index: 0, topicId: TOPIC_ID, nodeId: 1, onDiskFailure() {} };
+    const partition = new Partition({ ...replica, log, clock, acksAllFlush });
+    partition.become(image({ leader, replicas, isr: replicas }), 1);
+    await rig.sim.run(clock.after(100));
+    const calls = recordCalls(rig);
+    const offsets = { highWatermark: 0, logStartOffset: 0 };
+    if (leader === 1)
+      partition.append({ bytes: batch(), requiredAcks, origin: "client", done() {} });
+    else void partition.appendAsFollower(leaderBatches(log.logEndOffset, 1, 0), offsets);
+    await rig.sim.run(clock.after(100));
+    assert.deepEqual(calls, [...(isSynced ? ["journal sync"] : []), "segment append"]);
+  });
+}
 
 test("a record that is written during a journal sync waits for the next one", async () => {
   await crashAtEveryCall(async (rig) => {

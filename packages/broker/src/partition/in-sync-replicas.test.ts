@@ -156,3 +156,209 @@ test("a replica that is being added counts for min.insync.replicas once it can b
   replicas.setAdding({ adding: [2, 3], isr: [1], elr: [2] });
   assert.equal(replicas.isEnough, false);
 });
+
+describe("a follower's lag", () => {
+  const START_MS = 10 * LAG_MS;
+
+  function electedLater(isr: readonly number[]): InSyncReplicas {
+    const replicas = new InSyncReplicas(1);
+    replicas.applyMetadata({ replicas: [1, 2], isr }, { startOffset: 0, nowMs: START_MS });
+    return replicas;
+  }
+
+  /** Asserts that broker 2 leaves the ISR exactly replica.lag.time.max.ms after `caughtUpMs`. */
+  function assertCaughtUpAt(replicas: InSyncReplicas, caughtUpMs: number): void {
+    assert.equal(changeOf(replicas, { nowMs: caughtUpMs + LAG_MS }), undefined);
+    assert.deepEqual(changeOf(replicas, { nowMs: caughtUpMs + LAG_MS + 1 }), [1]);
+  }
+
+  // Each fetch is a fetch offset and the leader's end offset. They are one millisecond apart.
+  for (const [since, fetches, caughtUpMs] of [
+    ["the election, if it never fetches", [], 0],
+    [
+      "the election, if it never catches up",
+      [
+        [5, 10],
+        [9, 20],
+      ],
+      0,
+    ],
+    [
+      "a fetch at the leader's end offset",
+      [
+        [5, 10],
+        [20, 20],
+      ],
+      2,
+    ],
+    [
+      "the previous fetch, if it has reached that end offset",
+      [
+        [5, 10],
+        [10, 20],
+      ],
+      1,
+    ],
+    [
+      "the last time that it was caught up",
+      [
+        [10, 10],
+        [10, 20],
+        [19, 30],
+      ],
+      1,
+    ],
+  ] as const) {
+    test(`is measured from ${since}`, () => {
+      const replicas = electedLater([1, 2]);
+      for (const [index, [offset, leaderEndOffset]] of fetches.entries()) {
+        const nowMs = START_MS + index + 1;
+        replicas.fetched({ replicaId: 2, offset, brokerEpoch: 12, nowMs }, leaderEndOffset);
+      }
+      assertCaughtUpAt(replicas, START_MS + caughtUpMs);
+    });
+  }
+
+  test("is zero while it has all records, however long ago it fetched", () => {
+    const replicas = electedLater([1, 2]);
+    fetched(replicas, 2, 100, START_MS);
+    assert.equal(changeOf(replicas, { nowMs: 2 * START_MS }), undefined);
+  });
+
+  test("is not reset by an election if it is outside the ISR", () => {
+    const replicas = electedLater([1]);
+    fetched(replicas, 2, 99, START_MS);
+    assert.equal(changeOf(replicas, { nowMs: START_MS }), undefined);
+  });
+
+  for (const [ageMs, isr] of [
+    [LAG_MS, [1, 2]],
+    [LAG_MS + 1, undefined],
+  ] as const) {
+    test(`${isr ? "allows" : "prevents"} joining through a fetch that is ${ageMs} ms old`, () => {
+      const replicas = electedLater([1]);
+      fetched(replicas, 2, 100, START_MS);
+      assert.deepEqual(changeOf(replicas, { nowMs: START_MS + ageMs, highWatermark: 100 }), isr);
+    });
+  }
+});
+
+describe("the high watermark and a follower outside the ISR", () => {
+  /** Broker 3 fetches at offset 40 when the leader is at 60, and then as given. */
+  function catchingUp({ offset = 60, brokerEpoch = 13 } = {}): InSyncReplicas {
+    const replicas = led([1, 2]);
+    fetched(replicas, 2, 100);
+    replicas.fetched({ replicaId: 3, offset: 40, brokerEpoch, nowMs: 5 }, 60);
+    replicas.fetched({ replicaId: 3, offset, brokerEpoch: 13, nowMs: 6 }, 100);
+    return replicas;
+  }
+
+  const fenced = new Map(active).set(3, { epoch: 13, isActive: false });
+  for (const [when, fetch, view, limit] of [
+    ["waits for it while it keeps up", {}, { nowMs: 5 + LAG_MS }, 60],
+    ["stops waiting after replica.lag.time.max.ms", {}, { nowMs: 6 + LAG_MS }, 100],
+    ["does not wait if it falls behind", { offset: 59 }, {}, 100],
+    ["does not wait if it has restarted", { brokerEpoch: 3 }, {}, 100],
+    ["does not wait if it is fenced", {}, { brokers: fenced }, 100],
+    ["does not wait if it is not registered", {}, { brokers: new Map() }, 100],
+  ] as const) {
+    test(when, () => {
+      const replicas = catchingUp(fetch);
+      assert.equal(changeOf(replicas, { highWatermark: 90, ...view }), undefined);
+      assert.equal(replicas.highWatermark(100), limit);
+    });
+  }
+
+  test("stops waiting as soon as the controller has removed it", () => {
+    const replicas = catchingUp();
+    replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2, 3] });
+    changeOf(replicas);
+    replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2] });
+    assert.equal(replicas.highWatermark(100), 100);
+  });
+
+  test("does not wait for it because of a proposal that omits it", () => {
+    const replicas = catchingUp();
+    replicas.proposed([own]);
+    assert.equal(replicas.highWatermark(100), 100);
+  });
+});
+
+describe("an ISR proposal", () => {
+  test("can replace one follower with another", () => {
+    const replicas = led([1, 2]);
+    fetched(replicas, 3, 100, 2 * LAG_MS);
+    assert.deepEqual(changeOf(replicas, { nowMs: 2 * LAG_MS }), [1, 3]);
+  });
+
+  test("is not made while another one is pending", () => {
+    const replicas = led([1, 2, 3]);
+    replicas.proposed([own]);
+    assert.equal(changeOf(replicas, { nowMs: 2 * LAG_MS }), undefined);
+  });
+
+  test("includes a follower that fetched before unrelated metadata arrived", () => {
+    const replicas = led([1, 2]);
+    fetched(replicas, 3, 100);
+    replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2] });
+    assert.deepEqual(changeOf(replicas), [1, 2, 3]);
+  });
+});
+
+test("a follower at offset 0 limits the high watermark to 0", () => {
+  const replicas = led([1, 2]);
+  fetched(replicas, 2, 0);
+  assert.equal(replicas.highWatermark(100), 0);
+});
+
+test("a broker that is not a replica is not tracked", () => {
+  const replicas = led([1, 2, 3]);
+  replicas.applyMetadata({ replicas: [1, 2], isr: [1, 2] });
+  replicas.fetched({ replicaId: 3, offset: 9, startOffset: 5, brokerEpoch: 13, nowMs: 0 }, 100);
+  assert.deepEqual(
+    [1, 2, 3].filter((id) => replicas.isFollower(id)),
+    [2],
+  );
+  assert.deepEqual([replicas.startOffsetOf(3), replicas.counts(3)], [-1, false]);
+});
+
+test("a follower's log start offset is -1 until a fetch reports it", () => {
+  const replicas = led([1, 2, 3]);
+  assert.equal(replicas.startOffsetOf(2), -1);
+  fetched(replicas, 2, 9);
+  assert.equal(replicas.startOffsetOf(2), -1);
+  replicas.fetched({ replicaId: 2, offset: 9, startOffset: 5, brokerEpoch: 12, nowMs: 0 }, 100);
+  assert.equal(replicas.startOffsetOf(2), 5);
+});
+
+test("the holders of an offset are the in-sync followers that cover it, longest log first", () => {
+  const replicas = new InSyncReplicas(1);
+  replicas.applyMetadata({ replicas: [1, 2, 3, 4, 5], isr: [1, 2, 3, 4] });
+  for (const [replicaId, startOffset, offset] of [
+    [2, 0, 20],
+    [3, 10, 30],
+    [4, 0, 15],
+    [5, 0, 40],
+  ] as const) {
+    replicas.fetched({ replicaId, startOffset, offset, brokerEpoch: 1, nowMs: 0 }, 40);
+  }
+  const holders = [9, 10, 20, 21, 31].map((offset) => replicas.holdersOf(offset));
+  assert.deepEqual(holders, [[2, 4], [3, 2, 4], [3, 2], [3], []]);
+});
+
+test("leadership is confirmed by requests that all in-sync followers sent later", () => {
+  const replicas = new InSyncReplicas(1);
+  replicas.applyMetadata({ replicas: [1, 2, 3, 4], isr: [1, 2, 3] });
+  fetched(replicas, 2, 100, 9);
+  replicas.fetched({ replicaId: 3, offset: 100, brokerEpoch: 13, nowMs: 9, receivedMs: 5 }, 100);
+  assert.deepEqual([replicas.allFetchedAfter(4), replicas.allFetchedAfter(5)], [true, false]);
+});
+
+test("min.insync.replicas is capped at the replicas that are not still being added", () => {
+  const replicas = new InSyncReplicas(1);
+  replicas.setMinInsync(9);
+  replicas.applyMetadata({ replicas: [1, 2, 3, 4, 5], isr: [1, 2] });
+  assert.equal(replicas.effectiveMinIsr, 5);
+  replicas.setAdding({ adding: [2, 3, 4, 5], isr: [1, 2], elr: [3] });
+  assert.equal(replicas.effectiveMinIsr, 3);
+});

@@ -2,9 +2,9 @@
 import type { ErrorName } from "@naru/protocol";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import type { LogConfig } from "../log/log.ts";
-import { LogRig, TOPIC_ID } from "../log/log.fixture.ts";
+import { LogRig, TOPIC_ID, batch, type RigOptions } from "../log/log.fixture.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
-import { Partition, type AcksAllFlush } from "./partition.ts";
+import { Partition, type AcksAllFlush, type PartitionOptions } from "./partition.ts";
 
 /** The maximum duration of a sync. Each sync takes a random time up to this. */
 export const SYNC_MS = 10;
@@ -23,7 +23,7 @@ export class PartitionRig {
   /** The disk failures that were reported to the broker. */
   readonly failures: unknown[];
 
-  private constructor(rig: LogRig, flush: AcksAllFlush) {
+  private constructor(rig: LogRig, flush: AcksAllFlush, more?: Partial<PartitionOptions>) {
     this.failures = rig.failures;
     this.disk = rig.disk;
     this.clock = rig.clock;
@@ -36,6 +36,7 @@ export class PartitionRig {
       nodeId: 1,
       acksAllFlush: flush,
       onDiskFailure: (error) => this.failures.push(error),
+      ...more,
     });
     this.partition.become(image({}), 1);
   }
@@ -46,14 +47,16 @@ export class PartitionRig {
       seed?: number;
       config?: Partial<LogConfig>;
       tailBytes?: number;
+      partition?: Partial<PartitionOptions>;
+      log?: RigOptions;
     } = {},
   ): Promise<PartitionRig> {
     const random = new SimulatedRandom(options.seed ?? 1);
     const clock = new SimulatedClock({ random });
     const disk = new SimulatedDisk({ random, clock, latencyMsMax: SYNC_MS });
     const { config = {}, tailBytes = 1_048_576 } = options;
-    const rig = await clock.run(LogRig.open({ disk, clock, config, tailBytes }));
-    const partition = new PartitionRig(rig, options.flush ?? "disk");
+    const rig = await clock.run(LogRig.open({ disk, clock, config, tailBytes, ...options.log }));
+    const partition = new PartitionRig(rig, options.flush ?? "disk", options.partition);
     // Wait until the leader epoch checkpoint has been written.
     await clock.advance(20 * SYNC_MS);
     return partition;
@@ -74,6 +77,27 @@ export class PartitionRig {
       },
     });
     return sent;
+  }
+
+  /** Closes the log cleanly and opens it again, so that nothing is cached. */
+  async reopen(): Promise<PartitionRig> {
+    const { disk, clock, partition } = this;
+    await clock.run(partition.log.close({ clean: true }));
+    const options = { disk, clock, config: partition.log.config, cleanShutdown: true };
+    return new PartitionRig(await clock.run(LogRig.open(options)), "disk");
+  }
+
+  /** Applies metadata with the next partition epoch. By default, broker 1 leads 1, 2 and 3. */
+  become(more: Partial<PartitionImage> = {}, minInsyncReplicas = 2): void {
+    const partitionEpoch = this.partition.partitionEpoch + 1;
+    const replicated = { replicas: [1, 2, 3], isr: [1, 2, 3], leaderEpoch: 1, partitionEpoch };
+    this.partition.become(image({ ...replicated, ...more }), minInsyncReplicas);
+  }
+
+  /** Records a fetch of a follower. A broker's epoch is its id plus 10. */
+  fetched(replicaId: number, offset: number): void {
+    const nowMs = this.clock.monotonicMs();
+    this.partition.followerFetched({ replicaId, offset, brokerEpoch: 10 + replicaId, nowMs });
   }
 
   /** Counts the syncs from now on. */
@@ -114,4 +138,15 @@ export function image(more: Partial<PartitionImage>): PartitionImage {
     unknownTags: [],
     ...more,
   };
+}
+
+/** Returns batches of one record each, as a leader has stored them. */
+export function leaderBatches(baseOffset: number, count: number, leaderEpoch = 1): Buffer {
+  const batches = Array.from({ length: count }, (_, index) => {
+    const bytes = Buffer.from(batch());
+    bytes.writeBigInt64BE(BigInt(baseOffset + index), 0);
+    bytes.writeInt32BE(leaderEpoch, 12);
+    return bytes;
+  });
+  return Buffer.concat(batches);
 }

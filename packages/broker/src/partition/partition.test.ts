@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { batch } from "../log/log.fixture.ts";
+import { DiskError } from "@naru/runtime";
+import { batch, marker } from "../log/log.fixture.ts";
 import { PartitionRig, image, type Sent } from "./partition.fixture.ts";
 
 describe("an append", () => {
@@ -83,6 +84,15 @@ describe("an append", () => {
   });
 
   test("reports a disk failure when the log cannot be read", async () => {
+    const closed = await PartitionRig.open();
+    closed.send(batch());
+    const rig = await closed.reopen();
+    rig.disk.failAt(({ kind }) => kind === "readAt", "EIO");
+    assert.deepEqual(rig.send(batch()), { error: "KAFKA_STORAGE_ERROR", offset: -1, responses: 1 });
+    assert.equal(rig.failures.length, 1);
+  });
+
+  test("reports a disk failure when the log cannot roll", async () => {
     const rig = await PartitionRig.open({ config: { segmentMs: 1 } });
     rig.send(batch({ timestamp: 1_000 }));
     await rig.syncs();
@@ -319,5 +329,51 @@ describe("a reader", () => {
     assert.equal(partition.errorOf(new Error("another")), "UNKNOWN_SERVER_ERROR");
     partition.retire();
     assert.equal(partition.errorOf(rig.failures[0]), "NOT_LEADER_OR_FOLLOWER");
+  });
+
+  for (const [what, error, leader, isReported] of [
+    ["a disk error on the leader", new DiskError("", { code: "EIO", path: "" }), 1, true],
+    ["a disk error on a follower", new DiskError("", { code: "EIO", path: "" }), 2, false],
+    ["a closed file", new DiskError("", { code: "CLOSED", path: "" }), 1, false],
+    ["an error that is not from the disk", new Error("another"), 1, false],
+  ] as const) {
+    test(`${isReported ? "reports" : "does not report"} ${what} as a disk failure`, async () => {
+      const rig = await PartitionRig.open();
+      rig.become({ leader });
+      await assert.rejects(
+        rig.partition.lookUp(() => Promise.reject(error)),
+        error,
+      );
+      assert.deepEqual(rig.failures, isReported ? [error] : []);
+    });
+  }
+
+  for (const kind of ["readAt", "readCold"]) {
+    test(`passes an error in ${kind} to the partition's failure handler`, async () => {
+      const failures: unknown[] = [];
+      const onDiskFailure = (error: unknown): void => void failures.push(error);
+      const rig = await PartitionRig.open({ tailBytes: 0, partition: { onDiskFailure } });
+      rig.send(batch({ valueBytes: 300_000 }));
+      await rig.syncs();
+      rig.disk.failAt((call) => call.kind === kind, "EIO");
+      const limits = { startOffset: 0, maxOffset: 1, maxBytes: 1_000_000, minOneBatch: true };
+      const read = async () => rig.partition.read(limits);
+      await assert.rejects(rig.clock.run(read()), { code: "EIO" });
+      assert.equal(failures.length, 1);
+    });
+  }
+
+  test("with read_committed stops at an open transaction, and learns of its abort", async () => {
+    const { partition, clock } = await PartitionRig.open();
+    const append = (bytes: Uint8Array): Promise<void> => {
+      partition.append({ bytes, requiredAcks: 1, origin: "coordinator", done() {} });
+      return clock.settle();
+    };
+    await append(batch({ producerId: 7, sequence: 0, isTransactional: true }));
+    assert.equal(partition.endFor("read_committed"), 0);
+    assert.equal(partition.endFor("read_uncommitted"), 1);
+    await append(marker("ABORT", { producerId: 7 }));
+    assert.equal(partition.endFor("read_committed"), 2);
+    assert.deepEqual(partition.abortedTransactions(0, 2), [{ producerId: 7, firstOffset: 0 }]);
   });
 });

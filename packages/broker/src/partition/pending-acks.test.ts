@@ -83,4 +83,28 @@ describe("PendingAcks", () => {
     assert.deepEqual(answered, ["NOT_LEADER_OR_FOLLOWER"]);
     assert.equal(acks.needSync({ syncedEndOffset: 0, writtenEndOffset: 5 }), false);
   });
+
+  test("a duplicate is acknowledged in offset order, after its original", () => {
+    const acks = new PendingAcks();
+    const answered: string[] = [];
+    for (const name of ["1", "2", "3", "2 again", "0", "3 again"]) {
+      const offset = Number.parseInt(name);
+      acks.add(appended(offset, offset), 0, () => answered.push(name));
+    }
+    acks.complete(3, 0);
+    assert.deepEqual(answered, ["0", "1", "2", "2 again"]);
+    acks.complete(4, 0);
+    assert.deepEqual(answered.slice(4), ["3", "3 again"]);
+  });
+
+  test("the other appends stay pending after a failed write", () => {
+    const acks = new PendingAcks();
+    const answered: string[] = [];
+    for (const offset of [0, 1, 1]) {
+      acks.add(appended(offset, offset), 0, (error) => answered.push(`${offset} ${error}`));
+    }
+    acks.fail(1, "KAFKA_STORAGE_ERROR");
+    acks.complete(2, 2);
+    assert.deepEqual(answered, ["1 KAFKA_STORAGE_ERROR", "1 KAFKA_STORAGE_ERROR", "0 NONE"]);
+  });
 });

@@ -35,9 +35,50 @@ describe("a follower", () => {
     });
   });
 
-  test("waits for new metadata after FENCED_LEADER_EPOCH", () => {
-    const error = "FENCED_LEADER_EPOCH";
-    assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "wait" });
+  test("appends if the diverging epoch has its default value of -1", () => {
+    const diverging = { epoch: -1, endOffset: -1 };
+    assert.deepEqual(afterFetch(log, { error: "NONE", diverging }), { kind: "append" });
+  });
+
+  // The expected offsets follow Kafka's AbstractFetcherThread.getOffsetTruncationState.
+  const fromEpochZero = logOf(100, [
+    [0, 0],
+    [3, 60],
+  ]);
+  for (const [what, own, epoch, endOffset, offset] of [
+    ["its own end of an epoch that is longer on the leader", log, 1, 70, 60],
+    ["the leader's end of epoch 0", fromEpochZero, 0, 40, 40],
+    ["its own end of epoch 0 if it lacks the diverging epoch", fromEpochZero, 2, 40, 60],
+    ["offset 0 if all its epochs are newer", log, 0, 40, 0],
+    ["the leader's end offset if all its epochs are older", log, 5, 80, 80],
+    ["no more than its log end offset", log, 5, 120, 100],
+  ] as const) {
+    test(`truncates to ${what}`, () => {
+      const step = afterFetch(own, { error: "NONE", diverging: { epoch, endOffset } });
+      assert.deepEqual(step, { kind: "truncate", offset });
+    });
+  }
+
+  for (const error of [
+    "NOT_LEADER_OR_FOLLOWER",
+    "FENCED_LEADER_EPOCH",
+    "UNKNOWN_LEADER_EPOCH",
+    "UNKNOWN_TOPIC_OR_PARTITION",
+    "UNKNOWN_TOPIC_ID",
+    "INCONSISTENT_TOPIC_ID",
+  ] as const) {
+    test(`waits for new metadata after ${error}`, () => {
+      assert.deepEqual(afterFetch(log, { error, diverging: undefined }), { kind: "wait" });
+    });
+  }
+
+  test("keeps its records if its offset is in the leader's range again", () => {
+    for (const leader of [
+      { startOffset: 100, endOffset: 300 },
+      { startOffset: 0, endOffset: 100 },
+    ]) {
+      assert.deepEqual(afterOutOfRange(log, leader), { kind: "truncate", offset: 100 });
+    }
   });
 
   test("reports an error that new metadata cannot fix", () => {
