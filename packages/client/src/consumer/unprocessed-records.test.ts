@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { SimulatedClock } from "@naru/runtime/simulated";
+import { AssignedPartition } from "./assigned-partition.ts";
+import { UnprocessedRecords } from "./unprocessed-records.ts";
+
+/** Returns a partition whose records 3 and 4 were delivered. */
+function delivered(partition: number): AssignedPartition {
+  return Object.assign(new AssignedPartition({ topic: "t", partition }), { done: 3, position: 5 });
+}
+
+for (const [end, offset] of [
+  ["finish", 5],
+  ["giveBack", 3],
+] as const) {
+  test(`${end} continues at offset ${offset}, and releases the partition for revocation`, async () => {
+    const clock = new SimulatedClock();
+    const unprocessed = new UnprocessedRecords();
+    const [partition, other] = [delivered(0), delivered(1)];
+    unprocessed[end]();
+    unprocessed.add(partition);
+    const released: string[] = [];
+    void unprocessed.released([other]).then(() => released.push("other"));
+    void unprocessed.released([other, partition]).then(() => released.push("both"));
+    await clock.settle();
+    assert.deepEqual([released, unprocessed.isEmpty], [["other"], false]);
+    unprocessed[end]();
+    await clock.settle();
+    assert.deepEqual([released, unprocessed.isEmpty], [["other", "both"], true]);
+    assert.deepEqual([partition.done, partition.position], [offset, offset]);
+  });
+}
+
+test("revocation keeps waiting if the partition delivers again before it resumes", async () => {
+  const clock = new SimulatedClock();
+  const unprocessed = new UnprocessedRecords();
+  const partition = delivered(0);
+  let isReleased = false;
+  unprocessed.add(partition);
+  void unprocessed.released([partition]).then(() => (isReleased = true));
+  unprocessed.finish();
+  unprocessed.add(partition);
+  await clock.settle();
+  assert.equal(isReleased, false);
+});
