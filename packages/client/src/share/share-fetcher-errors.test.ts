@@ -39,6 +39,10 @@ function effectsOn({ cluster, buffer }: Rig): string[] {
 
 for (const [error, effects] of [
   ...leaderErrors.map((each) => [each, ["refreshes"]] as const),
+  ["KAFKA_STORAGE_ERROR", ["refreshes", "warns"]],
+  ["REPLICA_NOT_AVAILABLE", ["refreshes", "warns"]],
+  ["OFFSET_NOT_AVAILABLE", ["refreshes", "warns"]],
+  ["INCONSISTENT_TOPIC_ID", ["refreshes", "warns"]],
   ["TOPIC_AUTHORIZATION_FAILED", ["throws TOPIC_AUTHORIZATION_FAILED"]],
   ["UNKNOWN_SERVER_ERROR", ["warns"]],
   ["UNKNOWN_LEADER_EPOCH", ["warns"]],

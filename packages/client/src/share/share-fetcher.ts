@@ -53,6 +53,13 @@ const LEADER_ERRORS: ReadonlySet<ErrorName> = new Set([
   "UNKNOWN_TOPIC_OR_PARTITION",
   "UNKNOWN_TOPIC_ID",
 ]);
+/** Errors that may mean that the leader has changed, although the broker may still hold locks. */
+const STALE_METADATA_ERRORS: ReadonlySet<ErrorName> = new Set([
+  "KAFKA_STORAGE_ERROR",
+  "REPLICA_NOT_AVAILABLE",
+  "OFFSET_NOT_AVAILABLE",
+  "INCONSISTENT_TOPIC_ID",
+]);
 /** Errors that mean that the share coordinator's write failed. The records are still acquired. */
 const WRITE_ERRORS: ReadonlySet<ErrorName> = new Set([
   "COORDINATOR_NOT_AVAILABLE",
@@ -297,12 +304,12 @@ export class ShareFetcher implements LockSession {
     }
     if (result.errorCode === 0) return undefined;
     const error = partitionError(place, errorByCode(result.errorCode), result.errorMessage);
+    const { metadata, updates } = this.#options.cluster;
     if (LEADER_ERRORS.has(error.code)) {
-      const { metadata, updates } = this.#options.cluster;
       partition.loseAll(error);
       metadata.learnLeader(place, result.currentLeader);
       void updates.update();
-    }
+    } else if (STALE_METADATA_ERRORS.has(error.code)) void updates.update();
     return error;
   }
 
