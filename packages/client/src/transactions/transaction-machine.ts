@@ -256,7 +256,6 @@ export class TransactionMachine {
 
   #mustAbort(error: TransactionError): void {
     this.#error = error;
-    this.#toAdd.clear();
     this.#offsets.length = 0;
     this.#enter("AbortableError");
   }
