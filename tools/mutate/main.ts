@@ -7,7 +7,7 @@ import { isGenerated, isTest } from "../tidy/tree.ts";
 import { areas } from "./areas.ts";
 import { describeMutant, type Mutant, shuffle } from "./mutant.ts";
 import { MutationRun, type Verdict } from "./mutation-run.ts";
-import { findMutants } from "./stryker.ts";
+import { findMutants, instrument } from "./stryker.ts";
 
 const usage = `Usage: npm run mutate -- PATH... [options]
 
@@ -78,7 +78,7 @@ async function testAll(
   testFiles: string[],
   { jobs, verbose }: { jobs: number; verbose: boolean },
 ): Promise<void> {
-  const run = await MutationRun.start(sample, testFiles, jobs);
+  const run = await MutationRun.start(await instrument(sample), testFiles, jobs);
   const counts: Record<Verdict, number> = { killed: 0, timeout: 0, survived: 0, unreached: 0 };
   const queue = sample.values();
   const work = async (): Promise<void> => {

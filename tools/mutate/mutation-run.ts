@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import type { Mutant } from "./mutant.ts";
 import { runTests } from "./run-tests.ts";
-import { type Instrumented, instrument } from "./stryker.ts";
+import type { Instrumented } from "./stryker.ts";
 import type { TestRun } from "./test-process.ts";
 
 /** `unreached` means that no test executes the mutated code. It counts as a survivor. */
@@ -33,11 +33,10 @@ export class MutationRun {
 
   /** Runs the tests without a mutant to measure coverage. Throws if one fails. */
   static async start(
-    mutants: readonly Mutant[],
+    code: Instrumented,
     testFiles: readonly string[],
     jobs: number,
   ): Promise<MutationRun> {
-    const code = await instrument(mutants);
     const shards = Map.groupBy(testFiles, (_, index) => index % jobs).values();
     const results = await Promise.all(
       shards.map((files) => runTests({ sources: code.sources, files })),

@@ -33,8 +33,6 @@ export type TestEvent =
 
 /** CPU time limit between tests, and of tests that have no limit of their own. */
 const DEFAULT_LIMIT_MS = 120_000;
-/** Elapsed time limit of a test, in case it waits without using the CPU. */
-const TEST_TIMEOUT_MS = 600_000;
 
 function emit(event: TestEvent): void {
   fs.writeFileSync(3, `${JSON.stringify(event)}\n`);
@@ -81,7 +79,7 @@ function trackTests(): void {
   });
 }
 
-const events = run({ files: plan.files, isolation: "none", timeout: TEST_TIMEOUT_MS });
+const events = run({ files: plan.files, isolation: "none" });
 trackTests();
 for await (const { type, data } of events) {
   if (type !== "test:fail") continue;

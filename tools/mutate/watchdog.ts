@@ -1,12 +1,20 @@
 import { Worker } from "node:worker_threads";
 
+const POLL_MS = 500;
+/** A process that uses less CPU time than this in `IDLE_POLLS` polls is deadlocked. */
+const IDLE_CPU_MS = 50;
+const IDLE_POLLS = 20;
+
 /** CPU time of this process. Unlike elapsed time, it does not depend on the machine's load. */
 export function cpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;
 }
 
-/** Stops this process at a CPU deadline. It runs on a thread, so an endless loop cannot block it. */
+/**
+ * Kills this process at a CPU deadline, or when it is deadlocked. It runs on its own thread, so an
+ * endless loop cannot block it.
+ */
 export class Watchdog {
   readonly #deadlineMs = new Int32Array(new SharedArrayBuffer(4));
 
@@ -15,11 +23,14 @@ export class Watchdog {
     this.allow(limitMs);
     const code = `
       const { deadlineMs, message } = require("node:worker_threads").workerData;
+      const samples = [];
       setInterval(() => {
-        if ((${cpuMs})() < Atomics.load(deadlineMs, 0)) return;
+        const nowMs = (${cpuMs.toString()})();
+        const isIdle = samples.push(nowMs) > ${IDLE_POLLS} && nowMs - samples.shift() < ${IDLE_CPU_MS};
+        if (!isIdle && nowMs < Atomics.load(deadlineMs, 0)) return;
         require("node:fs").writeSync(3, message);
         process.kill(process.pid, "SIGKILL");
-      }, 100);`;
+      }, ${POLL_MS});`;
     const workerData = { deadlineMs: this.#deadlineMs, message };
     new Worker(code, { eval: true, execArgv: [], workerData }).unref();
   }
