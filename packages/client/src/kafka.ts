@@ -72,6 +72,7 @@ export class Kafka {
     return this.#cluster.runtime;
   }
 
+  /** The logger that this instance and its clients use. */
   get logger(): Logger {
     return this.#cluster.logger;
   }

@@ -13,6 +13,7 @@
  */
 import { rejectNul } from "./decode-text.ts";
 
+/** A key and value of a Java properties file. */
 export interface Property {
   readonly key: string;
   readonly value: string;

@@ -3,7 +3,9 @@ import { apis, type ApiDefinition, type Reader, type Writer } from "@naru/protoc
 /** The definition of an API, with its request encoder and response decoder. */
 export interface ApiCall<RequestDraft, Response> {
   readonly api: ApiDefinition;
+  /** Writes the request body in the given version. */
   encode(writer: Writer, request: RequestDraft, version: number): void;
+  /** Reads the response body of the given version. */
   decode(reader: Reader, version: number): Response;
 }
 

@@ -24,11 +24,13 @@ import { RequestQueue, type RequestWatch, type SentRequest } from "./request-que
 import { authenticate, type SendRequest } from "./sasl/authenticate.ts";
 import type { CustomLogin, SaslOptions } from "./sasl/sasl-options.ts";
 
+/** The host and port of a broker's listener. */
 export interface BrokerAddress {
   readonly host: string;
   readonly port: number;
 }
 
+/** Options of a connection to one broker. */
 export interface ConnectionOptions {
   readonly runtime: Runtime;
   readonly clientId: string;
@@ -158,6 +160,7 @@ export class BrokerConnection implements Receiver {
     return connection;
   }
 
+  /** False once the connection has failed or was closed. */
   get isOpen(): boolean {
     return this.#error === undefined;
   }
@@ -313,6 +316,7 @@ export class BrokerConnection implements Receiver {
     );
   }
 
+  /** Closes the connection, and rejects the requests in flight. */
   close(): void {
     this.#fail(new ClosedError(`${this.#name}: the connection was closed by the client.`));
   }

@@ -27,6 +27,7 @@ type SessionPart = Pick<
 
 const EPOCH_MAX = 2_147_483_647;
 
+/** The client's side of an incremental fetch session (KIP-227). */
 export class FetchSession {
   #sessionId = 0;
   #epoch = 0;

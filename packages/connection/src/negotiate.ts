@@ -16,6 +16,7 @@ export const SOFTWARE = { clientSoftwareName: "naru", clientSoftwareVersion: "0.
  */
 const VERSION = 4;
 
+/** The ApiVersions call. It also decodes the response of a broker that rejects its version. */
 export const apiVersionsCall = apiCall(
   { ...apis.ApiVersions, maxStableVersion: VERSION },
   encodeApiVersionsRequest,

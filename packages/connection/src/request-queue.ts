@@ -17,6 +17,7 @@ export interface SentRequest {
 export interface RequestWatch {
   /** `responseBytes` is 0 for a Produce with acks=0. */
   answered(request: SentRequest, responseBytes: number): void;
+  /** Called when a request has had no response within its timeout. */
   timedOut(request: SentRequest): void;
   /** Called when the number of requests queued because of `maxInFlightRequests` changes. */
   queueChanged(broker: string, queuedCount: number): void;

@@ -17,6 +17,7 @@ export interface ConsoleOptions extends MonitorOptions, ServerOptions, LoginOpti
   readonly schemaRegistry?: string | SchemaRegistryClientOptions | undefined;
 }
 
+/** A web console that is serving requests. */
 export interface RunningConsole extends AsyncDisposable {
   /** Base URL, such as `http://localhost:8092`. */
   readonly url: string;

@@ -17,6 +17,7 @@ import type {
 } from "./partitions";
 import type { RetryOptions } from "./retry";
 
+/** Options of `kafka.admin()`. */
 export interface AdminConfig {
   retry?: RetryOptions;
 }
@@ -99,6 +100,7 @@ export type Admin = EventSource<AdminEvents, ClientPayloads> & {
   deleteAcls(options: { filters: AclFilter[] }): Promise<DeleteAclResponse>;
 };
 
+/** A topic for `createTopics`. */
 export interface ITopicConfig {
   topic: string;
   /** Default: the broker's `num.partitions`. */
@@ -110,6 +112,7 @@ export interface ITopicConfig {
   configEntries?: IResourceConfigEntry[];
 }
 
+/** An increase of a topic's partition count, for `createPartitions`. */
 export interface ITopicPartitionConfig {
   topic: string;
   /** The new total number of partitions. */
@@ -118,24 +121,30 @@ export interface ITopicPartitionConfig {
   assignments?: number[][];
 }
 
+/** A topic in the result of `fetchTopicMetadata`. */
 export interface ITopicMetadata {
   name: string;
   partitions: PartitionMetadata[];
 }
 
+/** A committed offset in the result of `fetchOffsets`. */
 export type FetchOffsetsPartition = { metadata: string | null } & PartitionOffset;
 
+/** The new replicas of a topic's partitions, for `alterPartitionReassignments`. */
 export interface PartitionReassignment {
   topic: string;
   partitionAssignment: ReplicaAssignment[];
 }
+/** The result of `listPartitionReassignments`. */
 export interface ListPartitionReassignmentsResponse {
   topics: OngoingTopicReassignment[];
 }
+/** The reassignments in progress in one topic. */
 export interface OngoingTopicReassignment {
   topic: string;
   partitions: OngoingPartitionReassignment[];
 }
+/** A reassignment in progress. */
 export interface OngoingPartitionReassignment {
   partitionIndex: number;
   replicas: number[];
@@ -143,6 +152,7 @@ export interface OngoingPartitionReassignment {
   removingReplicas?: number[];
 }
 
+/** The state of a classic consumer group. */
 export type ConsumerGroupState =
   | "Empty"
   | "PreparingRebalance"
@@ -150,13 +160,16 @@ export type ConsumerGroupState =
   | "Stable"
   | "Dead"
   | "Unknown";
+/** A group in the result of `listGroups`. */
 export type GroupOverview = { groupId: string; protocolType: string };
+/** A consumer group and its members. */
 export type GroupDescription = GroupOverview & {
   state: ConsumerGroupState;
   /** The name of the group's assigner. */
   protocol: string;
   members: MemberDescription[];
 };
+/** The result of `describeGroups`. */
 export type GroupDescriptions = { groups: GroupDescription[] };
 
 /** A group member. Decode its two buffers with `AssignerProtocol`. */

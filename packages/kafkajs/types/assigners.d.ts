@@ -4,6 +4,7 @@ import type { Offsets, PartitionMetadata, TopicOffsets } from "./partitions";
 import type { ProducerBatch } from "./producer";
 import type { Message } from "./records";
 
+/** The built-in assigners, for a consumer's `partitionAssigners`. */
 export const PartitionAssigners: {
   /**
    * KafkaJS's default, "RoundRobinAssigner". Assigns partitions to their subscribers in rotation.
@@ -22,6 +23,7 @@ export type PartitionAssigner = (consumer: {
   cluster: Cluster;
 }) => Assigner;
 
+/** A strategy that assigns partitions to the members of a group. */
 export type Assigner = {
   name: string;
   version: number;
@@ -31,16 +33,24 @@ export type Assigner = {
   assign(group: { topics: string[]; members: GroupMember[] }): Promise<GroupMemberAssignment[]>;
 };
 
+/** An assigner's name and subscription data in a JoinGroup request. */
 export type GroupState = { name: string; metadata: Buffer };
+/** A group member with its encoded subscription. */
 export type GroupMember = { memberId: string; memberMetadata: Buffer };
+/** A group member with its encoded assignment. */
 export type GroupMemberAssignment = { memberId: string; memberAssignment: Buffer };
 /** Partitions by topic. */
 export type Assignment = { [topic: string]: number[] };
+/** A decoded subscription. */
 export type MemberMetadata = { topics: string[]; version: number; userData: Buffer };
+/** A decoded assignment. */
 export type MemberAssignment = { assignment: Assignment; version: number; userData: Buffer };
 
+/** A codec for the consumer protocol's subscriptions or assignments. */
 export interface ISerializer<Value> {
+  /** Converts a value to the consumer protocol's binary format. */
   encode(value: Value): Buffer;
+  /** Converts bytes in the consumer protocol's format to a value. */
   decode(bytes: Buffer): Value | null;
 }
 
@@ -50,6 +60,7 @@ export const AssignerProtocol: {
   MemberMetadata: ISerializer<MemberMetadata>;
 };
 
+/** The brokers and topics of a Metadata response. */
 export interface BrokerMetadata {
   topicMetadata: {
     topic: string;
@@ -59,6 +70,7 @@ export interface BrokerMetadata {
   brokers: { nodeId: number; host: string; port: number; rack?: string }[];
 }
 
+/** The result of a coordinator lookup. */
 export interface CoordinatorMetadata {
   coordinator: { nodeId: number; host: string; port: number };
   errorCode: number;
@@ -95,10 +107,12 @@ export type Cluster = Pick<Broker, "connect" | "disconnect" | "isConnected"> & {
   findGroupCoordinator(group: { groupId: string }): Promise<Broker>;
 };
 
+/** Forbids the keys of `All` that `Kept` lacks. */
 export type Without<All, Kept> = Partial<Record<Exclude<keyof All, keyof Kept>, never>>;
 /** The fields of exactly one of two types. */
 export type XOR<One, Other> = (One & Without<Other, One>) | (Other & Without<One, Other>);
 
+/** The range of versions that a broker supports for each API key. */
 export interface ApiVersions {
   [apiKey: number]: Record<"minVersion" | "maxVersion", number>;
 }

@@ -1,5 +1,6 @@
 // Enum values are the protocol's wire values.
 
+/** The types of resources that have a configuration. */
 export enum ConfigResourceTypes {
   UNKNOWN = 0,
   TOPIC = 2,
@@ -7,6 +8,7 @@ export enum ConfigResourceTypes {
   BROKER_LOGGER = 8,
 }
 
+/** The origin of a configuration value. */
 export enum ConfigSource {
   UNKNOWN = 0,
   TOPIC_CONFIG = 1,
@@ -17,6 +19,7 @@ export enum ConfigSource {
   DYNAMIC_BROKER_LOGGER_CONFIG = 6,
 }
 
+/** A resource for `describeConfigs`. */
 export interface ResourceConfigQuery {
   type: ConfigResourceTypes;
   /** A topic name, or the node id of a broker. */
@@ -25,11 +28,13 @@ export interface ResourceConfigQuery {
   configNames?: string[];
 }
 
+/** A configuration key and its value. */
 export interface IResourceConfigEntry {
   name: string;
   value: string;
 }
 
+/** A resource and its new configuration, for `alterConfigs`. */
 export interface IResourceConfig extends Omit<ResourceConfigQuery, "configNames"> {
   configEntries: IResourceConfigEntry[];
 }
@@ -41,6 +46,7 @@ export interface ConfigSynonyms {
   configSource: ConfigSource;
 }
 
+/** A configuration key in the result of `describeConfigs`. */
 export interface ConfigEntries extends ConfigSynonyms {
   /** The values from all sources, in order of precedence. Empty without `includeSynonyms`. */
   configSynonyms: ConfigSynonyms[];
@@ -50,6 +56,7 @@ export interface ConfigEntries extends ConfigSynonyms {
   isSensitive: boolean;
 }
 
+/** The result of `describeConfigs`. */
 export interface DescribeConfigResponse {
   throttleTime: number;
   resources: Array<{

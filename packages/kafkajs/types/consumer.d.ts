@@ -54,6 +54,7 @@ export interface ConsumerConfig {
   retry?: RetryOptions;
 }
 
+/** A member of a consumer group. Create one with `kafka.consumer()`. */
 export type Consumer = EventSource<ConsumerEvents, ConsumerPayloads> & {
   connect(): Promise<void>;
   /**
@@ -81,8 +82,10 @@ export type Consumer = EventSource<ConsumerEvents, ConsumerPayloads> & {
 
 /** `fromBeginning` applies to partitions without a valid committed offset. Default: false. */
 export type ConsumerSubscribeTopics = { fromBeginning?: boolean; topics: Array<RegExp | string> };
+/** The single-topic argument of `subscribe`. */
 export type ConsumerSubscribeTopic = { fromBeginning?: boolean; topic: RegExp | string };
 
+/** The handlers and commit options of `consumer.run`. */
 export type ConsumerRunConfig = {
   /** Takes precedence over `eachBatch`. */
   eachMessage?: EachMessageHandler;
@@ -99,11 +102,16 @@ export type ConsumerRunConfig = {
   autoCommitThreshold?: number | null;
 };
 
+/** Handles one record. If it rejects, the record is retried. */
 export type EachMessageHandler = (payload: EachMessagePayload) => Promise<void>;
+/** Handles the records of one partition from one fetch. */
 export type EachBatchHandler = (payload: EachBatchPayload) => Promise<void>;
+/** An alias of `EachMessagePayload`. */
 export type ConsumerEachMessagePayload = EachMessagePayload;
+/** An alias of `EachBatchPayload`. */
 export type ConsumerEachBatchPayload = EachBatchPayload;
 
+/** The argument of an `eachMessage` handler. */
 export interface EachMessagePayload extends TopicPartition {
   message: KafkaMessage;
   /**
@@ -114,6 +122,7 @@ export interface EachMessagePayload extends TopicPartition {
   pause(): () => void;
 }
 
+/** The argument of an `eachBatch` handler. */
 export interface EachBatchPayload extends Pick<EachMessagePayload, "heartbeat" | "pause"> {
   batch: Batch;
   /** Marks this record and all earlier ones as processed. Unresolved records are redelivered. */

@@ -1,8 +1,10 @@
 // Times are in milliseconds. Fields whose names end in "At" are Unix timestamps.
 import type { Offsets, TopicPartition } from "./partitions";
 
+/** The union of an object type's values. */
 export type ValueOf<Table> = Table[keyof Table];
 
+/** The argument of a listener that was added with `on`. */
 export interface InstrumentationEvent<Payload> {
   type: string;
   payload: Payload;
@@ -11,6 +13,7 @@ export interface InstrumentationEvent<Payload> {
   id: string;
 }
 
+/** Removes the listener that `on` added. */
 export type RemoveInstrumentationEventListener<_Name> = () => void;
 
 /** A client's events. `events` holds their names, and `Payloads` maps the same keys to payloads. */
@@ -41,8 +44,11 @@ export type EventNames<Client extends string, Payloads> = {
   ]: `${Client}.${Key extends `REQUEST${string}` ? "network." : ""}${Lowercase<Key>}`;
 };
 
+/** The event names in `admin.events`. */
 export type AdminEvents = EventNames<"admin", ClientPayloads>;
+/** The event names in `producer.events`. */
 export type ProducerEvents = EventNames<"producer", ClientPayloads>;
+/** The event names in `consumer.events`. */
 export type ConsumerEvents = EventNames<"consumer", ConsumerPayloads>;
 
 /** The events of all three clients. */
@@ -68,6 +74,7 @@ export interface ClientPayloads {
   REQUEST_QUEUE_SIZE: { queueSize: number; broker: string; clientId: string };
 }
 
+/** The payload of each consumer event. */
 export interface ConsumerPayloads extends ClientPayloads {
   STOP: null;
   /** The consumer has stopped and disconnected because of `error`. */
@@ -98,10 +105,12 @@ export interface ConsumerPayloads extends ClientPayloads {
   END_BATCH_PROCESS: { duration: number } & IBatchProcessEvent;
 }
 
+/** The assigned partitions, by topic. */
 export interface IMemberAssignment {
   [topic: string]: number[];
 }
 
+/** The payload of the events at the start and end of a batch. */
 export interface IBatchProcessEvent extends TopicPartition {
   /** Number of records passed to the handler. */
   batchSize: number;
@@ -112,22 +121,37 @@ export interface IBatchProcessEvent extends TopicPartition {
   offsetLagLow: string;
 }
 
+/** The event with the given key in `consumer.events`. */
 export type EventOf<Key extends keyof ConsumerPayloads> = InstrumentationEvent<
   ConsumerPayloads[Key]
 >;
+/** The client has connected. */
 export type ConnectEvent = EventOf<"CONNECT">;
+/** The client has disconnected. */
 export type DisconnectEvent = EventOf<"DISCONNECT">;
+/** A request has completed. */
 export type RequestEvent = EventOf<"REQUEST">;
+/** A request has timed out. */
 export type RequestTimeoutEvent = EventOf<"REQUEST_TIMEOUT">;
+/** The number of requests that wait to be sent has changed. */
 export type RequestQueueSizeEvent = EventOf<"REQUEST_QUEUE_SIZE">;
+/** The consumer has stopped because of an error. */
 export type ConsumerCrashEvent = EventOf<"CRASH">;
+/** The consumer's group has started a rebalance. */
 export type ConsumerRebalancingEvent = EventOf<"REBALANCING">;
+/** The consumer has joined its group and received an assignment. */
 export type ConsumerGroupJoinEvent = EventOf<"GROUP_JOIN">;
 /** The misspelling of this name matches KafkaJS. */
 export type ConsumerReceivedUnsubcribedTopicsEvent = EventOf<"RECEIVED_UNSUBSCRIBED_TOPICS">;
+/** The consumer has sent a heartbeat. */
 export type ConsumerHeartbeatEvent = EventOf<"HEARTBEAT">;
+/** The consumer has committed offsets. */
 export type ConsumerCommitOffsetsEvent = EventOf<"COMMIT_OFFSETS">;
+/** The consumer has started a fetch. */
 export type ConsumerFetchStartEvent = EventOf<"FETCH_START">;
+/** The consumer has finished a fetch. */
 export type ConsumerFetchEvent = EventOf<"FETCH">;
+/** The consumer has started to process a batch. */
 export type ConsumerStartBatchProcessEvent = EventOf<"START_BATCH_PROCESS">;
+/** The consumer has finished processing a batch. */
 export type ConsumerEndBatchProcessEvent = EventOf<"END_BATCH_PROCESS">;

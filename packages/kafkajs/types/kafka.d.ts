@@ -10,9 +10,13 @@ import type { Mechanism, SASLOptions } from "./sasl";
 /** The entry point for a Kafka cluster. Each client that it creates has its own connections. */
 export class Kafka {
   constructor(config: KafkaConfig);
+  /** Creates an admin client. */
   admin(config?: AdminConfig): Admin;
+  /** Creates a member of the consumer group `groupId`. */
   consumer(config: ConsumerConfig): Consumer;
+  /** Creates a producer. */
   producer(config?: ProducerConfig): Producer;
+  /** Returns the root logger. */
   logger(): Logger;
 }
 
@@ -48,8 +52,10 @@ export interface KafkaConfig {
 /** Returns the bootstrap brokers. Called on each `connect`, and whenever no broker responds. */
 export type BrokersFunction = () => Promise<string[]> | string[];
 
+/** Creates the socket of a connection to a broker. */
 export type ISocketFactory = (target: ISocketFactoryArgs) => Socket;
 
+/** The argument of a `socketFactory`. */
 export interface ISocketFactoryArgs {
   /** Call this when the socket is ready for writing. */
   onConnect: () => void;

@@ -10,6 +10,7 @@ export enum logLevel {
 /** Creates the function that writes log entries. The default prints one line of JSON per entry. */
 export type logCreator = (level: logLevel) => (entry: LogEntry) => void;
 
+/** The argument of a custom log function. */
 export interface LogEntry {
   level: logLevel;
   /** The name of the level. */
@@ -19,6 +20,7 @@ export interface LogEntry {
   log: LoggerEntryContent;
 }
 
+/** The message and fields of a log entry. */
 export interface LoggerEntryContent {
   readonly message: string;
   /** ISO 8601. */

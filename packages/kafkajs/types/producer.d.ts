@@ -23,11 +23,13 @@ export interface ProducerConfig {
   retry?: RetryOptions;
 }
 
+/** The messages to send to one topic. */
 export interface TopicMessages {
   topic: string;
   messages: Message[];
 }
 
+/** The argument of `sendBatch`. */
 export interface ProducerBatch {
   topicMessages?: TopicMessages[];
   /**
@@ -40,6 +42,7 @@ export interface ProducerBatch {
   compression?: CompressionTypes;
 }
 
+/** The argument of `send`. */
 export interface ProducerRecord extends TopicMessages, Omit<ProducerBatch, "topicMessages"> {}
 
 /** The offsets at which one send's records were written in one partition. */
@@ -63,6 +66,7 @@ export type Sender = {
   sendBatch(batch: ProducerBatch): Promise<RecordMetadata[]>;
 };
 
+/** Sends messages. Create one with `kafka.producer()`. */
 export type Producer = Sender &
   EventSource<ProducerEvents, ClientPayloads> & {
     /** Must be called before the first send. */
@@ -75,6 +79,7 @@ export type Producer = Sender &
     logger(): Logger;
   };
 
+/** An open transaction. Start one with `producer.transaction()`. */
 export type Transaction = Sender & {
   /** Commits a group's offsets with the transaction. */
   sendOffsets(offsets: { consumerGroupId: string } & Offsets): Promise<void>;
@@ -84,6 +89,7 @@ export type Transaction = Sender & {
   isActive(): boolean;
 };
 
+/** The argument of a partitioner. */
 export interface PartitionerArgs {
   message: Message;
   topic: string;
@@ -92,7 +98,9 @@ export interface PartitionerArgs {
 
 /** Called once for each producer. The returned function is called once for each record. */
 export type ICustomPartitioner = () => (record: PartitionerArgs) => number;
+/** The type of `Partitioners.DefaultPartitioner`, which matches the Java client. */
 export type DefaultPartitioner = ICustomPartitioner;
+/** The type of `Partitioners.LegacyPartitioner`, which matches KafkaJS 1.x. */
 export type LegacyPartitioner = ICustomPartitioner;
 
 /** Each partitioner uses `message.partition` if set, else the key's hash, else round-robin. */

@@ -19,6 +19,7 @@ export interface Message {
  */
 export type KafkaMessage = RecordBatchEntry | MessageSetEntry;
 
+/** A consumed record. */
 export interface RecordBatchEntry {
   offset: string;
   /** Milliseconds since the epoch. */

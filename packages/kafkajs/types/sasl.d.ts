@@ -15,12 +15,16 @@ export type SASLMechanismOptionsMap = Record<
     authorizationIdentity: string;
   };
 };
+/** The name of a built-in SASL mechanism. */
 export type SASLMechanism = keyof SASLMechanismOptionsMap;
+/** The options of one built-in SASL mechanism. */
 export type SASLMechanismOptions<Name> = {
   [Each in SASLMechanism]: SASLMechanismOptionsMap[Each] & { mechanism: Each };
 }[Name & SASLMechanism];
+/** The `sasl` option for any built-in mechanism. */
 export type SASLOptions = SASLMechanismOptions<SASLMechanism>;
 
+/** The result of an `oauthBearerProvider`. */
 export interface OauthbearerProviderResponse {
   /** The bearer token. */
   value: string;
@@ -36,6 +40,7 @@ export type Mechanism = {
 /** One authentication exchange with one broker. A rejection fails the connection. */
 export type Authenticator = { authenticate: () => Promise<void> };
 
+/** The argument of a custom mechanism's `authenticationProvider`. */
 export type AuthenticationProviderArgs = {
   /** Sends one message. Resolves to the parsed response, if `response` is given. */
   saslAuthenticate: <Parsed>(step: SaslAuthenticateArgs<Parsed>) => Promise<Parsed | void>;
@@ -49,7 +54,9 @@ export type SaslAuthenticateArgs<Parsed> = {
   request: SaslAuthenticationRequest;
   response?: SaslAuthenticationResponse<Parsed>;
 };
+/** A message that a custom SASL mechanism sends. */
 export type SaslAuthenticationRequest = { encode: () => Promise<Buffer> | Buffer };
+/** The functions that read the broker's response to a custom SASL message. */
 export type SaslAuthenticationResponse<Parsed> = {
   decode: (bytes: Buffer) => Promise<Buffer> | Buffer;
   parse: (decoded: Buffer) => Parsed;

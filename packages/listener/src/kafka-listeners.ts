@@ -50,6 +50,7 @@ export class KafkaListeners implements AsyncDisposable {
     return declaredListeners(consumer, handlerOf).map((declared) => this.listen(...declared));
   }
 
+  /** Returns the listener with this id, if there is one. */
   get(id: string): Listener | undefined {
     return this.#listeners.get(id);
   }

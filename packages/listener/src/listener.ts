@@ -90,6 +90,7 @@ export class Listener {
     );
   }
 
+  /** The listener's id, which appears in logs, metrics and errors. */
   get id(): string {
     return this.settings.id;
   }
@@ -132,6 +133,7 @@ export class Listener {
     return this;
   }
 
+  /** Removes an event handler that `on` added. */
   off<Name extends keyof ListenerEvents>(
     name: Name,
     heard: (event: ListenerEvents[Name]) => void,
@@ -182,6 +184,7 @@ export class Listener {
     await this.#retries?.startDltHandler();
   }
 
+  /** Stops consuming and closes the listener's consumers. `start` restarts it. */
   async stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#stopCount += 1;
     this.#status = "stopped";
@@ -199,6 +202,7 @@ export class Listener {
     for (const each of this.#containers) each.pause(places);
   }
 
+  /** Resumes the given paused partitions, or all of them without arguments. */
   resume(...partitions: readonly TopicPartition[]): void {
     const places = partitions.length === 0 ? undefined : partitions;
     for (const each of this.#containers) each.resume(places);

@@ -11,6 +11,7 @@ export const healths = [
   "ok",
   "abandoned",
 ] as const;
+/** The health state of a consumer group or of one of its partitions. */
 export type Health = (typeof healths)[number];
 
 /** Lag measurements common to a partition, a topic and a whole group. */
@@ -53,6 +54,7 @@ export interface PartitionLag extends LagFigures {
   readonly member: Member | null;
 }
 
+/** A member of a consumer group. */
 export interface Member {
   readonly memberId: string;
   readonly clientId: string;

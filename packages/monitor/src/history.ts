@@ -19,6 +19,7 @@ export interface HistoryRow {
   readonly spanMs: number;
 }
 
+/** Selects a part of a group's lag history. */
 export interface HistoryQuery {
   /** Limits the history to one topic. Default: the total of all topics. */
   readonly topic?: string | undefined;

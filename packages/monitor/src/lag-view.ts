@@ -40,14 +40,17 @@ export class LagView {
     return this.#watched.clusterId;
   }
 
+  /** The cluster's brokers at the last poll. */
   get brokers(): ClusterState["brokers"] {
     return this.#watched.brokers;
   }
 
+  /** Returns the topics that this view may see. */
   topics(): TopicState[] {
     return [...this.#watched.topics.values()].filter(({ name }) => this.#sees(name));
   }
 
+  /** Returns a topic, or undefined if it does not exist or this view may not see it. */
   topic(name: string): TopicState | undefined {
     return this.#sees(name) ? this.#watched.topics.get(name) : undefined;
   }
@@ -59,6 +62,7 @@ export class LagView {
       .sort((a, b) => worstFirst(a, b) || (a.groupId < b.groupId ? -1 : 1));
   }
 
+  /** Yields the groups that this view may see. */
   *viewedGroups(): Generator<ViewedGroup> {
     for (const groupId of this.#watched.groups.keys()) {
       const viewed = this.viewedGroup(groupId);
@@ -66,6 +70,7 @@ export class LagView {
     }
   }
 
+  /** Returns a group's summary and positions, or undefined if this view may not see it. */
   viewedGroup(groupId: string): ViewedGroup | undefined {
     const group = this.#watched.groups.get(groupId);
     const summary = group && this.#summaryOf(group);

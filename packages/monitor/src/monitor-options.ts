@@ -81,6 +81,7 @@ export function addressOf(text: string): { host: string; port: number } | undefi
   return host === undefined || Number(port) > 65_535 ? undefined : { host, port: Number(port) };
 }
 
+/** Returns whether the text is a valid HTTP or HTTPS URL. */
 export function isHttpUrl(text: string): boolean {
   return /^https?:\/\//.test(text) && URL.canParse(text);
 }

@@ -75,6 +75,7 @@ export class Monitor implements AsyncDisposable {
     this.#running = this.#run();
   }
 
+  /** The time of the last successful poll, and the current failure if there is one. */
   get status(): MonitorStatus {
     return this.#status;
   }

@@ -19,7 +19,9 @@ export interface LagWords {
   /** Suggested next step for each cause that has one. */
   readonly firstSteps: Readonly<Partial<Record<keyof CauseFacts, string>>>;
   readonly notices: Readonly<Record<Notice["kind"], (subject: string) => string>>;
+  /** Returns the warning that retention will delete unconsumed records in `inMs`. */
   firstLoss(inMs: number): string;
+  /** Returns the estimate that the group will catch up in `inMs`. */
   caughtUp(inMs: number): string;
   /** Default: the English message. */
   readonly groupLimit?: (warning: GroupLimitWarning) => string;
@@ -60,6 +62,7 @@ export function waitingText(
 
 const CHECK_BROKERS = "Check that all brokers are running and reachable.";
 
+/** The lag messages in English. */
 export const english: LagWords = {
   causes: {
     recordsLost: ({ partition, records }) =>

@@ -23,6 +23,7 @@ export const ELEMENTS_MAX = 1_000_000;
 /** Maximum number of unknown or repeated tagged fields that one reader accepts. */
 export const TAGGED_FIELDS_MAX = 100_000;
 
+/** Options of a `Reader`. */
 export interface ReaderOptions {
   /** Maximum total number of array elements. A client that trusts its broker may raise it. */
   readonly elementsMax?: number;
@@ -30,6 +31,7 @@ export interface ReaderOptions {
   readonly keepsClass?: boolean;
 }
 
+/** Reads the primitive types of Kafka's protocol. `field` names the value in a `DecodeError`. */
 export class Reader {
   readonly #bytes: Uint8Array;
   readonly #end: number;
@@ -70,14 +72,17 @@ export class Reader {
     return new DecodeError(`${this.#message}${version}: ${field}: ${finding}.`);
   }
 
+  /** Reads one byte. Any value other than 0 is true. */
   bool(field: string): boolean {
     return this.#bytes[this.#take(field, 1)] !== 0;
   }
 
+  /** Reads a signed 8-bit integer. */
   int8(field: string): number {
     return (this.#bytes[this.#take(field, 1)]! << 24) >> 24;
   }
 
+  /** Reads a signed big-endian 16-bit integer. */
   int16(field: string): number {
     return (this.uint16(field) << 16) >> 16;
   }
@@ -90,17 +95,20 @@ export class Reader {
     return value;
   }
 
+  /** Reads an unsigned big-endian 16-bit integer. */
   uint16(field: string): number {
     const at = this.#take(field, 2);
     return (this.#bytes[at]! << 8) | this.#bytes[at + 1]!;
   }
 
+  /** Reads a signed big-endian 32-bit integer. */
   int32(field: string): number {
     const at = this.#take(field, 4);
     const bytes = this.#bytes;
     return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!;
   }
 
+  /** Reads an unsigned big-endian 32-bit integer. */
   uint32(field: string): number {
     return this.int32(field) >>> 0;
   }
@@ -142,10 +150,12 @@ export class Reader {
     return asBuffer(this.#bytes).readBigInt64BE(this.#take(field, 8));
   }
 
+  /** Reads a big-endian IEEE 754 double. */
   float64(field: string): number {
     return asBuffer(this.#bytes).readDoubleBE(this.#take(field, 8));
   }
 
+  /** Reads 16 bytes, and returns them in Kafka's URL-safe base64 form. */
   uuid(field: string): string {
     return uuidAt(this.#bytes, this.#take(field, 16));
   }
@@ -163,12 +173,14 @@ export class Reader {
     return value + last * 0x1000_0000;
   }
 
+  /** Reads a UTF-8 string. Its length is a varint in flexible versions, and an int16 otherwise. */
   string(field: string, flexible: boolean): string {
     const length = flexible ? this.uvarint(field) - 1 : this.int16(field);
     if (length < 0) throw this.#null(field);
     return this.#text(field, length);
   }
 
+  /** Like `string`, but allows null. */
   nullableString(field: string, flexible: boolean): string | null {
     const length = flexible ? this.uvarint(field) - 1 : this.int16(field);
     return length < 0 ? null : this.#text(field, length);

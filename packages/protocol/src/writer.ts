@@ -27,6 +27,7 @@ const SHORT_CHARACTERS = 64;
 /** Records to write, as one buffer or as consecutive chunks. */
 export type RecordsDraft = Uint8Array | readonly Uint8Array[];
 
+/** Writes the primitive types of Kafka's protocol. A value that is out of range throws. */
 export class Writer {
   #slab: FastBuffer;
   #start = 0;
@@ -48,36 +49,43 @@ export class Writer {
     return this.#at - this.#start + this.#referenceBytes;
   }
 
+  /** Writes one byte, 1 for true and 0 for false. */
   bool(value: boolean): void {
     if (typeof value !== "boolean") throw outOfRange("bool", value);
     this.#uint8(value ? 1 : 0);
   }
 
+  /** Writes a signed 8-bit integer. */
   int8(value: number): void {
     if ((value << 24) >> 24 !== value) throw outOfRange("int8", value);
     this.#uint8(value);
   }
 
+  /** Writes a signed big-endian 16-bit integer. */
   int16(value: number): void {
     if ((value << 16) >> 16 !== value) throw outOfRange("int16", value);
     this.#uint16(value);
   }
 
+  /** Writes an unsigned big-endian 16-bit integer. */
   uint16(value: number): void {
     if ((value & 0xffff) !== value) throw outOfRange("uint16", value);
     this.#uint16(value);
   }
 
+  /** Writes a signed big-endian 32-bit integer. */
   int32(value: number): void {
     if ((value | 0) !== value) throw outOfRange("int32", value);
     this.#put32(this.#take(4), value);
   }
 
+  /** Writes an unsigned big-endian 32-bit integer. */
   uint32(value: number): void {
     if (value >>> 0 !== value) throw outOfRange("uint32", value);
     this.#put32(this.#take(4), value);
   }
 
+  /** Writes a safe integer as a signed big-endian 64-bit integer. */
   int64(value: number): void {
     if (!Number.isSafeInteger(value)) throw outOfRange("int64", value);
     const at = this.#take(8);
@@ -103,12 +111,14 @@ export class Writer {
     this.#slab.writeBigInt64BE(value, at);
   }
 
+  /** Writes a big-endian IEEE 754 double. */
   float64(value: number): void {
     if (typeof value !== "number") throw outOfRange("float64", value);
     const at = this.#take(8);
     this.#slab.writeDoubleBE(value, at);
   }
 
+  /** Writes the 16 bytes of an id in Kafka's URL-safe base64 form. */
   uuid(value: string): void {
     const at = this.#take(16);
     if (!putUuid(this.#slab, at, value)) throw outOfRange("uuid", value);
@@ -127,6 +137,7 @@ export class Writer {
     this.#at = at;
   }
 
+  /** Writes a UTF-8 string. Its length is a varint in flexible versions, and an int16 otherwise. */
   string(value: string, flexible: boolean): void {
     if (typeof value !== "string") throw outOfRange("string", value);
     if (value.length <= SHORT_CHARACTERS && this.#shortAscii(value, flexible)) return;
@@ -138,17 +149,20 @@ export class Writer {
     this.#slab.utf8Write(value, at, length);
   }
 
+  /** Like `string`, but allows null. */
   nullableString(value: string | null, flexible: boolean): void {
     if (value !== null) this.string(value, flexible);
     else if (flexible) this.uvarint(0);
     else this.int16(-1);
   }
 
+  /** Writes a byte array after its length. */
   bytes(value: Uint8Array, flexible: boolean): void {
     this.count(value.length, flexible);
     this.raw(value);
   }
 
+  /** Like `bytes`, but allows null. */
   nullableBytes(value: Uint8Array | null, flexible: boolean): void {
     if (value === null) this.nullCount(flexible);
     else this.bytes(value, flexible);
@@ -168,6 +182,7 @@ export class Writer {
     for (const piece of value) this.raw(piece);
   }
 
+  /** Like `records`, but allows null. */
   nullableRecords(value: RecordsDraft | null, flexible: boolean): void {
     if (value === null) this.nullCount(flexible);
     else this.records(value, flexible);
@@ -204,6 +219,7 @@ export class Writer {
     return this.#take(1) - this.#start;
   }
 
+  /** Ends a tagged field, and fills in its size. */
   endTag(mark: number): void {
     this.#openTags -= 1;
     const begin = this.#start + mark + 1;
@@ -228,6 +244,7 @@ export class Writer {
     return this.reserveInt32();
   }
 
+  /** Ends a frame, and fills in its size. */
   endFrame(mark: number): void {
     this.patchInt32(mark, this.size - this.#frameStartBytes - 4);
   }
@@ -239,6 +256,7 @@ export class Writer {
     return at - this.#start;
   }
 
+  /** Overwrites four bytes that were written earlier at `mark`. */
   patchInt32(mark: number, value: number): void {
     if ((value | 0) !== value) throw outOfRange("int32", value);
     this.#put32(this.#start + mark, value);

@@ -18,6 +18,7 @@ export type ConfigType =
 /** Naru's support for a key. A `not-yet` key is rejected unless it has its default value. */
 export type ConfigState = "has-effect" | "does-not-apply" | "not-yet";
 
+/** The type, default, validation and documentation of a configuration key. */
 export interface ConfigDefinition {
   readonly type: ConfigType;
   /** The default as written in a properties file, or null if there is none. */
@@ -43,6 +44,7 @@ export interface ConfigDefinition {
 /** Keys and their definitions. */
 export type ConfigTable = Readonly<Record<string, ConfigDefinition>>;
 
+/** A constraint on a configuration value. */
 export type ConfigRule =
   /** `or` is one additional allowed value outside the range. */
   | { readonly kind: "range"; readonly min?: number; readonly max?: number; readonly or?: number }

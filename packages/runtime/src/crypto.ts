@@ -2,7 +2,9 @@ import type { TlsServer, TlsServerOptions } from "./tls-server.ts";
 
 /** Cryptographic operations for SASL authentication and TLS listeners. */
 export interface Crypto {
+  /** Returns the digest of the data. */
   hash(digest: DigestName, data: Uint8Array): Uint8Array;
+  /** Returns the HMAC of the data. */
   hmac(digest: DigestName, key: Uint8Array, data: Uint8Array): Uint8Array;
   /** Derives a key of the digest's length with PBKDF2. Takes milliseconds, off the event loop. */
   pbkdf2(digest: DigestName, secret: SaltedSecret): Promise<Uint8Array>;
@@ -12,6 +14,7 @@ export interface Crypto {
   tlsServer(options: TlsServerOptions): TlsServer;
 }
 
+/** The hash functions that SCRAM uses. */
 export type DigestName = "sha256" | "sha512";
 
 /** A password, with the salt and iteration count for PBKDF2. */

@@ -43,16 +43,19 @@ export interface Disk {
   lock(path: string): DiskLock;
 }
 
+/** Options for opening a file. */
 export interface OpenOptions {
   /** "existing" requires the file, "new" fails if it exists, and "any" creates it if necessary. */
   readonly mode: "existing" | "new" | "any";
 }
 
+/** The size and free space of a file system. */
 export interface DiskSpace {
   readonly totalBytes: number;
   readonly usableBytes: number;
 }
 
+/** A file or directory in a listing. */
 export interface DiskEntry {
   /** The last component of the path. */
   readonly name: string;
@@ -63,6 +66,7 @@ export interface DiskEntry {
   readonly modifiedMs: number;
 }
 
+/** An open file. */
 export interface DiskFile {
   readonly path: string;
   /** The file size, which is the position of the next append. */
@@ -99,10 +103,13 @@ export interface DiskFile {
   close(): void;
 }
 
+/** An exclusive lock on a file. */
 export interface DiskLock {
+  /** Releases the lock. */
   release(): void;
 }
 
+/** The reason that a disk operation failed. */
 export type DiskErrorCode =
   | "ENOSPC"
   | "EIO"

@@ -1,10 +1,15 @@
+/** The severity of a log message. */
 export type LogLevel = "error" | "warn" | "info" | "debug";
 
 /** Writes one-line messages for an operator. */
 export interface Logger {
+  /** Logs a failure that needs an operator's attention. */
   error(message: string): void;
+  /** Logs a problem that does not stop the current work. */
   warn(message: string): void;
+  /** Logs a normal event. */
   info(message: string): void;
+  /** Logs detail for diagnosis. */
   debug(message: string): void;
   /** The minimum severity to log. Operators can change it while a broker is running. */
   level?: LogLevel;

@@ -15,6 +15,7 @@ export interface Network {
   readonly descriptorsMax: number;
 }
 
+/** The address that a server listens on. */
 export interface ListenAddress {
   /** An empty host listens on all interfaces, including IPv6 if available. */
   readonly host: string;
@@ -23,6 +24,7 @@ export interface ListenAddress {
   readonly backlog?: number;
 }
 
+/** The address and options of an outgoing connection. */
 export interface ConnectAddress {
   readonly host: string;
   readonly port: number;
@@ -37,6 +39,7 @@ export interface ConnectAddress {
 /** Called for each accepted connection. Returns the receiver for its bytes. */
 export type Accept = (connection: Connection) => Receiver;
 
+/** A listening server socket. */
 export interface Listener {
   readonly host: string;
   readonly port: number;
@@ -70,6 +73,7 @@ export interface Receiver {
   closed(error: NetworkError | undefined): void;
 }
 
+/** An established TCP or TLS connection. */
 export interface Connection {
   /** The file descriptor, or -1 if there is none. */
   readonly descriptor: number;
@@ -86,6 +90,7 @@ export interface Connection {
   write(chunks: readonly Uint8Array[]): boolean;
   /** Suspends `received` calls until `resume`, to apply backpressure. */
   pause(): void;
+  /** Resumes reading after `pause`. */
   resume(): void;
   /**
    * Performs the server's TLS handshake on an accepted connection that was paused before its first

@@ -16,6 +16,7 @@ export interface Workers {
   ): Promise<Awaited<Output>>;
   /** Creates a separate pool of `count` threads, for work that must not delay other jobs. */
   threads(count: number): Workers;
+  /** Stops the worker threads. */
   close(): Promise<void>;
 }
 

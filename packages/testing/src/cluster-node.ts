@@ -36,10 +36,12 @@ export class ClusterNode {
     this.#machine = options.machine;
   }
 
+  /** Whether the node has started and has not ended since. A paused node counts as running. */
   get isRunning(): boolean {
     return this.#program !== undefined;
   }
 
+  /** Whether the node is suspended. */
   get isPaused(): boolean {
     return this.#isPaused;
   }
@@ -81,6 +83,7 @@ export class ClusterNode {
     return this.#options.drive(() => this.end());
   }
 
+  /** Shuts the node down cleanly. An error is stored in `failure` instead of being thrown. */
   async end(): Promise<void> {
     this.resume();
     // A failed start is reported to the caller of `start`.
@@ -110,6 +113,7 @@ export class ClusterNode {
     this.#machine.pause();
   }
 
+  /** Resumes a paused node. */
   resume(): void {
     if (!this.#isPaused) return;
     this.#note("resumed");

@@ -34,6 +34,7 @@ export class ClusterState {
     return this.#topics.get(name) ?? new MissingTopic(name);
   }
 
+  /** Returns the brokers, and the leader and ISR of each partition, as text. */
   toString(): string {
     const lines = [`brokers ${this.brokers.join(", ")}`];
     for (const { name, partitions } of this.#topics.values()) {

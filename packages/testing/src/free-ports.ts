@@ -7,8 +7,10 @@ import { isErrorNamed, type Listener, type Network, type Runtime } from "@naru/r
 const FIRST = 20_000;
 const PAIRS = 6_000;
 
+/** Reserved loopback ports. */
 export interface FreePorts {
   readonly ports: readonly number[];
+  /** Releases the reservation. */
   release(): Promise<void>;
 }
 

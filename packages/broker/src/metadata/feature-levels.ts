@@ -11,6 +11,7 @@ export const metadataVersions = {
   33: "4.4-IV2",
 } as const satisfies Record<number, string>;
 
+/** The name of the feature whose level is the metadata version. */
 export const METADATA_VERSION = "metadata.version";
 export const KRAFT_VERSION = "kraft.version";
 /** Level 1 enables the consumer rebalance protocol (KIP-848). */

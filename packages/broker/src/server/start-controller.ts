@@ -31,6 +31,7 @@ export interface Controller extends AsyncDisposable {
   readonly metricsUrl?: string | undefined;
   /** Rejects if the controller's disk fails. */
   readonly closed: Promise<void>;
+  /** Stops the controller and closes its files. */
   close(): Promise<void>;
 }
 

@@ -121,10 +121,12 @@ export class Admin extends ClusterAdmin {
 
   // Topics
 
+  /** Creates a topic. Fails with TOPIC_ALREADY_EXISTS if it exists. */
   async createTopic(topic: NewTopic, options: CreateTopicsOptions = {}): Promise<CreatedTopic> {
     return callForOne(this.#cluster, topic, createTopicsOf(this.#cluster, options), options);
   }
 
+  /** Creates several topics. Throws a `PartialFailureError` if any of them fails. */
   createTopics(
     topics: readonly NewTopic[],
     options: CreateTopicsOptions = {},
@@ -132,22 +134,27 @@ export class Admin extends ClusterAdmin {
     return callForEach(this.#cluster, topics, createTopicsOf(this.#cluster, options), options);
   }
 
+  /** Deletes a topic and its records. */
   async deleteTopic(topic: TopicRef, options: AdminCallOptions = {}): Promise<void> {
     await callForOne(this.#cluster, topic, deleteTopicsOf(this.#cluster, options), options);
   }
 
+  /** Deletes several topics. Throws a `PartialFailureError` if any of them fails. */
   async deleteTopics(topics: readonly TopicRef[], options: AdminCallOptions = {}): Promise<void> {
     await callForEach(this.#cluster, topics, deleteTopicsOf(this.#cluster, options), options);
   }
 
+  /** Lists the topics that the client may describe. */
   listTopics(options: ListTopicsOptions = {}): Promise<TopicListing[]> {
     return listTopics(this.#cluster, options);
   }
 
+  /** Returns a topic's partitions, with their leaders and replicas. */
   describeTopic(topic: TopicRef, options: DescribeOptions = {}): Promise<TopicDescription> {
     return callForOne(this.#cluster, topic, describeTopicsOf(this.#cluster, options), options);
   }
 
+  /** Describes several topics, in the order given. */
   describeTopics(
     topics: readonly TopicRef[],
     options: DescribeOptions = {},
@@ -213,6 +220,7 @@ export class Admin extends ClusterAdmin {
 
   // Configurations
 
+  /** Returns the configuration of each resource, including defaults. */
   describeConfigs(
     resources: readonly ConfigResource[],
     options: DescribeConfigsOptions = {},
@@ -245,6 +253,7 @@ export class Admin extends ClusterAdmin {
 
   // Groups
 
+  /** Lists the groups of all brokers. */
   listGroups(options: GroupListingOptions = {}): Promise<GroupListing[]> {
     return listGroupsBy(this.#cluster, options);
   }
@@ -258,6 +267,7 @@ export class Admin extends ClusterAdmin {
     return callForEach(this.#cluster, groupIds, call, options);
   }
 
+  /** Describes groups that use the classic rebalance protocol. */
   describeClassicGroups(
     groupIds: readonly string[],
     options: DescribeOptions = {},
@@ -315,6 +325,7 @@ export class Admin extends ClusterAdmin {
     await callForEach(this.#cluster, partitions, call, options);
   }
 
+  /** Removes members from a group, which starts a rebalance. */
   removeMembersFromConsumerGroup(
     groupId: string,
     options: RemoveMembersOptions = {},
@@ -324,6 +335,7 @@ export class Admin extends ClusterAdmin {
 
   // Share groups
 
+  /** Describes share groups and their members. */
   describeShareGroups(
     groupIds: readonly string[],
     options: DescribeOptions = {},
@@ -378,10 +390,12 @@ export class Admin extends ClusterAdmin {
 
   // Transactions
 
+  /** Lists the transactional ids of all coordinators. */
   listTransactions(options: ListTransactionsOptions = {}): Promise<ListedTransaction[]> {
     return listTransactions(this.#cluster, options);
   }
 
+  /** Describes the current transaction of each transactional id. */
   describeTransactions(
     transactionalIds: readonly string[],
     options: AdminCallOptions = {},

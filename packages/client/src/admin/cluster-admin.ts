@@ -71,6 +71,7 @@ export class ClusterAdmin {
     return describeAcls(this.#cluster, filter, options);
   }
 
+  /** Creates ACLs. An ACL that already exists is not an error. */
   async createAcls(acls: readonly AclBinding[], options: AdminCallOptions = {}): Promise<void> {
     await callForEach(this.#cluster, acls, createAclsOf(this.#cluster), options);
   }
@@ -93,6 +94,7 @@ export class ClusterAdmin {
     );
   }
 
+  /** Sets or removes quotas of users, client ids or IP addresses. */
   async alterClientQuotas(
     alterations: readonly ClientQuotaAlteration[],
     options: CreateTopicsOptions = {},
@@ -113,6 +115,7 @@ export class ClusterAdmin {
     return describeUserScramCredentials(this.#cluster, users, options);
   }
 
+  /** Creates, replaces or deletes users' SCRAM credentials. */
   async alterUserScramCredentials(
     alterations: readonly UserScramCredentialAlteration[],
     options: AdminCallOptions = {},
@@ -123,6 +126,7 @@ export class ClusterAdmin {
 
   // The cluster and its brokers
 
+  /** Returns the cluster's id and brokers. */
   describeCluster(options: DescribeClusterOptions = {}): Promise<ClusterDescription> {
     return describeCluster(this.#cluster, options);
   }
@@ -147,6 +151,7 @@ export class ClusterAdmin {
     );
   }
 
+  /** Describes the log directories of each broker. */
   describeLogDirs(
     brokerIds: readonly number[],
     options: AdminCallOptions = {},
@@ -155,6 +160,7 @@ export class ClusterAdmin {
     return callForEach(this.#cluster, asked, describeLogDirsOf(this.#cluster), options);
   }
 
+  /** Returns the log directory of each replica. */
   describeReplicaLogDirs(
     replicas: readonly TopicPartitionReplica[],
     options: AdminCallOptions = {},
@@ -180,10 +186,12 @@ export class ClusterAdmin {
     return unregisterController(this.#cluster, controllerId, options);
   }
 
+  /** Returns the leader, voters and observers of the metadata quorum. */
   describeMetadataQuorum(options: AdminCallOptions = {}): Promise<QuorumInfo> {
     return describeMetadataQuorum(this.#cluster, options);
   }
 
+  /** Adds a controller to the voters of a dynamic quorum (KIP-853). */
   addRaftVoter(
     voter: RaftVoter & { readonly endpoints: readonly RaftVoterEndpoint[] },
     options: RaftVoterOptions = {},
@@ -191,6 +199,7 @@ export class ClusterAdmin {
     return addRaftVoter(this.#cluster, voter, options);
   }
 
+  /** Removes a controller from the voters of a dynamic quorum (KIP-853). */
   removeRaftVoter(voter: RaftVoter, options: RaftVoterOptions = {}): Promise<void> {
     return removeRaftVoter(this.#cluster, voter, options);
   }

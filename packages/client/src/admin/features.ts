@@ -22,6 +22,7 @@ export interface FeatureDescription {
   readonly finalizedLevel: number;
 }
 
+/** The cluster's features and their levels. */
 export interface ClusterFeatures {
   /** The features, sorted by name. */
   readonly features: readonly FeatureDescription[];
@@ -57,6 +58,7 @@ export async function describeFeatures(
 /** The wire values of upgrade types. An unsafe downgrade may lose metadata. */
 const updateTypes = { upgrade: 1, "safe-downgrade": 2, "unsafe-downgrade": 3 } as const;
 
+/** A change of a feature's finalized level. */
 export interface FeatureUpdate {
   readonly name: string;
   readonly level: number;

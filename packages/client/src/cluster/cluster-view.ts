@@ -1,6 +1,7 @@
 import { errorByCode, isRetriable, type ErrorName } from "@naru/protocol";
 import type { MetadataResponse } from "@naru/protocol/messages/metadata";
 
+/** A broker in the client's metadata. */
 export interface BrokerView {
   readonly nodeId: number;
   readonly host: string;
@@ -8,6 +9,7 @@ export interface BrokerView {
   readonly rack: string | null;
 }
 
+/** A partition in the client's metadata. */
 export interface PartitionView {
   readonly index: number;
   readonly error: ErrorName;
@@ -18,6 +20,7 @@ export interface PartitionView {
   readonly isr: readonly number[];
 }
 
+/** A topic in the client's metadata. */
 export interface TopicView {
   readonly name: string;
   readonly topicId: string;

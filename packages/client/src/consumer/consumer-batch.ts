@@ -7,6 +7,7 @@ export interface BatchOrigin {
   readonly enableAutoCommit: boolean;
   /** Whether this consumer has owned the partition continuously since it delivered the batch. */
   isOwned(): boolean;
+  /** Returns the member's id and generation, with which the coordinator fences a stale commit. */
   groupMetadata(): GroupMetadata;
   /** Has the records redelivered, to this consumer or to the partition's new owner. */
   giveBack(): void;

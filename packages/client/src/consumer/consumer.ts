@@ -233,11 +233,13 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     this.#setPaused(places, true);
   }
 
+  /** Resumes fetching from paused partitions. */
   resume(...places: readonly TopicPartition[]): void {
     this.#setPaused(places, false);
     this.#membership.reading.changed();
   }
 
+  /** Returns the paused partitions. */
   paused(): TopicPartition[] {
     return this.#membership.reading.assignment.paused.map(nameOf);
   }
@@ -287,6 +289,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return abortable(options, () => this.#membership.committed(partitions));
   }
 
+  /** Returns the log start offset of each partition. */
   beginningOffsets(
     partitions: readonly TopicPartition[],
     options?: CallOptions,
@@ -310,10 +313,12 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.#queries.offsetsForTimes(times, options);
   }
 
+  /** Returns the partitions of a topic, with their leaders and replicas. */
   partitionsFor(topic: string, options: CallOptions = {}): Promise<TopicView["partitions"]> {
     return abortable(options, () => this.#queries.partitionsFor(topic));
   }
 
+  /** Returns the metadata of all topics that the client may describe. */
   listTopics(options: CallOptions = {}): Promise<TopicView[]> {
     return abortable(options, () => this.#queries.listTopics());
   }

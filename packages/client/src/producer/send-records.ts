@@ -2,6 +2,7 @@ import type { ProducerRecord } from "../records/producer-record.ts";
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
 import type { Topic } from "../serdes/topic.ts";
 
+/** Options of `Producer.send`. */
 export interface SendOptions {
   /** Cancels records that are not in a batch yet. Has no effect on the others. */
   readonly signal?: AbortSignal | undefined;

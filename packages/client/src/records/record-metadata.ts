@@ -11,5 +11,6 @@ export interface RecordMetadata {
 /** Metadata for the records of one call, in order. Each entry is created on access. */
 export interface SentRecords extends Iterable<RecordMetadata> {
   readonly length: number;
+  /** Returns the metadata of one record, or undefined if the index is out of range. */
   at(index: number): RecordMetadata | undefined;
 }

@@ -22,6 +22,7 @@ export interface SerdeContext {
  * `retriable: true`. The call is then retried with backoff. Any other error rejects the record.
  */
 export interface Serde<In, Out = In> {
+  /** Converts a key or value to bytes or text. An error fails the send. */
   serialize(value: In, to: SerdeContext): Payload | null | Promise<Payload | null>;
   /** An error is thrown to the application when it reads the record's key or value. */
   deserialize(bytes: Buffer, from: SerdeContext): Out | Promise<Out>;

@@ -13,6 +13,7 @@ export interface AwsCredentials {
   readonly sessionToken?: string | undefined;
 }
 
+/** Options of IAM authentication with Amazon MSK. */
 export interface MskIamOptions {
   /** The cluster's AWS region, such as `eu-west-1`. */
   readonly region: string;

@@ -4,6 +4,7 @@ import type { Exchange } from "./exchange.ts";
 /** The credentials of a client, by Kafka's `sasl.mechanism`. */
 export type SaslOptions = PasswordLogin | TokenLogin;
 
+/** SASL authentication with a user name and password. */
 export interface PasswordLogin {
   /** PLAIN sends the password in clear text, so use it only over TLS. */
   readonly mechanism: "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512";
@@ -11,6 +12,7 @@ export interface PasswordLogin {
   readonly password: string;
 }
 
+/** SASL authentication with a bearer token. */
 export interface TokenLogin {
   readonly mechanism: "OAUTHBEARER";
   /** Returns a token. Called for each connection, and again before a session expires. */

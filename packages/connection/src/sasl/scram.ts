@@ -21,6 +21,7 @@ const NONCE_BYTES = 24;
 /** "n,,": no channel binding. */
 const GS2_HEADER = "n,,";
 
+/** Runs the client's side of a SCRAM exchange (RFC 5802), and verifies the server's signature. */
 export async function scramLogin(
   { mechanism, username, password }: PasswordLogin,
   { crypto, random }: { readonly crypto: Crypto; readonly random: Pick<Random, "bytes"> },

@@ -3,10 +3,12 @@
 
 /** The goals that a Kafka deployment can be tuned for. */
 export const goals = ["throughput", "latency", "durability", "availability"] as const;
+/** A property to tune for, such as throughput or durability. */
 export type Goal = (typeof goals)[number];
 
 /** The components that a setting can apply to. */
 export const scopes = ["producer", "consumer", "topic", "broker", "group", "streams"] as const;
+/** The component that a setting applies to. */
 export type Scope = (typeof scopes)[number];
 
 /** One setting of a goal. */

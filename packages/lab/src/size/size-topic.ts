@@ -17,6 +17,7 @@ export interface SizeTerms {
   readonly perPartition?: number | undefined;
 }
 
+/** The partitions, threads and servers that `sizeTopic` recommends. */
 export interface TopicSize {
   /** The incoming rate, including headroom. */
   readonly target: number;

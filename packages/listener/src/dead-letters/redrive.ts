@@ -9,6 +9,7 @@ import { Routes } from "./routes.ts";
 import { settle, type SettleOptions, type UseFailure } from "./settle.ts";
 import { BATCH_RECORDS_MAX } from "./unhandled-reader.ts";
 
+/** Options for sending dead letters back for processing. */
 export interface RedriveOptions extends SettleOptions {
   /** The destination topic. Default: the first retry topic of each record. */
   readonly to?: string | undefined;

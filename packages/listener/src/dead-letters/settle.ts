@@ -8,6 +8,7 @@ import { RedriveClaim } from "./redrive-claim.ts";
 import { unhandledPartitions, type UnhandledPartition } from "./unhandled-partitions.ts";
 import { UnhandledReader } from "./unhandled-reader.ts";
 
+/** Options that redriving and discarding dead letters have in common. */
 export interface SettleOptions extends DeadLetterFilter {
   /** Reports the result without changing anything. */
   readonly dryRun?: boolean | undefined;

@@ -5,6 +5,7 @@ import type { RawRecord } from "../delivery/delivery.ts";
 import { requestHeaders } from "./reply-headers.ts";
 import { ReplyInbox } from "./reply-inbox.ts";
 
+/** Options of a request that waits for a reply. */
 export interface RequestOptions {
   /** Total time in ms to wait for the reply, including the send. Default: 5,000. */
   readonly timeoutMs?: number | undefined;

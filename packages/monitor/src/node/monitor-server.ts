@@ -29,6 +29,7 @@ export interface ServerExtension {
   readonly admit: (c: Context) => Promise<{ readonly sight: Sight | undefined } | undefined>;
 }
 
+/** The monitor's HTTP server. */
 export interface MonitorServer extends AsyncDisposable {
   /** Base URL, such as `http://localhost:8092`. */
   readonly url: string;

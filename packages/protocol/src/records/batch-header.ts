@@ -28,18 +28,31 @@
 import { crc32c } from "../crc32c.ts";
 import { int16At, int32At, int64At, isSafeInt64At, uint32At } from "./big-endian.ts";
 
+/** Byte position of the base offset (int64) in a record batch. */
 export const BASE_OFFSET_AT = 0;
+/** Byte position of the length (int32), which counts the bytes after it. */
 export const LENGTH_AT = 8;
+/** Byte position of the partition leader epoch (int32). */
 export const PARTITION_LEADER_EPOCH_AT = 12;
+/** Byte position of the format version (int8). */
 export const MAGIC_AT = 16;
+/** Byte position of the CRC-32C (uint32), which covers the bytes after it. */
 export const CRC_AT = 17;
+/** Byte position of the attributes (int16). */
 export const ATTRIBUTES_AT = 21;
+/** Byte position of the last offset delta (int32). */
 export const LAST_OFFSET_DELTA_AT = 23;
+/** Byte position of the base timestamp (int64). */
 export const BASE_TIMESTAMP_AT = 27;
+/** Byte position of the maximum timestamp (int64). */
 export const MAX_TIMESTAMP_AT = 35;
+/** Byte position of the producer id (int64). */
 export const PRODUCER_ID_AT = 43;
+/** Byte position of the producer epoch (int16). */
 export const PRODUCER_EPOCH_AT = 51;
+/** Byte position of the base sequence number (int32). */
 export const BASE_SEQUENCE_AT = 53;
+/** Byte position of the record count (int32). */
 export const RECORD_COUNT_AT = 57;
 
 /** The size of the header, which is also the minimum batch size. */
@@ -51,17 +64,26 @@ export const HEADER_UP_TO_MAGIC_BYTES = 17;
 /** The batch version that Naru reads and writes. */
 export const MAGIC_V2 = 2;
 
+/** The attribute bits that hold the compression codec. */
 export const COMPRESSION_CODEC_MASK = 0x07;
+/** The attribute bit that is set if the broker assigned the timestamps. */
 export const LOG_APPEND_TIME_BIT = 0x08;
+/** The attribute bit that is set if the batch belongs to a transaction. */
 export const TRANSACTIONAL_BIT = 0x10;
+/** The attribute bit that is set if the batch holds control records. */
 export const CONTROL_BIT = 0x20;
+/** The attribute bit that is set if the base timestamp is a delete horizon (KIP-534). */
 export const DELETE_HORIZON_BIT = 0x40;
 
 /** An absent producer id, epoch, sequence number, timestamp or leader epoch is -1. */
 export const NO_PRODUCER_ID = -1;
+/** The producer epoch of a batch that has no producer id. */
 export const NO_PRODUCER_EPOCH = -1;
+/** The base sequence number of a batch that is not idempotent. */
 export const NO_SEQUENCE = -1;
+/** Stands for a missing timestamp. */
 export const NO_TIMESTAMP = -1;
+/** The leader epoch of a batch that no leader has appended yet. */
 export const NO_PARTITION_LEADER_EPOCH = -1;
 
 /** Returns the offset of the first record, even if compaction has removed that record. */

@@ -63,6 +63,7 @@ export class RecordBatch {
     putInt32(this.bytes, this.position + header.PARTITION_LEADER_EPOCH_AT, epoch);
   }
 
+  /** The version of the record format. */
   get magic(): number {
     return header.batchMagic(this.bytes, this.position);
   }
@@ -82,6 +83,7 @@ export class RecordBatch {
     return this.crc === this.computeCrc();
   }
 
+  /** The raw attribute bits. */
   get attributes(): number {
     return header.batchAttributes(this.bytes, this.position);
   }
@@ -96,26 +98,32 @@ export class RecordBatch {
     return compressionTypeOf(this.compressionCodec);
   }
 
+  /** Whether the producer or the broker assigned the timestamps. */
   get timestampType(): TimestampType {
     return (this.attributes & header.LOG_APPEND_TIME_BIT) === 0 ? "CreateTime" : "LogAppendTime";
   }
 
+  /** Whether the batch belongs to a transaction. */
   get isTransactional(): boolean {
     return (this.attributes & header.TRANSACTIONAL_BIT) !== 0;
   }
 
+  /** Whether the batch holds control records, such as a transaction marker. */
   get isControl(): boolean {
     return (this.attributes & header.CONTROL_BIT) !== 0;
   }
 
+  /** Whether the log cleaner has stored a delete horizon in the base timestamp. */
   get hasDeleteHorizon(): boolean {
     return (this.attributes & header.DELETE_HORIZON_BIT) !== 0;
   }
 
+  /** The last offset, relative to the base offset. */
   get lastOffsetDelta(): number {
     return int32At(this.bytes, this.position + header.LAST_OFFSET_DELTA_AT);
   }
 
+  /** The last offset that the batch covers. Compaction may have removed that record. */
   get lastOffset(): number {
     return header.batchLastOffset(this.bytes, this.position);
   }
@@ -132,6 +140,7 @@ export class RecordBatch {
     return int64At(this.bytes, this.position + header.BASE_TIMESTAMP_AT);
   }
 
+  /** The largest timestamp in the batch. */
   get maxTimestamp(): number {
     return header.batchMaxTimestamp(this.bytes, this.position);
   }
@@ -144,6 +153,7 @@ export class RecordBatch {
     return this.hasDeleteHorizon ? this.baseTimestamp : undefined;
   }
 
+  /** The producer id, or -1 if there is none. */
   get producerId(): number {
     return int64At(this.bytes, this.position + header.PRODUCER_ID_AT);
   }
@@ -154,14 +164,17 @@ export class RecordBatch {
     return isSafeInt64At(this.bytes, at) ? undefined : bigInt64At(this.bytes, at);
   }
 
+  /** Whether the batch has a producer id, as idempotent and transactional batches do. */
   get hasProducerId(): boolean {
     return this.producerId > header.NO_PRODUCER_ID;
   }
 
+  /** The producer epoch, or -1 if there is none. */
   get producerEpoch(): number {
     return int16At(this.bytes, this.position + header.PRODUCER_EPOCH_AT);
   }
 
+  /** The sequence number of the first record, or -1 if there is none. */
   get baseSequence(): number {
     return int32At(this.bytes, this.position + header.BASE_SEQUENCE_AT);
   }
@@ -172,6 +185,7 @@ export class RecordBatch {
     return first === header.NO_SEQUENCE ? first : addToSequence(first, this.lastOffsetDelta);
   }
 
+  /** The number of records. */
   get count(): number {
     return header.batchRecordCount(this.bytes, this.position);
   }

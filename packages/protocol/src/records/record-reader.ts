@@ -54,26 +54,32 @@ export class RecordReader {
     return true;
   }
 
+  /** The offset of the current record. */
   get offset(): number {
     return this.#baseOffset + this.#cursor.offsetDelta;
   }
 
+  /** The timestamp of the current record. With LogAppendTime, it is the batch's. */
   get timestamp(): number {
     return this.#appendTime ?? this.#baseTimestamp + this.#cursor.timestampDelta;
   }
 
+  /** The key of the current record, as a view of the underlying bytes. */
   get key(): Uint8Array | null {
     return part(this.#cursor.bytes, this.#cursor.keyAt, this.#cursor.keyLength);
   }
 
+  /** The value of the current record, as a view of the underlying bytes. */
   get value(): Uint8Array | null {
     return part(this.#cursor.bytes, this.#cursor.valueAt, this.#cursor.valueLength);
   }
 
+  /** The number of headers of the current record. */
   get headerCount(): number {
     return this.#cursor.headerCount;
   }
 
+  /** All headers of the current record. */
   get headers(): readonly RecordHeader[] {
     return this.firstHeaders(this.#cursor.headerCount);
   }

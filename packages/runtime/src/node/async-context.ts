@@ -4,6 +4,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 export interface AsyncContext<Value> {
   /** Returns the current value, or undefined outside `run`. */
   get(): Value | undefined;
+  /** Calls `work`, and makes `value` current in it and in the asynchronous calls that it starts. */
   run<Result>(value: Value, work: () => Result): Result;
 }
 

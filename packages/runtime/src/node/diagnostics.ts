@@ -3,8 +3,11 @@ import { channel, type Channel } from "node:diagnostics_channel";
 /** A named channel that publishes events to tracers. Almost free without subscribers. */
 export interface DiagnosticsChannel<Message> {
   readonly hasSubscribers: boolean;
+  /** Calls each subscriber synchronously with the message. */
   publish(message: Message): void;
+  /** Adds a subscriber. */
   subscribe(heard: (message: Message) => void): void;
+  /** Removes a subscriber. */
   unsubscribe(heard: (message: Message) => void): void;
 }
 

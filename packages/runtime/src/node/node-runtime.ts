@@ -8,6 +8,7 @@ import { NodeWorkers } from "./node-workers.ts";
 import type { SocketFactory } from "./open-socket.ts";
 import { globalNowMs, realNowMs } from "./real-time.ts";
 
+/** Options of the runtime that uses Node's clock, files, sockets and threads. */
 export interface NodeRuntimeOptions {
   /** Maximum number of worker threads. They start on demand. */
   readonly workerThreadCountMax?: number;

@@ -2,6 +2,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { realMonotonicMs, setImmediate } from "./real-time.ts";
 
+/** An HTTP request to a `TextServer`. */
 export interface TextRequest {
   readonly path: string;
   readonly query: URLSearchParams;
@@ -9,6 +10,7 @@ export interface TextRequest {
   readonly hostName: string;
 }
 
+/** The response of a `TextServer`. */
 export interface TextResponse {
   readonly status: number;
   readonly contentType?: string;
@@ -16,6 +18,7 @@ export interface TextResponse {
   readonly chunks: Iterable<string>;
 }
 
+/** The address and handlers of a `TextServer`. */
 export interface TextServerOptions {
   /** Empty for all interfaces. */
   readonly host: string;
@@ -24,6 +27,7 @@ export interface TextServerOptions {
   readonly onError: (error: unknown) => void;
 }
 
+/** A minimal HTTP server for text responses, such as metrics. */
 export interface TextServer {
   readonly port: number;
   /** Closes the listener and all connections. */

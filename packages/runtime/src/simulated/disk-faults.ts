@@ -8,6 +8,7 @@ export interface DiskCall {
   readonly path: string;
 }
 
+/** The disk operations in which a fault can be injected. */
 export type DiskCallKind =
   | "open"
   | "stat"

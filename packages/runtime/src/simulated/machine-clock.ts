@@ -17,20 +17,24 @@ export class MachineClock implements Clock {
     this.#clock = clock;
   }
 
+  /** False after `turnOff`. */
   get isOn(): boolean {
     return this.#state !== "off";
   }
 
+  /** Whether the machine's timers are being held. */
   get isPaused(): boolean {
     return this.#state === "paused";
   }
 
+  /** Cancels all timers and ignores new ones, as when the process dies. */
   turnOff(): void {
     this.#state = "off";
     for (const timer of this.#timers) timer.cancel();
     this.#timers.clear();
   }
 
+  /** Holds due timers until `resume`, as when the process is suspended. */
   pause(): void {
     if (this.isOn) this.#state = "paused";
   }

@@ -14,6 +14,7 @@ const START_MS = 1_767_225_600_000;
 const EVENT_COUNT_MAX = 10_000_000;
 const FAST_EVENTS_PER_TURN = 1_000;
 
+/** Options of a `SimulatedClock`. */
 export interface SimulatedClockOptions {
   readonly random?: Random;
   readonly trace?: Trace;

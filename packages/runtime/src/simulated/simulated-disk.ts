@@ -13,6 +13,7 @@ import { SimulatedInode } from "./simulated-inode.ts";
 import { SimulatedTree } from "./simulated-tree.ts";
 import type { Trace } from "./trace.ts";
 
+/** Options of a `SimulatedDisk`. */
 export interface SimulatedDiskOptions {
   /**
    * Determines the outcome of a crash, the length of a partial write, and the latency of a sync.
@@ -72,6 +73,7 @@ export class SimulatedDisk implements Disk {
     return this.#core.openFileCount;
   }
 
+  /** Whether the disk has crashed. */
   get isCrashed(): boolean {
     return this.#core.faults.isCrashed;
   }

@@ -18,6 +18,7 @@ const FIRST_FREE_PORT = 40_000;
 /** Host names that refer to the local machine, including the wildcard addresses. */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "0.0.0.0", "::", ""]);
 
+/** Options of a `SimulatedNetwork`. */
 export interface SimulatedNetworkOptions {
   readonly clock: Clock;
   readonly random: Random;
@@ -87,6 +88,7 @@ export class SimulatedNetwork {
     this.#paused.add(host);
   }
 
+  /** Resumes delivery to a paused host. */
   resume(host: string): void {
     if (this.#paused.delete(host)) this.#resumeDelivery();
   }

@@ -63,6 +63,7 @@ export class SimulatedNode implements Runtime {
     this.#parts.network.pause(this.name);
   }
 
+  /** Resumes the timers and the network of a paused node. */
   resume(): void {
     this.#parts.network.resume(this.name);
     this.clock.resume();

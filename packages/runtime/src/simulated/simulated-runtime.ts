@@ -6,6 +6,7 @@ import { SimulatedNode } from "./simulated-node.ts";
 import { SimulatedRandom } from "./simulated-random.ts";
 import { Trace } from "./trace.ts";
 
+/** Options of `simulatedRuntime`. */
 export interface SimulatedRuntimeOptions {
   /** Determines the whole run. Print it first, so that a failure can be reproduced. */
   readonly seed: number | string;

@@ -42,6 +42,7 @@ export class SimulatedWorkers implements Workers {
     return new SimulatedWorkers({ clock: this.#clock, random: this.#random });
   }
 
+  /** Rejects jobs that are submitted later. */
   async close(): Promise<void> {
     this.#isClosed = true;
   }

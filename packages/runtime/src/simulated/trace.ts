@@ -18,6 +18,7 @@ export class Trace {
     return this.#count;
   }
 
+  /** Adds an event to the hash of the run. */
   note(event: string): void {
     this.#count += 1;
     for (let at = 0; at < event.length; at += 1) {

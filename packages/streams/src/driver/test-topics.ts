@@ -49,6 +49,7 @@ export class TestInputTopic<K, V> {
     );
   }
 
+  /** Processes one record through the topology. */
   pipeRecord({ key = null, value, timestamp, headers: given = [] }: TestRecord<K, V>): void {
     const plain = { key, value, timestamp: timestamp ?? this.#timeMs, headers: headersOf(given) };
     if (timestamp === undefined) this.advanceTime(this.#advanceMs);
@@ -69,10 +70,12 @@ export class TestInputTopic<K, V> {
     );
   }
 
+  /** Processes each record through the topology, in order. */
   pipeRecordList(records: Iterable<TestRecord<K, V>>): void {
     for (const record of records) this.pipeRecord(record);
   }
 
+  /** Processes each key-value pair through the topology, in order. */
   pipeKeyValueList(pairs: readonly (readonly [K | null, V | null])[], times?: TestTimes): void {
     const { startMs = this.#timeMs, advanceMs = 0 } = times ?? {};
     this.pipeRecordList(
@@ -84,6 +87,7 @@ export class TestInputTopic<K, V> {
     );
   }
 
+  /** Processes each value with a null key, in order. */
   pipeValueList(values: readonly (V | null)[], times?: TestTimes): void {
     this.pipeKeyValueList(
       values.map((value) => [null, value]),
@@ -109,6 +113,7 @@ export class TestOutputTopic<K, V> {
     this.#topic = topic;
   }
 
+  /** Removes and returns the oldest record. Throws if the topic is empty. */
   readRecord(): ProcessorRecord<K | null, V | null> {
     const record = this.#queue.shift();
     if (record === undefined)
@@ -116,23 +121,28 @@ export class TestOutputTopic<K, V> {
     return this.#deserialize(record);
   }
 
+  /** Like `readRecord`, but returns only the key and value. */
   readKeyValue(): [K | null, V | null] {
     const { key, value } = this.readRecord();
     return [key, value];
   }
 
+  /** Like `readRecord`, but returns only the value. */
   readValue(): V | null {
     return this.readRecord().value;
   }
 
+  /** Removes and returns all unread records. */
   readRecordsToList(): ProcessorRecord<K | null, V | null>[] {
     return this.#queue.splice(0).map((record) => this.#deserialize(record));
   }
 
+  /** Removes all unread records, and returns their keys and values. */
   readKeyValuesToList(): [K | null, V | null][] {
     return this.readRecordsToList().map(({ key, value }) => [key, value]);
   }
 
+  /** Removes all unread records, and returns their values. */
   readValuesToList(): (V | null)[] {
     return this.readRecordsToList().map(({ value }) => value);
   }
@@ -149,10 +159,12 @@ export class TestOutputTopic<K, V> {
     return new Map(Array.from(last.values(), ({ key, value }) => [key, value]));
   }
 
+  /** Returns the number of unread records. */
   getQueueSize(): number {
     return this.#queue.length;
   }
 
+  /** Returns whether all records have been read. */
   isEmpty(): boolean {
     return this.#queue.length === 0;
   }

@@ -86,6 +86,7 @@ export class TopologyTestDriver implements Disposable {
     return new Set(this.#loopback.written.keys());
   }
 
+  /** Returns every store of the topology, by name. */
   getAllStateStores(): Map<string, unknown> {
     return new Map(
       Array.from(this.#loopback.stores.keys(), (name) => [name, this.getStateStore(name)]),
@@ -97,10 +98,12 @@ export class TopologyTestDriver implements Disposable {
     return this.#store(store) as S;
   }
 
+  /** Returns a key-value store. */
   getKeyValueStore<K, V>(store: KeyValueHandle<K, V>): KeyValueStore<K, V> {
     return this.#store(store, "keyValue") as KeyValueStore<K, V>;
   }
 
+  /** Returns a key-value store whose values include their timestamps. */
   getTimestampedKeyValueStore<K, V>(
     store: KeyValueHandle<K, V>,
   ): KeyValueStore<K, ValueAndTimestamp<V>> {
@@ -110,10 +113,12 @@ export class TopologyTestDriver implements Disposable {
     >;
   }
 
+  /** Returns a window store. */
   getWindowStore<K, V>(store: WindowedHandle<K, V, WindowStore<K, V>>): WindowStore<K, V> {
     return this.#store(store, "window") as WindowStore<K, V>;
   }
 
+  /** Returns a window store whose values include their timestamps. */
   getTimestampedWindowStore<K, V>(
     store: WindowedHandle<K, V, WindowStore<K, V>>,
   ): WindowStore<K, ValueAndTimestamp<V>> {
@@ -123,6 +128,7 @@ export class TopologyTestDriver implements Disposable {
     >;
   }
 
+  /** Returns a session store. */
   getSessionStore<K, V>(store: WindowedHandle<K, V, SessionStore<K, V>>): SessionStore<K, V> {
     return this.#store(store, "session") as SessionStore<K, V>;
   }
@@ -132,6 +138,7 @@ export class TopologyTestDriver implements Disposable {
     return notYet("A versioned store", "Use getTimestampedKeyValueStore.");
   }
 
+  /** Returns a snapshot of the metrics. */
   metrics(): StreamsMetrics {
     return { ...this.#loopback.host.metrics };
   }

@@ -39,14 +39,18 @@ type Aggregator<K, V, R> = (key: K, value: V, aggregate: R) => Now<NoInfer<R>>;
  * next grouping or join repartitions the stream. A function result of undefined is treated as null.
  */
 export interface KStream<K, V> {
+  /** Keeps the records for which the predicate is true. */
   filter<S extends V>(predicate: (key: K, value: V) => value is S, options?: Named): KStream<K, S>;
   filter(predicate: Predicate<K, V>, options?: Named): KStream<K, V>;
+  /** Drops the records for which the predicate is true. */
   filterNot(predicate: Predicate<K, V>, options?: Named): KStream<K, V>;
+  /** Replaces each record's key. A later join or aggregation repartitions the stream. */
   selectKey<R extends TextKey>(
     mapper: (key: K, value: V) => R,
     options?: WithKey<string>,
   ): KStream<Widened<R>, V>;
   selectKey<R>(mapper: (key: K, value: V) => Now<R>, options: Keyed<R>): KStream<R, V>;
+  /** Replaces each record's key and value. A later join or aggregation repartitions the stream. */
   map<L extends TextKey, R>(
     mapper: (key: K, value: V) => Pair<L, Now<R>>,
     options?: WithValue<R> & WithKey<string>,
@@ -55,6 +59,7 @@ export interface KStream<K, V> {
     mapper: (key: K, value: V) => Pair<Now<L>, Now<R>>,
     options: WithValue<R> & Keyed<L>,
   ): KStream<L, R>;
+  /** Like `map`, but replaces each record with any number of records. */
   flatMap<L extends TextKey, R>(
     mapper: (key: K, value: V) => Iterable<Pair<L, Now<R>>>,
     options?: WithValue<R> & WithKey<string>,
@@ -63,7 +68,9 @@ export interface KStream<K, V> {
     mapper: (key: K, value: V) => Iterable<Pair<Now<L>, Now<R>>>,
     options: WithValue<R> & Keyed<L>,
   ): KStream<L, R>;
+  /** Replaces each record's value. The key is unchanged, so no repartitioning is needed. */
   mapValues<R>(mapper: (value: V, key: K) => Now<R>, options?: WithValue<R>): KStream<K, R>;
+  /** Like `mapValues`, but replaces each record with any number of records. */
   flatMapValues<R>(
     mapper: (value: V, key: K) => Iterable<Now<R>>,
     options?: WithValue<R>,
@@ -72,6 +79,9 @@ export interface KStream<K, V> {
    * Calls `action` for each record. Side effects are not exactly-once and can repeat after a crash.
    */
   peek(action: (key: K, value: V) => NoPromise, options?: Named): KStream<K, V>;
+  /**
+   * Calls `action` for each record, and ends the stream. A record may be repeated after a failure.
+   */
   foreach(action: (key: K, value: V) => NoPromise, options?: Named): void;
   /** Writes `[label]: key, value` to standard output. The default label is the node's name. */
   print(options?: Named & { readonly label?: string }): void;
@@ -92,6 +102,7 @@ export interface KStream<K, V> {
   ): void;
   /** Each record replaces its key's row, and a null value deletes it. */
   toTable(options?: Stored<K, V>): KTable<Some<K>, Some<V>>;
+  /** Groups the records by a new key for an aggregation, which repartitions the stream. */
   groupBy(
     selector: (key: K, value: V) => TextKey,
     options?: WithValue<V> & WithKey<string>,
@@ -100,6 +111,7 @@ export interface KStream<K, V> {
     selector: (key: K, value: V) => Now<R>,
     options: WithValue<V> & Keyed<R>,
   ): KGroupedStream<Some<R>, Some<V>, V>;
+  /** Groups the records by their current key for an aggregation. */
   groupByKey(options?: Grouped<K, V>): KGroupedStream<Some<K>, Some<V>, V>;
 
   /** Joins each pair of records with equal keys within the window. Nulls are dropped. */
@@ -138,6 +150,7 @@ export interface KStream<K, V> {
     joiner: Joiner<Some<V>, W | null, K, R>,
     options?: WithValue<R>,
   ): KStream<K, R>;
+  /** Like `join`, but also emits the unmatched records of both streams when their windows close. */
   outerJoin<L extends K | null, W, R>(
     other: KStream<L, W>,
     joiner: Joiner<V | null, W | null, K | null, R>,
@@ -170,6 +183,7 @@ export interface KTable<K, V> {
     options?: Stored<K, V>,
   ): KTable<K, S>;
   filter(predicate: Predicate<K, V>, options?: Stored<K, V>): KTable<K, V>;
+  /** Removes the rows for which the predicate is true. */
   filterNot(predicate: Predicate<K, V>, options?: Stored<K, V>): KTable<K, V>;
   /** Without a store, `mapper` also runs for old values and for each lookup of a join. */
   mapValues<R>(mapper: (value: V, key: K) => Now<R>, options?: Stored<K, R>): KTable<K, Some<R>>;
@@ -180,6 +194,7 @@ export interface KTable<K, V> {
   toStream<R>(mapper: (key: K, value: V | null) => Now<R>, options: Keyed<R>): KStream<R, V | null>;
   /** Returns the table's changes as a stream. A null value means that the row was deleted. */
   toStream(options?: Named): KStream<K, V | null>;
+  /** Groups the rows by a new key for an aggregation, which repartitions them. */
   groupBy<R>(
     selector: (key: K, value: V) => Pair<TextKey, Now<R>>,
     options?: WithValue<R> & WithKey<string>,
@@ -188,16 +203,19 @@ export interface KTable<K, V> {
     selector: (key: K, value: V) => Pair<Now<L>, Now<R>>,
     options: WithValue<R> & Keyed<L>,
   ): KGroupedTable<Some<L>, Some<R>>;
+  /** Joins the rows that both tables have. An update of either side updates the result. */
   join<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V, W, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
+  /** Like `join`, but keeps this table's rows that have no match. */
   leftJoin<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V, W | null, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
+  /** Like `join`, but keeps the rows of either table that have no match. */
   outerJoin<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V | null, W | null, K, R>,
@@ -216,6 +234,7 @@ export interface GlobalKTable<K, V> {
   readonly isGlobal: true;
   /** Used only for type inference. Has no runtime value. */
   readonly rowType?: Pair<K, V>;
+  /** Returns the store's name for interactive queries, or null if it is not queryable. */
   queryableStoreName(): string | null;
 }
 
@@ -223,10 +242,12 @@ export interface GlobalKTable<K, V> {
 export interface Aggregates<K, V, T> {
   /** Counts records. The result uses `serdes.long`. */
   count(options?: Stored<K, number>): KTable<T, number>;
+  /** Combines each key's values. The first value becomes the initial aggregate. */
   reduce(
     reducer: (aggregate: Some<V>, value: V) => V | null,
     options?: Stored<K, V>,
   ): KTable<T, Some<V>>;
+  /** Folds each key's values into an aggregate, which starts as the result of `initializer`. */
   aggregate<R>(
     initializer: () => Now<R>,
     aggregator: Aggregator<K, V, R>,
@@ -240,13 +261,16 @@ export interface Aggregates<K, V, T> {
  * have the type `All`.
  */
 export interface KGroupedStream<K, V, All = V> extends Aggregates<K, V, K> {
+  /** Divides each key's records into windows, which are aggregated separately. */
   windowedBy(windows: TimeWindows): TimeWindowedKStream<K, All>;
   windowedBy(windows: SlidingWindows): TimeWindowedKStream<K, V>;
   windowedBy(windows: SessionWindows): SessionWindowedKStream<K, All>;
 }
 
+/** A grouped stream in time windows or sliding windows. */
 export type TimeWindowedKStream<K, V> = Aggregates<K, V, Windowed<K>>;
 
+/** A grouped stream in session windows. */
 export interface SessionWindowedKStream<K, V> extends Omit<TimeWindowedKStream<K, V>, "aggregate"> {
   /** `merger` combines the aggregates of two sessions that a record has connected. */
   aggregate<R>(
@@ -259,12 +283,17 @@ export interface SessionWindowedKStream<K, V> extends Omit<TimeWindowedKStream<K
 
 /** When a row changes, its old value is subtracted from its group and the new one is added. */
 export interface KGroupedTable<K, V> {
+  /** Counts the rows of each group. */
   count(options?: Stored<K, number>): KTable<K, number>;
+  /** Combines each group's values. An update subtracts the row's old value and adds the new one. */
   reduce(
     adder: (aggregate: V, value: V) => V | null,
     subtractor: (aggregate: V, value: V) => V | null,
     options?: Stored<K, V>,
   ): KTable<K, V>;
+  /**
+   * Like `reduce`, but the aggregate has its own type and starts as the result of `initializer`.
+   */
   aggregate<R>(
     initializer: () => Now<R>,
     adder: Aggregator<K, V, R>,

@@ -25,11 +25,13 @@ export interface Named {
   readonly name?: string;
 }
 
+/** Options of an operator that changes the key. */
 export interface WithKey<K> extends Named {
   /** The key serde for downstream operators. Default for new keys: string. */
   readonly key?: SerdeFor<K>;
 }
 
+/** Options of an operator that changes the value. */
 export interface WithValue<V> extends Named {
   /** The value serde for downstream operators. Default for new values: JSON. */
   readonly value?: SerdeFor<V>;
@@ -43,6 +45,7 @@ export interface Keyed<K> extends Named {
   readonly key: SerdeFor<K>;
 }
 
+/** Options of a state store. */
 export interface StoreOptions {
   /** The store type. Default: set by `defaultDslStore`. */
   readonly type?: "disk" | "memory";
@@ -105,6 +108,7 @@ export interface Joined<K, V, R> extends Grouped<K, R> {
   readonly leftValue?: SerdeFor<V>;
 }
 
+/** The option that all kinds of windows have. */
 export interface Grace {
   /**
    * Grace period: how long in stream time a window accepts late records after its end. Required.
@@ -140,6 +144,7 @@ export interface SessionWindows extends Grace {
   readonly inactivityGapMs: number;
 }
 
+/** The definition of the windows of an aggregation. */
 export type Windows = TimeWindows | SlidingWindows | SessionWindows;
 
 /** Java's `Suppressed.untilWindowCloses(unbounded())`. */
@@ -147,6 +152,7 @@ export interface Suppressed extends Named {
   readonly until: "windowCloses";
 }
 
+/** Options of an operator that runs a custom processor. */
 export interface Processed<V> extends WithValue<V> {
   /**
    * The stores that the processor uses. Stores from `builder.addStateStore` can be given by name.

@@ -7,6 +7,7 @@ import { flowOf, serdesOf, storeSpec, checkedInteger } from "./flow.ts";
 import type { StoreOptions } from "./options.ts";
 import { NEW_SERDES } from "./stream-operators.ts";
 
+/** Options of a store for a custom processor. */
 export interface ProcessorStoreOptions<K, V> extends StoreOptions {
   /** Default: `serdes.string`. */
   readonly key?: Serde<K>;

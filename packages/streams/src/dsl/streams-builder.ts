@@ -17,6 +17,7 @@ type Value<T extends Topic> = Read<T["value"]>;
 type TableOptions<T extends Topic> = Consumed<Key<T>, Value<T>> & Stored<Key<T>, Value<T>>;
 type SourceOptions = AnyStored & Pick<SourceNode, "timestampExtractor" | "autoOffsetReset">;
 
+/** Options of `StreamsBuilder.build`. */
 export interface BuildOptions {
   /** "none" (default), "all", "naru", or a comma-separated list of Java's three optimizations. */
   readonly topologyOptimization?: string | undefined;

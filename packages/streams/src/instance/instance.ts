@@ -20,6 +20,7 @@ import { StateDirectory } from "./state-directory.ts";
 import type { QueriedInstance } from "./store-queries.ts";
 import { StreamLoop } from "./stream-loop.ts";
 
+/** Options of `KafkaStreams.close`. */
 export interface CloseOptions {
   /** Maximum time to close, even if brokers do not respond. Default: 30,000. */
   readonly timeoutMs?: number;

@@ -115,6 +115,7 @@ export class KafkaStreams implements AsyncDisposable {
     );
   }
 
+  /** Returns the instance's current state. */
   state(): StreamsState {
     const { phase, failure, isReady } = this.#instance;
     if (failure !== undefined) return phase === "ended" ? "ERROR" : "PENDING_ERROR";
@@ -133,6 +134,7 @@ export class KafkaStreams implements AsyncDisposable {
     return [...(this.#instance.local?.tasks.keys() ?? [])].sort();
   }
 
+  /** Returns a snapshot of the metrics. */
   metrics(): StreamsMetrics {
     return { ...this.#instance.host.metrics };
   }

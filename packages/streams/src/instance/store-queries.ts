@@ -25,6 +25,7 @@ export interface ReadOnlyKeyValueStore<K, V> {
   get(key: K): Promise<V | null>;
   /** Iterates in serialized key order. Bounds are inclusive, and null means unbounded. */
   range(from: K | null, to: K | null): AsyncIterable<[K, V]>;
+  /** Iterates over all rows. */
   all(): AsyncIterable<[K, V]>;
 }
 

@@ -40,6 +40,7 @@ export const reserved = {
   producer: ["transactionalId", "partitionerClass", "partitionerIgnoreKeys", "acks", "fence"],
 } as const;
 
+/** Options of a streams application: Kafka Streams' configuration keys in camel case. */
 export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>, Partial<Handlers> {
   readonly applicationId: string;
   readonly consumer?: Omit<ConsumerKeyOptions, (typeof reserved.consumer)[number]>;

@@ -20,7 +20,9 @@ export type UserFunction<Result = unknown> = (...values: unknown[]) => Result;
 /** The clock that drives a punctuator: stream time or wall-clock time. */
 export type PunctuationType = "streamTime" | "wallClockTime";
 
+/** A scheduled punctuation. */
 export interface Cancellable {
+  /** Stops further calls. */
   cancel(): void;
 }
 

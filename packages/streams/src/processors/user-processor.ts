@@ -39,6 +39,7 @@ export interface ProcessorContext<K, V> {
   readonly applicationId: string;
   /** Sub-topology and partition, as in "0_3". */
   readonly taskId: string;
+  /** Sends a record to the downstream operators. */
   forward(record: ForwardedRecord<K, V>): void;
   /** Returns one of the processor's `stores` or a global table's store. Throws UNKNOWN_STORE. */
   getStateStore<S>(store: StoreBuilder<S> | string): S;
@@ -52,6 +53,7 @@ export interface ProcessorContext<K, V> {
   recordMetadata(): RecordMetadata | undefined;
   /** The highest timestamp that the task has read; -1 before the first. */
   currentStreamTimeMs(): number;
+  /** Returns the wall-clock time in ms since the epoch. */
   currentSystemTimeMs(): number;
   /** Requests a commit as soon as possible. */
   commit(): void;
@@ -59,8 +61,11 @@ export interface ProcessorContext<K, V> {
 
 /** Like Java's `Processor`. It is recreated after an abort, so keep durable state in stores. */
 export interface Processor<K, V, KOut, VOut> {
+  /** Called once for each task, before its first record. */
   init?(context: ProcessorContext<KOut, VOut>): NoPromise;
+  /** Called for each record. */
   process(record: ProcessorRecord<K, V>): NoPromise;
+  /** Called when the task closes. */
   close?(): NoPromise;
 }
 

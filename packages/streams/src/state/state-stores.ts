@@ -5,6 +5,7 @@ import type { Cause, Store } from "./store.ts";
 
 /** A key-value store. Ranges are in serialized key order, and can be modified during iteration. */
 export interface KeyValueStore<K, V> {
+  /** Returns the key's value, or null if there is none. */
   get(key: K): V | null;
   /** null deletes the row. */
   put(key: K, value: V | null): void;
@@ -14,6 +15,7 @@ export interface KeyValueStore<K, V> {
   delete(key: K): V | null;
   /** Iterates over a key range. Bounds are inclusive, and null means unbounded. */
   range(from: K | null, to: K | null): Iterable<[K, V]>;
+  /** Iterates over all rows. */
   all(): Iterable<[K, V]>;
 }
 
@@ -21,18 +23,24 @@ export interface KeyValueStore<K, V> {
 export interface WindowStore<K, V> {
   /** null deletes the row. */
   put(key: K, value: V | null, startMs: number): void;
+  /** Returns a key's value in one window, or its values in a range of windows. */
   fetch(key: K, startMs: number): V | null;
   fetch(key: K, fromMs: number, toMs: number): [startMs: number, value: V][];
+  /** Iterates over the windows of all keys that start in the range. */
   fetchAll(fromMs: number, toMs: number): Iterable<[Windowed<K>, V]>;
+  /** Iterates over all windows of all keys. */
   all(): Iterable<[Windowed<K>, V]>;
 }
 
 /** A session store. */
 export interface SessionStore<K, V> {
+  /** Stores a session's value. null deletes the session. */
   put(session: Windowed<K>, value: V | null): void;
+  /** Deletes a session. */
   remove(session: Windowed<K>): void;
   /** Returns all sessions of a key, ordered by end time. */
   fetch(key: K): [Windowed<K>, V][];
+  /** Returns a key's sessions that overlap the given times. Both bounds are inclusive. */
   findSessions(key: K, earliestEndMs: number, latestStartMs: number): [Windowed<K>, V][];
 }
 

@@ -17,11 +17,13 @@ const describeClusterCall = apiCall(
   decodeDescribeClusterResponse,
 );
 
+/** Options of `describeCluster`. */
 export interface DescribeClusterOptions extends DescribeOptions {
   /** Whether to include fenced brokers, which are registered but not active. */
   readonly includeFencedBrokers?: boolean | undefined;
 }
 
+/** The cluster's id and brokers. */
 export interface ClusterDescription {
   readonly clusterId: string;
   /** The broker that accepts controller requests, or undefined if there is none. */
@@ -31,6 +33,7 @@ export interface ClusterDescription {
   readonly authorizedOperations: readonly (AclOperation | "unknown")[] | undefined;
 }
 
+/** A broker in the result of `describeCluster`. */
 export interface ClusterNode extends BrokerView {
   /** Whether the broker is registered but not active. */
   readonly isFenced: boolean;

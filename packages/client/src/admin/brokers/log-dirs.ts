@@ -23,6 +23,7 @@ export interface BrokerLogDirs {
   readonly logDirs: readonly LogDirDescription[];
 }
 
+/** One log directory of a broker, with its replicas. */
 export interface LogDirDescription {
   readonly logDir: string;
   /** The reason that the directory is offline, or undefined if it is online. */
@@ -35,6 +36,7 @@ export interface LogDirDescription {
   readonly replicas: readonly ReplicaInfo[];
 }
 
+/** The size and lag of a replica in a log directory. */
 export interface ReplicaInfo extends TopicPartition {
   readonly sizeBytes: number;
   /** Lag behind the high watermark or, for a future replica, behind the replica it replaces. */

@@ -44,6 +44,7 @@ export interface QuorumInfo {
   readonly nodes: readonly QuorumNode[];
 }
 
+/** The replication progress of a voter or observer of the metadata quorum. */
 export interface QuorumReplicaState {
   readonly replicaId: number;
   readonly replicaDirectoryId: string;
@@ -53,6 +54,7 @@ export interface QuorumReplicaState {
   readonly lastCaughtUpTimestamp: number | undefined;
 }
 
+/** A controller of the metadata quorum, with its endpoints. */
 export interface QuorumNode {
   readonly nodeId: number;
   readonly endpoints: readonly RaftVoterEndpoint[];
@@ -72,6 +74,7 @@ export interface RaftVoter {
   readonly voterDirectoryId: string;
 }
 
+/** Options of `addRaftVoter` and `removeRaftVoter`. */
 export interface RaftVoterOptions extends AdminCallOptions {
   /** The expected cluster id. A cluster with another id rejects the request. */
   readonly clusterId?: string | undefined;

@@ -24,6 +24,7 @@ export interface TopicPartitionReplica extends TopicPartition {
   readonly brokerId: number;
 }
 
+/** A replica and the log directory to move it to. */
 export interface ReplicaLogDir extends TopicPartitionReplica {
   /** One of the broker's `log.dirs`, as an absolute path. */
   readonly logDir: string;

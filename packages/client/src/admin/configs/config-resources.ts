@@ -10,6 +10,7 @@ export const resourceTypes = {
   group: 32,
 } as const;
 
+/** A topic, broker, group or other resource that has a configuration. */
 export interface ConfigResource {
   readonly type: keyof typeof resourceTypes;
   /** A topic's name, a group's id, a broker's id, or "" for all brokers. */

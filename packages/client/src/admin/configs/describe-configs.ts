@@ -47,8 +47,10 @@ const types = {
   password: 9,
 } as const;
 
+/** The origin of a configuration value. */
 export type ConfigSource = keyof typeof sources | "unknown";
 
+/** Options of `describeConfigs`. */
 export interface DescribeConfigsOptions extends AdminCallOptions {
   /** Whether to include synonyms: the values that would apply if a key were not set. */
   readonly includeSynonyms?: boolean | undefined;
@@ -60,6 +62,7 @@ export interface Config extends ConfigResource {
   readonly entries: ReadonlyMap<string, ConfigEntry>;
 }
 
+/** A configuration key with its effective value. */
 export interface ConfigEntry {
   readonly name: string;
   /** Null if the value is unset or sensitive. */
@@ -74,6 +77,7 @@ export interface ConfigEntry {
   readonly documentation: string | null;
 }
 
+/** A value that one source sets for a configuration key. */
 export interface ConfigSynonym {
   readonly name: string;
   readonly value: string | null;

@@ -15,6 +15,7 @@ import {
   type GroupOffset,
 } from "./group-offsets.ts";
 
+/** Options for reading a group's committed offsets. */
 export interface ListGroupOffsetsOptions extends AdminCallOptions {
   /** Whether to wait for pending transactional offset commits, so that no offset is stale. */
   readonly requireStable?: boolean | undefined;
@@ -103,6 +104,7 @@ function topicsOf(
   });
 }
 
+/** Options for changing a group's committed offsets. */
 export interface AlterGroupOffsetsOptions extends AdminCallOptions {
   /** The member to commit as. Required while the group has members. */
   readonly member?: GroupMetadata | undefined;

@@ -19,6 +19,7 @@ interface DescribedGroup {
   readonly authorizedOperations: readonly (AclOperation | "unknown")[] | undefined;
 }
 
+/** A consumer group of either rebalance protocol, with its members. */
 export interface ConsumerGroupDescription extends DescribedGroup {
   /** The group's rebalance protocol. */
   readonly type: "classic" | "consumer";

@@ -1,6 +1,7 @@
 import type { Coordinator } from "../../cluster/coordinators.ts";
 import type { AclOperation } from "../security/acl-operations.ts";
 
+/** A member of a group, with its assignment. */
 export interface GroupMember {
   readonly memberId: string;
   /** null unless the member is static. */
@@ -19,6 +20,7 @@ export interface GroupMember {
   readonly isClassic: boolean;
 }
 
+/** The partitions of one topic that are assigned to a member. */
 export interface AssignedTopic {
   readonly topic: string;
   readonly partitions: readonly number[];

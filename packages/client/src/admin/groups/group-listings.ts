@@ -12,6 +12,7 @@ export interface GroupListingOptions extends AdminCallOptions {
   readonly protocolTypes?: readonly string[] | undefined;
 }
 
+/** A group in the result of `listGroups`. */
 export interface GroupListing {
   readonly groupId: string;
   readonly type: string;

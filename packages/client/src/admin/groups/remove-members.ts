@@ -18,6 +18,7 @@ const leaveGroupCall = apiCall(
   decodeLeaveGroupResponse,
 );
 
+/** Options of `removeMembersFromConsumerGroup`. */
 export interface RemoveMembersOptions extends AdminCallOptions {
   /** The `group.instance.id` of each static member to remove. Default: all members. */
   readonly groupInstanceIds?: readonly string[] | undefined;

@@ -18,11 +18,13 @@ const deleteRecordsCall = apiCall(
   decodeDeleteRecordsResponse,
 );
 
+/** A partition whose oldest records are to be deleted. */
 export interface RecordsToDelete extends TopicPartition {
   /** The first offset to keep. -1 deletes all records up to the high watermark. */
   readonly beforeOffset: number;
 }
 
+/** The result of `deleteRecords` for one partition. */
 export interface DeletedRecords extends TopicPartition {
   /** The earliest remaining offset. */
   readonly lowWatermark: number;

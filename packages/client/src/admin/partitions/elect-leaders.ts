@@ -26,6 +26,7 @@ const electionTypes = { preferred: 0, unclean: 1 } as const;
  */
 export type ElectionType = keyof typeof electionTypes;
 
+/** The result of a leader election for one partition. */
 export interface ElectedLeader extends TopicPartition {
   /** False if the partition already had the correct leader. */
   readonly isElected: boolean;

@@ -32,16 +32,19 @@ function specOf({ spec = "latest" }: OffsetQuery): { timestamp: number; minVersi
   return typeof spec === "string" ? specs[spec] : { timestamp: spec.timestamp, minVersion: 1 };
 }
 
+/** A partition and the offset to look up in it. */
 export interface OffsetQuery extends TopicPartition {
   /** A position in the log, or the first record at or after a time in ms. Default: `latest`. */
   readonly spec?: keyof typeof specs | { readonly timestamp: number } | undefined;
 }
 
+/** Options of `listOffsets`. */
 export interface ListOffsetsOptions extends AdminCallOptions {
   /** With `read_committed`, the latest offset is the last stable offset. */
   readonly isolationLevel?: "read_uncommitted" | "read_committed" | undefined;
 }
 
+/** The result of `listOffsets` for one partition. */
 export interface ListedOffset extends TopicPartition {
   /** -1 when there is no such record. */
   readonly offset: number;

@@ -27,6 +27,7 @@ const listCall = apiCall(
   decodeListPartitionReassignmentsResponse,
 );
 
+/** A partition and the replicas that it should have. */
 export interface NewPartitionReassignment extends TopicPartition {
   /** Broker ids, with the preferred leader first. Null cancels a reassignment in progress. */
   readonly targetReplicas: readonly number[] | null;
@@ -40,6 +41,7 @@ export interface PartitionReassignment extends TopicPartition {
   readonly removingReplicas: readonly number[];
 }
 
+/** Options for starting partition reassignments. */
 export interface ReassignmentOptions extends AdminCallOptions {
   /** If false, a change of the replication factor is rejected (Kafka 4.1 and newer). */
   readonly allowReplicationFactorChange?: boolean | undefined;

@@ -18,6 +18,7 @@ export const aclOperations = {
   describeTokens: 14,
   twoPhaseCommit: 15,
 } as const;
+/** An operation that an ACL allows or denies. */
 export type AclOperation = keyof typeof aclOperations;
 
 /** The value of the bit field when authorized operations were not requested. */

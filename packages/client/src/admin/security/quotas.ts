@@ -33,18 +33,21 @@ export type ClientQuotaEntity = Readonly<
   Partial<Record<"user" | "client-id" | "ip", string | null>>
 >;
 
+/** The quotas of one entity. */
 export interface ClientQuota {
   readonly entity: ClientQuotaEntity;
   /** Quota values by key, such as `producer_byte_rate` in bytes per second. */
   readonly quotas: Readonly<Record<string, number>>;
 }
 
+/** A change of one entity's quotas. */
 export interface ClientQuotaAlteration {
   readonly entity: ClientQuotaEntity;
   /** Quota values by key. Null removes the quota. */
   readonly quotas: Readonly<Record<string, number | null>>;
 }
 
+/** Selects the entities that `describeClientQuotas` returns. */
 export interface ClientQuotaFilter {
   /** Components that an entity must match: a name, the default, or `"any"` of that type. */
   readonly components: readonly ClientQuotaFilterComponent[];
@@ -52,6 +55,7 @@ export interface ClientQuotaFilter {
   readonly strict?: boolean | undefined;
 }
 
+/** A condition on one part of a quota entity. */
 export interface ClientQuotaFilterComponent {
   readonly entityType: keyof ClientQuotaEntity;
   /** A name, or null for the default. If omitted, any entity of the type matches. */

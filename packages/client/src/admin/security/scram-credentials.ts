@@ -41,6 +41,7 @@ export interface UserScramCredentials {
   readonly credentials: readonly ScramCredentialInfo[];
 }
 
+/** The public parameters of a SCRAM credential. */
 export interface ScramCredentialInfo {
   readonly mechanism: keyof typeof scramMechanisms | "unknown";
   readonly iterations: number;

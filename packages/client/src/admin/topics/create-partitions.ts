@@ -17,6 +17,7 @@ const createPartitionsCall = apiCall(
   decodeCreatePartitionsResponse,
 );
 
+/** An increase of a topic's partition count. */
 export interface NewPartitions {
   /** The topic. */
   readonly name: string;

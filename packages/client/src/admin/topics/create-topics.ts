@@ -16,6 +16,7 @@ const createTopicsCall = apiCall(
   decodeCreateTopicsResponse,
 );
 
+/** A topic to create. */
 export interface NewTopic {
   readonly name: string;
   /** Default: the broker's `num.partitions`. */
@@ -32,11 +33,13 @@ export interface NewTopic {
   readonly assignments?: readonly (readonly number[])[] | undefined;
 }
 
+/** Options of `createTopics`, and of other calls that support validation only. */
 export interface CreateTopicsOptions extends AdminCallOptions {
   /** Validates the request without creating anything. */
   readonly validateOnly?: boolean | undefined;
 }
 
+/** A new topic, with the broker's defaults applied. */
 export interface CreatedTopic {
   readonly name: string;
   readonly topicId: string;

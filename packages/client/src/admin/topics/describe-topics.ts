@@ -15,11 +15,13 @@ import { nameOfTopic, type TopicRef } from "./topic-ref.ts";
 
 const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
+/** Options of the calls that describe a resource. */
 export interface DescribeOptions extends AdminCallOptions {
   /** Whether to include the operations that this client is authorized to perform. */
   readonly includeAuthorizedOperations?: boolean | undefined;
 }
 
+/** A topic and its partitions. */
 export interface TopicDescription {
   readonly name: string;
   readonly topicId: string;
@@ -31,6 +33,7 @@ export interface TopicDescription {
   readonly authorizedOperations: readonly (AclOperation | "unknown")[] | undefined;
 }
 
+/** The leader and replicas of a partition. */
 export interface TopicPartitionInfo {
   readonly partition: number;
   /** The leader's broker id, or undefined if there is no leader. */

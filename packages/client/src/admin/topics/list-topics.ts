@@ -1,11 +1,13 @@
 import type { Cluster } from "../../cluster/cluster.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
 
+/** Options of `listTopics`. */
 export interface ListTopicsOptions extends AdminCallOptions {
   /** Whether to include internal topics, such as `__consumer_offsets`. */
   readonly listInternal?: boolean | undefined;
 }
 
+/** A topic in the result of `listTopics`. */
 export interface TopicListing {
   readonly name: string;
   readonly topicId: string;

@@ -38,6 +38,7 @@ export interface PartitionProducers extends TopicPartition {
   readonly producers: readonly ProducerState[];
 }
 
+/** Options of `describeProducers`. */
 export interface DescribeProducersOptions extends AdminCallOptions {
   /** Queries the replicas on this broker instead of the partition leaders. */
   readonly brokerId?: number | undefined;

@@ -24,6 +24,7 @@ export interface ListedTransaction {
   readonly state: string;
 }
 
+/** Filters of `listTransactions`. */
 export interface ListTransactionsOptions extends AdminCallOptions {
   /** States to list, such as Empty or Ongoing. Default: all states. */
   readonly states?: readonly string[];

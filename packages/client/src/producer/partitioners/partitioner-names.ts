@@ -25,6 +25,7 @@ export const partitioners = {
   fnv1aRandom: (random) => new HashPartitioner(fnv1a, { random, isEmptyNone: false }),
 } as const satisfies Record<string, PartitionerFactory>;
 
+/** The name of a built-in partitioner. */
 export type PartitionerName = keyof typeof partitioners;
 
 /** Java's partitioner classes. `RandomPartitioner` does not exist in Kafka, but users write it. */

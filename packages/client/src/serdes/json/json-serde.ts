@@ -22,6 +22,7 @@ export interface JsonOptions {
 
 /** The serde of a schema. Consumers receive its output. Producers send its input or its output. */
 export interface SchemaSerde<In, Out> extends Serde<Out> {
+  /** Validates a value against the schema, and converts it to JSON. */
   serialize(value: In, to: SerdeContext): ReturnType<Serde<Out>["serialize"]>;
   // Inference uses the last overload, so a store or a `Serde<T>` parameter gets the output type.
   serialize(value: Out, to: SerdeContext): ReturnType<Serde<Out>["serialize"]>;
