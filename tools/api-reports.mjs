@@ -1,7 +1,8 @@
 // Maintains a report of every public entry point, so that API changes appear in diffs, and checks
-// that every released name still exists. It reads `dist`, so run `tsc -b` first.
+// that every released name still exists and that every public name has hover text. It reads `dist`,
+// so run `tsc -b` first.
 //
-//   api-reports.mjs                    fails on a stale report or a removed name (`npm run check`)
+//   api-reports.mjs                    runs the checks (`npm run check`)
 //   api-reports.mjs --write            writes packages/*/api/*.api.md (`npm run gen`)
 //   api-reports.mjs --release COMMIT   writes the list of a release's public names
 //
@@ -12,6 +13,7 @@ import { parseArgs } from "node:util";
 import { apiReport, reportPath } from "./releases/api-report.ts";
 import { checkOut, root } from "./releases/checkout.ts";
 import { readApi } from "./releases/entry-points.ts";
+import { namesWithoutHoverText } from "./releases/hover-text.ts";
 import { formatSurface, missingFrom, parseSurface } from "./releases/surface-list.ts";
 import { surfaceOf } from "./releases/surface.ts";
 
@@ -68,7 +70,10 @@ async function writeList(commit) {
 if (values.release === undefined) {
   const api = readApi(root, "dist");
   updateReports(api);
-  if (!values.write) checkReleases(await surfaceOf(root, api));
+  if (!values.write) {
+    checkReleases(await surfaceOf(root, api));
+    for (const name of namesWithoutHoverText(api)) fail(`${name} is public. Add a doc comment.`);
+  }
 } else {
   await writeList(values.release);
 }

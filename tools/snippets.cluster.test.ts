@@ -2,6 +2,7 @@
 // Method: the TypeScript blocks of all Markdown pages are written as modules to a temporary
 // directory, and compiled with the project's options. A block without imports continues the
 // previous block on its page. API reports (`*.api.md`) are skipped, as they only have declarations.
+// The `@example` blocks in the packages' doc comments are compiled in the same way.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
@@ -54,10 +55,13 @@ function modulesOf(page: string): string[] {
 
 /** Writes the modules of all pages, named after their pages, and returns their count. */
 function writeSnippets(): number {
-  const pages = readTree(root).filter(
-    (file) => file.path.endsWith(".md") && !file.path.endsWith(".api.md"),
-  );
-  const snippets = pages.flatMap((page) =>
+  const tree = readTree(root);
+  const pages = tree.filter(({ path }) => path.endsWith(".md") && !path.endsWith(".api.md"));
+  const comments = tree
+    .filter(({ path, text }) => /^packages\/.*\.ts$/.test(path) && text.includes("* @example\n"))
+    .map(({ path, text }) => ({ path, text: text.replaceAll(/^ *\* ?/gm, "") }));
+  assert.ok(comments.length > 0, "found no @example blocks.");
+  const snippets = [...pages, ...comments].flatMap((page) =>
     modulesOf(page.text).map((text, index) => ({
       name: `${page.path.replaceAll(/[^\w]/g, "-")}-${index + 1}.ts`,
       text,

@@ -10,9 +10,10 @@ export function reportPath({ specifier, directory }: EntryPoint): string {
 /** Prints an entry point's declarations without comments, and their unexported base types. */
 export function apiReport(api: Api, entry: EntryPoint): string {
   const exports = api.exportsOf(entry);
-  const blocks = exports.map(({ name, symbol, isValue }) =>
-    block(`${isValue ? "export" : "export type"} ${name}`, symbol),
-  );
+  const blocks = exports.map(({ name, symbol, isValue, isDeprecatedHere }) => {
+    const title = `${isValue ? "export" : "export type"} ${name}`;
+    return block(isDeprecatedHere ? `${title} (deprecated)` : title, symbol);
+  });
   // The set grows while it is iterated.
   const symbols = new Set(exports.map(({ symbol }) => symbol));
   for (const symbol of symbols) for (const base of basesOf(api, symbol)) symbols.add(base);

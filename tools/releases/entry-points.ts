@@ -33,6 +33,8 @@ export interface Export {
   readonly symbol: TypeScript.Symbol;
   /** Whether it exists at run time. */
   readonly isValue: boolean;
+  /** Whether this entry point's export statement is deprecated, as opposed to the declaration. */
+  readonly isDeprecatedHere: boolean;
 }
 
 /** Internal entry points, which may change in any release. */
@@ -74,6 +76,9 @@ export function readApi(root: string, from: "dist" | "src"): Api {
         name: symbol.name,
         symbol: resolved(checker, symbol),
         isValue: values.has(symbol.name) && !isTypeOnly(checker, symbol),
+        isDeprecatedHere: (symbol.declarations ?? []).some(
+          (node) => ts.isExportSpecifier(node) && ts.getJSDocDeprecatedTag(node) !== undefined,
+        ),
       }))
       .toSorted((a, b) => (a.name < b.name ? -1 : 1));
   };

@@ -1,9 +1,16 @@
-/** Internal exports for the command line. They may change in any version. */
+/** Internal exports for the command line and the test helpers. They may change in any version. */
 export { isLoopbackHost } from "./config/listeners.ts";
 export { isCombinedNode, quorumConfigOf } from "./config/combined-node.ts";
 export type { ControllerProperties } from "./server/combined-node/controller-properties.ts";
 export type { ControllerLauncher } from "./server/combined-node/open-combined-node.ts";
 export { placeReplicas } from "./controller/place-replicas.ts";
+export { invalidTopicName } from "./controller/topic-names.ts";
+export { compilePattern } from "./coordinator/name-pattern.ts";
+export {
+  clientOptionsOf,
+  clientSettingsOf,
+  withSuperuser,
+} from "./server/security/test-security.ts";
 export { replaceFile } from "./log/checkpoint-file.ts";
 export {
   ELIGIBLE_LEADER_REPLICAS,
@@ -11,6 +18,8 @@ export {
   METADATA_VERSION_CIDR_ACLS,
   METADATA_VERSION_CORDONS,
   METADATA_VERSION_UNREGISTER_CONTROLLER,
+  metadataVersionName,
+  metadataVersions,
 } from "./metadata/feature-levels.ts";
 export { BOOTSTRAP_CHECKPOINT, formatFolder } from "./server/data-folder/format-folder.ts";
 export { METADATA_FOLDER } from "./server/data-folder/partition-folders.ts";

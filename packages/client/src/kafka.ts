@@ -21,6 +21,14 @@ export type KafkaDefaults = Pick<KafkaOptions, "producer" | "consumer" | "spring
  * on first use. Closing it closes every client that it created.
  *
  *     await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+ *
+ * @example
+ * ```ts
+ * import { Kafka } from "naru/client";
+ *
+ * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+ * await kafka.producer().send({ topic: "orders", key: "100", value: "created" });
+ * ```
  */
 export class Kafka {
   readonly #cluster: Cluster;
@@ -34,7 +42,19 @@ export class Kafka {
     Object.defineProperty(this, CLUSTER, { value: this.#cluster });
   }
 
-  /** Creates a producer with its own connections. */
+  /**
+   * Creates a producer with its own connections.
+   *
+   * @example
+   * ```ts
+   * import { Kafka } from "naru/client";
+   *
+   * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+   * const producer = kafka.producer({ compressionType: "lz4" });
+   * const { partition, offset } = await producer.send({ topic: "orders", value: "created" });
+   * console.log(`written at ${partition}:${offset}`);
+   * ```
+   */
   producer(options: ProducerOptions = {}): Producer {
     return this.#keep(
       new KafkaProducer(this.#cluster, withDefaults(options, this.#defaults.producer)),
@@ -44,6 +64,16 @@ export class Kafka {
   /**
    * Creates a consumer, which joins `groupId` if one is set. Record types are inferred from the
    * topics.
+   *
+   * @example
+   * ```ts
+   * import { Kafka } from "naru/client";
+   *
+   * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+   * for await (const record of kafka.consumer({ groupId: "billing", topics: ["orders"] })) {
+   *   console.log(record.offset, record.value?.toString());
+   * }
+   * ```
    */
   consumer<const T extends string | Topic = string>(
     options: ConsumerOptions<T>,
@@ -52,7 +82,19 @@ export class Kafka {
     return this.#keep(new Consumer<RecordOf<T>>(this.#cluster, all as ConsumerOptions));
   }
 
-  /** Creates a member of a share group, which consumes topics as a queue (KIP-932). */
+  /**
+   * Creates a member of a share group, which consumes topics as a queue (KIP-932).
+   *
+   * @example
+   * ```ts
+   * import { Kafka } from "naru/client";
+   *
+   * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+   * for await (const job of kafka.shareConsumer({ groupId: "resizers", topics: ["images"] })) {
+   *   console.log(job.deliveryCount, job.value?.toString());
+   * }
+   * ```
+   */
   shareConsumer<const T extends string | Topic = string>(
     options: ShareConsumerOptions<T>,
   ): ShareConsumer<ShareRecord<T>> {
@@ -77,7 +119,17 @@ export class Kafka {
     return this.#cluster.logger;
   }
 
-  /** Returns an admin client for topics, configurations, groups, offsets and the cluster. */
+  /**
+   * Returns an admin client for topics, configurations, groups, offsets and the cluster.
+   *
+   * @example
+   * ```ts
+   * import { Kafka } from "naru/client";
+   *
+   * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+   * await kafka.admin().createTopic({ name: "orders", numPartitions: 6 });
+   * ```
+   */
   admin(): Admin {
     return new KafkaAdmin(this.#cluster);
   }

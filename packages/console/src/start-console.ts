@@ -44,6 +44,14 @@ export function registryProblemsOf(url: string | undefined): ConfigProblem[] {
  * Starts a monitor and serves the web console, `/metrics` and the Burrow API. Succeeds even if no
  * broker is reachable. Throws a ConfigError for invalid options, or EADDRINUSE if the port is in
  * use.
+ *
+ * @example
+ * ```ts
+ * import { startConsole } from "naru/console";
+ *
+ * const { url } = await startConsole({ bootstrapServers: "localhost:9092" }, { readOnly: true });
+ * console.log(url); // http://localhost:8092
+ * ```
  */
 export async function startConsole(
   client: Kafka | KafkaOptions,

@@ -1,4 +1,9 @@
-export { agedAdvice, goals, goalSettings } from "./goals/goal-settings.ts";
+export {
+  /** @deprecated Internal to Naru, and exported by mistake. */
+  agedAdvice,
+  goals,
+  goalSettings,
+} from "./goals/goal-settings.ts";
 export type { Goal, GoalSetting, Scope } from "./goals/goal-settings.ts";
 export { profile } from "./goals/profile.ts";
 export type { Profile, ProfileOptions } from "./goals/profile.ts";

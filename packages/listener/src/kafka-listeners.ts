@@ -7,7 +7,20 @@ import { readListener } from "./settings/read-listener.ts";
 import { springListenerOptions } from "./settings/spring-listener.ts";
 import { traceSends } from "./telemetry/traced-sends.ts";
 
-/** A set of listeners that are started and closed together. */
+/**
+ * A set of listeners that are started and closed together.
+ *
+ * @example
+ * ```ts
+ * import { Kafka } from "naru/client";
+ * import { KafkaListeners } from "naru/listener";
+ *
+ * const listeners = new KafkaListeners(new Kafka({ bootstrapServers: "localhost:9092" }));
+ * const options = { groupId: "senders", retryableTopic: { attempts: 5 } };
+ * listeners.listen("emails", options, (message) => console.log(message));
+ * await listeners.start();
+ * ```
+ */
 export class KafkaListeners implements AsyncDisposable {
   readonly #kafka: Kafka;
   /** Options from `spring.kafka` that apply to all listeners. */

@@ -16,7 +16,10 @@ export type {
 } from "./findings.ts";
 export type { HistoryQuery } from "./history.ts";
 export type { LagView, Sight } from "./lag-view.ts";
-export { problemsOf } from "./monitor-options.ts";
+export {
+  /** @deprecated Internal to Naru, and exported by mistake. */
+  problemsOf,
+} from "./monitor-options.ts";
 export type { MonitorOptions } from "./monitor-options.ts";
 export type { Monitor } from "./monitor.ts";
 export { sendTestAlert } from "./node/receivers.ts";

@@ -11,7 +11,16 @@ import type {
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "./time-units.ts";
 
 export * from "./findings.ts";
-export * from "./time-units.ts";
+export {
+  /** @deprecated Internal to Naru, and exported by mistake. */
+  DAY_MS,
+  /** @deprecated Internal to Naru, and exported by mistake. */
+  HOUR_MS,
+  /** @deprecated Internal to Naru, and exported by mistake. */
+  MINUTE_MS,
+  /** @deprecated Internal to Naru, and exported by mistake. */
+  SECOND_MS,
+} from "./time-units.ts";
 
 /** The lag messages for one language. */
 export interface LagWords {

@@ -1,10 +1,5 @@
-import {
-  clientOptionsOf,
-  clientSettingsOf,
-  type ClientOptions,
-  type ClientSettings,
-  type TestSecurity,
-} from "@naru/broker";
+import { type ClientOptions, type ClientSettings, type TestSecurity } from "@naru/broker";
+import { clientOptionsOf, clientSettingsOf } from "@naru/broker/tools";
 import { toError, type Runtime } from "@naru/runtime";
 import { clientOn, type ClientMachine } from "./client-machine.ts";
 import type { ClusterNode } from "./cluster-node.ts";

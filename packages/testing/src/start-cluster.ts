@@ -1,4 +1,5 @@
-import { startBroker, startController, withSuperuser } from "@naru/broker";
+import { startBroker, startController } from "@naru/broker";
+import { withSuperuser } from "@naru/broker/tools";
 import type { Broker, BrokerOptions, Controller } from "@naru/broker";
 import type { HookedBrokerOptions } from "@naru/broker/tools";
 import type { Clock } from "@naru/runtime";
@@ -42,6 +43,18 @@ const MEMORY_FOLDER = "/data";
  * Starts brokers and a controller in this process and resolves when they are ready for clients.
  * Each node has its own port on localhost and, by default, an in-memory disk. Rejects with a
  * TypeError if options conflict.
+ *
+ * @example
+ * ```ts
+ * import { startCluster } from "naru/testing";
+ *
+ * await using cluster = await startCluster();
+ * await cluster.createTopic("orders");
+ * const leader = await cluster.leader("orders", 0);
+ * await leader.kill();
+ * await leader.start();
+ * await cluster.until((state) => state.topic("orders").isInSync);
+ * ```
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
   checkOptions(options);

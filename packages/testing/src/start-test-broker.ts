@@ -41,6 +41,15 @@ const testConfig = {
 /**
  * Starts a broker on a free port, with methods to send records, wait for consumers and inject
  * faults. Rejects with a ConfigError if an option or configuration key is unknown.
+ *
+ * @example
+ * ```ts
+ * import { startTestBroker } from "naru/testing";
+ *
+ * await using broker = await startTestBroker({ topics: ["orders"] });
+ * await broker.send({ topic: "orders", key: "1", value: "book" });
+ * console.log(await broker.records("orders"));
+ * ```
  */
 export async function startTestBroker(options: TestBrokerOptions = {}): Promise<TestBroker> {
   checkOptionNames("startTestBroker", options, optionNames);

@@ -60,6 +60,14 @@ const MEMORY_FOLDER = "/naru-in-memory";
  *
  * Rejects with a ConfigError that lists all invalid settings, or with an error from opening the
  * data directory.
+ *
+ * @example
+ * ```ts
+ * import { startBroker } from "naru/broker";
+ *
+ * await using broker = await startBroker({ memory: true });
+ * console.log(broker.bootstrapServers); // 127.0.0.1 and a free port
+ * ```
  */
 export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
   const given = completeRuntime(asked.runtime ?? nodeRuntime());

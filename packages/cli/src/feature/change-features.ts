@@ -1,4 +1,4 @@
-import { METADATA_VERSION, metadataVersions } from "@naru/broker";
+import { METADATA_VERSION, metadataVersions } from "@naru/broker/tools";
 import { Admin, type FeatureUpdate } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";

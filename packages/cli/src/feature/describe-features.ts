@@ -1,4 +1,4 @@
-import { METADATA_VERSION, metadataVersionName } from "@naru/broker";
+import { METADATA_VERSION, metadataVersionName } from "@naru/broker/tools";
 import { Admin, type FeatureDescription } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";

@@ -127,6 +127,17 @@ export class Producer implements MetadataFollower {
   /**
    * Runs `work` in a transaction. Commits after `work` has finished and its records are delivered,
    * and resolves to its result. If `work` throws, aborts the transaction and rethrows.
+   *
+   * @example
+   * ```ts
+   * import { Kafka } from "naru/client";
+   *
+   * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+   * await kafka.producer({ transactionalId: "billing-1" }).transaction(async (tx) => {
+   *   await tx.send({ topic: "invoices", key: "100", value: "12.50" });
+   *   await tx.send({ topic: "ledger", key: "100", value: "-12.50" });
+   * });
+   * ```
    */
   async transaction<T>(work: Work<T>): Promise<T>;
   /**

@@ -34,6 +34,15 @@ const raw: Raw = { serialize: (value) => value, deserialize: (bytes) => bytes };
 /**
  * Defines a topic with its key and value serdes. Without a serde, producers send strings or bytes
  * and consumers receive a Buffer.
+ *
+ * @example
+ * ```ts
+ * import { Kafka, serdes, topic } from "naru/client";
+ *
+ * const orders = topic("orders", { key: serdes.string, value: serdes.json<{ total: number }>() });
+ * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+ * await kafka.producer().send({ topic: orders, key: "100", value: { total: 12.5 } });
+ * ```
  */
 export function topic<const Name extends string, Key = Raw, Value = Raw>(
   name: Name,

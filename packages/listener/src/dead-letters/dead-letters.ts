@@ -68,7 +68,20 @@ export class DeadLetters implements AsyncIterable<DeadLetter> {
   }
 }
 
-/** Opens a dead-letter topic: `await deadLetters(kafka, "email.send.dlt").redrive()`. */
+/**
+ * Opens a dead-letter topic: `await deadLetters(kafka, "email.send.dlt").redrive()`.
+ *
+ * @example
+ * ```ts
+ * import { Kafka } from "naru/client";
+ * import { deadLetters } from "naru/listener";
+ *
+ * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+ * const letters = deadLetters(kafka, "emails-dlt");
+ * for await (const { failure } of letters) console.log(failure?.message);
+ * await letters.redrive({ error: "TimeoutException" });
+ * ```
+ */
 export function deadLetters(kafka: Kafka, topic: string): DeadLetters {
   return new DeadLetters(kafka, topic);
 }

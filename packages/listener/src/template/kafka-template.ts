@@ -17,6 +17,15 @@ import { TemplateTransactions } from "./template-transactions.ts";
  * Sends records, like Spring's `KafkaTemplate`. It creates its own producer on the first send, and
  * closes with its `Kafka`. Sends from the handler of a transactional listener join that transaction
  * instead.
+ *
+ * @example
+ * ```ts
+ * import { Kafka } from "naru/client";
+ * import { KafkaTemplate } from "naru/listener";
+ *
+ * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+ * await new KafkaTemplate(kafka).send("order-events", "100", { kind: "created" });
+ * ```
  */
 export class KafkaTemplate {
   readonly #kafka: Kafka;

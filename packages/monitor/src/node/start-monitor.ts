@@ -16,6 +16,14 @@ import { historyFileOf } from "./state-directory.ts";
  * Resolves after the first poll. If no broker responds, `monitor.status` reports the failure and
  * the monitor keeps retrying. The monitor keeps the process alive until it is closed. Throws a
  * ConfigError for invalid options.
+ *
+ * @example
+ * ```ts
+ * import { startMonitor } from "naru/monitor";
+ *
+ * const monitor = await startMonitor({ bootstrapServers: "localhost:9092" });
+ * for (const { groupId, health } of monitor.groups()) console.log(groupId, health);
+ * ```
  */
 export async function startMonitor(
   client: Kafka | KafkaOptions,

@@ -124,6 +124,7 @@ export class VarintCursor {
     else this.position += count;
   }
 
+  /** Marks the input as malformed, and skips to its end. */
   private fail(): number {
     this.failed = true;
     this.position = this.end;

@@ -43,7 +43,17 @@ export interface SchemaRegistryServer extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-/** Starts a Confluent-compatible schema registry, and resolves when it has loaded all schemas. */
+/**
+ * Starts a Confluent-compatible schema registry, and resolves when it has loaded all schemas.
+ *
+ * @example
+ * ```ts
+ * import { startSchemaRegistry } from "naru/schema-registry";
+ *
+ * const registry = await startSchemaRegistry({ bootstrapServers: "localhost:9092" });
+ * console.log(registry.url);
+ * ```
+ */
 export async function startSchemaRegistry(
   options: SchemaRegistryServerOptions = {},
 ): Promise<SchemaRegistryServer> {

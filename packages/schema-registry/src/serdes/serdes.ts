@@ -13,7 +13,19 @@ export interface ProtobufOptions extends SchemaOptions {
   readonly message?: string | undefined;
 }
 
-/** Creates an Avro serde. A `long` is a bigint, a decimal is a string, and unions are unwrapped. */
+/**
+ * Creates an Avro serde. A `long` is a bigint, a decimal is a string, and unions are unwrapped.
+ *
+ * @example
+ * ```ts
+ * import { topic } from "naru/client";
+ * import { avro, SchemaRegistryClient } from "naru/schema-registry/serdes";
+ *
+ * const registry = new SchemaRegistryClient("http://localhost:8081");
+ * const schema = { type: "record", name: "Order", fields: [{ name: "id", type: "long" }] };
+ * export const orders = topic("orders", { value: avro<{ id: bigint }>(registry, { schema }) });
+ * ```
+ */
 export function avro<In = unknown, Out = In>(
   registry: SchemaRegistryClient,
   options: SchemaOptions = {},

@@ -42,6 +42,22 @@ type WindowedHandle<K, V, S> = KTable<Windowed<K>, V> | StoreBuilder<S> | string
  * Runs a topology without a broker: synchronously, on virtual time, with one partition per topic
  * and all stores in memory. Rejects values that do not survive a round trip through their JSON
  * serde. Serdes with `async: true` are never called, and their values pass through unchanged.
+ *
+ * @example
+ * ```ts
+ * import { serdes, topic } from "naru/client";
+ * import { StreamsBuilder } from "naru/streams";
+ * import { TopologyTestDriver } from "naru/streams/testing";
+ *
+ * const words = topic("words", { key: serdes.string, value: serdes.string });
+ * const lengths = topic("lengths", { key: serdes.string, value: serdes.long });
+ * const builder = new StreamsBuilder();
+ * builder.stream(words).mapValues((word) => word?.length ?? 0).to(lengths);
+ *
+ * using driver = new TopologyTestDriver(builder);
+ * driver.inputTopic(words).pipeInput("key", "four");
+ * console.log(driver.outputTopic(lengths).readValue()); // 4
+ * ```
  */
 export class TopologyTestDriver implements Disposable {
   readonly #loopback: Loopback;

@@ -26,6 +26,20 @@ export interface BuildOptions {
 /**
  * Builds a topology, starting from its source topics. Its methods, and those of its streams and
  * tables, throw a StreamsError with code INVALID_TOPOLOGY or NOT_YET.
+ *
+ * @example
+ * ```ts
+ * import { serdes, topic } from "naru/client";
+ * import { StreamsBuilder } from "naru/streams";
+ *
+ * const builder = new StreamsBuilder();
+ * builder
+ *   .stream(topic("clicks", { key: serdes.string, value: serdes.string }))
+ *   .groupByKey()
+ *   .count()
+ *   .toStream()
+ *   .to(topic("click-counts", { key: serdes.string, value: serdes.long }));
+ * ```
  */
 export class StreamsBuilder {
   readonly #graph = new Graph();

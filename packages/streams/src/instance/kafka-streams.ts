@@ -33,6 +33,17 @@ export type StreamsState =
  *
  *     await using streams = new KafkaStreams(kafka, builder, { applicationId: "word-count" });
  *     await streams.start();
+ *
+ * @example
+ * ```ts
+ * import { Kafka } from "naru/client";
+ * import { KafkaStreams, type StreamsBuilder } from "naru/streams";
+ *
+ * declare const builder: StreamsBuilder;
+ * const kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+ * const streams = new KafkaStreams(kafka, builder, { applicationId: "clicks" });
+ * await streams.start();
+ * ```
  */
 export class KafkaStreams implements AsyncDisposable {
   readonly #instance: Instance;

@@ -1,4 +1,4 @@
-import { METADATA_VERSION, metadataVersions } from "@naru/broker";
+import { METADATA_VERSION, metadataVersions } from "@naru/broker/tools";
 import type { ScramUpsertion } from "@naru/broker/tools";
 import type { Runtime } from "@naru/runtime";
 import type { Given } from "./flags.ts";

@@ -1,6 +1,10 @@
 import path from "node:path";
-import { metadataVersionName } from "@naru/broker";
-import { formatFolder, readIdentity, type ScramUpsertion } from "@naru/broker/tools";
+import {
+  metadataVersionName,
+  formatFolder,
+  readIdentity,
+  type ScramUpsertion,
+} from "@naru/broker/tools";
 import type { ConfigEntry } from "@naru/config";
 import { randomUuid } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";

@@ -1,0 +1,52 @@
+import * as path from "node:path";
+import { ts, type Api, type TypeScript } from "./entry-points.ts";
+
+/**
+ * Returns the public names for which an editor shows no description, as `file name`. It checks
+ * every export, and the methods and accessors of exported classes and interfaces.
+ */
+export function namesWithoutHoverText(api: Api): string[] {
+  const { checker } = api;
+  const named = new Map<TypeScript.Symbol, string>();
+  for (const entry of api.entries.filter(({ isFromPattern }) => !isFromPattern)) {
+    for (const { name, symbol } of api.exportsOf(entry)) {
+      named.set(symbol, name);
+      if (isDeprecated(checker, symbol)) continue;
+      for (const member of methodsOf(checker, symbol)) named.set(member, `${name}.${member.name}`);
+    }
+  }
+  return [...named]
+    .filter(([symbol]) => isOwn(symbol) && !isDeprecated(checker, symbol))
+    .filter(([symbol]) => symbol.getDocumentationComment(checker).length === 0)
+    .map(([symbol, name]) => `${placeOf(symbol.declarations![0]!)} ${name}`);
+}
+
+/** Returns the instance and static methods, including inherited ones. */
+function methodsOf(
+  checker: TypeScript.TypeChecker,
+  symbol: TypeScript.Symbol,
+): TypeScript.Symbol[] {
+  if ((symbol.flags & (ts.SymbolFlags.Class | ts.SymbolFlags.Interface)) === 0) return [];
+  return (
+    [checker.getDeclaredTypeOfSymbol(symbol), checker.getTypeOfSymbol(symbol)]
+      .flatMap((type) => type.getProperties())
+      .filter(({ flags }) => (flags & (ts.SymbolFlags.Method | ts.SymbolFlags.Accessor)) !== 0)
+      // Skips private names, and well-known symbols such as Symbol.asyncDispose.
+      .filter(({ name }) => !/^(#|__@)/.test(name))
+  );
+}
+
+/** The text of a `@deprecated` tag names the replacement, which is enough. */
+function isDeprecated(checker: TypeScript.TypeChecker, symbol: TypeScript.Symbol): boolean {
+  return symbol.getJsDocTags(checker).some(({ name, text }) => name === "deprecated" && text);
+}
+
+function isOwn({ declarations }: TypeScript.Symbol): boolean {
+  return declarations?.[0]?.getSourceFile().fileName.includes("/node_modules/") === false;
+}
+
+function placeOf(node: TypeScript.Node): string {
+  return path
+    .relative(".", node.getSourceFile().fileName)
+    .replace(/\/dist\/(.*)\.d\.ts$/, "/src/$1.ts");
+}
