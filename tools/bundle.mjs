@@ -80,11 +80,11 @@ async function bundleStartScript() {
 
 async function bundle(sources) {
   const programs = { naru: path.join(cliDir, "main.ts"), ...jobEntries(sources) };
-  await writePage(path.join(outDir, "page"));
+  const otherSources = await writePage(path.join(outDir, "page"));
   return [
     "page",
     await bundleStartScript(),
-    ...(await bundleLibrary({ manifest, entryPoints, programs, outDir })),
+    ...(await bundleLibrary({ manifest, entryPoints, programs, otherSources, outDir })),
   ];
 }
 

@@ -14,10 +14,11 @@ export function pageSources() {
     .map((name) => path.join(sources, name));
 }
 
-/** Builds the page in memory, and returns the contents of its files by name. */
-export async function buildPage() {
+function bundlePage() {
   const diffLicense = fs.readFileSync(path.join(folder, "../../node_modules/diff/LICENSE"), "utf8");
-  const { outputFiles } = await build({
+  return build({
+    absWorkingDir: folder,
+    metafile: true,
     entryPoints: ["main.tsx", "main.css", "index.html", "icon.svg"].map((name) =>
       path.join(sources, name),
     ),
@@ -35,10 +36,19 @@ export async function buildPage() {
     },
     logLevel: "warning",
   });
+}
+
+/** Builds the page in memory, and returns the contents of its files by name. */
+export async function buildPage() {
+  const { outputFiles } = await bundlePage();
   return new Map(outputFiles.map((file) => [path.basename(file.path), file.text]));
 }
 
+/** Writes the page, and returns the paths of the source files that it contains. */
 export async function writePage(outDir) {
   fs.mkdirSync(outDir, { recursive: true });
-  for (const [name, text] of await buildPage()) fs.writeFileSync(path.join(outDir, name), text);
+  const { outputFiles, metafile } = await bundlePage();
+  for (const { path: file, text } of outputFiles)
+    fs.writeFileSync(path.join(outDir, path.basename(file)), text);
+  return Object.keys(metafile.inputs).map((file) => path.resolve(folder, file));
 }

@@ -6,6 +6,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { compile, writeDeclarations } from "./bundling/declarations.mjs";
 import { bundleLibrary, entryPointsOf } from "./bundling/library.mjs";
+import { writeThirdPartyFiles } from "./bundling/third-party.mjs";
 import { writePage } from "./console-page.mjs";
 
 const root = path.dirname(import.meta.dirname);
@@ -38,7 +39,10 @@ if (manifest.name === "@naru/kafkajs") {
   if (isClient) await bundleLibrary(clientBundle());
   else if (manifest.exports["."].require) run("commonjs.mjs", path.basename(directory));
 }
-if (manifest.name === "@naru/console") await writePage(path.join(directory, "dist/page"));
+if (manifest.name === "@naru/console") {
+  const outDir = path.join(directory, "dist");
+  writeThirdPartyFiles({ manifest, sources: await writePage(path.join(outDir, "page")), outDir });
+}
 for (const name of ["LICENSE", "NOTICE"]) {
   fs.copyFileSync(path.join(root, name), path.join(directory, name));
 }

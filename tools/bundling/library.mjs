@@ -11,7 +11,7 @@ import * as fs from "node:fs";
 import { isBuiltin } from "node:module";
 import * as path from "node:path";
 import { build } from "rolldown";
-import { writeLicenses } from "./licenses.mjs";
+import { writeThirdPartyFiles } from "./third-party.mjs";
 
 const COMMAND_SOURCES = /packages[\\/]cli[\\/]src[\\/]/;
 const commonOptions = {
@@ -63,8 +63,15 @@ function isExternal(specifier, importer, { dependencies = {}, peerDependencies =
 /**
  * Writes the bundle and returns the names of its files. `programs` are further entry points by
  * name, which are run rather than imported. The dependencies in `manifest` are not bundled.
+ * `otherSources` were built into `outDir` by other means, and count for the licenses.
  */
-export async function bundleLibrary({ manifest, entryPoints, programs, outDir }) {
+export async function bundleLibrary({
+  manifest,
+  entryPoints,
+  programs,
+  otherSources = [],
+  outDir,
+}) {
   const libraries = Object.fromEntries(entryPoints.map(({ name, source }) => [name, source]));
   const { output } = await build({
     ...commonOptions,
@@ -94,7 +101,7 @@ export async function bundleLibrary({ manifest, entryPoints, programs, outDir })
   return [
     ...output.map(({ fileName }) => fileName),
     ...modules.map(({ name }) => `${name}.mjs`),
-    writeLicenses(sources, outDir),
+    ...writeThirdPartyFiles({ manifest, sources: [...sources, ...otherSources], outDir }),
   ];
 }
 

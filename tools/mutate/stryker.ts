@@ -1,9 +1,9 @@
 // Generates mutants with StrykerJS's instrumenter. Stryker's own runner is not used, because it
 // cannot take a sample or select the node:test tests that reach a mutant.
-import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { pathToFileURL } from "node:url";
+import { installOnDemand } from "../install-on-demand.ts";
 import { hash, type Mutant } from "./mutant.ts";
 
 // The used parts of Stryker's and Babel's types, which a normal install does not have.
@@ -55,27 +55,12 @@ const options = {
   ignorers: [logStatements],
 };
 
-/** Installs Stryker if the lock file has changed, and returns the directory of its packages. */
-function install(): string {
-  const directory = path.join(import.meta.dirname, "stryker");
-  const stamp = path.join(directory, "node_modules", ".naru-setup");
-  const lock = hash(fs.readFileSync(path.join(directory, "package-lock.json"), "utf8"));
-  if (!fs.existsSync(stamp) || fs.readFileSync(stamp, "utf8") !== lock) {
-    execFileSync("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefix", "."], {
-      cwd: directory,
-      stdio: ["ignore", "ignore", "inherit"],
-      shell: process.platform === "win32",
-    });
-    fs.writeFileSync(stamp, lock);
-  }
-  return path.join(directory, "node_modules");
-}
-
 /** Mutates the given ranges of each file, or the whole file for `true`. */
 async function runStryker(
   files: readonly { name: string; mutate: true | Mutant["location"][] }[],
 ): Promise<InstrumentResult> {
-  const code = pathToFileURL(path.join(install(), "@stryker-mutator/instrumenter/dist/src")).href;
+  const modules = installOnDemand(path.join(import.meta.dirname, "stryker"));
+  const code = pathToFileURL(path.join(modules, "@stryker-mutator/instrumenter/dist/src")).href;
   const { Instrumenter } = await import(`${code}/index.js`);
   const { allMutators } = await import(`${code}/mutators/mutate.js`);
   if (!allMutators.includes(deleteStatement)) allMutators.push(deleteStatement);

@@ -34,6 +34,13 @@ export const install: Suite = {
     const { folder, check } = context;
     const packed = await packedProject();
     const tarball = packed.tarballOf("naru");
+    const installed = path.join(packed.folder, "node_modules/naru");
+    await check("the links of the README and the manual stay within the package", () =>
+      assert.deepEqual(brokenLinks(installed), []),
+    );
+    await check("the SBOM and the license file list the same bundled packages", () =>
+      checkThirdPartyFiles(installed),
+    );
     const sources = {
       tarball: [tarball],
       "git URL": ["--allow-git=root", `git+${pathToFileURL(repository).href}`],
@@ -75,6 +82,27 @@ function program(name: string): string {
     path.join(repository, "conformance/programs/installed-package", name),
     "utf8",
   );
+}
+
+function brokenLinks(root: string): string[] {
+  const pages = fs.globSync(["README.md", "docs/*.md", "docs/!(decisions)/*.md"], { cwd: root });
+  assert.ok(pages.length > 50, `the package has only ${pages.length} pages`);
+  return pages.flatMap((page) =>
+    Array.from(
+      fs.readFileSync(path.join(root, page), "utf8").matchAll(/\]\(([^)#:]+)[#)]/g),
+      ([, target]) => path.join(path.dirname(page), target!),
+    ).filter((target) => !fs.existsSync(path.join(root, target))),
+  );
+}
+
+function checkThirdPartyFiles(root: string): void {
+  const read = (name: string): string => fs.readFileSync(path.join(root, "dist", name), "utf8");
+  const sbom: { components: { name: string }[] } = JSON.parse(read("sbom.cdx.json"));
+  const names = sbom.components.map(({ name }) => name);
+  const licensed = read("THIRD-PARTY-LICENSES.txt").match(/(?<=^===== )\S+/gm);
+  assert.deepEqual(names, [...licensed!]);
+  // One package each of the libraries, the command and the console's page.
+  for (const name of ["ajv", "commander", "preact"]) assert.ok(names.includes(name), name);
 }
 
 async function checkNpmInstall(

@@ -7,7 +7,7 @@ import { shareConsumerConfigs } from "./share-consumer-configs.ts";
 
 const fromFiles =
   "Naru also [reads Java client configuration " +
-  "files](../guides/coming-from-java.md#your-configuration).";
+  "files](../guides/from-java.md#your-configuration).";
 
 /** Returns the contents of `docs/reference/configs-client.md`. */
 export function clientConfigsPage(): string {
