@@ -27,7 +27,6 @@ export { layeredSettings, type Setting, type Settings } from "./goals/settings.t
 export { topicChanges } from "./goals/topic-changes.ts";
 export { heapLines, type HeapResult, type HeapRun } from "./heap/heap-lines.ts";
 export { javaHeaps, nodeHeaps, type Heap } from "./heap/heaps.ts";
-export { Histogram } from "./load/histogram.ts";
 export type { Agents } from "./load/load.ts";
 export { LocalAgent } from "./load/local-agent.ts";
 export { jsonOrders } from "./load/payloads.ts";

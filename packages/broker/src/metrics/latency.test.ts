@@ -17,9 +17,9 @@ test("a duration drops out of the quantiles after two windows but stays in the c
   const latency = new Latency();
   const families = latencyFamilies("a_seconds", "A.", [[labels({ name: '"\\\n' }), latency]]);
   const text = (): string => [...prometheusText(families)].join("");
-  latency.record(1e12);
+  latency.record(2_500);
   latency.rotate();
-  assert.match(text(), /^a_seconds\{name="\\"\\\\\\n",quantile="0.50"\} 2113\./m);
+  assert.match(text(), /^a_seconds\{name="\\"\\\\\\n",quantile="0.50"\} 2\.5$/m);
   latency.rotate();
   assert.doesNotMatch(text(), /quantile/);
   assert.match(text(), /^a_seconds_count_total\{.*\} 1$/m);

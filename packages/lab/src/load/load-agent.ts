@@ -1,6 +1,6 @@
+import type { HistogramData } from "@naru/runtime";
 import type { Access } from "../cluster/access.ts";
 import type { Settings } from "../goals/settings.ts";
-import type { HistogramData } from "./histogram.ts";
 
 /** Runs producers or consumers on one thread. All arguments and results are serializable. */
 export interface LoadAgent {

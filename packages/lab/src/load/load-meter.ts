@@ -1,4 +1,4 @@
-import { Histogram } from "./histogram.ts";
+import { Histogram } from "@naru/runtime";
 import type { Latencies, RecordCounts, Span } from "./load-agent.ts";
 
 /** Collects the counters and latencies of one agent's producers and consumers. */

@@ -1,7 +1,6 @@
-import type { Clock } from "@naru/runtime";
+import { Histogram, type Clock } from "@naru/runtime";
 import { waitUntil } from "../cluster/wait-until.ts";
 import { indexes, sum } from "../statistics.ts";
-import { Histogram } from "./histogram.ts";
 import type {
   Latencies,
   LoadAgent,

@@ -1,8 +1,7 @@
 import type { Consumer, ConsumerRecord, Kafka, Producer } from "@naru/client";
-import { toError, type Runtime } from "@naru/runtime";
+import { type Histogram, toError, type Runtime } from "@naru/runtime";
 import { connect } from "../cluster/access.ts";
 import { consume } from "./consume.ts";
-import type { Histogram } from "./histogram.ts";
 import type {
   ConsumerSpec,
   Latencies,

@@ -1,4 +1,4 @@
-import { Histogram } from "../load/histogram.ts";
+import { Histogram } from "@naru/runtime";
 import type { Latencies } from "../load/load-agent.ts";
 import { indexes } from "../statistics.ts";
 import type { Workload } from "./workload.ts";

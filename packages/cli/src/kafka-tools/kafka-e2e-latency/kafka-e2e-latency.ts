@@ -1,6 +1,6 @@
 import type { Consumer, Kafka, ProducerRecord } from "@naru/client";
-import { Histogram, indexes, ledPartitions } from "@naru/lab/tools";
-import type { Random } from "@naru/runtime";
+import { indexes, ledPartitions } from "@naru/lab/tools";
+import { Histogram, type Random } from "@naru/runtime";
 import type { Io } from "../../io.ts";
 import { randomLetters, requireFlags } from "../framework/perf-tool.ts";
 import { exitCodeOfStop, orFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";

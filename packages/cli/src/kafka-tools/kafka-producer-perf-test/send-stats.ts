@@ -1,4 +1,5 @@
-import { Histogram, MB } from "@naru/lab/tools";
+import { MB } from "@naru/lab/tools";
+import { Histogram } from "@naru/runtime";
 
 /** Statistics of the records acknowledged in a period, formatted as in Kafka's tool. */
 export class SendStats {
