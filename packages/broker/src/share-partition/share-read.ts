@@ -1,14 +1,10 @@
 import {
-  batchAttributes,
+  AbortedBatchFilter,
   batchBaseOffset,
   batchLastOffset,
   batchLengthBytes,
-  CONTROL_BIT,
-  int64At,
-  PRODUCER_ID_AT,
   RecordBatch,
   RecordReader,
-  TRANSACTIONAL_BIT,
 } from "@naru/protocol";
 import type { ReadResult } from "../log/log.ts";
 import type { Partition } from "../partition/partition.ts";
@@ -56,21 +52,12 @@ export class ShareRead {
 
   /** Marks the batches of aborted transactions. Clients acknowledge the markers as gaps. */
   excludeAborted(partition: Pick<Partition, "abortedTransactions">): void {
-    const aborted = partition
-      .abortedTransactions(this.#startOffset, this.endOffset)
-      .toSorted((left, right) => right.firstOffset - left.firstOffset);
-    const abortedProducers = new Set<number>();
-    for (const range of this.ranges) {
-      const attributes = batchAttributes(range.chunk, range.start);
-      if (!range.isDeliverable || (attributes & TRANSACTIONAL_BIT) === 0) continue;
-      while (aborted.length > 0 && aborted.at(-1)!.firstOffset <= range.lastOffset) {
-        abortedProducers.add(aborted.pop()!.producerId);
-      }
-      if (abortedProducers.size === 0) continue;
-      const producerId = int64At(range.chunk, range.start + PRODUCER_ID_AT);
-      if ((attributes & CONTROL_BIT) === 0) range.isDeliverable = !abortedProducers.has(producerId);
-      else abortedProducers.delete(producerId);
-    }
+    const aborted = partition.abortedTransactions(this.#startOffset, this.endOffset);
+    if (aborted.length === 0) return;
+    const filter = new AbortedBatchFilter(aborted);
+    for (const range of this.ranges)
+      if (range.isDeliverable)
+        range.isDeliverable = !filter.isAborted(RecordBatch.at(range.chunk, range.start));
   }
 
   /** Returns the ranges with each compacted batch split into records and removed offsets. */

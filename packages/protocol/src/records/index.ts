@@ -1,3 +1,4 @@
+export * from "./aborted-batch-filter.ts";
 export * from "./batch-frame.ts";
 export * from "./batch-header.ts";
 export { int16At, int64At, isSafeInt64At, putInt16, putInt32, putInt64 } from "./big-endian.ts";

@@ -1,12 +1,11 @@
 import type { ApiCall } from "@naru/connection";
 import {
+  AbortedBatchFilter,
   apis,
   batchesIn,
   EMPTY_BYTES,
   errorByCode,
-  producerIdOf,
   type ErrorName,
-  type ProducerId,
   type RecordBatch,
 } from "@naru/protocol";
 import { decodeFetchResponse, encodeFetchRequest } from "@naru/protocol/messages/fetch";
@@ -53,6 +52,7 @@ export const fetchBatchesCall: ApiCall<BatchesRequest, FetchedBatches[]> = {
     decodeFetchResponse(reader, version).responses.flatMap(({ topic, partitions }) =>
       partitions.map((data) => {
         const batches = [...batchesIn(data.records ?? EMPTY_BYTES)];
+        const filter = new AbortedBatchFilter(data.abortedTransactions ?? []);
         return {
           topic,
           partition: data.partitionIndex,
@@ -60,25 +60,8 @@ export const fetchBatchesCall: ApiCall<BatchesRequest, FetchedBatches[]> = {
           highWatermark: data.highWatermark,
           lastStableOffset: data.lastStableOffset,
           batches,
-          aborted: abortedAmong(batches, data.abortedTransactions ?? []),
+          aborted: new Set(batches.filter((batch) => filter.isAborted(batch))),
         };
       }),
     ),
 };
-
-/** Returns the aborted batches. An aborted transaction ends at its producer's next marker. */
-function abortedAmong(
-  batches: readonly RecordBatch[],
-  transactions: readonly { producerId: number; exactProducerId?: bigint; firstOffset: number }[],
-): Set<RecordBatch> {
-  const ahead = transactions.toSorted((a, b) => b.firstOffset - a.firstOffset);
-  const producerIds = new Set<ProducerId>();
-  const aborted = new Set<RecordBatch>();
-  for (const batch of batches) {
-    while (ahead.length > 0 && ahead.at(-1)!.firstOffset <= batch.lastOffset)
-      producerIds.add(producerIdOf(ahead.pop()!));
-    if (batch.isControl) producerIds.delete(producerIdOf(batch));
-    else if (batch.isTransactional && producerIds.has(producerIdOf(batch))) aborted.add(batch);
-  }
-  return aborted;
-}

@@ -1,15 +1,12 @@
 import {
+  AbortedBatchFilter,
   batchFrameAt,
-  controlRecordType,
   isProtocolError,
   openRecords,
-  producerIdOf,
   ProtocolError,
   RecordBatch,
   RecordCursor,
-  RecordReader,
   type BatchFrame,
-  type ProducerId,
 } from "@naru/protocol";
 import type { FetchResponsePartitionData as PartitionData } from "@naru/protocol/messages/fetch";
 import type { Topic } from "../../serdes/topic.ts";
@@ -35,10 +32,7 @@ export interface EpochSpan {
 
 /**
  * The record batches that one fetch returned for one partition. Each batch is decoded on demand.
- *
- * With `isCommittedOnly`, the broker lists the overlapping aborted transactions by producer id and
- * first offset. That producer's batches are skipped from the first offset to its ABORT marker.
- * Control batches are never delivered.
+ * Control batches are never delivered, nor are aborted batches with `isCommittedOnly`.
  */
 export class FetchedChunk {
   readonly #where: TopicPartition;
@@ -46,9 +40,7 @@ export class FetchedChunk {
   #bytes: Uint8Array;
   /** Records before this offset are skipped. */
   #firstOffset: number;
-  /** Aborted transactions, sorted by descending first offset. */
-  readonly #aborted: NonNullable<PartitionData["abortedTransactions"]>;
-  readonly #abortedProducers = new Set<ProducerId>();
+  readonly #aborted: AbortedBatchFilter | undefined;
   #at = 0;
   #batch: OpenBatch | undefined;
   /** The offset after the last record that was returned or skipped. */
@@ -63,8 +55,8 @@ export class FetchedChunk {
     this.#options = options;
     this.#bytes = data.records ?? new Uint8Array(0);
     this.#aborted = options.isCommittedOnly
-      ? (data.abortedTransactions ?? []).toSorted((a, b) => b.firstOffset - a.firstOffset)
-      : [];
+      ? new AbortedBatchFilter(data.abortedTransactions ?? [])
+      : undefined;
     this.#firstOffset = options.fetchOffset;
     this.nextOffset = options.fetchOffset;
   }
@@ -176,27 +168,14 @@ export class FetchedChunk {
       if (this.#options.checkCrcs && !batch.crcIsValid) {
         throw this.#damaged(`has CRC ${hex(batch.crc)}, expected ${hex(batch.computeCrc())}`);
       }
-      if (batch.lastOffset >= this.#firstOffset && !this.#isSkipped(batch)) return batch;
+      if (batch.lastOffset >= this.#firstOffset && this.#isDeliverable(batch)) return batch;
       this.nextOffset = Math.max(this.nextOffset, batch.nextOffset);
     }
   }
 
-  #isSkipped(batch: RecordBatch): boolean {
-    if (this.#options.isCommittedOnly && batch.hasProducerId) {
-      this.#trackAborted(batch.lastOffset);
-      const producerId = producerIdOf(batch);
-      if (batch.isControl && isAbortMarker(batch)) this.#abortedProducers.delete(producerId);
-      else if (batch.isTransactional && this.#abortedProducers.has(producerId)) return true;
-    }
-    return batch.isControl;
-  }
-
-  #trackAborted(lastOffset: number): void {
-    for (let next = this.#aborted.at(-1); next !== undefined; next = this.#aborted.at(-1)) {
-      if (next.firstOffset > lastOffset) return;
-      this.#abortedProducers.add(producerIdOf(next));
-      this.#aborted.pop();
-    }
+  #isDeliverable(batch: RecordBatch): boolean {
+    // The filter comes first, because it must also see the markers.
+    return this.#aborted?.isAborted(batch) !== true && !batch.isControl;
   }
 
   #damaged(found: string): ProtocolError {
@@ -267,11 +246,6 @@ const faults: Record<Exclude<BatchFrame, "whole" | "truncated">, string> = {
   "old-magic": "a format older than version 2, which Kafka 4 does not write",
   "bad-magic": "a format newer than version 2",
 };
-
-function isAbortMarker(batch: RecordBatch): boolean {
-  const reader = new RecordReader(batch);
-  return reader.next() && controlRecordType(reader.key) === "ABORT";
-}
 
 function hex(crc: number): string {
   return `0x${crc.toString(16).padStart(8, "0")}`;
