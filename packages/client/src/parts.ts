@@ -52,3 +52,9 @@ export { corruptionError, corruptionIn } from "./serdes/json/json-corruption.ts"
 export { isPlainData, isPlainObject } from "./serdes/json/plain-data.ts";
 export { abortable } from "./abortable.ts";
 export type { FlowControl } from "./consumer/flow-control.ts";
+export {
+  compressedCopyOptions,
+  isTooLarge,
+  smallerCopyForms,
+  type CopyCompression,
+} from "./producer/oversized-copies.ts";

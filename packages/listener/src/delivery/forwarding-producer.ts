@@ -1,30 +1,25 @@
 import type { Kafka, Producer, ProducerRecord, RecordMetadata } from "@naru/client";
+import { compressedCopyOptions, isTooLarge, type CopyCompression } from "@naru/client/parts";
 import { isError } from "@naru/runtime";
 
 /** A larger record is sent compressed, since brokers limit the size of a request. */
 const UNCOMPRESSED_BYTES_MAX = 32 * 1024 * 1024;
-/** The producer measures a record before compression. The topic's limit decides, not this one. */
-const COMPRESSED_BYTES_MAX = 1024 * 1024 * 1024;
-
-/** Every client reads gzip. zstd also finds repetitions that are far apart. */
-export type Compression = "gzip" | "zstd";
 
 /** One way to write a copy. A source topic may have accepted a record only in compressed form. */
 export interface CopyForm {
   readonly record: ProducerRecord;
   /** undefined selects the producer's default. */
-  readonly compression?: Compression | undefined;
+  readonly compression?: CopyCompression | undefined;
 }
 
 /** Returns the size limits and compression of a producer that forwards records. */
-export function forwardingProducerOptions(compression: Compression | undefined): {
+export function forwardingProducerOptions(compression: CopyCompression | undefined): {
   readonly maxRequestSize: number;
   readonly bufferMemory?: number;
-  readonly compressionType?: Compression;
+  readonly compressionType?: CopyCompression;
 } {
   if (compression === undefined) return { maxRequestSize: UNCOMPRESSED_BYTES_MAX };
-  const bytes = COMPRESSED_BYTES_MAX;
-  return { maxRequestSize: bytes, bufferMemory: bytes, compressionType: compression };
+  return compressedCopyOptions(compression);
 }
 
 /**
@@ -32,7 +27,7 @@ export function forwardingProducerOptions(compression: Compression | undefined):
  */
 export class ForwardingProducer {
   readonly #kafka: Kafka;
-  readonly #producers = new Map<Compression | undefined, Producer>();
+  readonly #producers = new Map<CopyCompression | undefined, Producer>();
 
   constructor(kafka: Kafka) {
     this.#kafka = kafka;
@@ -53,7 +48,7 @@ export class ForwardingProducer {
     throw tooLarge;
   }
 
-  producer(compression?: Compression): Producer {
+  producer(compression?: CopyCompression): Producer {
     const producer =
       this.#producers.get(compression) ??
       this.#kafka.producer({ acks: "all", ...forwardingProducerOptions(compression) });
@@ -67,10 +62,6 @@ export class ForwardingProducer {
     this.#producers.clear();
     await Promise.all(producers.map((producer) => producer.close(options)));
   }
-}
-
-export function isTooLarge(error: unknown): boolean {
-  return hasCode(error, "MESSAGE_TOO_LARGE") || hasCode(error, "RECORD_LIST_TOO_LARGE");
 }
 
 export function hasCode(error: unknown, code: string): boolean {

@@ -1,6 +1,7 @@
 import type { Kafka } from "@naru/client";
 import { messageOf } from "@naru/runtime";
-import { ForwardingProducer, hasCode, isTooLarge, tooLargeAdvice } from "./forwarding-producer.ts";
+import { isTooLarge } from "@naru/client/parts";
+import { ForwardingProducer, hasCode, tooLargeAdvice } from "./forwarding-producer.ts";
 import type { Copy, Delivery } from "./delivery.ts";
 import type { Verdict } from "./work-queue.ts";
 

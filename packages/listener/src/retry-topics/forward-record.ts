@@ -1,3 +1,4 @@
+import { smallerCopyForms } from "@naru/client/parts";
 import type { CopyForm } from "../delivery/forwarding-producer.ts";
 import type { Copy, Delivery } from "../delivery/delivery.ts";
 import type { FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
@@ -34,11 +35,11 @@ export class ForwardRecord implements FailurePolicy {
 
 /** Returns smaller fallbacks: compressed, then without diagnostic headers. User data is kept. */
 function smallerForms(record: Copy["record"]): CopyForm[] {
-  const headers = withoutHistory(record.headers as readonly Header[]);
-  return [
-    { compression: "gzip", record },
-    { compression: "gzip", record: { ...record, headers } },
-    { compression: "zstd", record: { ...record, headers } },
-    { compression: "gzip", record: { ...record, headers: withoutMessage(headers) } },
-  ];
+  const all = record.headers as readonly Header[];
+  const message = withoutHistory(all);
+  const headers = { all, message, none: withoutMessage(message) };
+  return smallerCopyForms.map(({ compression, keeps }) => ({
+    compression,
+    record: { ...record, headers: headers[keeps] },
+  }));
 }

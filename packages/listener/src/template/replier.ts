@@ -1,6 +1,6 @@
 import type { Kafka, Producer, ProducerRecord } from "@naru/client";
 import { messageOf } from "@naru/runtime";
-import { isTooLarge } from "../delivery/forwarding-producer.ts";
+import { isTooLarge } from "@naru/client/parts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import { RetryInPlace } from "../delivery/retry-in-place.ts";

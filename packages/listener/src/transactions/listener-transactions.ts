@@ -1,5 +1,6 @@
 import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/client";
-import { forwardingProducerOptions, type Compression } from "../delivery/forwarding-producer.ts";
+import type { CopyCompression } from "@naru/client/parts";
+import { forwardingProducerOptions } from "../delivery/forwarding-producer.ts";
 import { HandlerTransaction } from "./handler-transaction.ts";
 
 export interface ListenerTransactionsOptions {
@@ -23,7 +24,7 @@ export class ListenerTransactions {
   readonly #options: ListenerTransactionsOptions;
   readonly #idPrefix: string;
   /** Idle producers by compression type. Only large forwarded records request compression. */
-  readonly #idle = new Map<Compression | undefined, Producer[]>();
+  readonly #idle = new Map<CopyCompression | undefined, Producer[]>();
   readonly #producers = new Set<Producer>();
   #idCount = 0;
   #offsetsOnlyCommit: Promise<void> = Promise.resolve();
@@ -44,7 +45,7 @@ export class ListenerTransactions {
   }
 
   /** Begins a transaction on an idle or new producer. Rejects if that fails. */
-  async begin(compression?: Compression): Promise<HandlerTransaction> {
+  async begin(compression?: CopyCompression): Promise<HandlerTransaction> {
     const { kafka } = this.#options;
     const idle = this.#idle.get(compression) ?? [];
     this.#idle.set(compression, idle);
@@ -89,7 +90,7 @@ export class ListenerTransactions {
     await Promise.all(producers.map((each) => each.close({ timeoutMs: CLOSE_TIMEOUT_MS })));
   }
 
-  #newProducer(compression: Compression | undefined): Producer {
+  #newProducer(compression: CopyCompression | undefined): Producer {
     const { kafka, handlerTimeoutMs } = this.#options;
     const timeoutMs = handlerTimeoutMs + COMMIT_TIMEOUT_MS;
     const { requestTimeoutMs = timeoutMs } = kafka.defaults.producer ?? {};

@@ -1,6 +1,7 @@
 import type { Kafka, RecordMetadata } from "@naru/client";
 import { exponentialBackoffMs, messageOf } from "@naru/runtime";
-import { isTooLarge, tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
+import { isTooLarge } from "@naru/client/parts";
+import { tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
 import { recordsOf, type Copy, type Delivery } from "../delivery/delivery.ts";
 import {
   allFailed,
