@@ -14,7 +14,7 @@ export interface SecuredSocket {
   readonly certificate: Uint8Array | undefined;
 }
 
-/** The private socket API that `tls.Server` uses. If Node removes any, every handshake fails. */
+/** The private socket API that `tls.Server` uses. */
 interface PrivateParts {
   readonly _handle: { verifyError(): { readonly code: string } | null };
   _releaseControl(): void;
@@ -44,6 +44,7 @@ export class NodeTlsServer implements TlsServer {
     // Any CA in a context makes Node parse all default CAs, which takes 15 ms. So validate the key
     // without CAs, and create a context with CAs only when the first client connects.
     const context = contextOf(options, []);
+    requirePrivateParts(context, { verifiesClients: clientAuth !== "none" });
     if (clientAuth === "none") this.#context = context;
     this.#chain = ownChain(options);
     const [own] = this.#chain;
@@ -113,6 +114,27 @@ export class NodeTlsServer implements TlsServer {
       (trusted) => trusted.raw.equals(certificate.raw) || isIssuedBy(certificate, trusted),
     );
   }
+}
+
+/** Throws at startup if the runtime lacks a private method, instead of failing every handshake. */
+function requirePrivateParts(
+  secureContext: tls.SecureContext,
+  { verifiesClients }: { readonly verifiesClients: boolean },
+): void {
+  const { TLSSocket } = nodeTls();
+  const check = (name: string, owner: object | undefined): void => {
+    if (owner !== undefined && name in owner) return;
+    const message =
+      `this runtime (Node.js ${process.version}) cannot run a TLS listener, because its TLS ` +
+      `sockets have no ${name}(). Run the broker on Node.js 24.`;
+    throw Object.assign(new Error(message), { code: "UNSUPPORTED_RUNTIME" });
+  };
+  check("_releaseControl", TLSSocket.prototype);
+  if (!verifiesClients) return;
+  const probe = new TLSSocket(undefined as never, { isServer: true, secureContext });
+  const { _handle: handle } = probe as Partial<PrivateParts>;
+  probe.destroy();
+  check("verifyError", handle);
 }
 
 function contextOf(

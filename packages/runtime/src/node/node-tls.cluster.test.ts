@@ -9,6 +9,7 @@ import * as tls from "node:tls";
 import type { NetworkError } from "../network.ts";
 import type { TlsOptions } from "../tls-options.ts";
 import { NodeNetwork } from "./node-network.ts";
+import { NodeTlsServer } from "./node-tls-server.ts";
 
 // The private key and certificate for localhost.
 const pem = fs.readFileSync(path.join(import.meta.dirname, "testdata/localhost.pem"));
@@ -101,4 +102,26 @@ describe("a TLS connection", () => {
       message: /requires a trusted client certificate/,
     });
   });
+});
+
+test("a server fails at startup if the runtime lacks a private method that it needs", () => {
+  const text = pem.toString();
+  const create = (clientAuth: "none" | "required") => () =>
+    new NodeTlsServer({ cert: text, key: text, ca: text, clientAuth });
+  const probe = new tls.TLSSocket(undefined as never);
+  const handlePrototype = Object.getPrototypeOf(Reflect.get(probe, "_handle"));
+  probe.destroy();
+  for (const [owner, name, clientAuth] of [
+    [tls.TLSSocket.prototype, "_releaseControl", "none"],
+    [handlePrototype, "verifyError", "required"],
+  ] as const) {
+    const descriptor = Object.getOwnPropertyDescriptor(owner, name)!;
+    Reflect.deleteProperty(owner, name);
+    try {
+      assert.throws(create(clientAuth), { message: new RegExp(`TLS sockets have no ${name}`) });
+    } finally {
+      Object.defineProperty(owner, name, descriptor);
+    }
+    assert.doesNotThrow(create(clientAuth));
+  }
 });

@@ -142,8 +142,10 @@ export class ListenerCertificates implements ListenerTls {
       servers.set(id, server);
       return { settings, server };
     } catch (cause) {
+      const { code } = cause as { code?: unknown };
+      if (code === "UNSUPPORTED_RUNTIME") throw cause;
       // Java 8 encrypts PKCS#12 with RC2, which OpenSSL 3 no longer reads.
-      const isOld = (cause as { code?: unknown }).code === "ERR_CRYPTO_UNSUPPORTED_OPERATION";
+      const isOld = code === "ERR_CRYPTO_UNSUPPORTED_OPERATION";
       const expected = isOld
         ? `a newer cipher (keytool -importkeystore -srckeystore ${config.sslKeystoreLocation} -destkeystore new.p12)`
         : "a certificate with its key, and the right password";
