@@ -37,7 +37,7 @@ export class MutationRun {
     testFiles: readonly string[],
     jobs: number,
   ): Promise<MutationRun> {
-    const shards = Map.groupBy(testFiles, (_, index) => index % jobs).values();
+    const shards = [...Map.groupBy(testFiles, (_, index) => index % jobs).values()];
     const results = await Promise.all(
       shards.map((files) => runTests({ sources: code.sources, files })),
     );

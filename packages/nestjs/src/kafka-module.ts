@@ -5,9 +5,9 @@ import {
   Inject,
   type DynamicModule,
   type OnApplicationShutdown,
+  Logger as NestLogger,
 } from "@nestjs/common";
 import { listenersModule } from "./listeners-module.ts";
-import { nestLogger } from "./nest-logger.ts";
 
 /** Options that `forRoot` and `forRootAsync` accept in addition to the `Kafka` options. */
 export interface KafkaModuleExtras {
@@ -68,4 +68,15 @@ function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): Dy
 
 function kafkaOf(options: KafkaOptions): Kafka {
   return new Kafka({ ...options, logger: options.logger ?? nestLogger() });
+}
+
+/** Returns a logger that writes to the application's Nest logger. */
+function nestLogger(): NonNullable<KafkaOptions["logger"]> {
+  const logger = new NestLogger("Kafka");
+  return {
+    error: (message) => logger.error(message),
+    warn: (message) => logger.warn(message),
+    info: (message) => logger.log(message),
+    debug: (message) => logger.debug(message),
+  };
 }

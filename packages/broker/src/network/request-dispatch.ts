@@ -1,15 +1,23 @@
-import { isDecodeError, Reader, type Writer, type ApiError } from "@naru/protocol";
+import {
+  isDecodeError,
+  Reader,
+  type Writer,
+  type ApiError,
+  errorByCode,
+  apiByKey,
+  requestHeaderVersion,
+  responseHeaderVersion,
+} from "@naru/protocol";
 import { AssertionError, type Clock, isAssertionError, type Logger } from "@naru/runtime";
 
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { unmetNeed } from "../security/needs.ts";
-import type { AnyApi } from "./api.ts";
+import type { AnyApi, RequestContext } from "./api.ts";
 import { DeferredResponse } from "./deferred-response.ts";
 import { failureOf } from "./handler-failure.ts";
-import { headerVersions } from "./header-versions.ts";
 import { readClientId, readRequestStart, type RequestStart } from "./request-header.ts";
 import { InFlightRequest, type RequestOrigin } from "./in-flight-request.ts";
-import { describeRequest } from "./describe-request.ts";
+import { forEachErrorCode } from "./response-errors.ts";
 
 /** Looks up the supported APIs. */
 export interface RequestTable {
@@ -235,4 +243,30 @@ interface Call extends ObservedCall {
   overtimeMs?: number;
   readonly start: RequestStart;
   readonly requester: Requester;
+}
+
+/** Returns the log message for a completed request. It omits the body, which may hold secrets. */
+function describeRequest(
+  { api, request }: { readonly api: AnyApi; readonly request: RequestContext },
+  response: unknown,
+  nowMs: number,
+): string {
+  const errors = new Set<string>();
+  forEachErrorCode(api, response, (code) => errors.add(errorByCode(code)));
+  return (
+    `Completed ${api.name} v${request.apiVersion} in ${(nowMs - request.receivedMs).toFixed(2)} ms: ` +
+    `errors=${[...errors].join() || "NONE"} bytes=${request.sizeBytes} ` +
+    `correlationId=${request.correlationId} connection=${request.connectionId} ` +
+    `principal=${JSON.stringify(request.principal)} clientId=${JSON.stringify(request.clientId)}`
+  );
+}
+
+/** Returns the request and response header versions, which determine if there are tagged fields. */
+function headerVersions(start: RequestStart): { request: 1 | 2; response: 0 | 1 } {
+  const api = apiByKey(start.apiKey);
+  if (api === undefined) return { request: 1, response: 0 };
+  return {
+    request: requestHeaderVersion(api, start.apiVersion),
+    response: responseHeaderVersion(api, start.apiVersion),
+  };
 }

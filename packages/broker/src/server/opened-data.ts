@@ -15,7 +15,6 @@ import type { VoterEndpoint } from "./data-folder/format-folder.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
-import { logUnsupportedMetadata } from "./log-unsupported-metadata.ts";
 import { listenerAddressOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import { warnOnListenerConflicts } from "./listener-conflicts.ts";
@@ -24,6 +23,8 @@ import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ControllerMetrics } from "../metrics/controller-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
 import { checkClusterId } from "./check-cluster-id.ts";
+import { unservedFinalizedFeatures } from "../metadata/features-image.ts";
+import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 
 /** An open data directory, and the node's channel to the controller. */
 export interface OpenedData {
@@ -188,4 +189,16 @@ function electionIntervals(config: BrokerConfig): ElectionIntervals {
     balanceMs: config.autoLeaderRebalanceEnable ? balanceMs : undefined,
     uncleanMs: config.uncleanLeaderElectionIntervalMs,
   };
+}
+
+/** Logs the features in the metadata that Naru does not support, at startup and on a change. */
+function logUnsupportedMetadata({ image, featuresChanged }: MetadataDelta, logger: Logger): void {
+  const unserved = featuresChanged ? [...unservedFinalizedFeatures(image.features)] : [];
+  if (unserved.length > 0) {
+    const names = unserved.map(([name, level]) => `${name}=${level}`).join(", ");
+    logger.warn(
+      `The cluster metadata has features that Naru does not support: ${names}. Their data is ` +
+        "preserved, and they are not advertised to clients.",
+    );
+  }
 }

@@ -14,7 +14,6 @@ import type { Acknowledgement } from "./acknowledgements.ts";
 import { Archiver } from "./archiver.ts";
 import type { DeadLetters } from "./dead-letters/dead-letter-writer.ts";
 import { FetchQueue } from "./fetch-queue.ts";
-import { resetOffset } from "./reset-offset.ts";
 import { rewindOffset } from "./rewind-offset.ts";
 import { notAcquired, SharePartitionState, type StateWrite } from "./share-partition-state.ts";
 
@@ -272,4 +271,18 @@ export class SharePartition implements PartitionWaiter {
 
 function clientError({ error, message }: ShareStateFailure): ApiError {
   return { error: fatalErrors[error] ?? "COORDINATOR_NOT_AVAILABLE", message };
+}
+
+/** Returns the offset at which a group without a stored start offset begins. */
+async function resetOffset(
+  partition: Partition,
+  reset: ShareGroupConfig["autoOffsetReset"],
+  nowMs: number,
+): Promise<number> {
+  if (reset === "earliest") return partition.log.logStartOffset;
+  const latest = partition.highWatermark;
+  if (reset === "latest") return latest;
+  const timestampMs = Math.max(0, nowMs - reset.durationMs);
+  const found = await partition.lookUp((log) => log.offsetForTimestamp(timestampMs));
+  return Math.min(found?.offset ?? latest, latest);
 }

@@ -5,7 +5,14 @@ import type { Services } from "../services.ts";
 import { externalEntries, settingOf } from "../start/config-entries.ts";
 import { withControllerListener } from "../start/host-listeners.ts";
 import type { HealthOptions } from "./health-options.ts";
-import type { HealthTarget } from "./health.ts";
+
+/** A node to check. */
+export interface HealthTarget {
+  readonly address: string;
+  /** If set, the node's metadata must list this broker as unfenced. */
+  readonly nodeId: number | undefined;
+  readonly settings: KafkaOptions;
+}
 
 const controllerDefault = {
   key: "listeners",

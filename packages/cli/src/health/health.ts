@@ -1,17 +1,10 @@
-import type { Cluster, KafkaOptions } from "@naru/client/tools";
+import type { Cluster } from "@naru/client/tools";
 import { apiVersionsCall, SOFTWARE } from "@naru/connection";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { settingsIn, type Services } from "../services.ts";
+import type { HealthTarget } from "./configured-target.ts";
 import type { HealthOptions } from "./health-options.ts";
-
-/** A node to check. */
-export interface HealthTarget {
-  readonly address: string;
-  /** If set, the node's metadata must list this broker as unfenced. */
-  readonly nodeId: number | undefined;
-  readonly settings: KafkaOptions;
-}
 
 /** Runs `health`. Returns 0 if all nodes are healthy, and 1 otherwise. */
 export async function health(options: HealthOptions, services: Services, io: Io): Promise<number> {

@@ -1,7 +1,8 @@
 import { decodeText, type ConfigProblem } from "@naru/config";
 import { messageOf, type TlsOptions } from "@naru/runtime";
 import { readJksCertificates, readJksKey, readPkcs12Certificates } from "@naru/runtime/node";
-import { normalizePem } from "./pem.ts";
+
+const BLOCK = /(-----BEGIN [A-Z\d ]+-----)([^-]+)(-----END [A-Z\d ]+-----)\s*/g;
 
 /** Reads a whole file. Throws if the file cannot be read. */
 export type ReadFile = (path: string) => Uint8Array;
@@ -184,4 +185,17 @@ function formatOf(bytes: Uint8Array): Format {
   if (bytes[0] === 0xce && bytes[1] === 0xce) return "jceks";
   // PKCS#12 starts with an ASN.1 SEQUENCE tag. That is also "0", so check the length byte too.
   return bytes[0] === 0x30 && (bytes[1] ?? 0) >= 0x80 ? "pkcs12" : "pem";
+}
+
+/**
+ * Restores the line breaks of PEM blocks, which OpenSSL requires and Java does not. A value loses
+ * them on continued lines of a properties file, in folded YAML and in environment variables.
+ */
+function normalizePem(text: string): string {
+  return text
+    .replaceAll(/(?:\\r)?\\n/g, "\n")
+    .replaceAll(/^[ \t]+(?=-----BEGIN)/gm, "")
+    .replaceAll(BLOCK, (_, begin: string, body: string, end: string) => {
+      return `${begin}\n${body.replaceAll(/\s/g, "").replaceAll(/.{1,64}/g, "$&\n")}${end}\n`;
+    });
 }

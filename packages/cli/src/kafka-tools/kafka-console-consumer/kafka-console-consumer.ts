@@ -6,7 +6,9 @@ import { checkFlags, givenProperties, settingsOfConsumer, startOffset } from "./
 import { Consumption } from "./consumption.ts";
 import { flags, type Given } from "./flags.ts";
 import { givenFormatter } from "./formatters.ts";
-import { includePattern } from "./include-pattern.ts";
+
+/** Java syntax that JavaScript interprets differently or does not support. */
+const ONLY_IN_JAVA = /\\[AGHNQRXZhpz]|[*+?}]\+|\(\?(?:[a-z]+|>)|&&/i;
 
 /** Printed for every group that uses the classic protocol. */
 const CONSUMER_PROTOCOL_NOTE =
@@ -78,4 +80,18 @@ async function consumerOf(cluster: Cluster, { given, settings, offset }: Call): 
   await consumer.assign([{ topic, partition }]);
   if (typeof offset === "number") consumer.seek({ topic, partition, offset });
   return consumer;
+}
+
+/** Compiles a Java pattern that must match a whole name. Throws for Java-only syntax. */
+function includePattern(text: string): RegExp {
+  const [, flags = "", rest = text] = /^\(\?(i)\)(.*)$/.exec(text) ?? [];
+  const foreign = ONLY_IN_JAVA.exec(rest)?.[0];
+  if (foreign !== undefined) {
+    throw new Error(`--include: found '${foreign}' in '${text}', which is not served here.`);
+  }
+  try {
+    return new RegExp(`^(?:${rest})$`, flags);
+  } catch {
+    throw new Error(`--include: found '${text}', expected a regular expression.`);
+  }
 }
