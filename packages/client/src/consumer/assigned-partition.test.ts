@@ -53,7 +53,8 @@ test("pausing or revoking stops fetches and delivery, and a stop offset only del
     [{ stopOffset: 5 }, true, [undefined]],
     [{ stopOffset: 6 }, true, [5]],
   ] as const) {
-    const partition = Object.assign(partitionAt(5), state);
+    const partition = partitionAt(5);
+    Object.assign(partition, state);
     fetched(partition, batch(5, 2));
     assert.deepEqual([partition.isFetchable, read(partition, 1)], [isFetchable, offsets]);
     assert.equal(partition.fetchOffset, 7, "the buffered records are kept");

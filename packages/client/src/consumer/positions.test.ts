@@ -1,4 +1,4 @@
-// Goal: a partition starts and resumes where Kafka's auto.offset.reset says, unless the
+// Goal: a partition starts and resumes according to Kafka's auto.offset.reset, unless the
 // application seeks in the meantime.
 // Method: a scripted leader whose log has the offsets 10 to 49, and takes 5 ms for each lookup.
 import assert from "node:assert/strict";
@@ -88,7 +88,7 @@ test("a partition starts at its committed offset, with its leader epoch and meta
   assert.deepEqual([a.retryAtMs, cluster.countOf(apis.ListOffsets)], [0, 0]);
 });
 
-test("without a committed offset, a partition starts as auto.offset.reset says", async () => {
+test("without a committed offset, a partition starts according to auto.offset.reset", async () => {
   for (const [settings, expected, lookupCount] of [
     [{ autoOffsetReset: "earliest" }, [10, 10], 1],
     [{ autoOffsetReset: "latest" }, [50, 50], 1],
@@ -160,6 +160,7 @@ test("a permanent failure is reported, and suspends only the partitions without 
 test("an offset out of range is reset or moved to the nearest offset, with a warning", async () => {
   for (const [settings, offset, expected] of [
     [{ autoOffsetReset: "earliest" }, 60, 10],
+    [{ autoOffsetReset: "earliest" }, 10, 10],
     [{ autoOffsetReset: "latest" }, 5, 50],
     [{ autoOffsetReset: { agoMs: HOUR_MS } }, 5, 30],
     [{ autoOffsetReset: { agoMs: 1 } }, 5, 50],

@@ -5,9 +5,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis, codeOf, type ProtocolError } from "@naru/protocol";
 import { diagnostics, type BatchMessage } from "../diagnostics.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import { intervalsOf, TOPIC_ID } from "../scripted-broker.fixture.ts";
-import type { ProducerOptions } from "./producer-options.ts";
+import { BatchOutcomes } from "./batch-outcomes.ts";
+import { noIdentity } from "./producer-identity.ts";
+import { ProducerCounts } from "./producer-metrics.ts";
+import { producerSettings, type ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
+import { RecordAccumulator } from "./record-accumulator.ts";
 import { startLeaders, type Fault } from "./scripted-leaders.fixture.ts";
 
 /** Starts a producer that has written "a" to partition 0, one second ago. */
@@ -236,4 +241,32 @@ test("one stale leader among a response's partitions refreshes the metadata", as
   await cluster.run(send("c", 1));
   await cluster.pass(1);
   assert.deepEqual(cluster.asked, ["Produce@1", "Metadata@1"]);
+});
+
+// The simulated network copies bytes when they are written, and a real socket does not.
+test("the buffer of a batch without a response is not reused, because a socket may still read it", async () => {
+  const [brokers] = await startLeaders();
+  const cluster = brokers.client();
+  const settings = producerSettings({ enableIdempotence: false });
+  const accumulator = new RecordAccumulator({ ...settings, batch: {} });
+  const outcomes = new BatchOutcomes({
+    cluster,
+    settings,
+    accumulator,
+    identity: noIdentity,
+    errorReporter: new ErrorReporter(cluster.logger, "producer"),
+    counts: new ProducerCounts(),
+    onBufferAvailable() {},
+  });
+  const queue = accumulator.queue("t", 0);
+  const terms = { acks: 0, timeoutMs: 0, compression: "none" } as const;
+  const send = () => {
+    accumulator.batchFor(queue, terms, brokers.sim.clock);
+    return accumulator.take(queue)!;
+  };
+  const first = send();
+  outcomes.unanswered([first]);
+  const second = send();
+  outcomes.failed([second], new Error("failed"));
+  assert.equal(new Set([first, second, send()].map(({ builder }) => builder)).size, 3);
 });

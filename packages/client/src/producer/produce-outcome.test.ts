@@ -12,14 +12,14 @@ import { Producer } from "./producer.ts";
 import { startLeaders } from "./scripted-leaders.fixture.ts";
 
 /** Sends "a", then "b" and "c" in a batch that gets the error, and then "d". */
-async function afterError(error: ErrorName, options: ProducerOptions = {}) {
+async function afterError(fault: ErrorName, options: ProducerOptions = {}) {
   const [cluster, leaders] = await startLeaders();
   const producer = new Producer(cluster.client(), options);
   const send = (...values: string[]): Promise<unknown> =>
     cluster.run(producer.send(values.map((value) => ({ topic: "t", value }))));
   await send("a");
   const metadataCount = cluster.countOf(apis.Metadata);
-  leaders.errors.push(error);
+  leaders.errors.push(fault);
   const failure = await send("b", "c").then(
     () => undefined,
     ({ code }: { code: string }) => code,

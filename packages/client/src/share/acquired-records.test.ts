@@ -36,6 +36,10 @@ test("records outside the acquired ranges are skipped", () => {
   );
 });
 
+test("nothing is delivered or acknowledged without an acquired range", () => {
+  assert.equal(read([batch(0, 6)], []).summary, "");
+});
+
 test("compacted offsets are gaps, and offsets in a truncated batch are released", () => {
   const batches = [batch(2, 1), batch(1e9, 1), batch(1e9 + 1, 1).subarray(0, 30)];
   assert.equal(
@@ -65,13 +69,7 @@ test("the first unreadable batch is reported, with advice for its error", () => 
 });
 
 test("all acquired offsets are released if the response has no records", () => {
-  const acquiredRecords = [{ firstOffset: 3, lastOffset: 4, deliveryCount: 1 }];
-  const { skipped } = readAcquired(
-    { topic: "t", partition: 0 },
-    { records: null, acquiredRecords },
-    { checkCrcs: true, maxDecompressedBatchBytes: 1_000, serdes: undefined },
-  );
-  assert.deepEqual(skipped, [{ firstOffset: 3, lastOffset: 4, type: "release" }]);
+  assert.equal(read([], [[3, 4]]).summary, "release 3-4");
 });
 
 type Content = "record" | "control" | "corrupt" | "compacted";
@@ -99,7 +97,8 @@ test("in random logs, each acquired offset is delivered, a gap or released, exac
       return batchOf(content, log.length - count, count);
     });
     while (log.at(-1) === "compacted") log.pop();
-    const acquiredRecords = [];
+    const acquiredRecords: { firstOffset: number; lastOffset: number; deliveryCount: number }[] =
+      [];
     const expected: string[] = [];
     for (let offset = random.integer(6); offset < 12; offset += random.integer(3)) {
       const range = { firstOffset: offset, lastOffset: offset + random.integer(4) };

@@ -11,6 +11,7 @@ import {
   type ShareFetchResponseDraft,
   type ShareFetchResponsePartitionDataDraft as PartitionDraft,
 } from "@naru/protocol/messages/share-fetch";
+import type { Cluster } from "../cluster/cluster.ts";
 import { batch } from "../consumer/scripted-log.fixture.ts";
 import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
 import type { Topic } from "../serdes/topic.ts";
@@ -112,8 +113,28 @@ interface RigOptions extends Partial<ShareConsumerOptions> {
   readonly serdes?: Topic;
 }
 
-/** Starts a fetcher for t-0 at broker 1, on a network without latency. It asks for 3 records. */
-export async function startFetcher({ hasSink = false, serdes, ...options }: RigOptions = {}) {
+/** A fetcher, its leader, and the parts of the share consumer around it. */
+export interface FetcherRig {
+  readonly cluster: ScriptedCluster;
+  readonly client: Cluster;
+  readonly leader: ScriptedShareLeader;
+  readonly fetcher: ShareFetcher;
+  readonly buffer: ShareBuffer;
+  readonly monitor: ShareMonitor;
+  readonly sink: { changedCount: number };
+  readonly assign: (...partitions: number[]) => void;
+  /** Requests one fetch per reply, and lets one millisecond pass. */
+  readonly fetch: (...replies: Reply[]) => Promise<void>;
+  /** Acquires records of t-0, and returns their locks. */
+  readonly acquire: (firstOffset: number, count?: number) => Promise<AcquisitionLock[]>;
+}
+
+/** Starts a fetcher for t-0 at broker 1, on a network without latency. It requests 3 records. */
+export async function startFetcher({
+  hasSink = false,
+  serdes,
+  ...options
+}: RigOptions = {}): Promise<FetcherRig> {
   const cluster = await ScriptedCluster.start({ networkLatencyMsMax: 0 });
   cluster.topics.set("t", { leaders: [1, 1] });
   const leader = new ScriptedShareLeader(cluster);
@@ -140,14 +161,12 @@ export async function startFetcher({ hasSink = false, serdes, ...options }: RigO
   });
   const assign = (...partitions: number[]): void =>
     fetcher.assign(partitions.map((partition) => ({ topic: "t", topicId: TOPIC_ID, partition })));
-  /** Asks for one fetch per reply, and lets one millisecond pass. */
   const fetch = (...replies: Reply[]): Promise<void> => {
     wantedFetchCount = leader.fetches.length + replies.length;
     leader.replies.push(...replies);
     fetcher.wake();
     return cluster.pass(1);
   };
-  /** Acquires records of t-0, and returns their locks. */
   const acquire = async (firstOffset: number, count = 1): Promise<AcquisitionLock[]> => {
     await fetch({ partitions: { 0: acquired(firstOffset, count) } });
     return buffer.take(count).map(({ lock }) => lock);

@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { getEventListeners } from "node:events";
 import { test } from "node:test";
 import type { Timer } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
@@ -73,7 +72,7 @@ test("records are delivered after their asynchronous serde, and none are request
   assert.deepEqual([clock.monotonicMs(), take(1)], [20, [1]]);
 });
 
-test("a wait ends at its timeout, signal or error, and leaves no timer or listener behind", async () => {
+test("a wait ends at its timeout, signal or error, and leaves no timer or listener behind", async (t) => {
   for (const [end, expectedMs] of [
     ["timeout", 100],
     ["signal", 10],
@@ -81,6 +80,7 @@ test("a wait ends at its timeout, signal or error, and leaves no timer or listen
   ] as const) {
     const { clock, buffer } = start();
     const controller = new AbortController();
+    const removals = t.mock.method(controller.signal, "removeEventListener");
     clock.schedule(10, () => {
       if (end === "signal") controller.abort();
       if (end === "error") buffer.fail(new Error("failed"));
@@ -90,7 +90,7 @@ test("a wait ends at its timeout, signal or error, and leaves no timer or listen
     await clock.run(waited);
     await clock.runUntilIdle();
     assert.deepEqual([clock.monotonicMs(), clock.aliveCount], [expectedMs, 0], end);
-    assert.deepEqual(getEventListeners(controller.signal, "abort"), []);
+    assert.equal(removals.mock.callCount(), 1);
   }
 });
 

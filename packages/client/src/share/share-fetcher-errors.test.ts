@@ -10,10 +10,9 @@ import {
   failing,
   outcomeOf,
   startFetcher,
+  type FetcherRig,
   type Reply,
 } from "./scripted-share-leader.fixture.ts";
-
-type Rig = Awaited<ReturnType<typeof startFetcher>>;
 
 /** Errors after which the broker no longer has the partition's locks. */
 const leaderErrors = [
@@ -26,7 +25,7 @@ const leaderErrors = [
 ] as const;
 
 /** Returns the effects of an error, apart from those on locks. */
-function effectsOn({ cluster, buffer }: Rig): string[] {
+function effectsOn({ cluster, buffer }: FetcherRig): string[] {
   const effects = cluster.countOf(apis.Metadata) > 1 ? ["refreshes"] : [];
   if (cluster.warnings.some((line) => line.endsWith("Retrying."))) effects.push("warns");
   try {

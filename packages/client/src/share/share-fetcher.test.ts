@@ -172,6 +172,15 @@ test("a listener is notified after each request, and every 100 ms while locks ar
   }
 });
 
+test("a fetch notifies a listener once, and starts no lock checks if it acquires nothing", async () => {
+  const { cluster, sink, fetch, acquire } = await startFetcher({ hasSink: true });
+  await fetch({});
+  sink.changedCount = 0;
+  await cluster.pass(1_000);
+  await acquire(0);
+  assert.equal(sink.changedCount, 1);
+});
+
 test("after a full fetch, a listener's next request waits briefly for the acknowledgements", async () => {
   for (const [hasSink, count, expectedMs] of [
     [true, 3, 50],
@@ -181,7 +190,7 @@ test("after a full fetch, a listener's next request waits briefly for the acknow
     const { cluster, leader, assign, fetch } = await startFetcher({ hasSink });
     assign(0, 1);
     await fetch({});
-    await fetch({ delayMs: 40, partitions: { 0: acquired(0, count) } }, {});
+    await fetch({ delayMs: 40, partitions: { 0: acquired(0, count), 1: {} } }, {});
     await cluster.pass(60);
     assert.equal(intervalsOf(leader.arrivalsMs)[1], expectedMs);
   }
@@ -244,6 +253,7 @@ test("close sends the acknowledgements, releases the other records and ends the 
 test("close resolves at once without a session", async () => {
   const { cluster, leader, fetcher } = await startFetcher();
   await cluster.run(fetcher.close());
+  fetcher.destroy();
   assert.deepEqual(leader.requests, []);
 });
 

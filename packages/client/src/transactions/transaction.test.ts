@@ -1,7 +1,6 @@
 // Goal: a transaction ends exactly once, and only after its sends and offsets have completed.
 // Method: a scripted coordinator on a network without latency, in virtual time.
 import assert from "node:assert/strict";
-import { getEventListeners } from "node:events";
 import { test } from "node:test";
 import { apis, type ErrorName, type ProtocolError } from "@naru/protocol";
 import type { ProducerOptions } from "../producer/producer-options.ts";
@@ -124,7 +123,7 @@ test("an aborted signal prevents a commit, and a later abort only ends the wait"
   assert.deepEqual([coordinator.heard, cluster.warnings], [["EndTxn 5 commit 7/0"], []]);
 });
 
-test("a signal ends the wait of beginTransaction, and is not retained afterwards", async () => {
+test("a signal ends the wait of beginTransaction, and is not retained afterwards", async (t) => {
   const { cluster, coordinator, producer } = await startProducer();
   const reason = new Error("cancelled");
   const controller = new AbortController();
@@ -136,8 +135,9 @@ test("a signal ends the wait of beginTransaction, and is not retained afterwards
   );
   assert.equal(cluster.nowMs, 10);
   const { signal } = new AbortController();
+  const removals = t.mock.method(signal, "removeEventListener");
   await cluster.run(producer.beginTransaction({ signal }));
-  assert.deepEqual(getEventListeners(signal, "abort"), []);
+  assert.equal(removals.mock.callCount(), 1);
   assert.equal(coordinator.heard.length, 2);
 });
 
