@@ -29,6 +29,27 @@ test("a restore completes if the changelog ends in an aborted transaction or its
     assert.equal(await (await stage.start(builder, options)).store(counts).get("a"), null);
   }));
 
+test("with exactly-once, a count survives a crash after a commit during a backlog", () =>
+  Stage.run(1, async (stage) => {
+    await stage.kafka.admin().createTopic({ name: "other", numPartitions: 1 });
+    const builder = new StreamsBuilder();
+    const counts = builder
+      .stream([input, topic("other", text)])
+      .groupByKey()
+      .count({ store: "counts" });
+    await stage.send([["k", "queued", 9]], "other");
+    await stage.send([1, 2, 3].map((timestamp) => ["k", "processed", timestamp]));
+    // The newest record waits for the empty input, so the task never becomes idle and flushes.
+    await stage.start(builder, { ...exactlyOnce, maxTaskIdleMs: 60_000 });
+    await stage.sim.clock.after(2_000);
+    const committed = await stage.kafka.admin().listConsumerGroupOffsets("app");
+    assert.equal(committed.find((each) => each.topic === input.name)?.offset, 3);
+    stage.kill();
+    const restarted = await stage.start(builder, exactlyOnce);
+    await stage.sim.clock.after(2_000);
+    assert.equal(await restarted.store(counts).get("k"), 4);
+  }));
+
 test("state is kept and consumption continues when retention has deleted the committed offset", () =>
   Stage.run(1, async (stage) => {
     const first = await stage.start(counting().builder);

@@ -1,0 +1,198 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { OffsetToCommit } from "@naru/client";
+import type { StreamsBuilder, StreamsOptions } from "../index.ts";
+import { Committer } from "./committer.ts";
+import { CHECKPOINT_INTERVAL_MS, PENDING_BYTES_MAX } from "./instance-parts.ts";
+import type { LocalTasks } from "./local-tasks.ts";
+import type { RecordCollector } from "./record-collector.ts";
+import { a, b, ScriptedTasks } from "./scripted-tasks.fixture.ts";
+
+/** The size of a row whose key has one character, without its value. */
+const ROW_BYTES = 65;
+const NO_CACHE = { statestoreCacheMaxBytes: 0 };
+const REGULAR = { isLast: false };
+const LAST = { isLast: true };
+
+/** Two tasks with one store each. The task of the store "y" reads a repartition topic. */
+function define(builder: StreamsBuilder): void {
+  builder.table(a, { store: "x" });
+  builder.stream(b).repartition({ name: "r" }).toTable({ store: "y" });
+}
+const repartition = "app-r-repartition";
+
+function run(
+  options: Partial<StreamsOptions>,
+  program: (committer: Committer, script: ScriptedTasks) => Promise<void>,
+): Promise<void> {
+  const settings = { commitIntervalMs: 500, ...options };
+  return ScriptedTasks.run({ define, options: settings }, async (script) => {
+    const collector = {
+      drain: async () => void script.events.push("drain"),
+      async commit(offsets: readonly OffsetToCommit[]) {
+        script.events.push(`commit ${offsets.map((it) => `${it.topic}@${it.offset}`).join(" ")}`);
+      },
+    };
+    for (const task of script.tasks) task.committed(task.offsets());
+    const local = { running: script.tasks } as LocalTasks;
+    await program(
+      new Committer(script.parts, local, collector as unknown as RecordCollector),
+      script,
+    );
+  });
+}
+
+function checkpointCount(script: ScriptedTasks): number {
+  return script.takeEvents().filter((event) => event.startsWith("checkpoint")).length;
+}
+
+test("a commit flushes the caches, then commits the changed tasks, then writes checkpoints", () =>
+  run({}, async (committer, script) => {
+    await script.process("a", ["1", "2", "1"]);
+    await script.process(repartition, ["3"]);
+    await committer.commit(LAST);
+    assert.deepEqual(script.takeEvents(), [
+      "send app-x-changelog 2",
+      "send app-x-changelog 1",
+      "send app-y-changelog 3",
+      `commit a@13 ${repartition}@11`,
+      "checkpoint x at app-x-changelog@0",
+      "checkpoint y at app-y-changelog@0",
+    ]);
+    await committer.commit(LAST);
+    assert.deepEqual([script.takeEvents(), script.parts.host.metrics["commit-total"]], [[], 1]);
+  }));
+
+test("a commit is due commitIntervalMs after the last one, or at once on request", () =>
+  run({}, async (committer, script) => {
+    const dueInMs = (): number => committer.dueInMs(script.tasks);
+    assert.equal(dueInMs(), Infinity);
+    await script.clock.after(200);
+    await script.process("b", ["1"]);
+    assert.equal(dueInMs(), 300);
+    await committer.commit(REGULAR);
+    assert.equal(dueInMs(), Infinity);
+    await script.process("b", ["2"]);
+    assert.equal(dueInMs(), 500);
+    committer.expireInterval();
+    assert.ok(dueInMs() <= 0);
+    await committer.commit(REGULAR);
+    script.tasks[0]!.task.requestCommit();
+    assert.equal(dueInMs(), 0);
+  }));
+
+test("committed rows are checkpointed once per interval, even without further input", () =>
+  run({}, async (committer, script) => {
+    for (const key of ["1", "2"]) {
+      await script.process("a", [key]);
+      await script.clock.after(CHECKPOINT_INTERVAL_MS - 1);
+      await committer.commit(REGULAR);
+      assert.deepEqual([checkpointCount(script), committer.dueInMs(script.tasks)], [0, 1]);
+      await script.clock.after(1);
+      await committer.commit(REGULAR);
+      assert.deepEqual([checkpointCount(script), committer.dueInMs(script.tasks)], [1, Infinity]);
+    }
+  }));
+
+test("after a slow checkpoint, the next one waits ten times as long as it took", () =>
+  run({}, async (committer, script) => {
+    script.checkpointMs = 700;
+    for (const commit of [LAST, REGULAR]) {
+      await script.process("a", ["1"]);
+      await committer.commit(commit);
+    }
+    assert.equal(committer.dueInMs(script.tasks), 7_000);
+  }));
+
+test("pending rows of all stores above the limit force a commit and a checkpoint", () =>
+  run(NO_CACHE, async (committer, script) => {
+    const half = "v".repeat(PENDING_BYTES_MAX / 2 - ROW_BYTES);
+    await script.process("a", ["1"], half);
+    for (const [value, expected] of [
+      [half, [500, 0]],
+      [`${half}v`, [0, 2]],
+    ] as const) {
+      await script.process(repartition, ["1"], value);
+      const dueInMs = committer.dueInMs(script.tasks);
+      await committer.commit(REGULAR);
+      assert.deepEqual([dueInMs, checkpointCount(script)], expected);
+    }
+  }));
+
+test("a cache is flushed when its own task has no backlog", () =>
+  run({}, async (committer, script) => {
+    script.consumer.lags.set("b", 1);
+    for (const [lag, expected] of [
+      [1, []],
+      [0, ["send app-x-changelog 1"]],
+      [0, ["send app-x-changelog 1"]],
+    ] as const) {
+      script.consumer.lags.set("a", lag);
+      await script.process("a", ["1"]);
+      await committer.maintainCaches(script.tasks);
+      assert.deepEqual(script.takeEvents(), expected);
+    }
+  }));
+
+test("behind a repartition topic, a cache is flushed once a second while another task is busy", () =>
+  run({}, async (committer, script) => {
+    await committer.commit(REGULAR);
+    for (const [afterMs, upstreamLag, isFlushed] of [
+      [0, 1, true],
+      [999, 1, false],
+      [1, 1, true],
+      [1, 1, false],
+      [1, 0, true],
+    ] as const) {
+      await script.clock.after(afterMs);
+      script.consumer.lags.set("b", upstreamLag);
+      await script.process(repartition, ["1"]);
+      await committer.maintainCaches(script.tasks);
+      assert.deepEqual(script.takeEvents(), isFlushed ? ["send app-y-changelog 1"] : []);
+    }
+  }));
+
+test("when the caches exceed their limit, the largest one is flushed", async () => {
+  for (const [larger, smaller, store] of [
+    ["a", repartition, "x"],
+    [repartition, "a", "y"],
+  ] as const) {
+    await run({ statestoreCacheMaxBytes: 2 * ROW_BYTES + 3 }, async (committer, script) => {
+      script.consumer.lags.set("a", 1).set(repartition, 1);
+      await script.process(smaller, ["1"], "v");
+      for (const [value, expected] of [
+        ["vv", []],
+        ["vvv", [`send app-${store}-changelog 1`]],
+      ] as const) {
+        await script.process(larger, ["1"], value);
+        await committer.maintainCaches(script.tasks);
+        assert.deepEqual(script.takeEvents(), expected);
+      }
+    });
+  }
+});
+
+test("clean entries are evicted before dirty ones, a quarter of the store's cache at a time", () =>
+  run({ statestoreCacheMaxBytes: 700 }, async (committer, script) => {
+    const value = "v".repeat(100 - ROW_BYTES);
+    await script.process("a", ["1", "2", "3", "4", "5", "6"], value);
+    await committer.commit(LAST);
+    script.takeEvents();
+    script.consumer.lags.set("a", 1);
+    await script.process("a", ["7", "8"], value);
+    await committer.maintainCaches(script.tasks);
+    const { logged, dirtyBytes } = script.tasks[0]!.task.store("x");
+    assert.deepEqual([logged.cleanBytes, dirtyBytes, script.takeEvents()], [400, 200, []]);
+  }));
+
+test("a flush hands its records to the producer after each time slice", async () => {
+  for (const lag of [0, 1]) {
+    await run({ statestoreCacheMaxBytes: 1 }, async (committer, script) => {
+      script.consumer.lags.set("a", lag);
+      await script.process("a", ["1"]);
+      while (!script.parts.timeSlicer.isSpent());
+      await committer.maintainCaches(script.tasks);
+      assert.ok(script.takeEvents().includes("drain"));
+    });
+  }
+});
