@@ -1,42 +1,17 @@
 // Goal: a store behaves like a sorted map across its cache, pending writes and storage.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { serdes } from "@naru/client";
 import fc from "fast-check";
 import { sqliteOpener } from "../node/sqlite-storage.ts";
 import { NO_HEADERS } from "../stream-record.ts";
 import { SegmentedStore } from "./segmented-store.ts";
 import { SortedMap } from "./sorted-map.ts";
-import { MemoryStorage, type Storage } from "./storage.ts";
-import type { StoreShape } from "./store-spec.ts";
-import { Store, type StoreOptions } from "./store.ts";
-import { TaskMarks } from "./task-marks.ts";
+import { MemoryStorage } from "./storage.ts";
+import { storeOptions } from "./store-options.fixture.ts";
+import { Store } from "./store.ts";
 
 const cause = { timestamp: 0, headers: NO_HEADERS, origin: undefined };
 const checkpoint = { topicId: "", offsets: {} };
-
-function optionsOf(storage: Storage, shape: StoreShape): StoreOptions {
-  const spec = {
-    name: "s",
-    shape,
-    key: serdes.string,
-    value: serdes.string,
-    type: undefined,
-    caching: true,
-    logging: {},
-  };
-  return {
-    spec,
-    storage,
-    isInMemory: false,
-    topic: "t",
-    partition: 0,
-    send: undefined,
-    marks: new TaskMarks(),
-    cacheMaxBytes: 1,
-    wrapSerde: (serde) => serde,
-  };
-}
 
 for (const [name, open] of Object.entries({
   memory: () => new MemoryStorage(),
@@ -48,7 +23,7 @@ for (const [name, open] of Object.entries({
     const property = fc.property(
       fc.array(fc.tuple(action, text, fc.option(text)), { minLength: 60 }),
       (steps) => {
-        const options = optionsOf(open(), { kind: "keyValue" });
+        const options = storeOptions(open(), { kind: "keyValue" });
         let [store, rows, committed] = [
           new Store(options),
           new Map<string, string | null>(),
@@ -79,7 +54,7 @@ for (const [name, open] of Object.entries({
   });
 
   test(`windows in ${name} are fetched across segments, and deleted after their retention`, () => {
-    const options = optionsOf(open(), {
+    const options = storeOptions(open(), {
       kind: "window",
       sizeMs: 1,
       retentionMs: 60_000,

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bufferOf, int32, int64, sized } from "../bytes/bytes.ts";
 import { TaskMarks } from "./task-marks.ts";
 
 function committed(markCount: number) {
@@ -20,4 +21,36 @@ test("metadata stays within Kafka's limit, and foreign metadata is ignored", () 
   for (const metadata of [null, "set by hand", committed(1).metadata!.slice(0, 20)]) {
     assert.equal(new TaskMarks([{ ...committed(1), metadata }]).partitionTimes.get("t"), -1);
   }
+});
+
+test("the first 150 marks are committed, and a mark that was not committed starts at -1", () => {
+  const marks = new TaskMarks([committed(151)]);
+  assert.deepEqual([marks.has("mark 149"), marks.has("mark 150")], [true, false]);
+  assert.deepEqual([marks.get("mark 149").value, marks.get("mark 150").value], [500, -1]);
+});
+
+test("a commit after a restore has the same metadata, with each partition's own time", () => {
+  const offsets = [
+    { topic: "a", partition: 0, offset: 7, partitionTime: 70 },
+    { topic: "b", partition: 0, offset: 9, partitionTime: 90 },
+  ];
+  const marks = new TaskMarks();
+  marks.get("mark").value = 5;
+  const restored = new TaskMarks(marks.annotate(offsets));
+  assert.deepEqual(restored.annotate(offsets), marks.annotate(offsets));
+  assert.deepEqual(Object.fromEntries(restored.partitionTimes), { a: 70, b: 90 });
+});
+
+test("metadata has the format of Java's TopicPartitionMetadata", () => {
+  const base64 = (bytes: string): string => bufferOf(bytes).toString("base64");
+  const timeOf = (bytes: string) =>
+    new TaskMarks([{ ...committed(0), metadata: base64(bytes) }]).partitionTimes.get("t");
+  assert.equal(
+    committed(0).metadata,
+    base64(`\x02${int64(510)}${int32(1)}${sized("naru")}${int64(7)}`),
+  );
+  assert.deepEqual(
+    ["\x01", "\x02", "\x03"].map((version) => timeOf(version + int64(42))),
+    [42, 42, -1],
+  );
 });
