@@ -14,17 +14,26 @@ export const sources = {
 };
 
 /**
- * The test topology: a join, a count after a repartition, windows with late records, and a grouped
- * table.
+ * The test topology: a join, a count of two topics, a count after a repartition, windows with late
+ * records, and a grouped table.
  */
 export const shop = new StreamsBuilder();
 const orders = shop.stream(sources.orders);
+const payments = shop.stream(sources.payments);
 orders
-  .join(shop.stream(sources.payments), (item, paid) => `${item} ${paid}`, {
+  .join(payments, (item, paid) => `${item} ${paid}`, {
     withinMs: 600_000,
     graceMs: 0,
   })
   .selectKey((id) => `joined ${id}`)
+  .to(results);
+// While this task waits for one of its topics, it has a backlog. Only a commit flushes its cache.
+orders
+  .merge(payments)
+  .groupByKey()
+  .count()
+  .toStream((id) => `count events-${id}`)
+  .mapValues(String)
   .to(results);
 export const counts = orders.groupBy((_id, item) => item).count({ store: "counts" });
 counts

@@ -26,3 +26,15 @@ test("an injected bug is detected: state is checkpointed before its transaction 
   }
   assert.notDeepEqual(wrong, []);
 });
+
+test("an injected bug is detected: a task with a backlog commits without flushing its cache", async (context) => {
+  context.mock.getter(RunningTask.prototype, "hasDirtyCache", function (this: RunningTask) {
+    return !this.hasBacklog && this.task.stores.some(({ dirtyBytes }) => dirtyBytes > 0);
+  });
+  const findings: string[] = [];
+  for (let seed = 1; seed <= 30 && findings.length === 0; seed += 1) {
+    context.diagnostic(`seed ${seed}`);
+    findings.push(...(await simulateStreams({ seed })).findings);
+  }
+  assert.match(findings.join(), /result count events/);
+});

@@ -26,6 +26,11 @@ interface FaultContext {
 const MOMENT_COUNT = 24;
 const FAULT_COUNT = 5;
 const SESSION_MS = 6_000;
+/**
+ * Processing takes no virtual time, so a task has a backlog during a commit only if it is waiting
+ * for an empty partition. This wait is longer than most gaps between input records.
+ */
+const TASK_IDLE_MS = 4_000;
 const SETTLE_MS_MAX = 120_000;
 
 const faults: Readonly<Record<string, (context: FaultContext) => Promise<void> | void>> = {
@@ -79,19 +84,8 @@ export async function simulateStreams({
   const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("streams");
   const pick = <Item>(items: readonly Item[]): Item => items[random.integer(items.length)]!;
-  const isExactlyOnce = seed % 3 !== 0;
-  const options: StreamsOptions = {
-    applicationId: "shop",
-    processingGuarantee: isExactlyOnce ? "exactly_once_v2" : "at_least_once",
-    topologyOptimization: pick(["none", "naru"]),
-    commitIntervalMs: pick([300, 2_000]),
-    statestoreCacheMaxBytes: pick([0, 300, 1_000_000]),
-    repartitionPurgeIntervalMs: 5_000,
-    replicationFactor: 3,
-    stateDir: "/state",
-    consumer: { sessionTimeoutMs: SESSION_MS, heartbeatIntervalMs: 1_000 },
-    producer: { requestTimeoutMs: 4_000 },
-  };
+  const options = optionsOf(seed, pick);
+  const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";
   const machines = ["m1", "m2", "m3"].map((name) => new ShopMachine(name, cluster, options));
   await cluster
     .run(async () => {
@@ -135,6 +129,22 @@ export async function simulateStreams({
     })
     .catch((error: Error) => cluster.failures.push(String(error.stack)));
   return { findings: cluster.failures, simulatedMs: clock.monotonicMs() };
+}
+
+function optionsOf(seed: number, pick: <Item>(items: readonly Item[]) => Item): StreamsOptions {
+  return {
+    applicationId: "shop",
+    processingGuarantee: seed % 3 === 0 ? "at_least_once" : "exactly_once_v2",
+    topologyOptimization: pick(["none", "naru"]),
+    commitIntervalMs: pick([300, 2_000]),
+    statestoreCacheMaxBytes: pick([0, 300, 1_000_000]),
+    maxTaskIdleMs: seed % 4 === 0 ? 0 : TASK_IDLE_MS,
+    repartitionPurgeIntervalMs: 5_000,
+    replicationFactor: 3,
+    stateDir: "/state",
+    consumer: { sessionTimeoutMs: SESSION_MS, heartbeatIntervalMs: 1_000 },
+    producer: { requestTimeoutMs: 4_000 },
+  };
 }
 
 async function write(kafka: Kafka, random: Random): Promise<ShopRecord[]> {
