@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { delayBefore, delaysOf, randomized } from "./backoff.ts";
+import { delayBefore, delaysOf, isRandomized, randomized } from "./backoff.ts";
 
 test("delays grow exponentially up to maxDelay", () => {
   const backoff = { delay: 100, multiplier: 2, maxDelay: 500 };
@@ -22,4 +22,26 @@ test("random and jitter spread delays over their whole range", () => {
   assert.deepEqual(range({}), [1_000, 1_000]);
   assert.deepEqual(range({ random: true }), [500, 1_000]);
   assert.deepEqual(range({ jitter: 200 }), [800, 1_200]);
+});
+
+test("the delay is a fixed second by default, and a maxDelay of 0 means no limit", () => {
+  for (const [backoff, delays] of [
+    [{}, [1_000, 1_000, 1_000]],
+    [{ delay: 10, multiplier: 0.5 }, [10, 10, 10]],
+    [{ delay: 10, multiplier: 3, maxDelay: 0 }, [10, 30, 90]],
+    [{ delay: 10, maxDelay: 4 }, [4, 4, 4]],
+  ] as const) {
+    assert.deepEqual(delaysOf(backoff, 3), delays);
+    assert.deepEqual(
+      [2, 3, 4].map((attempt) => delayBefore(attempt, backoff)),
+      delays,
+    );
+  }
+});
+
+test("jitter never makes a delay negative, and counts as randomization", () => {
+  const { random } = simulatedRuntime({ seed: 1 });
+  const waits = Array.from({ length: 20 }, () => randomized(1, { jitter: 500 }, random));
+  assert.equal(Math.min(...waits), 0);
+  assert.deepEqual([{}, { random: true }, { jitter: 1 }].map(isRandomized), [false, true, true]);
 });

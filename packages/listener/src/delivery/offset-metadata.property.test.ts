@@ -80,3 +80,48 @@ test("foreign metadata is ignored, and malformed metadata decodes to valid range
     }),
   );
 });
+
+function metadataOf(kind: string, ...bytes: number[]): string {
+  return kind + Buffer.from(bytes).toString("base64url");
+}
+
+test("the shorter format is written, and both formats are stable", () => {
+  const examples: [lengths: [number, number][], metadata: string][] = [
+    [[], ""],
+    [[[1, 1]], metadataOf("naru1b", 0b110)],
+    [[[7, 0]], metadataOf("naru1b", 0b1000_0000)],
+    [[[8, 0]], metadataOf("naru1r", 8, 1)],
+    [[[127, 127]], metadataOf("naru1r", 127, 0x80, 1)],
+    [[[300, 0]], metadataOf("naru1r", 0xac, 2, 1)],
+  ];
+  for (const [lengths, metadata] of examples) {
+    const done = rangesFrom(1_000, lengths);
+    assert.equal(encodeOffsetMetadata(1_000, done), metadata);
+    assert.deepEqual(decodeOffsetMetadata(1_000, metadata), done);
+  }
+});
+
+test("each format uses the whole 4,096 characters before it omits a range", () => {
+  const keptCount = (lengths: [number, number][]): number => {
+    const metadata = encodeOffsetMetadata(0, rangesFrom(0, lengths));
+    assert.ok(metadata.length <= 4_096);
+    return decodeOffsetMetadata(0, metadata).length;
+  };
+  const repeated = (count: number, gap: number) =>
+    Array.from({ length: count }, (): [number, number] => [gap, 0]);
+  // 4,090 characters hold 3,067 bytes, which are 24,536 bits or 1,533 ranges of two bytes.
+  assert.deepEqual([METADATA_SPAN_MIN, METADATA_RANGES_MIN], [24_536, 306]);
+  assert.equal(keptCount([[1, 0], ...repeated(12_267, 0)]), 12_268);
+  assert.equal(keptCount([[2, 0], ...repeated(12_267, 0)]), 6_134);
+  assert.equal(keptCount([[128, 0], ...repeated(1_532, 100)]), 1_533);
+  assert.equal(keptCount([[128, 128], ...repeated(1_532, 100)]), 766);
+});
+
+test("an empty, incomplete or oversized run is ignored, as is a later version", () => {
+  const decoded = (...given: Parameters<typeof metadataOf>) =>
+    decodeOffsetMetadata(0, metadataOf(...given));
+  assert.deepEqual(decoded("naru1r", 1, 0, 2, 1, 5), [{ from: 3, to: 4 }]);
+  assert.deepEqual(decoded("naru1r", 1, ...Array<number>(8).fill(0xff), 1), []);
+  assert.deepEqual(decoded("naru2r", 1, 1), []);
+  assert.deepEqual(decodeOffsetMetadata(0, undefined), []);
+});

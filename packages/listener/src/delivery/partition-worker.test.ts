@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Delivery } from "./delivery.ts";
-import { decodeOffsetMetadata } from "./offset-metadata.ts";
-import { PartitionWorker } from "./partition-worker.ts";
-import { deliveriesOf } from "./example-deliveries.fixture.ts";
+import { singlesOf, type Delivery } from "./delivery.ts";
+import { decodeOffsetMetadata, METADATA_SPAN_MIN, type OffsetRange } from "./offset-metadata.ts";
+import { DELIVERY_BYTES, PartitionWorker, type Ordering } from "./partition-worker.ts";
+import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";
 
 for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {
   test(`a partition starts no new records when its offset metadata is full, with offsets ${what}`, () => {
@@ -50,4 +50,144 @@ test("a batch's bytes stay counted until its last record is done", () => {
   assert.equal(worker.bytes, bytes);
   worker.finish(two);
   assert.equal(worker.bytes, 0);
+});
+
+function workerAt(offset: number, ordering: Ordering, done: OffsetRange[] = []): PartitionWorker {
+  const worker = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
+  worker.begin({ offset, done });
+  return worker;
+}
+
+function withKeys(...keys: (string | null)[]): Delivery[] {
+  return deliveriesOf(keys.map((key, offset) => ({ offset, key })));
+}
+
+/** Adds one consumer batch as a batch listener does, and returns its parts. */
+function addBatch(worker: PartitionWorker, offsets: readonly number[]): Delivery[] {
+  const [first] = deliveriesOf(offsets.map((offset) => ({ offset, key: null })));
+  const parts = worker.batchDeliveries(first!.batch);
+  worker.add(parts);
+  return parts;
+}
+
+function takeOffsets(worker: PartitionWorker): number[] {
+  const offsets: number[] = [];
+  while (worker.hasReady) offsets.push(worker.take()!.record.offset);
+  return offsets;
+}
+
+test("records start concurrently unless the ordering puts them into one lane", () => {
+  const expected = { partition: [0], key: [0, 2, 3, 4, 5], none: [0, 1, 2, 3, 4, 5, 6] };
+  for (const ordering of ["partition", "key", "none"] as const) {
+    const worker = workerAt(0, ordering);
+    worker.add(withKeys("a", "a", "b", null, null, "", ""));
+    assert.deepEqual(takeOffsets(worker), expected[ordering]);
+    assert.deepEqual([worker.inProgress, worker.isDone], [expected[ordering].length, false]);
+  }
+});
+
+test("a partition begins at its start offset, and accepts records only in order", () => {
+  const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
+  assert.deepEqual([worker.hasBegun, worker.isQueued, worker.isClosed], [false, false, false]);
+  worker.begin({ offset: 0, done: [] });
+  assert.equal(worker.hasBegun, true);
+  worker.add(withKeys("a", "b"));
+  assert.equal(worker.position, 2);
+  assert.throws(() => worker.add(deliveriesOf([{ offset: 1, key: null }])), /arrive in order/);
+});
+
+test("a batch's bytes are its keys, values and overhead, or the sizes that its records report", () => {
+  const worker = workerAt(0, "none", [{ from: 2, to: 3 }]);
+  const deliveries = withKeys("key", "key");
+  Object.assign(deliveries[0]!.record, { serializedValueSize: 10 });
+  Object.assign(deliveries[1]!.record, { sizeBytes: 100 });
+  worker.add(deliveries);
+  worker.add(deliveriesOf([{ offset: 2, key: "processed before" }]));
+  assert.equal(worker.bytes, 113 + 2 * DELIVERY_BYTES);
+});
+
+test("progress has the leader epoch of the preceding record, unless its offset is further on", () => {
+  const worker = workerAt(6, "none");
+  const progress = (position?: number) => Object.values(worker.progress(position));
+  assert.deepEqual(progress(), [6, -1, ""]);
+  worker.add(deliveriesOf([6, 7].map((offset) => ({ offset, key: null }))));
+  assert.deepEqual(progress(20), [6, -1, ""]);
+  worker.finish(worker.take()!);
+  assert.deepEqual(progress(20), [7, epochAt(6), ""]);
+  worker.finish(worker.take()!);
+  assert.deepEqual(progress(3), [8, epochAt(7), ""]);
+  assert.deepEqual(progress(9), [9, -1, ""]);
+});
+
+test("the previous member's ranges are committed again until the position passes them", () => {
+  const done = [
+    { from: 1, to: 4 },
+    { from: 100, to: 200 },
+  ];
+  const worker = workerAt(0, "none", done);
+  const doneAt = (position?: number): OffsetRange[] => {
+    const { offset, metadata } = worker.progress(position);
+    return decodeOffsetMetadata(offset, metadata);
+  };
+  assert.deepEqual(doneAt(150), [{ from: 150, to: 200 }]);
+  assert.equal(worker.progress(200).metadata, "");
+  worker.add(withKeys("a", "b"));
+  assert.deepEqual(doneAt(), done);
+});
+
+test("a batch is split around processed records, and where a bitmap could not describe it", () => {
+  const worker = workerAt(0, "partition", [{ from: 2, to: 4 }]);
+  const parts = addBatch(worker, [0, 1, 2, 3, 4, 3 + METADATA_SPAN_MIN, 4 + METADATA_SPAN_MIN]);
+  assert.deepEqual(
+    parts.map(({ record, nextOffset }) => [record.offset, nextOffset]),
+    [
+      [0, 2],
+      [2, 4],
+      [4, 4 + METADATA_SPAN_MIN],
+      [4 + METADATA_SPAN_MIN, 5 + METADATA_SPAN_MIN],
+    ],
+  );
+  assert.deepEqual([...worker.open()], parts.toSpliced(1, 1));
+});
+
+test("the failed records of a batch run one at a time, before the next batch", () => {
+  const worker = workerAt(0, "partition");
+  addBatch(worker, [0, 1, 2]);
+  addBatch(worker, [3, 4]);
+  const batch = worker.take()!;
+  const left = singlesOf(batch).toSpliced(1, 1);
+  worker.split(batch, left);
+  assert.deepEqual([left[0]!.isInProgress, worker.inProgress], [true, 1]);
+  for (const [index, next] of [2, 3].entries()) {
+    assert.equal(worker.hasReady, false);
+    worker.finish(left[index]!);
+    assert.deepEqual(takeOffsets(worker), [next]);
+  }
+});
+
+test("a paused partition starts no record", () => {
+  const worker = workerAt(0, "none");
+  worker.add(withKeys("a"));
+  worker.isPaused = true;
+  assert.equal(worker.take(), undefined);
+  worker.isPaused = false;
+  assert.deepEqual(takeOffsets(worker), [0]);
+});
+
+test("close cancels retries, starts no record, and resolves when none is in progress", async () => {
+  const worker = workerAt(0, "none");
+  worker.add(withKeys("a", "b", "c", "d"));
+  const [parked, finished, hanging] = [worker.take()!, worker.take()!, worker.take()!];
+  const events: string[] = [];
+  worker.park(parked);
+  parked.retryTimer = { cancel: () => void events.push("cancelled") };
+  void worker.close().then(() => events.push("closed"));
+  worker.finish(finished);
+  await Promise.resolve();
+  assert.deepEqual([events, worker.isClosed, worker.hasReady], [["cancelled"], true, false]);
+  assert.deepEqual(worker.abandon(), [hanging]);
+  await Promise.resolve();
+  assert.deepEqual([events, hanging.isAbandoned], [["cancelled", "closed"], true]);
+  assert.deepEqual([worker.abandon(), worker.progress().offset], [[], 0]);
+  assert.equal(await Promise.race([worker.close(), Promise.resolve("waits")]), undefined);
 });

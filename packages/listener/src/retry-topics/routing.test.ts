@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Hold, Reject } from "../hold-and-reject.ts";
+import { Hold, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 import { route } from "./routing.ts";
 import { topicChain } from "./topic-chain.ts";
@@ -30,6 +30,22 @@ test("a failing record moves through the retry topics until its attempts are exh
   assert.equal(routeAfter(error, options, { attempt: 4, from: 1 }), "-dlt");
 });
 
+test("the next topic follows the record's topic, and its attempt only if that topic is obsolete", () => {
+  const options = { attempts: 4, backoff: { delay: 10, multiplier: 2 } };
+  assert.equal(routeAfter(error, options, { attempt: 1, from: 0 }), "-retry-20");
+  assert.equal(routeAfter(error, options, { attempt: 3 }), "-retry-10");
+  assert.equal(routeAfter(error, options, { attempt: 2, from: 2 }), "-dlt", "the chain has ended");
+  const capped = { attempts: 9, backoff: { delay: 10, multiplier: 2, maxDelay: 40 } };
+  const from = { suffix: "-retry-5", delayMs: 5, isReused: false };
+  assert.deepEqual(
+    [1, 2, 3, 8].map(
+      (attempt) =>
+        route(topicChain(capped), capped, { from, attempt, thrown: error, ageMs: 0 }).topic?.suffix,
+    ),
+    ["-retry-10", "-retry-20", "-retry-40", "-retry-40"],
+  );
+});
+
 test("rejected and timed-out records are dead-lettered immediately, and held records are retried", () => {
   assert.equal(routeAfter(new Reject("no such order")), "-dlt");
   assert.equal(routeAfter(new Hold("not paid yet")), "-retry");
@@ -50,6 +66,7 @@ test("include and exclude match errors by class or name, and by cause with trave
     [{ include: [RangeError] }, error, "-dlt"],
     [{ includeNames: ["UnpaidOrder"] }, error, "-dlt"],
     [{ include: [RangeError], traversingCauses: true }, wrapped, "-retry"],
+    [{ include: [RangeError] }, new SerdeUnavailableError(), "-retry"],
     [{ exclude: [RangeError] }, "no error at all", "-retry"],
   ];
   for (const [options, thrown, suffix] of suffixOf) {
@@ -64,5 +81,7 @@ test("errors can be routed to their own dead-letter topic, and NO_DLT has no dea
   };
   assert.equal(routeAfter(unpaid, options), "-unpaid-dlt");
   assert.equal(routeAfter(error, options), "-dlt");
+  assert.equal(routeAfter(wrapped, options), "-dlt");
+  assert.equal(routeAfter(wrapped, { ...options, traversingCauses: true }), "-unpaid-dlt");
   assert.equal(routeAfter(error, { attempts: 1, dltStrategy: "NO_DLT" }), undefined);
 });

@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Hold, isReject, Reject, SerdeUnavailableError } from "../hold-and-reject.ts";
+import { singlesOf } from "./delivery.ts";
+import { allFailed, combinedOutcome, failuresOf } from "./failed-records.ts";
+import { deliveryOf, recordOf } from "./listener-scene.fixture.ts";
+
+const batchOf = (...offsets: number[]) =>
+  deliveryOf(...offsets.map((offset) => recordOf({ offset })));
+
+test("an error of a whole batch fails each record with a retriable copy of the error", async () => {
+  const rejection = new Reject("one of them is bad");
+  const failed = await failuresOf(() => Promise.reject(rejection), batchOf(1, 2));
+  assert.deepEqual(
+    failed.map(({ delivery }) => delivery.record.offset),
+    [1, 2],
+  );
+  const thrown = failed[1]!.thrown as Error;
+  assert.deepEqual(
+    [isReject(thrown), thrown.name, thrown.message, thrown.stack, thrown.cause],
+    [false, "Reject", rejection.message, rejection.stack, rejection],
+  );
+});
+
+test("a hold, a serde outage and the error of a single record are passed on unchanged", () => {
+  for (const [delivery, thrown] of [
+    [batchOf(1, 2), new Hold()],
+    [batchOf(1, 2), new SerdeUnavailableError()],
+    [batchOf(1), new Reject()],
+  ] as const)
+    assert.equal(allFailed(delivery, thrown)[0]!.thrown, thrown);
+});
+
+test("a batch continues with its unfinished records, under the verdict on the first of them", () => {
+  const batch = batchOf(1, 2, 3);
+  const singles = singlesOf(batch);
+  const judged = (["done", "stop", { retryAtMs: 5 }] as const).map((verdict, index) => ({
+    delivery: singles[index]!,
+    verdict,
+  }));
+  assert.deepEqual(combinedOutcome(batch, judged), { left: singles.slice(1), verdict: "stop" });
+  assert.equal(combinedOutcome(batch, judged.slice(0, 1)), "done");
+  assert.deepEqual(combinedOutcome(singles[2]!, judged.slice(2)), { retryAtMs: 5 });
+});

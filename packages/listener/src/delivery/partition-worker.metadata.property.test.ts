@@ -1,0 +1,113 @@
+// Goal: a partition starts a record exactly as long as its offset metadata is certain to fit.
+// Method: add records too far away for a bitmap, and count how many of them can start.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import fc from "fast-check";
+import { singlesOf, type Delivery } from "./delivery.ts";
+import { deliveriesOf } from "./example-deliveries.fixture.ts";
+import {
+  decodeOffsetMetadata,
+  METADATA_RANGES_MIN,
+  METADATA_SPAN_MIN,
+  type OffsetRange,
+} from "./offset-metadata.ts";
+import { PartitionWorker } from "./partition-worker.ts";
+
+const CAPACITY = METADATA_RANGES_MIN - 1;
+const FAR = 1_000_000;
+
+function keyless(from: number, count: number): Delivery[] {
+  return deliveriesOf(Array.from({ length: count }, (_, at) => ({ offset: from + at, key: null })));
+}
+
+function workerAt(offset: number, done: OffsetRange[] = []): PartitionWorker {
+  const worker = new PartitionWorker({ topic: "t", partition: 0 }, "key");
+  worker.begin({ offset, done });
+  return worker;
+}
+
+function takeAll(worker: PartitionWorker): Delivery[] {
+  const taken: Delivery[] = [];
+  while (worker.hasReady) taken.push(worker.take()!);
+  return taken;
+}
+
+function assertCapacity(worker: PartitionWorker, startedCount: number): void {
+  const { offset, metadata } = worker.progress();
+  const rangeCount = decodeOffsetMetadata(offset, metadata).length;
+  worker.add(keyless(FAR, CAPACITY));
+  assert.equal(takeAll(worker).length, CAPACITY - rangeCount - startedCount);
+}
+
+test("each processed range and each started record takes the space of one range", () => {
+  const fates = fc.array(fc.constantFrom("done before", "done", "running", "retried"));
+  const property = fc.property(fates, fc.boolean(), (fateOf, isReversed) => {
+    const done = fateOf.flatMap((fate, from) =>
+      fate === "done before" ? { from, to: from + 1 } : [],
+    );
+    const worker = workerAt(0, done);
+    worker.add(keyless(0, fateOf.length));
+    const taken = takeAll(worker);
+    for (const delivery of isReversed ? taken.toReversed() : taken) {
+      const fate = fateOf[delivery.record.offset];
+      if (fate === "done") worker.finish(delivery);
+      if (fate !== "retried") continue;
+      worker.park(delivery);
+      worker.requeue(delivery);
+      worker.take();
+    }
+    assertCapacity(worker, worker.inProgress);
+  });
+  fc.assert(property, { numRuns: 40 });
+});
+
+test("the ranges around the failed records of a batch take space too", () => {
+  const property = fc.property(
+    fc.subarray([2, 3, 4, 5], { minLength: 1 }),
+    fc.subarray([0, 1, 6]),
+    (failed, done) => {
+      const worker = workerAt(0);
+      const [first] = deliveriesOf([2, 3, 4, 5].map((offset) => ({ offset, key: "k" })));
+      const [batch] = worker.batchDeliveries(first!.batch);
+      for (const deliveries of [keyless(0, 2), [batch!], keyless(6, 1)]) worker.add(deliveries);
+      for (const each of takeAll(worker))
+        if (done.includes(each.record.offset)) worker.finish(each);
+      const left = singlesOf(batch!).filter(({ record }) => failed.includes(record.offset));
+      worker.split(batch!, left);
+      worker.park(left[0]!);
+      worker.requeue(left[0]!);
+      worker.take();
+      assertCapacity(worker, 4 - done.length);
+    },
+  );
+  fc.assert(property, { numRuns: 40 });
+});
+
+test("the previous member's ranges take space until they are reached, except from the first record", () => {
+  const ranges = (count: number) =>
+    Array.from({ length: count }, (_, at) => ({ from: 2 * (FAR + at), to: 2 * (FAR + at) + 1 }));
+  for (const [rangeCount, startedCount] of [
+    [CAPACITY - 5, 5],
+    [CAPACITY + 5, 1],
+  ] as const) {
+    const worker = workerAt(0, ranges(rangeCount));
+    worker.add(keyless(0, 10));
+    assert.equal(takeAll(worker).length, startedCount);
+  }
+});
+
+test("any number of records can start within the span of a bitmap", () => {
+  const worker = workerAt(100);
+  worker.add(keyless(100, CAPACITY));
+  worker.add(keyless(100 + METADATA_SPAN_MIN - 1, 2));
+  assert.equal(takeAll(worker).at(-1)!.nextOffset, 100 + METADATA_SPAN_MIN);
+});
+
+test("once a distant record has started, a nearby record also needs space for a range", () => {
+  const worker = workerAt(0);
+  worker.add(deliveriesOf([null, "k", "k"].map((key, offset) => ({ offset, key }))));
+  worker.add(keyless(FAR, CAPACITY));
+  const [, second] = takeAll(worker);
+  worker.finish(second!);
+  assert.equal(worker.hasReady, false);
+});

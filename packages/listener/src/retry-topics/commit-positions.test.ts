@@ -1,0 +1,76 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { TopicPartition } from "@naru/client";
+import { errorWithCode, ListenerScene } from "../delivery/listener-scene.fixture.ts";
+import { awaitPositions, commitPositions } from "./commit-positions.ts";
+
+const group = { groupId: "g", topics: new Map(Object.entries({ a: 2, b: 1 })) };
+const nameOf = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
+
+/** Each log starts at 3, has its last stable offset at 8, and ends at 9. */
+function setUp(scene: ListenerScene, offsets: Record<string, number>) {
+  const state = { offsets, calls: [] as string[], error: undefined as Error | undefined };
+  const admin = {
+    async listOffsets(places: { spec: string }[], { isolationLevel = "" }) {
+      state.calls.push("log offsets");
+      const end = isolationLevel === "read_committed" ? 8 : 9;
+      return places.map((place) => ({ ...place, offset: place.spec === "earliest" ? 3 : end }));
+    },
+    async listConsumerGroupOffsets(query: { groupId: string; partitions: TopicPartition[] }) {
+      state.calls.push(`offsets of ${query.groupId}`);
+      return query.partitions.map((place) =>
+        nameOf(place) in offsets ? { ...place, offset: offsets[nameOf(place)] } : undefined,
+      );
+    },
+    async alterConsumerGroupOffsets(id: string, given: (TopicPartition & { offset: number })[]) {
+      state.calls.push(`commit for ${id}`);
+      if (state.error !== undefined) throw state.error;
+      for (const each of given) offsets[nameOf(each)] = each.offset;
+    },
+  };
+  return { state, kafka: scene.kafka({ admin: () => admin }) };
+}
+
+test("only partitions without an offset are committed, at offsets that were listed first", () =>
+  ListenerScene.run(async (scene) => {
+    for (const [spec, offset] of [
+      ["earliest", 3],
+      ["latest", 8],
+    ] as const) {
+      const { state, kafka } = setUp(scene, { "a-0": 0, "a-1": -1 });
+      assert.equal(await commitPositions(kafka, group, spec), true);
+      assert.deepEqual(state.offsets, { "a-0": 0, "a-1": offset, "b-0": offset });
+      assert.deepEqual(state.calls.splice(0), ["log offsets", "offsets of g", "commit for g"]);
+      assert.equal(await commitPositions(kafka, group, spec), true);
+      assert.deepEqual(state.calls, ["log offsets", "offsets of g"]);
+    }
+  }));
+
+test("a group with members is left to commit for itself, and any other error is thrown", () =>
+  ListenerScene.run(async (scene) => {
+    const { state, kafka } = setUp(scene, {});
+    state.error = errorWithCode("UNKNOWN_MEMBER_ID");
+    assert.equal(await commitPositions(kafka, group, "latest"), false);
+    state.error = errorWithCode("GROUP_AUTHORIZATION_FAILED");
+    await assert.rejects(commitPositions(kafka, group, "latest"), state.error);
+  }));
+
+test("the wait for a group's members ends when every partition has an offset, or on stop", () =>
+  ListenerScene.run(async (scene) => {
+    const { state, kafka } = setUp(scene, { "a-0": 0, "a-1": 5 });
+    await awaitPositions(kafka, group, () => state.calls.length === 2);
+    assert.equal(scene.clock.monotonicMs(), 1_200);
+    scene.clock.schedule(250, () => (state.offsets["b-0"] = 0));
+    await awaitPositions(kafka, group, () => false);
+    assert.deepEqual([scene.clock.monotonicMs(), scene.logs()], [1_500, []]);
+  }));
+
+test("after 30 seconds without an offset, the wait ends with a warning that names the fix", () =>
+  ListenerScene.run(async (scene) => {
+    await awaitPositions(setUp(scene, { "a-0": -1 }).kafka, group, () => false);
+    assert.equal(scene.clock.monotonicMs(), 31_000);
+    assert.match(
+      scene.logs().join(),
+      /^warn .* group g has not committed an offset for a, b\. .*auto\.offset\.reset=earliest/,
+    );
+  }));
