@@ -191,3 +191,16 @@ test("close cancels retries, starts no record, and resolves when none is in prog
   assert.deepEqual([worker.abandon(), worker.progress().offset], [[], 0]);
   assert.equal(await Promise.race([worker.close(), Promise.resolve("waits")]), undefined);
 });
+
+test("each part of a split batch is committed with the leader epoch of its own last record", () => {
+  const worker = workerAt(5, "partition", [{ from: 7, to: 9 }]);
+  addBatch(worker, [5, 6, 7, 8, 9, 14]);
+  for (const expected of [
+    [9, epochAt(8)],
+    [15, epochAt(14)],
+  ]) {
+    worker.finish(worker.take()!);
+    const { offset, leaderEpoch } = worker.progress();
+    assert.deepEqual([offset, leaderEpoch], expected);
+  }
+});

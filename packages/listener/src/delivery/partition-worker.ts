@@ -1,6 +1,6 @@
 import type { TopicPartition } from "@naru/client";
 import { assert, Fifo } from "@naru/runtime";
-import { Delivery, type Lane, type RawRecord } from "./delivery.ts";
+import { Delivery, recordsOf, type Lane, type RawRecord } from "./delivery.ts";
 import {
   encodeOffsetMetadata,
   METADATA_RANGES_MIN,
@@ -152,7 +152,7 @@ export class PartitionWorker implements TopicPartition {
   add(deliveries: readonly Delivery[]): void {
     const load = { bytes: 0, deliveryCount: 0 };
     for (const delivery of deliveries) {
-      const { record, batch, nextOffset } = delivery;
+      const { record, nextOffset } = delivery;
       assert(record.offset >= this.#position, "records of a partition arrive in order");
       delivery.previousEnd = this.#position;
       delivery.previousEpoch = this.#positionEpoch;
@@ -162,7 +162,7 @@ export class PartitionWorker implements TopicPartition {
       }
       this.#position = nextOffset;
       const isOne = nextOffset === record.offset + 1;
-      this.#positionEpoch = isOne ? record.leaderEpoch : batch.records.at(-1)!.leaderEpoch;
+      this.#positionEpoch = (isOne ? record : recordsOf(delivery).at(-1)!).leaderEpoch;
       if (isDone) continue;
       delivery.load = load;
       load.deliveryCount += 1;
