@@ -58,7 +58,6 @@ export class Delivery {
   rejectedFormCount = 0;
   /** The start time of the first attempt, in monotonic milliseconds. */
   beganMs = -1;
-  isDone = false;
   isInProgress = false;
   /** Whether the listener stopped waiting for the running attempt, whose result is then ignored. */
   isAbandoned = false;

@@ -201,7 +201,6 @@ export class PartitionWorker implements TopicPartition {
 
   /** Marks a delivery as processed, by its handler or by forwarding it to another topic. */
   finish(delivery: Delivery): void {
-    delivery.isDone = true;
     this.#startedCount -= 1;
     const load = delivery.load!;
     load.deliveryCount -= 1;
