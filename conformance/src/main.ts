@@ -30,7 +30,7 @@ const USAGE = `Usage: npm run conformance -- [options]
   --jobs N                    suites at once (cores + 1, up to ${JOB_COUNT_MAX}; with --suite 1)
   --list                      names the suites
   --prepare                   brings what the suites need, and says what cannot be had
-  --make-golden               makes the folders of conformance/golden anew
+  --make-golden               regenerates the directories in conformance/golden
 `;
 
 const targets: Readonly<Record<string, Target>> = {

@@ -57,7 +57,7 @@ describe("the checkers", () => {
   });
 
   test("detect a record that a group has skipped", () => {
-    assert.match(groupSkips([read("a", 0)], log)[0] ?? "", /nobody worked on 'b'/);
+    assert.match(groupSkips([read("a", 0)], log)[0] ?? "", /no member processed 'b'/);
   });
 });
 

@@ -19,7 +19,7 @@ const nodeOptions = [
   "--test-force-exit",
   // A mutant can allocate in an endless loop.
   "--max-old-space-size=2048",
-  `--import=${new URL("../seed-properties.mjs", import.meta.url)}`,
+  `--import=${new URL("../seed-properties.mjs", import.meta.url).href}`,
 ];
 const compileCache = path.join(import.meta.dirname, "../../node_modules/.cache/naru/compiled");
 

@@ -18,7 +18,7 @@ const conflict = `${"<".repeat(7)} HEAD`;
 const faults: readonly (readonly [name: string, file: string, line: string])[] = [
   ["a to-do comment without an issue number", "packages/client/src/a.ts", `// ${mark}: later`],
   ["a fix-me comment, even with an issue number", "tools/a.mjs", `// ${["FIX", "ME"].join("")} #3`],
-  ["an import of a test file", "a.test.ts", `import { b } from "./b.${"test"}.ts";`],
+  ["an import of a test file", "a.test.ts", [`import { b } from "./b`, `test.ts";`].join(".")],
   ["a focused test", "packages/client/src/a.test.ts", `test.${only}("x")`],
   ["an unconditional skip option", "a.test.ts", `test("x", { ${skip}: "not yet" }, () => {});`],
   ["an unconditional skip reason in a variable", "a.test.ts", `const ${skip} = "not yet";`],

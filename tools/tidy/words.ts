@@ -57,7 +57,7 @@ const bannedWords: readonly BannedWord[] = [
     pattern: pattern(
       String.raw`\bsk~ip\s*[:=]\s*(["'\x60]|true\b)|\b(test|it|describe|suite)\.sk~ip\(`,
     ),
-    reason: "leaves a test out for good. Skip it on a condition, or remove it.",
+    reason: "disables a test permanently. Skip it on a condition, or remove it.",
     applies: isTest,
   },
   {

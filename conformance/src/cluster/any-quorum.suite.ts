@@ -27,28 +27,31 @@ export const anyQuorum: Suite = {
   checkLimitMs: 2 * PATIENCE_MS,
   async run({ check, isLong, note }) {
     using tools = new KafkaTools();
-    await check(`${kafkaVersion}: the refusal's own line lets the broker in`, async () => {
-      await using nodes = await MixedNodes.create({
-        ...TWO_BROKERS,
-        format: [],
-        settings: { ...shareQueueSettings, "offsets.topic.replication.factor": 1 },
-      });
-      await followAdvice(nodes, tools, /finalized streams\.version=1,.*Kafka Streams/is);
-      await serves(nodes, "orders");
-      const queue = new ShareQueue();
-      await queue.create(nodes.kafka);
-      await queue.round(nodes.kafka);
-    });
+    await check(
+      `${kafkaVersion}: the broker joins after the fix that its error suggests`,
+      async () => {
+        await using nodes = await MixedNodes.create({
+          ...TWO_BROKERS,
+          format: [],
+          settings: { ...shareQueueSettings, "offsets.topic.replication.factor": 1 },
+        });
+        await followAdvice(nodes, tools, /finalized streams\.version=1,.*Kafka Streams/is);
+        await serves(nodes, "orders");
+        const queue = new ShareQueue();
+        await queue.create(nodes.kafka);
+        await queue.round(nodes.kafka);
+      },
+    );
     if (!isLong)
       return note(
         `--all adds: ${OLDER_VERSIONS.join(", ")}, static voters, snapshots, truncation, an old cluster`,
       );
     for (const version of OLDER_VERSIONS) {
-      await check(`${version}: a node moves into its quorum, and a new cluster begins`, () =>
+      await check(`${version}: a node migrates to its quorum, and a new cluster starts`, () =>
         runsUnder(version),
       );
     }
-    await check("a cluster that began with 3.3 is joined once it is raised to 4.0", async () => {
+    await check("a cluster created with 3.3 can be joined after its upgrade to 4.0", async () => {
       const format = ["--release-version", "3.3-IV3"];
       await using nodes = await MixedNodes.create({ ...TWO_BROKERS, isStatic: true, format });
       await nodes.start(1, "java");
@@ -59,12 +62,18 @@ export const anyQuorum: Suite = {
       assert.deepEqual(await valuesOf(nodes, "old"), ["old"]);
     });
     await check(
-      "static voters are learned from one address, and followed through pauses",
+      "static voters are discovered from one address, and followed through pauses",
       staticVoters,
     );
-    await check("a broker that was away while the log was cut reads a snapshot", snapshots);
+    await check(
+      "a broker that was down while the metadata log was pruned fetches a snapshot",
+      snapshots,
+    );
     await check("metadata that a new leader truncates never takes effect", truncatedMetadata);
-    await check("a Java node that votes is refused until it has left the quorum", formerVoter);
+    await check(
+      "a Java node that is a voter is rejected until it has left the quorum",
+      formerVoter,
+    );
   },
 };
 

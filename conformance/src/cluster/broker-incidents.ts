@@ -17,7 +17,7 @@ export const ORDERS = { topic: "orders", partition: 0 };
 /** Ordered scenarios that start with brokers 1 to 3, and end with 3 dead and 4 at its address. */
 export const brokerIncidents: IncidentContext = {
   // confluentinc/librdkafka#1223
-  "a record that is larger than a follower's fetch is copied": async (nodes) => {
+  "a record that is larger than a follower's fetch size is replicated": async (nodes) => {
     await createEverywhere(nodes, "large", [
       [3, 1, 2],
       [3, 2, 1],
@@ -39,19 +39,21 @@ export const brokerIncidents: IncidentContext = {
   // confluentinc/librdkafka#2136
   "a group reads and commits while a broker is down": (nodes) => readInGroup(nodes, "first"),
   // KAFKA-7382
-  "a topic whose only replica is down is refused": (nodes) =>
+  "a topic whose only replica is down is rejected": (nodes) =>
     assert.rejects(nodes.admin.createTopic({ name: "lost", replicasAssignments: [[2]] }), {
       code: "INVALID_REPLICA_ASSIGNMENT",
     }),
   // KAFKA-10548
-  "a topic that is deleted while a broker is down goes from its disk, too": async (nodes) => {
+  "a topic that is deleted while a broker is down is later removed from its disk": async (
+    nodes,
+  ) => {
     await nodes.admin.deleteTopics(["large"]);
     assert.ok(hasLog(nodes, 2, "large-0"));
     await nodes.start(2);
     await eventually("its removal", () => assert.ok(!hasLog(nodes, 2, "large-0")));
   },
   // d2iq-archive/dcos-kafka-service#276, KAFKA-19047
-  "a broker that comes back at another address is followed there": async (nodes) => {
+  "a broker that restarts at another address is reached there": async (nodes) => {
     await nodes.end(3, "SIGTERM");
     nodes.configure(3, { port: await freePort() });
     await nodes.start(3);
@@ -62,7 +64,7 @@ export const brokerIncidents: IncidentContext = {
     await equalReplicas(nodes, ["orders"]);
   },
   // AutoMQ/automq#718
-  "a second broker with a running one's id ends, and leaves that one alone": async (nodes) => {
+  "a broker with the id of a running one exits without disturbing it": async (nodes) => {
     const folder = `${nodes.dataDir(4)}-twin`;
     const meta = fs.readFileSync(`${nodes.dataDir(4)}/meta.properties`, "utf8");
     fs.mkdirSync(folder);
@@ -78,7 +80,7 @@ export const brokerIncidents: IncidentContext = {
     assert.equal(orders?.partitions[0]?.leader, 3);
   },
   // redpanda-data/redpanda#9602
-  "a new broker at the address of a dead one is not taken for it": async (nodes) => {
+  "a new broker at the address of a dead one is not mistaken for it": async (nodes) => {
     await nodes.end(3, "SIGKILL");
     nodes.configure(4, { port: nodes.place(3).port });
     await nodes.start(4);

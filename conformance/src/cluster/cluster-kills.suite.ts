@@ -46,7 +46,7 @@ export const clusterKills: Suite = {
     });
     await makeNumbers(cluster.bootstrap, records[size], [BY_KAFKAJS]);
     await check(
-      "copiers of Java, librdkafka, KafkaJS and our client: output equals input, in order",
+      "Java, librdkafka, KafkaJS and Naru copy each record exactly once, in order",
       async () => {
         const faults = new Faults(cluster, links);
         await copyUnderKills(context, faults, {

@@ -38,7 +38,7 @@ export const combinedNodes: Suite = {
     await check("a wiped node forms no majority with a node that lags", () =>
       wipedWithoutMajority(),
     );
-    await check("the same holds with Apache Kafka 4.4", () =>
+    await check("a wiped node forms no majority with a lagging node on Kafka 4.4", () =>
       wipedWithoutMajority(newerKafkaVersion),
     );
   },

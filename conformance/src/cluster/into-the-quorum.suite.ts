@@ -20,7 +20,7 @@ export const intoTheQuorum: Suite = {
   checkLimitMs: 3 * PATIENCE_MS,
   async run(context) {
     const { check, isLong, note } = context;
-    await check("without Java and Kafka the command names both", async () => {
+    await check("without Java and Kafka, the error names both", async () => {
       await using naru = new CliSession();
       const said = await naru.refused("quorum start", { KAFKA_HOME: "", JAVA_HOME: naru.folder });
       assert.match(said, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
@@ -31,10 +31,12 @@ export const intoTheQuorum: Suite = {
     if (!isLong)
       return note("--all adds: kill -9 at every step, brokers that run on, three machines");
     await check(
-      "after kill -9 at any step the old node starts, or the move completes",
+      "after kill -9 at any step, the old node starts or the migration completes",
       killedAtEachStep,
     );
-    await check("brokers run on while their controller moves", () => fromOwnController(context));
+    await check("brokers keep running while their controller migrates", () =>
+      fromOwnController(context),
+    );
     await check("three machines form a quorum, and replace a controller", onThreeMachines);
   },
 };

@@ -57,7 +57,7 @@ export const manyKills: Suite = {
       isOver = true;
     };
     await check(
-      "kcat reads each acknowledged record once and in order, meanwhile and after",
+      "kcat reads each acknowledged record once and in order, during and after the kills",
       async () => {
         await write();
         using meanwhile = new CommittedReader(cluster.bootstrap, "numbers", PARTITIONS.length);

@@ -61,7 +61,7 @@ export const mixedCluster: Suite = {
       partition: number % 2,
       value: `order ${number}`,
     }));
-    await check("both are unfenced, lead and follow", async () => {
+    await check("both brokers are unfenced, and lead and follow partitions", async () => {
       await admin.createTopic({ name: "orders", replicasAssignments: onBothBrokers });
       await producer.send(records);
       await untilInSync(kafka, [1, 2]);
@@ -81,7 +81,7 @@ export const mixedCluster: Suite = {
     });
     for (const [index, name] of ["ours", "Apache Kafka's"].entries()) {
       await check(
-        `${name} is killed: the other leads, and it catches up when it is back`,
+        `${name} is killed, the other leads, and it catches up after a restart`,
         async () => {
           await brokers[index]!.kill();
           await producer.send(records);
@@ -92,7 +92,7 @@ export const mixedCluster: Suite = {
         },
       );
     }
-    await check("every record is there once, and the logs are equal", async () => {
+    await check("every record exists once, and the logs are identical", async () => {
       for (const partition of [0, 1]) {
         const [end] = await admin.listOffsets([{ topic: "orders", partition }]);
         assert.equal(end?.offset, (3 * RECORDS) / 2);

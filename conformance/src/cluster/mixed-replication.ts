@@ -42,30 +42,27 @@ export async function mixedReplication(
       await equalReplicas(nodes, ["codecs", "__transaction_state"]);
     },
   );
-  await check(
-    "a log of many responses is copied, though Java ends each inside a batch",
-    async () => {
-      await createEverywhere(nodes, "large", [[1], [2]]);
-      const value = "x".repeat(300_000);
-      await nodes.kafka.producer().send(
-        Array.from({ length: 20 }, (_, index) => ({
-          topic: "large",
-          partition: index % 2,
-          value,
-        })),
-      );
-      await nodes.admin.alterPartitionReassignments(
-        BOTH_WAYS.map((targetReplicas, partition) => ({
-          topic: "large",
-          partition,
-          targetReplicas,
-        })),
-      );
-      await untilMetadataArrived(nodes);
-      await equalReplicas(nodes, ["large"]);
-    },
-  );
-  await check("DeleteRecords is answered when the follower has deleted, too", async () => {
+  await check("a long log is replicated although Java's responses end inside a batch", async () => {
+    await createEverywhere(nodes, "large", [[1], [2]]);
+    const value = "x".repeat(300_000);
+    await nodes.kafka.producer().send(
+      Array.from({ length: 20 }, (_, index) => ({
+        topic: "large",
+        partition: index % 2,
+        value,
+      })),
+    );
+    await nodes.admin.alterPartitionReassignments(
+      BOTH_WAYS.map((targetReplicas, partition) => ({
+        topic: "large",
+        partition,
+        targetReplicas,
+      })),
+    );
+    await untilMetadataArrived(nodes);
+    await equalReplicas(nodes, ["large"]);
+  });
+  await check("DeleteRecords completes only after the follower has also deleted", async () => {
     const asked = [0, 1].map((partition) => ({ topic: "codecs", partition, beforeOffset: 7 }));
     const deleted = await nodes.admin.deleteRecords(asked);
     assert.deepEqual(
@@ -73,10 +70,10 @@ export async function mixedReplication(
       [7, 7],
     );
   });
-  await check("librdkafka is sent to the follower in its rack, and reads all there", () =>
+  await check("librdkafka is redirected to the follower in its rack, and reads from it", () =>
     nearestReplica(nodes),
   );
-  await check("compacted replicas have the same records, also those that are copied later", () =>
+  await check("compacted replicas have the same records, including replicas added later", () =>
     compaction(nodes, tools),
   );
 }

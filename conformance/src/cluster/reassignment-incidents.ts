@@ -13,21 +13,21 @@ import { hasLog, readInGroup, untilPlaced, type IncidentContext } from "./broker
 /** Scenarios that follow `brokerIncidents`. Broker 3 is dead, so a reassignment to it stalls. */
 export const reassignmentIncidents: IncidentContext = {
   // linkedin/kafka#14
-  "a topic that is deleted during its move takes the move along": async (nodes) => {
+  "deleting a topic cancels its reassignment": async (nodes) => {
     await stuckMove(nodes, "deleted");
     await nodes.admin.deleteTopics(["deleted"]);
     assert.deepEqual(await nodes.admin.listPartitionReassignments(), []);
     await eventually("its removal", () => assert.ok(!hasLog(nodes, 4, "deleted-0")));
   },
   // apache/kafka#6296
-  "a move to a dead broker is cancelled": async (nodes) => {
+  "a reassignment to a dead broker is cancelled": async (nodes) => {
     await stuckMove(nodes, "cancelled");
     await move(nodes, "cancelled", null);
     await untilPlaced(nodes, "cancelled", { replicas: [1, 2], isr: [1, 2] });
     assert.deepEqual(await valuesOf(nodes, "cancelled"), ["kept"]);
   },
   // KAFKA-10125
-  "a partition that moves is not listed as under-replicated": async (nodes) => {
+  "a partition that is being reassigned is not listed as under-replicated": async (nodes) => {
     await stuckMove(nodes, "hung");
     const listed = await naru(nodes, "kafka-topics --describe --under-replicated-partitions");
     assert.match(listed, /orders/);
@@ -45,7 +45,7 @@ export const reassignmentIncidents: IncidentContext = {
     await untilMetadataArrived(nodes);
   },
   // cruise-control-for-kafka/cruise-control#1800 and #141
-  "a dead broker is drained and removed, though a move to it hangs": async (nodes) => {
+  "a dead broker is drained and removed although a reassignment to it is stuck": async (nodes) => {
     await naru(nodes, "broker drain 3");
     await untilMetadataArrived(nodes);
     await naru(nodes, "broker remove 3");
@@ -55,7 +55,9 @@ export const reassignmentIncidents: IncidentContext = {
     });
   },
   // KAFKA-4362, bitnami/charts#31596
-  "a group goes on when its offsets move to another broker, and back": async (nodes) => {
+  "a group keeps consuming while its offsets partition moves to another broker and back": async (
+    nodes,
+  ) => {
     for (const [id, next] of [
       [4, "second"],
       [1, "third"],

@@ -32,7 +32,7 @@ export const replacingBrokers: Suite = {
         note(`${name}: longest gap ${await replaceBrokers(nodes, load, { ids, kind })} ms`),
       );
     }
-    await check("every record is there once, and the replicas are equal", async () => {
+    await check("every record exists once, and the replicas are identical", async () => {
       note(`${await load.finish()} records`);
       await equalReplicas(nodes, ["orders", "__consumer_offsets"]);
     });

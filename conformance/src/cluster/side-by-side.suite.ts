@@ -45,26 +45,26 @@ export const sideBySide: Suite = {
     // data directories.
     await Promise.all([1, 3].map((id) => nodes.start(id, "naru")));
     const throughOurs = await operatorSession(nodes, theirs);
-    await check("our kafka-reassign-partitions prints what Kafka's does", async () => {
+    await check("Naru's kafka-reassign-partitions prints the same as Kafka's", async () => {
       assert.deepEqual(await operatorSession(nodes, ours), throughOurs);
     });
     await Promise.all([1, 3].map((id) => nodes.end(id, "SIGTERM")));
     await Promise.all([1, 3].map((id) => nodes.start(id, "java")));
-    await check("Kafka's tools print the same through our brokers as through Java's", async () => {
+    await check("Kafka's tools print the same through Naru brokers and Java brokers", async () => {
       assert.deepEqual(throughOurs, await operatorSession(nodes, theirs));
     });
     await Promise.all([2, 4].map((id) => nodes.start(id, "naru")));
     await mixedReplication(check, nodes, tools);
     if (isLong) {
-      await check("Java truncates to our log after a fail-over", () =>
+      await check("a Java follower truncates to Naru's log after a failover", () =>
         truncation(nodes, { leader: 1, follower: 2 }),
       );
-      await check("we truncate to Java's log after a fail-over", () =>
+      await check("a Naru follower truncates to Java's log after a failover", () =>
         truncation(nodes, { leader: 2, follower: 1 }),
       );
     }
     await check(
-      "the Java brokers are replaced by ours under groups of both protocols",
+      "Naru replaces the Java brokers while groups of both protocols consume",
       async () => {
         await createEverywhere(nodes, "orders", [
           [1, 2, 3],

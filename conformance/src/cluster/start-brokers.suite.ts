@@ -37,7 +37,7 @@ export const startBrokers: Suite = {
     const cluster = new RunningProcess(naruCommand, words);
     const pids = await pidsOf(cluster);
     await check(
-      "a killed broker leaves partitions under-replicated, and writing goes on",
+      "a killed broker leaves partitions under-replicated, and writes continue",
       async () => {
         await tool("kafka-topics.sh", "--create --topic greetings");
         process.kill(pids.at(-1)!, "SIGKILL");
@@ -49,7 +49,7 @@ export const startBrokers: Suite = {
       },
     );
     await check(
-      "the printed line starts it again, and an election brings its leaders home",
+      "the printed command restarts it, and an election restores its leadership",
       async () => {
         const [, line] = await untilOutput(cluster, /To start it again:\n\s+\S+ (.*)\n/);
         const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
@@ -60,10 +60,10 @@ export const startBrokers: Suite = {
         await stop(again);
       },
     );
-    await check("a second cluster on the same folder ends with an error", () =>
+    await check("a second cluster on the same directory exits with an error", () =>
       assertRefused(words),
     );
-    await check("Ctrl-C stops all", async () => {
+    await check("Ctrl-C stops all nodes", async () => {
       await stop(cluster);
       for (const pid of pids) assert.throws(() => process.kill(pid, 0), { code: "ESRCH" });
     });
@@ -71,7 +71,7 @@ export const startBrokers: Suite = {
       repairThird(words, folder, () => untilDescribed("--under-replicated-partitions", /^$/)),
     );
     await check(
-      "a lost controller is restored from the brokers, and the record is there",
+      "a lost controller is restored from the brokers without losing the record",
       async () => {
         fs.rmSync(`${folder}/controller`, { recursive: true });
         await restoreController(port + 1, folder);

@@ -31,10 +31,13 @@ export const clientGroups: Suite = {
   async run({ target, check }) {
     await using broker = await target.start({ settings: quickGroups });
     for (const [name, ours, other] of clientPairs) {
-      await check(`${ours.name} beside ${other.name}: nothing is lost`, async () => {
-        await needClients([ours, other]);
-        await runMixedGroup(broker, { name, ours, other });
-      });
+      await check(
+        `${ours.name} and ${other.name} share a group without losing a record`,
+        async () => {
+          await needClients([ours, other]);
+          await runMixedGroup(broker, { name, ours, other });
+        },
+      );
     }
   },
 };

@@ -124,38 +124,35 @@ async function checkKafkaJs(setting: Setting): Promise<void> {
     );
     await first.stop();
   });
-  await check(
-    "KafkaJS: offsets outlive a restart of the broker, and the group resumes",
-    async () => {
-      await setting.broker.stop();
-      setting.broker = await target.start({ folder: setting.data, settings: QUICK });
-      const kafka = kafkaOf(setting);
-      const admin = kafka.admin();
-      await admin.connect();
-      // Kafka accepts requests before it has loaded its groups.
-      const [committed] = await until("the group is loaded", WAIT_MS, () =>
-        admin.fetchOffsets({ groupId: "js", topics: [TOPIC] }),
-      );
-      assert.deepEqual(
-        committed!.partitions.map(({ offset }) => Number(offset)),
-        Array.from({ length: PARTITIONS }, () => RECORDS_EACH),
-      );
-      using connection = await WireConnection.open(setting.broker);
-      await addRecords(connection);
-      const member = await new Member(kafka, "js").start();
-      await until("the new records", WAIT_MS, () =>
-        member.seen.length >= RECORDS ? true : undefined,
-      );
-      assert.ok(member.seen.every((id) => Number(id.split("-")[1]) >= RECORDS_EACH));
-      assert.equal(member.seen.length, RECORDS);
-      const { groups } = await admin.describeGroups(["js"]);
-      assert.equal(groups[0]?.state, "Stable");
-      assert.equal(groups[0]?.protocolType, "consumer");
-      assert.equal(groups[0]?.members.length, 1);
-      await member.stop();
-      await admin.disconnect();
-    },
-  );
+  await check("KafkaJS: offsets survive a broker restart, and the group resumes", async () => {
+    await setting.broker.stop();
+    setting.broker = await target.start({ folder: setting.data, settings: QUICK });
+    const kafka = kafkaOf(setting);
+    const admin = kafka.admin();
+    await admin.connect();
+    // Kafka accepts requests before it has loaded its groups.
+    const [committed] = await until("the group is loaded", WAIT_MS, () =>
+      admin.fetchOffsets({ groupId: "js", topics: [TOPIC] }),
+    );
+    assert.deepEqual(
+      committed!.partitions.map(({ offset }) => Number(offset)),
+      Array.from({ length: PARTITIONS }, () => RECORDS_EACH),
+    );
+    using connection = await WireConnection.open(setting.broker);
+    await addRecords(connection);
+    const member = await new Member(kafka, "js").start();
+    await until("the new records", WAIT_MS, () =>
+      member.seen.length >= RECORDS ? true : undefined,
+    );
+    assert.ok(member.seen.every((id) => Number(id.split("-")[1]) >= RECORDS_EACH));
+    assert.equal(member.seen.length, RECORDS);
+    const { groups } = await admin.describeGroups(["js"]);
+    assert.equal(groups[0]?.state, "Stable");
+    assert.equal(groups[0]?.protocolType, "consumer");
+    assert.equal(groups[0]?.members.length, 1);
+    await member.stop();
+    await admin.disconnect();
+  });
   await check("KafkaJS: a group is deleted, with its offsets", async () => {
     const admin = kafkaOf(setting).admin();
     await admin.connect();
@@ -169,7 +166,7 @@ async function checkKafkaJs(setting: Setting): Promise<void> {
 }
 
 async function checkPlatformatic({ check, broker }: Setting): Promise<void> {
-  await check("@platformatic/kafka: a member reads all and commits", async () => {
+  await check("@platformatic/kafka: a member reads all records and commits", async () => {
     const options = {
       clientId: "conformance",
       groupId: "platformatic",
@@ -206,7 +203,7 @@ async function checkKcat({ check, broker }: Setting): Promise<void> {
       .split("\n")
       .filter((line) => line !== "");
   };
-  await check("kcat -G reads all, and nothing the second time", async () => {
+  await check("kcat -G reads all records, and none in a second run", async () => {
     assert.equal(new Set(await read("kcat")).size, 2 * RECORDS);
     assert.deepEqual(await read("kcat"), []);
   });
@@ -250,20 +247,26 @@ async function checkJava({ check, broker }: Setting): Promise<void> {
     const state = await groups("--describe", "--group", "java", "--state");
     assert.match(state, /^java +\S+ +\(\d\) +- +Empty +0$/m);
   });
-  await check("kafka-consumer-groups says that a group does not exist", async () => {
+  await check("kafka-consumer-groups reports that a group does not exist", async () => {
     const told = await groups("--describe", "--group", "nobody");
     assert.match(told, /GroupIdNotFoundException: Group nobody not found\./);
   });
-  await check("kafka-consumer-groups resets, deletes offsets and deletes", async () => {
-    const reset = ["--reset-offsets", "--group", "java", "--topic", TOPIC];
-    await groups(...reset, "--to-offset", "7", "--execute");
-    assert.match(await groups("--describe", "--group", "java"), /^java +orders +0 +7 +50 +43 /m);
-    const offsets = await groups("--delete-offsets", "--group", "java", "--topic", TOPIC);
-    assert.match(offsets, /Request succeeded for deleting offsets from group java\./);
-    const missing = await groups("--delete-offsets", "--group", "nobody", "--topic", TOPIC);
-    assert.match(missing, /Error: The group id does not exist\./);
-    const deleted = await groups("--delete", "--group", "kcat", "--group", "nobody");
-    assert.match(deleted, /'nobody' could not be deleted due to: .*The group id does not exist\./);
-    assert.match(deleted, /These consumer groups were deleted successfully: 'kcat'/);
-  });
+  await check(
+    "kafka-consumer-groups resets offsets, deletes them, and deletes the group",
+    async () => {
+      const reset = ["--reset-offsets", "--group", "java", "--topic", TOPIC];
+      await groups(...reset, "--to-offset", "7", "--execute");
+      assert.match(await groups("--describe", "--group", "java"), /^java +orders +0 +7 +50 +43 /m);
+      const offsets = await groups("--delete-offsets", "--group", "java", "--topic", TOPIC);
+      assert.match(offsets, /Request succeeded for deleting offsets from group java\./);
+      const missing = await groups("--delete-offsets", "--group", "nobody", "--topic", TOPIC);
+      assert.match(missing, /Error: The group id does not exist\./);
+      const deleted = await groups("--delete", "--group", "kcat", "--group", "nobody");
+      assert.match(
+        deleted,
+        /'nobody' could not be deleted due to: .*The group id does not exist\./,
+      );
+      assert.match(deleted, /These consumer groups were deleted successfully: 'kcat'/);
+    },
+  );
 }

@@ -60,7 +60,7 @@ export const groupConfigs: Suite = {
     const alter = (...words: string[]): Promise<string> =>
       configs("--alter", "--entity-name", "g", ...words);
 
-    await check("a value that is set is described with the broker's behind it", async () => {
+    await check("a group's value is described with the broker's value as a synonym", async () => {
       const done = await alter("--add-config", `${session}=50000,${heartbeat}=6000`);
       assert.equal(done, "Completed updating config for group g.\n");
       assert.equal(
@@ -73,15 +73,15 @@ export const groupConfigs: Suite = {
         ].join("\n"),
       );
     });
-    await check("all 17 keys are described, those of groups that are not served among them", () =>
+    await check("all 17 keys are described, including those of unsupported group types", () =>
       describesAll(configs),
     );
-    await check("members of the group are told of it, those of others are not", async () => {
+    await check("the value applies to the members of that group only", async () => {
       using connection = await WireConnection.open(broker);
       assert.equal(await heartbeatIntervalMs(connection, "g"), 6_000);
       assert.equal(await heartbeatIntervalMs(connection, "other"), 5_000);
     });
-    await check("what is removed is the broker's value again", async () => {
+    await check("a deleted key reverts to the broker's value", async () => {
       assert.equal(
         await alter("--delete-config", heartbeat),
         "Completed updating config for group g.\n",
@@ -92,7 +92,7 @@ export const groupConfigs: Suite = {
       assert.match(await configs("--describe"), /^Dynamic configs for group g are:$/m);
     });
     for (const [change, sentence] of refusals) {
-      await check(`${change} is refused in Kafka's words`, async () => {
+      await check(`${change} is rejected with Kafka's message`, async () => {
         const said = await alter("--add-config", change);
         assert.ok(said.includes(`InvalidConfigurationException: ${sentence}\n`), said);
       });

@@ -21,7 +21,9 @@ export const groupConversion: Suite = {
   checkLimitMs: 60_000,
   async run({ target, check }) {
     await compareScripts({ target, check }, mixedScripts, { settings: onePartition, transcriptOf });
-    await check("a folder that changes hands: the group goes on as it was", () => swap(target));
+    await check("the group is unchanged after the other broker takes over the directory", () =>
+      swap(target),
+    );
   },
 };
 

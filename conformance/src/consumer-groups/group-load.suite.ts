@@ -46,7 +46,7 @@ export const groupLoad: Suite = {
     const data = path.join(context.folder, "data");
     const start = (isCleaning: boolean): Promise<RunningBroker> =>
       startNaru({ folder: data, settings: { ...settings, "log.cleaner.enable": `${isCleaning}` } });
-    await context.check("a million commits of five groups are taken", async () => {
+    await context.check("a million commits of five groups are accepted", async () => {
       await using broker = await start(false);
       await commitAll(broker);
       await broker.stop();
@@ -95,14 +95,14 @@ async function checkLoads(
   start: (isCleaning: boolean) => Promise<RunningBroker>,
 ): Promise<void> {
   const folder = path.join(data, "__consumer_offsets-0");
-  await check("all of them are loaded, and the offsets are the last", async () => {
+  await check("a restart loads the latest offsets", async () => {
     await using broker = await start(false);
     const { records, ms } = await loaded(broker);
     note(`${records} records of ${megabytes(folder)} MB were loaded in ${ms} ms.`);
     assert.ok(records >= KEYS * ROUNDS);
     await broker.stop();
   });
-  await check("after a pass of the cleaner closed segments hold one record a key", async () => {
+  await check("after compaction, closed segments hold one record per key", async () => {
     await using broker = await start(true);
     await loaded(broker);
     await until("the cleaner", CLEANING_LIMIT_MS, () => {
@@ -119,7 +119,7 @@ async function checkLoads(
     assert.equal(new Set(keys).size, keys.length);
     assert.equal(keys.length, KEYS);
   });
-  await check("what is left is loaded in bounded time, with the same offsets", async () => {
+  await check("the compacted log loads in bounded time, with the same offsets", async () => {
     await using broker = await start(true);
     const { records, ms } = await loaded(broker);
     note(`${records} records of ${megabytes(folder)} MB were loaded in ${ms} ms.`);

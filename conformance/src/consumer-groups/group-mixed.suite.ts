@@ -17,15 +17,18 @@ export const groupMixed: Suite = {
   async run({ target, check }) {
     await using broker = await target.start({ settings: quickGroups });
     const { java, kcat, confluent, franz } = rangeClients;
-    await check("Java and librdkafka: either leads, and either may die", async () => {
-      await needClients([java, kcat]);
-      await mix(broker, "two-kinds", [java, kcat]);
-    });
-    await check("librdkafka, franz-go, Java and kcat: four kinds in one group", async () => {
+    await check(
+      "Java and librdkafka: either can lead the group, and either can be killed",
+      async () => {
+        await needClients([java, kcat]);
+        await mix(broker, "two-kinds", [java, kcat]);
+      },
+    );
+    await check("librdkafka, franz-go, Java and kcat share one group", async () => {
       await needClients([confluent, franz, java, kcat]);
       await mix(broker, "four-kinds", [confluent, franz, java, kcat]);
     });
-    await check("a living group goes to the consumer protocol, and back", async () => {
+    await check("an active group converts to the consumer protocol and back", async () => {
       await needClients(Object.values(movingClients));
       await move(broker);
     });

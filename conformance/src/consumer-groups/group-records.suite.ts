@@ -34,7 +34,7 @@ async function checkRecords(
   broker: RunningBroker,
   connection: WireConnection,
 ): Promise<void> {
-  await check("a session of one member writes these records, in these batches", async () => {
+  await check("one member's session writes the expected records and batches", async () => {
     const groupId = "recorded";
     const kafka = new kafkaJs.Kafka({
       brokers: [broker.bootstrap],

@@ -30,8 +30,8 @@ export const groupRules: Suite = {
     const seed = seedOfRun();
     note(`seed ${seed}`);
     await checkAssignors(check, seed);
-    await check(`${HASH_COUNT} metadata hashes are Kafka's`, () => compareHashes(seed));
-    await check("patterns match what they match in RE2/J, and are refused in its words", () =>
+    await check(`${HASH_COUNT} metadata hashes match Kafka's`, () => compareHashes(seed));
+    await check("patterns match as in RE2/J, and invalid ones get its messages", () =>
       comparePatterns(),
     );
   },
@@ -39,7 +39,7 @@ export const groupRules: Suite = {
 
 async function checkAssignors(check: Check, seed: number): Promise<void> {
   for (const name of servedAssignors.keys()) {
-    await check(`${name}: ${GROUP_COUNT * TURN_COUNT} assignments are Kafka's`, () =>
+    await check(`${name}: ${GROUP_COUNT * TURN_COUNT} assignments match Kafka's`, () =>
       compareAssignments(name, seed),
     );
   }

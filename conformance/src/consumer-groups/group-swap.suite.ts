@@ -32,7 +32,7 @@ export const groupSwap: Suite = {
       ["Naru on what that leaves", startNaru],
     ];
     for (const [index, [name, start]] of lives.entries()) {
-      await check(`${name}: reads what is new, once, and commits`, async () => {
+      await check(`${name}: reads the new records once, and commits`, async () => {
         await using broker = await start({ folder: data, settings });
         using connection = await WireConnection.open(broker);
         if (index === 0) await createTopic(connection, TOPIC);

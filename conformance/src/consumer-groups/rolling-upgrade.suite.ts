@@ -38,37 +38,45 @@ export const rollingUpgrade: Suite = {
       );
     };
 
-    await check("a classic member reads all", async () => {
+    await check("a classic member reads all partitions", async () => {
       members.start("old", "classic");
       await until("it is alone", WAIT_MS, () => hasClassic(connection, 1));
       await send("classic");
     });
-    await check("one of the consumer protocol joins, and has half", async () => {
+    await check("a consumer-protocol member joins, and gets half of the partitions", async () => {
       members.start("new", "consumer");
       await until("both have half", WAIT_MS, () => isShared(connection, { group, types: [0, 1] }));
       await send("mixed");
     });
-    await check("the classic one goes: a consumer group", async () => {
+    await check("the classic member leaves, and the group has the consumer type", async () => {
       await members.stop("old");
       await until("the new one has all", WAIT_MS, () =>
         isShared(connection, { group, types: [1] }),
       );
       await send("consumer");
     });
-    await check("a classic member joins the consumer group, and has half", async () => {
-      members.start("back", "classic");
-      await until("both have half", WAIT_MS, () => isShared(connection, { group, types: [0, 1] }));
-      await send("mixed again");
-    });
-    await check("the last of the consumer protocol goes: a classic group", async () => {
-      await members.stop("new");
-      await until("it is alone", WAIT_MS, () => hasClassic(connection, 1));
-      await send("classic again");
-      assert.equal(sent.length, 5 * PARTITIONS);
-    });
+    await check(
+      "a classic member joins the consumer group, and gets half of the partitions",
+      async () => {
+        members.start("back", "classic");
+        await until("both have half", WAIT_MS, () =>
+          isShared(connection, { group, types: [0, 1] }),
+        );
+        await send("mixed again");
+      },
+    );
+    await check(
+      "the last consumer-protocol member leaves, and the group becomes classic",
+      async () => {
+        await members.stop("new");
+        await until("it is alone", WAIT_MS, () => hasClassic(connection, 1));
+        await send("classic again");
+        assert.equal(sent.length, 5 * PARTITIONS);
+      },
+    );
     for (const [name, start] of Object.entries(others)) {
       await check(
-        `${name}, of the classic protocol, shares with a Java consumer of the other`,
+        `${name} (classic) shares a group with a Java member of the consumer protocol`,
         () => checkOther({ broker, connection, group: `with-${name}`, start }),
       );
     }

@@ -117,19 +117,16 @@ export async function checkFeatures(
       assert.deepEqual({ code: finished.code, stdout: finished.stdout }, { code, stdout });
     });
   }
-  await check(
-    "the levels are there for Apache Kafka and for Naru, each after the other",
-    async () => {
-      const raised = { "metadata.version": "4.3-IV0", [ELR]: "1" };
-      await checkLevels(broker, tools, raised);
-      await broker.stop();
-      for (const start of [startKafka, startNaru]) {
-        await using again = await start({ folder: broker.folder });
-        await checkLevels(again, tools, raised);
-        await again.stop();
-      }
-    },
-  );
+  await check("Apache Kafka and Naru each read the levels that the other wrote", async () => {
+    const raised = { "metadata.version": "4.3-IV0", [ELR]: "1" };
+    await checkLevels(broker, tools, raised);
+    await broker.stop();
+    for (const start of [startKafka, startNaru]) {
+      await using again = await start({ folder: broker.folder });
+      await checkLevels(again, tools, raised);
+      await again.stop();
+    }
+  });
 }
 
 async function checkLevels(

@@ -53,7 +53,7 @@ async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise
         "  retention.ms=1000000 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=1000000}\n",
     );
   });
-  await check("kafka-configs --all shows every setting with where it comes from", async () => {
+  await check("kafka-configs --all shows every setting with its source", async () => {
     const lines = (await configs("--describe", "--all")).trimEnd().split("\n");
     assert.equal(lines[0], "All configs for topic orders are:");
     assert.ok(lines.length >= 30, `${lines.length} lines`);
@@ -72,7 +72,7 @@ async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise
       "  flush.messages=9223372036854775807 sensitive=false synonyms={DEFAULT_CONFIG:log.flush.interval.messages=9223372036854775807}",
     );
   });
-  await check("kafka-configs deletes a setting and names an unknown one", async () => {
+  await check("kafka-configs deletes a setting and reports an unknown one", async () => {
     await configs("--alter", "--delete-config", "retention.ms");
     assert.equal(await configs("--describe"), "Dynamic configs for topic orders are:\n");
     const words = ["--alter", "--add-config", "nonsense.key=1"];
@@ -83,7 +83,7 @@ async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise
       /InvalidConfigurationException: Unknown topic config name: nonsense\.key/,
     );
   });
-  await check("kafka-configs refuses a value that is out of range or no number", async () => {
+  await check("kafka-configs rejects a value that is out of range or not a number", async () => {
     for (const [pair, text] of [
       [
         "retention.ms=soon",
@@ -123,23 +123,26 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
       /  log\.retention\.ms=86400000 .*\{DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=8/,
     );
   });
-  await check("kafka-configs shows that the default reaches broker and topics", async () => {
-    const all = await configs("--entity-name", "1", "--describe", "--all");
-    assert.match(all, /^All configs for broker 1 are:\n/);
-    assert.match(
-      all,
-      /\n  log\.retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
-    );
-    assert.match(all, /\n  node\.id=1 sensitive=false/);
-    assert.ok(all.split("\n").length > 200, `${all.split("\n").length} lines`);
-    const topic = ["--entity-type", "topics", "--entity-name", "orders", "--describe", "--all"];
-    const ofTopic = await tools.output("kafka-configs", [...server, ...topic]);
-    assert.match(
-      ofTopic,
-      /  retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
-    );
-  });
-  await check("kafka-configs sets and deletes for one broker", async () => {
+  await check(
+    "kafka-configs shows that the default applies to the broker and to topics",
+    async () => {
+      const all = await configs("--entity-name", "1", "--describe", "--all");
+      assert.match(all, /^All configs for broker 1 are:\n/);
+      assert.match(
+        all,
+        /\n  log\.retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
+      );
+      assert.match(all, /\n  node\.id=1 sensitive=false/);
+      assert.ok(all.split("\n").length > 200, `${all.split("\n").length} lines`);
+      const topic = ["--entity-type", "topics", "--entity-name", "orders", "--describe", "--all"];
+      const ofTopic = await tools.output("kafka-configs", [...server, ...topic]);
+      assert.match(
+        ofTopic,
+        /  retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
+      );
+    },
+  );
+  await check("kafka-configs sets and deletes a setting of one broker", async () => {
     const broker = ["--entity-name", "1"];
     const add = [...broker, "--alter", "--add-config", "message.max.bytes=2000000"];
     assert.equal(await configs(...add), "Completed updating config for broker 1.\n");
@@ -151,7 +154,7 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
     await configs("--entity-default", "--alter", "--delete-config", "log.retention.ms");
     assert.doesNotMatch(await configs(...broker, "--describe"), /message\.max\.bytes/);
   });
-  await check("kafka-configs refuses what cannot change while the broker runs", async () => {
+  await check("kafka-configs rejects a change of a read-only setting", async () => {
     const words = [
       "--entity-type",
       "brokers",
@@ -168,7 +171,7 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
 }
 
 async function checkCluster({ check, tools, server }: ToolContext, folder: string): Promise<void> {
-  await check("kafka-log-dirs names the folder and the size of each partition", async () => {
+  await check("kafka-log-dirs shows the directory and the size of each partition", async () => {
     const text = await tools.output("kafka-log-dirs", [
       ...server,
       "--describe",
@@ -193,7 +196,7 @@ async function checkCluster({ check, tools, server }: ToolContext, folder: strin
     assert.ok(sizes.get("orders-0")! > 1000);
     assert.equal(sizes.get("orders-1"), 0);
   });
-  await check("kafka-cluster tells the cluster id of the folder", async () => {
+  await check("kafka-cluster prints the directory's cluster id", async () => {
     const properties = fs.readFileSync(path.join(folder, "meta.properties"), "utf8");
     const id = /cluster\.id=(\S+)/.exec(properties)?.[1];
     assert.equal(
@@ -203,7 +206,7 @@ async function checkCluster({ check, tools, server }: ToolContext, folder: strin
     const endpoints = await tools.output("kafka-cluster", ["list-endpoints", ...server]);
     assert.match(endpoints, /\n1\s+127\.0\.0\.1\s+\d+\s/);
   });
-  await check("kafka-features describe shows what is finalized", async () => {
+  await check("kafka-features describe shows the finalized levels", async () => {
     const text = await tools.output("kafka-features", [...server, "describe"]);
     assert.match(
       text,

@@ -69,7 +69,7 @@ async function checkTopics({ check, tools, server }: ToolContext): Promise<void>
       [0, 1, 2].map((id) => `|Topic: orders|Partition: ${id}|Leader: 1|Replicas: 1|Isr: 1`),
     );
   });
-  await check("kafka-topics adds partitions, and says why it takes none away", async () => {
+  await check("kafka-topics adds partitions, and explains why it cannot remove any", async () => {
     await topics("--alter", "--topic", "orders", "--partitions", "5");
     const described = await topics("--describe", "--topic", "orders");
     assert.match(described, /PartitionCount: 5/);
@@ -92,28 +92,31 @@ async function checkTopics({ check, tools, server }: ToolContext): Promise<void>
 async function checkRefusals({ check, tools, server }: ToolContext): Promise<void> {
   const topics = (...words: string[]): Promise<string> =>
     tools.output("kafka-topics", [...server, ...words]);
-  await check("kafka-topics says what exists, and what is named or set wrongly", async () => {
-    const create = async (...words: string[]): Promise<string> => {
-      const finished = await tools.run("kafka-topics", [...server, "--create", ...words]);
-      assert.equal(finished.code, 1);
-      return finished.stdout;
-    };
-    assert.match(await create("--topic", "orders"), /Topic 'orders' already exists\./);
-    assert.match(
-      await create("--topic", "a/b"),
-      /Topic name is invalid: 'a\/b' contains one or more characters other than ASCII/,
-    );
-    assert.match(
-      await create("--topic", "small", "--config", "segment.bytes=1000"),
-      /Invalid value 1000 for configuration segment\.bytes: Value must be at least 1048576/,
-    );
-    assert.match(
-      await create("--topic", "wide", "--replication-factor", "2"),
-      /Unable to replicate the partition 2 time\(s\)/,
-    );
-    const again = await topics("--create", "--if-not-exists", "--topic", "orders");
-    assert.equal(again, "");
-  });
+  await check(
+    "kafka-topics reports an existing topic, an invalid name and an invalid setting",
+    async () => {
+      const create = async (...words: string[]): Promise<string> => {
+        const finished = await tools.run("kafka-topics", [...server, "--create", ...words]);
+        assert.equal(finished.code, 1);
+        return finished.stdout;
+      };
+      assert.match(await create("--topic", "orders"), /Topic 'orders' already exists\./);
+      assert.match(
+        await create("--topic", "a/b"),
+        /Topic name is invalid: 'a\/b' contains one or more characters other than ASCII/,
+      );
+      assert.match(
+        await create("--topic", "small", "--config", "segment.bytes=1000"),
+        /Invalid value 1000 for configuration segment\.bytes: Value must be at least 1048576/,
+      );
+      assert.match(
+        await create("--topic", "wide", "--replication-factor", "2"),
+        /Unable to replicate the partition 2 time\(s\)/,
+      );
+      const again = await topics("--create", "--if-not-exists", "--topic", "orders");
+      assert.equal(again, "");
+    },
+  );
   await check("kafka-topics deletes", async () => {
     const created = await topics("--create", "--topic", "short.lived");
     assert.match(created, /^WARNING: Due to limitations in metric names/);
@@ -282,7 +285,7 @@ async function checkOffsets({ check, tools, server }: ToolContext): Promise<void
 }
 
 async function checkDeleting({ check, tools, server, folder }: ToolContext): Promise<void> {
-  await check("kafka-delete-records moves the start of the log", async () => {
+  await check("kafka-delete-records advances the log start offset", async () => {
     const file = path.join(folder, "offsets.json");
     const partitions = [{ topic: "timed", partition: 0, offset: 2 }];
     fs.writeFileSync(file, JSON.stringify({ partitions, version: 1 }));

@@ -37,7 +37,7 @@ export const mirrorMakerSuite: Suite = {
     const properties = path.join(folder, "mirror.properties");
     fs.writeFileSync(properties, settings(from, to));
     const mirror = startMirrorMaker(properties);
-    await check("the topic is there with its records and settings", async () => {
+    await check("the topic is mirrored with its records and settings", async () => {
       const copied = await until("all records", COPY_LIMIT_MS, async () => {
         const records = await readAll(copy, { topic: "from.orders", partition: 0 });
         return records.length >= RECORDS ? records : undefined;
@@ -51,18 +51,18 @@ export const mirrorMakerSuite: Suite = {
         (await settingOf(copy, "max.message.bytes")) === "1234567" ? true : undefined,
       );
     });
-    await check("the group goes on where it was", async () => {
+    await check("the group resumes at its mirrored offset", async () => {
       await until("its offset", COPY_LIMIT_MS, async () =>
         (await committed(copy)) === RECORDS ? true : undefined,
       );
     });
-    await check("its log has no error", async () => {
+    await check("MirrorMaker logs no error", async () => {
       const errors = mirror.output.split("\n").filter((line) => /^\[[^\]]*\] ERROR/.test(line));
       assert.deepEqual(errors, []);
     });
     // This check comes last, because shutdown interrupts MirrorMaker's periodic calls and logs
     // errors.
-    await check("it ends when it is told to", async () => {
+    await check("MirrorMaker exits when it is stopped", async () => {
       mirror.signal("SIGTERM");
       await within("the end of MirrorMaker", STOP_LIMIT_MS, mirror.exited);
     });

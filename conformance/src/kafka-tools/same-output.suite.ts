@@ -66,7 +66,7 @@ export const sameOutput: Suite = {
     await using naru = await target.start({ settings });
     await using kafka = await kafkaTarget.start({ settings });
     using open = new DisposableStack();
-    await check("both have the same topics, groups and transactions", async () => {
+    await check("both brokers have the same topics, groups and transactions", async () => {
       for (const made of await Promise.all([naru, kafka].map(fill))) open.use(made);
       writeFiles(folder);
     });

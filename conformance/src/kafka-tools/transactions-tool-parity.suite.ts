@@ -22,7 +22,7 @@ export const transactionsToolParity: Suite = {
     await using broker = await target.start({ settings });
     using connection = await WireConnection.open(broker);
     using both = new BothTools(broker);
-    await check("transactions: one hangs, one is open, one has ended", () =>
+    await check("one transaction hangs, one is open, and one has ended", () =>
       makeTransactions(connection),
     );
     await compareTransactions(both, check);

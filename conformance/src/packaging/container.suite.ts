@@ -67,11 +67,14 @@ export const container: Suite = {
     await check("a Bitnami volume is used unless the image's own volume has data", () =>
       checkBitnamiVolume(image),
     );
-    await check("the Compose cluster runs on the target for combined nodes", async () => {
-      await image.runStage(2);
-      await runComposeCluster(image);
-    });
-    await check("the StatefulSet's pods form a cluster, and their probes follow", () =>
+    await check(
+      "the Compose cluster runs on the Dockerfile target for combined nodes",
+      async () => {
+        await image.runStage(2);
+        await runComposeCluster(image);
+      },
+    );
+    await check("the StatefulSet's pods form a cluster, and their probes reflect its state", () =>
       runStatefulSet(image),
     );
   },

@@ -41,7 +41,7 @@ export const packedClient: Suite = {
           assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`);
         });
         for (const major of nodeMajors) {
-          await check(`what ${title} installed works on Node ${major}`, async () => {
+          await check(`the package that ${title} installed works on Node ${major}`, async () => {
             await project.run([nodeProgram(major), "client.mjs", broker.bootstrap]);
           });
         }

@@ -63,7 +63,7 @@ export const packedKafkajs: Suite = {
         fs.copyFileSync(path.join(source, file), path.join(cwd, file));
     }
     await context.check(
-      "no library has kept a KafkaJS of its own, and ours brings no package",
+      "no library installs its own KafkaJS, and the drop-in has no dependencies",
       () => {
         const { packages } = JSON.parse(
           fs.readFileSync(path.join(older, "node_modules/.package-lock.json"), "utf8"),
@@ -89,7 +89,7 @@ async function checkTypes({ check, note }: SuiteContext): Promise<void> {
     ...files,
   ];
   await check(
-    "the types are those of KafkaJS, for TypeScript 4.9 with moduleResolution node",
+    "the types match KafkaJS's on TypeScript 4.9 with moduleResolution node",
     async () => {
       await node(older, [
         "node_modules/typescript/bin/tsc",
@@ -101,7 +101,7 @@ async function checkTypes({ check, note }: SuiteContext): Promise<void> {
       ]);
     },
   );
-  await check("the types are those of KafkaJS, for TypeScript 7 with nodenext", async () => {
+  await check("the types match KafkaJS's on TypeScript 7 with nodenext", async () => {
     await node(older, [...tsc7, "--ignoreConfig", "--module", "nodenext", ...common]);
   });
 }
@@ -174,7 +174,7 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
       },
     );
   }
-  await check("examples/nestjs-kafkajs prints what its header says", async () => {
+  await check("examples/nestjs-kafkajs prints the output in its header comment", async () => {
     await using broker = await target.start({ settings });
     const promised = fs
       .readFileSync(path.join(exampleFolder, "src/main.ts"), "utf8")

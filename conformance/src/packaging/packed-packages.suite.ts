@@ -66,7 +66,7 @@ export const packedPackages: Suite = {
         await output(process.execPath, [program, tarball, "--no-color", ...internal]);
       });
     }
-    await check("the types of both forms compile, without skipLibCheck", async () => {
+    await check("the ESM and CommonJS types compile without skipLibCheck", async () => {
       const consumers = Object.entries(consumerTexts).flatMap(([stem, text]) =>
         [".mts", ".cts"].map((ending) => {
           fs.writeFileSync(path.join(folder, stem + ending), text);

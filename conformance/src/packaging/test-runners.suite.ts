@@ -40,7 +40,7 @@ export const testRunners: Suite = {
         runTest(readmeTest(runner)),
       );
     }
-    await check("jobs and native codecs are found from the CommonJS form", () =>
+    await check("the CommonJS build finds its worker jobs and native codecs", () =>
       runTest(ownTest("compacted.test.js")),
     );
     await check("the client produces and consumes under Jest", () =>

@@ -44,7 +44,7 @@ export const types: Suite = {
         await run(`node_modules/${name}/bin/tsc`);
       };
       // The declarations of some schema libraries require a newer compiler.
-      await check(`TypeScript ${version}: right payloads compile, and wrong ones do not`, () =>
+      await check(`TypeScript ${version}: valid payloads compile, and invalid ones do not`, () =>
         compile(programs, { skipLibCheck: true }),
       );
       await check(`TypeScript ${version}: inferred types are nameable, without skipLibCheck`, () =>

@@ -37,12 +37,12 @@ export const misbehavingConnections: Suite = {
     const openConnections: WireConnection[] = [];
     const startBytes = await residentBytes(broker.pid);
 
-    await check(`${IDLE_CONNECTIONS} idle connections cost next to nothing`, async () => {
+    await check(`${IDLE_CONNECTIONS} idle connections do not delay other clients`, async () => {
       for (let i = 0; i < IDLE_CONNECTIONS; i += AT_ONCE)
         openConnections.push(...(await openSome(broker)));
       await checkServed(broker, writer);
     });
-    await check("half a frame, and then nothing: others are served", async () => {
+    await check("an incomplete frame does not block other clients", async () => {
       const half = await WireConnection.open(broker);
       openConnections.push(half);
       const frame = requestFrame(calls.metadata, 8, { topics: null }, 1);
@@ -51,29 +51,26 @@ export const misbehavingConnections: Suite = {
       // Kafka waits for the idle timeout. Naru has a separate timeout for an incomplete frame.
       if (target.name === "naru") await within("its end", CLOSE_MS_MAX, half.closed);
     });
-    await check(
-      "many frames of 90 MB announced, a little of each sent: memory is not taken",
-      async () => {
-        if (target.name !== "naru") return;
-        for (let i = 0; i < 20; i += 1) {
-          const liar = await WireConnection.open(broker);
-          openConnections.push(liar);
-          const start = Buffer.alloc(1000);
-          start.writeInt32BE(90 * 1024 * 1024, 0);
-          start.writeInt16BE(0, 4);
-          start.writeInt16BE(9, 6);
-          liar.send(start);
-        }
-        await checkServed(broker, writer);
-        const grownBytes = (await residentBytes(broker.pid)) - startBytes;
-        assert.ok(grownBytes < GROWTH_BYTES_MAX, `memory grew by ${grownBytes} bytes`);
-      },
-    );
+    await check("frames that announce 90 MB and send little allocate no memory", async () => {
+      if (target.name !== "naru") return;
+      for (let i = 0; i < 20; i += 1) {
+        const liar = await WireConnection.open(broker);
+        openConnections.push(liar);
+        const start = Buffer.alloc(1000);
+        start.writeInt32BE(90 * 1024 * 1024, 0);
+        start.writeInt16BE(0, 4);
+        start.writeInt16BE(9, 6);
+        liar.send(start);
+      }
+      await checkServed(broker, writer);
+      const grownBytes = (await residentBytes(broker.pid)) - startBytes;
+      assert.ok(grownBytes < GROWTH_BYTES_MAX, `memory grew by ${grownBytes} bytes`);
+    });
     await checkNoise(check, broker, writer);
-    await check("a client that asks and never reads holds up nobody", async () => {
+    await check("a client that never reads its responses does not block others", async () => {
       await checkNeverReading(broker, writer, openConnections);
     });
-    await check("memory is where it was", async () => {
+    await check("memory growth is bounded after the connections close", async () => {
       for (const one of openConnections) one[Symbol.dispose]();
       await within(
         "the closes",
@@ -86,7 +83,7 @@ export const misbehavingConnections: Suite = {
       if (target.name === "naru")
         assert.ok(grownBytes < 2 * GROWTH_BYTES_MAX, `${grownBytes} bytes`);
     });
-    await check("nothing acknowledged is lost", async () => {
+    await check("no acknowledged record is lost", async () => {
       await writer.stop();
       await writer.check(connection);
     });
@@ -99,14 +96,14 @@ async function checkNoise(
   writer: NumberWriter,
 ): Promise<void> {
   for (const [name, bytes] of wrongBytes) {
-    await check(`${name}: the connection is closed, others are served`, async () => {
+    await check(`${name} closes only its own connection`, async () => {
       const wrong = await WireConnection.open(broker);
       wrong.send(bytes);
       await within("its end", CLOSE_MS_MAX, wrong.closed);
       await checkServed(broker, writer);
     });
   }
-  await check(`${QUICK_CONNECTIONS} connections that come and go`, async () => {
+  await check(`${QUICK_CONNECTIONS} short-lived connections are handled`, async () => {
     for (let i = 0; i < QUICK_CONNECTIONS; i += AT_ONCE) {
       for (const one of await openSome(broker)) one[Symbol.dispose]();
     }
@@ -135,7 +132,7 @@ const wrongBytes: readonly (readonly [string, Uint8Array])[] = [
   ["an HTTP request", Buffer.from("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")],
   ["a TLS greeting", Buffer.from("16030100c8010000c40303", "hex")],
   ["an unknown API", frameOf("03e7000000000001ffff")],
-  ["a version that is not served", frameOf("0003006300000001ffff")],
+  ["a version that is not supported", frameOf("0003006300000001ffff")],
   ["a body cut short", frameOf("0003000800000001ffff7fffffff")],
 ];
 
@@ -154,7 +151,7 @@ async function checkServed(broker: RunningBroker, writer: NumberWriter): Promise
   const before = writer.count;
   using connection = await WireConnection.open(broker);
   await within(
-    "an answer for somebody else",
+    "the response to another client",
     ANSWER_MS_MAX,
     connection.response(calls.metadata, 8, { topics: [{ name: "numbers" }] }),
   );

@@ -41,7 +41,7 @@ export const sameScenario: Suite = {
       `${theirs.responses.size} questions asked of both, ${knownDifferences.size} known to differ`,
     );
     for (const name of Object.keys(scenarios)) {
-      await check(`${name}: every answer is the same`, () => {
+      await check(`${name}: all responses are the same`, () => {
         const found = [...theirs.responses]
           .filter(([question]) => question.startsWith(`${name}/`))
           .filter(([question]) => !knownDifferences.has(question.slice(name.length + 1)))
@@ -51,7 +51,7 @@ export const sameScenario: Suite = {
         assert.equal(found.length, 0, `${found.length} differences\n${found.join("\n")}`);
       });
     }
-    await check("each API that is served has the versions that Kafka serves", () => {
+    await check("each supported API has the same versions as in Kafka", () => {
       const found = [...ours.versions].flatMap(([key, versions]) =>
         difference(key, theirs.versions.get(key), versions),
       );

@@ -27,13 +27,13 @@ const names = [...allSuites, ...otherBrokers].map(({ name }) => name);
 const USAGE = `Usage: npm run report-card -- [SUITE]... [options]
 
 Runs the suites (all, if none is named) and writes ${PAGE}.
-A run that was stopped goes on where it was. Exit code 1 if a result is worse than the committed
+An interrupted run resumes where it stopped. Exit code 1 if a result is worse than the committed
 one, which then stays. With CI=true, a missing prerequisite also causes exit code 1.
 
   --only PATTERN  only the tests with such a name; nothing is written
   --ci            the tests that CI runs; a new failure counts even if a rerun passes;
                   nothing is written
-  --anew          forgets a run that was stopped
+  --anew          discards an interrupted run
 
 Suites:
   ${names.join("\n  ")}`;

@@ -46,7 +46,8 @@ export const avroValues: Suite = {
   needs: [avroJars],
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
-  run: (context) => context.check("each side reads what the other writes", () => compare(context)),
+  run: (context) =>
+    context.check("Naru and Apache Avro read each other's values", () => compare(context)),
 };
 
 async function compare({ folder, note, isLong }: SuiteContext): Promise<void> {

@@ -40,9 +40,8 @@ export const clientLogin: Suite = {
     await checkClient(check, kafka);
     await checkTools(check, kafka, folder);
     await checkTls(check, kafka);
-    await check(
-      "a session that ends, under load or in silence, is renewed on the same connection",
-      () => renewUnderLoad(kafka),
+    await check("an expiring session reauthenticates on its connection, busy or idle", () =>
+      renewUnderLoad(kafka),
     );
   },
 };
@@ -93,7 +92,7 @@ async function checkClient(check: Check, { ca, saslSslPort }: SecuredKafka): Pro
     const sasl = { mechanism: "SCRAM-SHA-256", username: alice.username, password } as const;
     return new Kafka({ bootstrapServers: `localhost:${saslSslPort}`, ssl: { ca }, sasl });
   };
-  await check("a client sends and reads with the right password", async () => {
+  await check("a client produces and consumes with the correct password", async () => {
     await using kafka = as(alice.password);
     const { offset } = await kafka.producer().send({ topic: "letters", value: "a" });
     assert.equal(offset, 0);
@@ -102,7 +101,7 @@ async function checkClient(check: Check, { ca, saslSslPort }: SecuredKafka): Pro
       assert.equal(String(record.value), "a");
     }
   });
-  await check("a client with a wrong password is told at once, and shows it nowhere", async () => {
+  await check("a wrong password fails immediately, and appears in no error or log", async () => {
     await using kafka = as("hunter2");
     const refused = { code: "SASL_AUTHENTICATION_FAILED" };
     await assert.rejects(kafka.producer().send({ topic: "letters", value: "b" }), refused);
@@ -126,7 +125,7 @@ async function checkTools(check: Check, kafka: SecuredKafka, folder: string): Pr
     run(path.join(repository, "bin", `${tool}.sh`), [...server, ...words], { input });
   using theirs = new KafkaTools();
 
-  await check("one settings file lets Kafka's tools and ours in", async () => {
+  await check("one properties file authenticates both Kafka's tools and Naru's", async () => {
     const config = ["--command-config", file];
     await theirs.output("kafka-topics", [...server, ...config, "--create", "--topic", "t"]);
     const { stdout } = await ours("kafka-topics", [...config, "--list", "--topic", "t"]);
@@ -136,7 +135,7 @@ async function checkTools(check: Check, kafka: SecuredKafka, folder: string): Pr
     const one = ["--topic", "t", "--from-beginning", "--max-messages", "1"];
     assert.equal((await ours("kafka-console-consumer", [...config, ...one])).stdout, "hello\n");
   });
-  await check("a wrong password in it ends our tools at once", async () => {
+  await check("a wrong password in that file makes Naru's tools exit immediately", async () => {
     const { code, stdout } = await ours("kafka-topics", ["--command-config", wrong, "--list"]);
     assert.equal(code, 1);
     assert.match(stdout, /SCRAM-SHA-512 login failed/);
@@ -151,25 +150,28 @@ async function checkMechanisms(check: Check, kafka: SecuredKafka): Promise<void>
     token: async () => ({ value, extensions: { logicalCluster: "lkc-1" } }),
   });
   for (const mechanism of ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
-    await check(`${mechanism}: the right password is let in`, () =>
+    await check(`${mechanism}: the correct password is accepted`, () =>
       connectAndVerify({ port, tls: { ca }, sasl: { mechanism, ...alice } }),
     );
-    await check(`${mechanism}: a wrong password fails at once and is shown nowhere`, async () => {
-      const sasl = { mechanism, username: alice.username, password: "hunter2" };
-      const error = await failureOf({ port, tls: { ca }, sasl });
-      assert.equal(error.code, "SASL_AUTHENTICATION_FAILED");
-      assert.equal(error.retriable, false);
-      assert.match(
-        error.message,
-        new RegExp(`^localhost:${port}: the ${mechanism} login failed: `),
-      );
-      assert.doesNotMatch(inspect(error, { depth: 9 }), /hunter2/);
-    });
+    await check(
+      `${mechanism}: a wrong password fails immediately and is not disclosed`,
+      async () => {
+        const sasl = { mechanism, username: alice.username, password: "hunter2" };
+        const error = await failureOf({ port, tls: { ca }, sasl });
+        assert.equal(error.code, "SASL_AUTHENTICATION_FAILED");
+        assert.equal(error.retriable, false);
+        assert.match(
+          error.message,
+          new RegExp(`^localhost:${port}: the ${mechanism} login failed: `),
+        );
+        assert.doesNotMatch(inspect(error, { depth: 9 }), /hunter2/);
+      },
+    );
   }
-  await check("OAUTHBEARER: a token is let in", () =>
+  await check("OAUTHBEARER: a valid token is accepted", () =>
     connectAndVerify({ port, tls: { ca }, sasl: bearer(tokenOf("alice")) }),
   );
-  await check("OAUTHBEARER: a token that is none fails at once", async () => {
+  await check("OAUTHBEARER: a malformed token fails immediately", async () => {
     const error = await failureOf({ port, tls: { ca }, sasl: bearer("nonsense") });
     assert.equal(error.code, "SASL_AUTHENTICATION_FAILED");
     assert.match(error.message, /invalid_token/);
@@ -178,7 +180,7 @@ async function checkMechanisms(check: Check, kafka: SecuredKafka): Promise<void>
 
 async function checkTls(check: Check, kafka: SecuredKafka): Promise<void> {
   const { ca, identity, saslSslPort, sslPort } = kafka;
-  await check("a certificate is shown where the listener asks for one", () =>
+  await check("the client presents its certificate if the listener requests one", () =>
     connectAndVerify({ port: sslPort, tls: { ca, ...identity } }),
   );
   const refusals: readonly (readonly [string, Login, RegExp])[] = [
@@ -196,7 +198,7 @@ async function checkTls(check: Check, kafka: SecuredKafka): Promise<void> {
     ["no TLS where the port speaks it", { port: saslSslPort }, /this port uses TLS/],
   ];
   for (const [what, login, message] of refusals) {
-    await check(`${what}: an error at once that says so`, async () => {
+    await check(`${what}: fails immediately with a clear error`, async () => {
       const error = await failureOf(login);
       assert.match(error.message, message);
       assert.deepEqual([error.code, error.retriable], ["TLS_FAILED", false]);

@@ -143,7 +143,7 @@ async function checkJavaTrustStores(
 ): Promise<void> {
   await using broker = await startTlsBroker(stores, ["server", "issuing-ca"]);
   for (const type of ["JKS", "PKCS12"]) {
-    await check(`a ${type} trust store of keytool works in both clients`, async () => {
+    await check(`a ${type} trust store from keytool works in both clients`, async () => {
       const access = `-keystore trust.${type} -storepass ${STORE_PASSWORD}`;
       stores.run(`keytool -importcert -noprompt -file issuing-ca.crt -storetype ${type} ${access}`);
       const common = { ...broker.settings, ...stores.pemKeyStore("client", "team-ca") };
@@ -187,8 +187,10 @@ async function checkNodes(check: Check, stores: OpensslStores): Promise<void> {
       },
     });
   };
-  await check("a broker rejects a controller whose authority is only in its key store", () =>
+  await check("a broker rejects a controller whose CA is only in its key store", () =>
     assert.rejects(join("root-ca"), /untrusted certificate authority/),
   );
-  await check("a broker accepts a controller by an intermediate authority", () => join("team-ca"));
+  await check("a broker accepts a controller that is signed by an intermediate CA", () =>
+    join("team-ca"),
+  );
 }

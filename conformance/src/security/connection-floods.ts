@@ -26,7 +26,7 @@ export async function checkFloods(
     { what: "500 KB of a frame", count: 600, address: addresses.SASL_PLAINTEXT, bytes: huge },
   ];
   for (const { what, count, address, bytes } of floods) {
-    await check(`${what} on ${count} connections keeps nobody out`, async () => {
+    await check(`${what} on ${count} connections does not lock out other clients`, async () => {
       const sizes = [await residentBytes(broker.pid)];
       for (let wave = 0; wave < (isLong ? 40 : 2); wave += 1) {
         const strangers = [];

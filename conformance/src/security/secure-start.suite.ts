@@ -35,30 +35,30 @@ export const secureStart: Suite = {
   checkLimitMs: 200_000,
   async run({ check, folder }) {
     const site = await Site.make(folder);
-    await check("the lines of the greeting lead to a user that writes with KafkaJS", () =>
+    await check("the startup instructions create a user that can write with KafkaJS", () =>
       followGreeting(site),
     );
-    await check("Apache Kafka starts with the same file, and keeps to users and ACLs", () =>
+    await check("Apache Kafka starts with the same file, and enforces the users and ACLs", () =>
       visitKafka(site),
     );
     await check("a start without --secure warns that authentication is disabled", async () => {
       await using open = await site.start("--port 0");
       assert.match(open.child.stdout, /authentication is disabled/);
     });
-    await check("an ordinary start leaves the password of admin as it was changed", async () => {
+    await check("a normal start keeps the changed password of admin", async () => {
       await using _naru = await site.start("--secure");
       await assert.rejects(site.naru("user list"), /login failed/);
     });
     await using naru = await site.start("--secure --reset-password --console-port 0");
-    await check("what was changed on Apache Kafka holds here", async () => {
+    await check("changes made on Apache Kafka apply on Naru", async () => {
       assert.match(await site.naru("user list"), /alice .*producer_byte_rate=20000000/);
       await using alice = site.client("alice");
       await alice.producer().send({ topic: "secret", value: "allowed there" });
     });
-    await check("a Java broker joins our controller over TLS, leads, follows and forwards", () =>
+    await check("a Java broker joins Naru's controller over TLS, leads, follows and forwards", () =>
       joinJava(site),
     );
-    await check("the console asks for a user, and shows her topics alone", () =>
+    await check("the console requires a login, and shows only that user's topics", () =>
       visitConsole(site, naru),
     );
   },

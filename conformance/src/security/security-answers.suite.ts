@@ -70,7 +70,7 @@ export const securityAnswers: Suite = {
     const options = { keys: await TestKeys.make(folder), users, settings };
     await using naru = await startSecured("naru", options);
     await using kafka = await startSecured("apache-kafka", options);
-    await check("every API answers seven users as Kafka does", async () => {
+    await check("every API responds to seven users as Kafka does", async () => {
       const [ours, theirs] = await Promise.all([
         askEveryApi(naru, isLong),
         askEveryApi(kafka, isLong),
@@ -78,7 +78,7 @@ export const securityAnswers: Suite = {
       note(`${ours.size} requests`);
       compare(ours, theirs);
     });
-    await check("logins go as with Kafka", async () =>
+    await check("authentication exchanges match Kafka's", async () =>
       compare(await logIn(naru), await logIn(kafka)),
     );
     await checkSameTools(check, { naru, kafka }, isLong);

@@ -66,7 +66,7 @@ export const securityClients: Suite = {
         () => tryCases(client, own, { secured, keys }),
       );
     }
-    await check("SaslHandshake 0, which sarama sends, is followed by bare messages", () =>
+    await check("after SaslHandshake v0, as sarama sends it, tokens are sent without headers", () =>
       logInBare(secured),
     );
     if ((await procFiles.missing()) === undefined)

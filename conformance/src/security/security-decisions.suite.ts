@@ -28,10 +28,10 @@ export const securityDecisions: Suite = {
     const answers = (
       await output("java", javaWords([program], { logLevel: "ERROR" }), { input, limitMs: 240_000 })
     ).split("\n");
-    await check("100,000 questions have the answers of Kafka and of a plain filter", () =>
+    await check("100,000 authorization decisions match Kafka and a reference model", () =>
       compare(questions, answers),
     );
-    await check("1,000 names are Java's, also after mapping rules", () =>
+    await check("1,000 principal names match Java's, also after mapping rules", () =>
       compare(names, answers.slice(questions.length)),
     );
   },

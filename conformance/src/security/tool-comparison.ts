@@ -72,19 +72,19 @@ export async function checkSameTools(
   await check("kafka-acls and kafka-configs print the same against both brokers", async () =>
     assert.deepEqual(await printed(theirs, brokers.naru), expected),
   );
-  await check("our scripts of those names print that, too", async () => {
+  await check("Naru's versions of those tools print the same", async () => {
     assert.deepEqual(await printed(ours, brokers.naru), expected);
     if (isLong) assert.deepEqual(await printed(ours, brokers.kafka), expected);
   });
   if (!isLong) return;
-  await check("kafka-storage prints the same, but for the keys of a credential", async () => {
+  await check("kafka-storage prints the same, except for a credential's keys", async () => {
     const withoutKeys = (await formatAndStart(theirs)).replace(
       /salt=.*?, iterations/,
       "iterations",
     );
     assert.equal(await formatAndStart(ours), withoutKeys);
   });
-  await check("kafka-storage formats several folders, and names initial controllers", async () =>
+  await check("kafka-storage formats several directories, with initial controllers", async () =>
     assert.deepEqual(await quorumFolders(ours), await quorumFolders(theirs)),
   );
 }

@@ -34,7 +34,7 @@ export const cleanStop: Suite = {
     );
     for (const writer of writers) writer.start();
     for (let round = 1; round <= ROUNDS; round += 1) {
-      await check(`round ${round}: stopped under load, nothing to recover`, async () => {
+      await check(`round ${round}: a stop under load needs no recovery`, async () => {
         const before = writers.map(({ count }) => count);
         await until("some load", 15_000, () =>
           writers.every(({ count }, i) => count > before[i]! + NUMBERS_MIN) ? true : undefined,
@@ -49,7 +49,7 @@ export const cleanStop: Suite = {
           assert.doesNotMatch(broker.output(), /verified|recover|unclean/);
       });
     }
-    await check("at the end each number is there once, at the offset that was told", async () => {
+    await check("each number is stored once, at its acknowledged offset", async () => {
       await Promise.all(writers.map((writer) => writer.stop()));
       using connection = await WireConnection.open(broker!);
       for (const writer of writers) await writer.check(connection);

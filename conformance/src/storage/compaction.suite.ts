@@ -36,9 +36,12 @@ export const compaction: Suite = {
     const balances = new Balances(tools, data);
     for (const [number, start] of [startNaru, startKafka, startNaru, startKafka].entries()) {
       const who = start === startNaru ? "Naru" : "Apache Kafka";
-      await check(`${who} takes ${RECORDS} records, cleans, and is right (${number})`, async () => {
-        await balances.turn(start, { isFirst: number === 0 });
-      });
+      await check(
+        `${who} appends ${RECORDS} records and compacts them correctly (${number})`,
+        async () => {
+          await balances.turn(start, { isFirst: number === 0 });
+        },
+      );
     }
     await check("kafka-dump-log reads every segment", async () => {
       const logs = fs.readdirSync(balances.folder).filter((name) => name.endsWith(".log"));

@@ -41,12 +41,15 @@ export const diskFull: Suite = {
       using connection = await WireConnection.open(broker);
       await createTopic(connection, at.topic);
       let acknowledged = 0;
-      await check("writes end with KAFKA_STORAGE_ERROR, and the broker lives", async () => {
-        acknowledged = await fillUp(connection);
-        assert.ok(acknowledged > 10, `${acknowledged} batches`);
-        assert.match(broker.output(), /space|full|ENOSPC/i);
-      });
-      await check("what was acknowledged is read, and nothing else is there", async () => {
+      await check(
+        "writes fail with KAFKA_STORAGE_ERROR, and the broker keeps running",
+        async () => {
+          acknowledged = await fillUp(connection);
+          assert.ok(acknowledged > 10, `${acknowledged} batches`);
+          assert.match(broker.output(), /space|full|ENOSPC/i);
+        },
+      );
+      await check("exactly the acknowledged records can be read", async () => {
         const records = await readAll(connection, at);
         assert.deepEqual(
           records.map(({ offset }) => offset),
@@ -54,7 +57,7 @@ export const diskFull: Suite = {
         );
         assert.equal((await produce(connection, at, bigBatch()))?.error, "KAFKA_STORAGE_ERROR");
       });
-      await check("with room again, writes are taken at the next offset", async () => {
+      await check("once space is free, writes continue at the next offset", async () => {
         fs.rmSync(ballast);
         const appended = await until("a write that is taken", 15_000, async () => {
           const response = await produce(connection, at, bigBatch());
@@ -62,7 +65,7 @@ export const diskFull: Suite = {
         });
         assert.equal(appended.baseOffset, acknowledged);
       });
-      await check("the next start finds it all", async () => {
+      await check("all records are present after a restart", async () => {
         await broker.stop();
         await using again = await target.start({ folder: data });
         using reader = await WireConnection.open(again);

@@ -60,7 +60,7 @@ async function fillFolder(target: Target, data: string): Promise<void> {
 }
 
 async function checkSegments(check: Check, data: string, dump: Dump): Promise<void> {
-  await check("segments, opened to the last record of every codec", async () => {
+  await check("segments of every codec decode to their last record", async () => {
     const segments = filesEnding(path.join(data, "mixed-0"), ".log");
     assert.ok(segments.length >= 3, `${segments.length} segments`);
     const text = await dump(segments, "--print-data-log", "--deep-iteration");
@@ -71,7 +71,7 @@ async function checkSegments(check: Check, data: string, dump: Dump): Promise<vo
     assert.equal([...text.matchAll(/^\| offset: /gm)].length, 100 + 2500);
     assert.match(text, /payload: first zstd 0 and so on/);
   });
-  await check("the idempotent producer's batches say id, epoch and sequence", async () => {
+  await check("an idempotent producer's batches have its id, epoch and sequence", async () => {
     const text = await dump(filesEnding(path.join(data, "once-1"), ".log"));
     assert.match(text, /baseSequence: 20 lastSequence: 39 producerId: \d+ producerEpoch: 0/);
   });
@@ -96,7 +96,7 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
     assert.equal([...sane.matchAll(/passed sanity check\./g)].length, indexes.length);
     await dump(indexes, "--verify-index-only");
   });
-  await check("producer snapshots tell the producer's last sequence", async () => {
+  await check("producer snapshots hold the producer's last sequence", async () => {
     const text = await dump(filesEnding(path.join(data, "once-1"), ".snapshot"));
     assert.match(text, /producerId: \d+ producerEpoch: 0 .*lastTimestamp: \d+/);
     assert.match(text, /lastSequence: 59/);
@@ -113,7 +113,7 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
 
 async function checkMetadata(check: Check, data: string, dump: Dump): Promise<void> {
   const metadata = path.join(data, "__cluster_metadata-0");
-  await check("the metadata log, record by record", async () => {
+  await check("every record of the metadata log decodes", async () => {
     const text = await dump(filesEnding(metadata, ".log"), "--cluster-metadata-decoder");
     for (const type of [
       "REGISTER_BROKER_RECORD",
@@ -126,7 +126,7 @@ async function checkMetadata(check: Check, data: string, dump: Dump): Promise<vo
     assert.match(text, /"name":"mixed"/);
     assert.match(text, /LeaderChange/);
   });
-  await check("the metadata log's indexes, where there are any", async () => {
+  await check("the metadata log's indexes are valid, if there are any", async () => {
     // Naru writes no indexes for the metadata log, which it reads sequentially. Kafka rebuilds
     // them.
     for (const ending of [".index", ".timeindex"]) {
@@ -134,7 +134,7 @@ async function checkMetadata(check: Check, data: string, dump: Dump): Promise<vo
       if (files.length > 0) await dump(files, "--index-sanity-check");
     }
   });
-  await check("the first snapshot names voters and versions", async () => {
+  await check("the first snapshot lists the voters and versions", async () => {
     const text = await dump(
       filesEnding(metadata, "-0000000000.checkpoint"),
       "--cluster-metadata-decoder",

@@ -46,30 +46,33 @@ export const folderSwap: Suite = {
         assert.ok(filling, "the folder was not filled");
         return filling;
       };
-      await check(`Naru fills a folder and is ${how}`, async () => {
+      await check(`Naru fills a directory and is ${how}`, async () => {
         filling = await filledBy(startNaru, shared, end);
       });
-      await check(`Apache Kafka serves it all, appends, and is ${how}`, async () => {
+      await check(`Apache Kafka serves all records, appends, and is ${how}`, async () => {
         await takeOver(startKafka, shared, filled(), end);
       });
-      await check(`Naru serves it all again, appends, and is ${how}`, async () => {
+      await check(`Naru serves all records again, appends, and is ${how}`, async () => {
         await takeOver(startNaru, shared, filled(), end);
       });
-      await check("Apache Kafka serves what Naru appended to its own", async () => {
+      await check("Apache Kafka serves the records that Naru appended after its own", async () => {
         await takeOver(startKafka, shared, filled(), "stop");
       });
     }
     for (const end of ["stop", "kill"] as const) {
       const shared = path.join(folder, `from-kafka-${end}`);
-      await check(`Naru opens a folder that Apache Kafka filled, ended by ${end}`, async () => {
+      await check(`Naru opens a directory that Apache Kafka filled, after a ${end}`, async () => {
         const filling = await filledBy(startKafka, shared, end);
         await takeOver(startNaru, shared, filling, "stop");
         await takeOver(startKafka, shared, filling, "stop");
       });
     }
-    await check("Naru starts on no folder that Apache Kafka or another Naru holds", async () => {
-      await checkLocks(path.join(folder, "held"));
-    });
+    await check(
+      "Naru does not start on a directory that Kafka or another Naru has locked",
+      async () => {
+        await checkLocks(path.join(folder, "held"));
+      },
+    );
   },
 };
 

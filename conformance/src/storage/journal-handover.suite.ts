@@ -26,7 +26,7 @@ export const journalHandover: Suite = {
         .readdirSync(data, { recursive: true, encoding: "utf8" })
         .filter((name) => name.includes("naru-journal"));
 
-    await check("Naru restores from its journal what the segments have lost", async () => {
+    await check("Naru restores lost segment data from its journal", async () => {
       await using first = await startNaru({ folder: data });
       await produce(first, values);
       await first.kill();
@@ -47,7 +47,7 @@ export const journalHandover: Suite = {
       await produce(kafka, values);
       await kafka.kill();
     });
-    await check("Naru sets the journal aside, and has every record", async () => {
+    await check("Naru sets the outdated journal aside, and has every record", async () => {
       await using naru = await startNaru({ folder: data });
       assert.deepEqual(await consume(naru), values.toSorted());
       await produce(naru, values);

@@ -40,7 +40,7 @@ export const kill: Suite = {
     );
     for (const writer of writers) writer.start();
     for (let round = 1; round <= rounds[target.name]; round += 1) {
-      await check(`round ${round}: killed under load, started again, all there`, async () => {
+      await check(`round ${round}: no record is lost after a kill under load`, async () => {
         const before = writers.map(({ count }) => count);
         await timers.setTimeout(ROUND_MS_MIN + Math.random() * ROUND_MS_SPREAD);
         const killed = broker!;
@@ -54,7 +54,7 @@ export const kill: Suite = {
         if (target.name === "naru") assert.match(broker.output(), /numbers-\d: .*unclean stop/);
       });
     }
-    await check("at the end each number is there once, at the offset that was told", async () => {
+    await check("each number is stored once, at its acknowledged offset", async () => {
       await Promise.all(writers.map((writer) => writer.stop()));
       using connection = await WireConnection.open(broker!);
       for (const writer of writers) await writer.check(connection);
@@ -71,7 +71,7 @@ async function checkCrashLoop(
   data: string,
   writers: readonly NumberWriter[],
 ): Promise<void> {
-  await check(`${CRASH_LOOP_ROUNDS} starts killed on the way leave all as it was`, async () => {
+  await check(`${CRASH_LOOP_ROUNDS} kills during startup leave the data intact`, async () => {
     const files = countFiles(data);
     for (let round = 0; round < CRASH_LOOP_ROUNDS; round += 1) {
       const child = await spawnNaru({ folder: data });

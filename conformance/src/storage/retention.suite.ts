@@ -61,7 +61,7 @@ export const retention: Suite = {
         `${late} ms after its retention`,
       );
     });
-    await check("the cleaner had work all the while, and did it", () => {
+    await check("the cleaner kept compacting during the load", () => {
       const file = path.join(broker.folder, "cleaner-offset-checkpoint");
       assert.match(fs.readFileSync(file, "utf8"), /^compacted 0 [1-9]\d{3,}$/m);
     });

@@ -42,19 +42,16 @@ export const exactlyOnce: Suite = {
       settings,
     });
     await makeNumbers(broker, records);
-    await check(
-      "copiers of Java, librdkafka and our client: output equals input, in order",
-      async () => {
-        const size = isLong ? "all" : "some";
-        await copyUnderKills(context, broker, {
-          seed,
-          records,
-          killsMax: killsMax[target.name][size],
-          transactionTimeoutMs: transactionTimeoutsMs[target.name],
-        });
-      },
-    );
-    await check("records of aborted transactions are there, and nobody saw them", async () => {
+    await check("Java, librdkafka and Naru copy each record exactly once, in order", async () => {
+      const size = isLong ? "all" : "some";
+      await copyUnderKills(context, broker, {
+        seed,
+        records,
+        killsMax: killsMax[target.name][size],
+        transactionTimeoutMs: transactionTimeoutsMs[target.name],
+      });
+    });
+    await check("the log has aborted records, which no consumer received", async () => {
       using connection = await WireConnection.open(broker.current);
       for (const topic of TARGETS) {
         const aborted = (await countAll(connection, topic)) - records;

@@ -23,7 +23,7 @@ export const hangingTransaction: Suite = {
   needs: [apacheKafka, command("kcat")],
   async run({ target, check }) {
     using tools = new KafkaTools();
-    await check("with verification, such a batch is refused", async () => {
+    await check("verification rejects a batch outside a transaction", async () => {
       await using broker = await target.start();
       using connection = await WireConnection.open(broker);
       await createTopic(connection, at.topic);
@@ -41,7 +41,7 @@ export const hangingTransaction: Suite = {
         ...words.split(" "),
       ]);
 
-    await check("without it, the batch holds up what is read with read_committed", async () => {
+    await check("without verification, the batch blocks read_committed consumers", async () => {
       await produce(connection, at, batchOf([textRecord(null, "before")]));
       assert.equal(await produceWithoutAdding(connection, "hanging"), "NONE");
       await produce(connection, at, batchOf([textRecord(null, "after")]));
@@ -49,7 +49,7 @@ export const hangingTransaction: Suite = {
       assert.equal(await offsetAt(connection, at, LATEST), 4);
       assert.deepEqual(await readCommitted(broker), ["before"]);
     });
-    await check("describe-producers shows where it began", async () => {
+    await check("describe-producers shows the transaction's first offset", async () => {
       const rows = rowsOf(await run("describe-producers --topic payments --partition 0"));
       assert.deepEqual(
         rows.map((row) => row.at(-1)),
@@ -57,7 +57,7 @@ export const hangingTransaction: Suite = {
       );
     });
     for (const where of ["--broker-id 1", "--topic payments", "--topic payments --partition 0"]) {
-      await check(`find-hanging ${where} finds it`, async () => {
+      await check(`find-hanging ${where} finds the transaction`, async () => {
         const rows = rowsOf(await run(`find-hanging ${where}`));
         assert.deepEqual(
           rows.map(([topic, partition, , , , start]) => [topic, partition, start]),
@@ -65,18 +65,18 @@ export const hangingTransaction: Suite = {
         );
       });
     }
-    await check("one that is not old enough is not found", async () => {
+    await check("find-hanging ignores a transaction that is not old enough", async () => {
       assert.deepEqual(
         rowsOf(await run("find-hanging --broker-id 1 --max-transaction-timeout 90")),
         [],
       );
     });
-    await check("abort ends it, and says nothing", async () => {
+    await check("abort ends the transaction, and prints nothing", async () => {
       assert.equal(await run("abort --topic payments --partition 0 --start-offset 1"), "");
       assert.equal(await lastStableOffset(connection, at), 5);
       assert.deepEqual(await readCommitted(broker), ["before", "after"]);
     });
-    await check("then none is found", async () => {
+    await check("find-hanging finds nothing after the abort", async () => {
       assert.deepEqual(rowsOf(await run("find-hanging --broker-id 1")), []);
     });
   },

@@ -51,5 +51,5 @@ async function runProducer(
       note((await output("java", javaWords(all), { limitMs: LONG_LIMIT_MS })).trim());
     });
   }
-  await check(`${where}: the broker stops when it is told to`, () => broker.stop());
+  await check(`${where}: the broker shuts down on request`, () => broker.stop());
 }

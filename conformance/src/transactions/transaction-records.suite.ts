@@ -92,19 +92,19 @@ async function runSession(
   check: (name: string, body: () => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const { client } = session;
-  await check(`${client}: commits, aborts, commits with offsets`, async () => {
+  await check(`${client}: commits, aborts, and commits with offsets`, async () => {
     await session.run("ends", ["commit:2", "abort:2", "offsets:2", "commit:1"]);
   });
-  await check(`${client}: ends with one open, and comes back`, async () => {
+  await check(`${client}: exits with an open transaction, and restarts`, async () => {
     await session.run("back", ["open:1"]);
     await session.run("back", ["commit:1"]);
   });
-  await check(`${client}: leaves one open until it is aborted, and comes back`, async () => {
+  await check(`${client}: restarts after its open transaction has timed out`, async () => {
     await session.run("late", ["open:1"], TIMEOUT_MS.short);
     await session.untilAborted();
     await session.run("late", ["commit:1"]);
   });
-  await check(`${client}: leaves one open that is ended by force`, async () => {
+  await check(`${client}: leaves an open transaction, which is terminated by force`, async () => {
     await session.run("forced", ["open:1"]);
     const words = ["forceTerminateTransaction", "--transactionalId", session.idOf("forced")];
     const at = ["--bootstrap-server", session.broker.bootstrap];

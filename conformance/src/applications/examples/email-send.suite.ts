@@ -15,7 +15,7 @@ export const emailSend: Suite = {
   needs: [],
   checkLimitMs: LIMIT_MS,
   async run({ target, check }) {
-    await check("each email is sent, or dead after its fifth try", async () => {
+    await check("each email is sent, or dead-lettered after its fifth attempt", async () => {
       // With the Naru target, the example starts its own broker.
       await using broker = target.name === "naru" ? undefined : await target.start();
       const options = broker === undefined ? [] : ["--", "--bootstrap-server", broker.bootstrap];

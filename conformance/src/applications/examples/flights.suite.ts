@@ -15,7 +15,7 @@ export const flights: Suite = {
   needs: [],
   checkLimitMs: LIMIT_MS,
   async run({ target, check, note }) {
-    await check("the counts of both topics are those of the file", async () => {
+    await check("the record counts of both topics match the file", async () => {
       const words = ["--conditions=@naru/source", example];
       // With the Naru target, the example starts its own broker.
       await using broker = target.name === "naru" ? undefined : await target.start();

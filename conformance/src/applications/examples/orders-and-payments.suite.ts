@@ -29,15 +29,18 @@ export const ordersAndPayments: Suite = {
     const { check, note } = context;
     const seed = seedOfRun();
     note(`seed ${seed}`);
-    await check("instances are killed four times: each paid order is shipped once", async () => {
-      await using broker = await startBroker(context, "first");
-      const words = wordsFor(broker, 4);
-      const finished = await run(process.execPath, words, { limitMs: RUN_LIMIT_MS });
-      if (finished.code !== 0) throw new Error(describeFailure("node", words, finished));
-      assert.equal(finished.stdout.match(/^killed/gm)?.length, 4);
-      note(RESULT.exec(finished.stdout)![0]);
-    });
-    await check("the broker is killed under them: each paid order is shipped once", async () => {
+    await check(
+      "each paid order is shipped once although instances are killed four times",
+      async () => {
+        await using broker = await startBroker(context, "first");
+        const words = wordsFor(broker, 4);
+        const finished = await run(process.execPath, words, { limitMs: RUN_LIMIT_MS });
+        if (finished.code !== 0) throw new Error(describeFailure("node", words, finished));
+        assert.equal(finished.stdout.match(/^killed/gm)?.length, 4);
+        note(RESULT.exec(finished.stdout)![0]);
+      },
+    );
+    await check("each paid order is shipped once although the broker is killed", async () => {
       await using broker = await startBroker(context, "second");
       const program = new RunningProcess(process.execPath, wordsFor(broker, 1));
       const kills = brokerKills[context.target.name];

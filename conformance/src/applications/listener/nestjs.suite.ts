@@ -57,7 +57,7 @@ export const nestjs: Suite = {
         const title = `NestJS ${version} with ${prefix}nestjs`;
         copyApplication(folder, prefix);
         await check(`${title} compiles`, () => compile(folder, type));
-        await check(`${title} ends on SIGTERM, and what was done is committed`, async () => {
+        await check(`${title} exits on SIGTERM, and commits the processed records`, async () => {
           await using broker = await target.start();
           await endsCommitted(folder, broker.bootstrap);
         });

@@ -32,13 +32,13 @@ export const requestAndReply: Suite = {
     await listeners.start();
     const template = new KafkaTemplate(kafka);
 
-    await check("NestJS is answered, and hears what the listener has thrown", async () => {
+    await check("a NestJS client receives the listener's reply or error", async () => {
       assert.equal(await nest.ask("one"), "one, says Naru");
       const answers = await Promise.all(["a", "b", "c"].map((each) => nest.ask(each)));
       assert.deepEqual(answers, ["a, says Naru", "b, says Naru", "c, says Naru"]);
       await assert.rejects(nest.ask("fail"), { name: "RangeError", message: "no such question" });
     });
-    await check("NestJS answers, with data or an error", async () => {
+    await check("a NestJS server replies with data or an error", async () => {
       const serde = serdes.json<{ greeting: string }>();
       const answer = await template.sendAndReceive("to-nest", "k", { name: "one" }, { serde });
       assert.deepEqual(answer, { greeting: "one, says NestJS" });
@@ -48,11 +48,11 @@ export const requestAndReply: Suite = {
         cause: { code: 17, message: "no name" },
       });
     });
-    await check("Spring answers by @SendTo", async () => {
+    await check("Spring replies through @SendTo", async () => {
       const answer = await template.sendAndReceive("to-spring", "k", "one", { timeoutMs });
       assert.equal(answer, "one, says Spring");
     });
-    await check("Spring's ReplyingKafkaTemplate is answered, and can find an error", async () => {
+    await check("Spring's ReplyingKafkaTemplate receives replies and detects errors", async () => {
       assert.equal(await spring.ask("one"), "one, says Naru");
       const error = '{"name":"RangeError","message":"no such question"}';
       assert.equal(await spring.ask("fail"), `error: ${error}`);

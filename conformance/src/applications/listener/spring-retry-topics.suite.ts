@@ -19,7 +19,7 @@ export const springRetryTopics: Suite = {
     note(`seed ${seed}`);
     for (const version of springBootVersions) {
       await check(
-        `names of ${SETTING_COUNT} random settings, as in Spring Boot ${version}`,
+        `retry topic names match Spring Boot ${version} for ${SETTING_COUNT} random settings`,
         async () => {
           const dice = new SeededRandom(seed);
           const settings = Array.from({ length: SETTING_COUNT }, () =>
@@ -34,17 +34,17 @@ export const springRetryTopics: Suite = {
     }
     await using broker = await target.start();
     const beside: { emails?: SharedEmails } = {};
-    await check("two Spring applications and a listener of ours share every group", async () => {
+    await check("two Spring applications and a Naru listener share every group", async () => {
       beside.emails = await SharedEmails.start(broker.bootstrap, folder);
     });
     await using emails = beside.emails;
     if (emails === undefined) return;
-    await check("each of 600 emails succeeds, or is dead after exactly five tries", () =>
+    await check("each of 600 emails succeeds, or is dead-lettered after five attempts", () =>
       emails.send(),
     );
-    await check("each side has tried again what had failed on another", () => {
+    await check("each application has retried records that failed in another", () => {
       assert.equal(emails.takenOver().size, 3);
     });
-    await check("dead letters of every side can be sent back", () => emails.redrive());
+    await check("the dead letters of every application can be redriven", () => emails.redrive());
   },
 };

@@ -11,7 +11,7 @@ const MARKUP = "<img src=x onerror=alert(1)>";
 export const visits: Readonly<
   Record<string, (visitor: Visitor, kafka: Kafka, size: { isLong: boolean }) => Promise<void>>
 > = {
-  async "an empty cluster shows the first steps; a topic is made, widened, configured and deleted"(
+  async "an empty cluster shows the first steps; a topic is created, extended, configured and deleted"(
     visitor,
     kafka,
   ) {
@@ -65,7 +65,7 @@ export const visits: Readonly<
     await visitor.sees('{"id":777,');
   },
 
-  async "a record is produced, produced again and seen live; a dead letter tells its story"(
+  async "a record is produced, resent and seen live; a dead letter shows its failure history"(
     visitor,
     kafka,
   ) {

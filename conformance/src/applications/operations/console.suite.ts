@@ -48,7 +48,7 @@ export const consoleSuite: Suite = {
     );
     await using browser = await launchChromium();
     const visitor = await Visitor.arrive(browser, served.url);
-    await check("a person logs in with the token", async () => {
+    await check("a user logs in with the token", async () => {
       await visitor.open("");
       await logIn(visitor, "wrong");
       await visitor.sees("Invalid credentials.");
@@ -65,7 +65,7 @@ export const consoleSuite: Suite = {
       compareSchemas(visitor, kafka, registry.url),
     );
     await registry.close();
-    await check("a Korean browser gets Korean, the reason included", async () =>
+    await check("a Korean browser gets Korean text, including the lag reason", async () =>
       readKorean(await Visitor.arrive(browser, served.url, "ko-KR")),
     );
     await check("without its broker the console shows the last data with its age", async () => {
@@ -75,17 +75,17 @@ export const consoleSuite: Suite = {
       await visitor.audit("outage");
     });
     await using again = await target.start({ settings, folder: broker.folder, port: broker.port });
-    await check("the console finds its broker again", () => visitor.sees(/^Connected/));
-    await check("one topic among many is found", () =>
+    await check("the console reconnects to its broker", () => visitor.sees(/^Connected/));
+    await check("the search finds one topic among many", () =>
       findTopicAmongMany(visitor, kafka, isLong ? 10_000 : 120),
     );
     await again.kill();
-    await check("axe-core found nothing, no script failed, and nothing came from elsewhere", () =>
+    await check("there are no axe-core findings, script errors or external requests", () =>
       assert.deepEqual(visitor.faults, []),
     );
     if (target.name === "naru")
       await check(
-        "naru start --console serves the page, and runs on when its port is taken",
+        "naru start --console serves the page, and keeps running if the port is in use",
         startsWithConsole,
       );
   },

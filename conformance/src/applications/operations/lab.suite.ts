@@ -45,7 +45,7 @@ export const lab: Suite = {
     const [report, workload, result] = ["report.html", "workload.yaml", "result.json"].map((name) =>
       path.join(folder, name),
     );
-    await check("compare measures all four goals on brokers of its own", async () => {
+    await check("compare measures all four goals on brokers that it starts", async () => {
       const table = await output(
         "lab compare latency --quick --time 1s --failures 1 --rate 500/s --set partitions=2 --report",
         report!,
@@ -88,7 +88,7 @@ export const lab: Suite = {
       const { topics, publishErrorRate } = JSON.parse(fs.readFileSync(result!, "utf8"));
       assert.deepEqual([topics, publishErrorRate, await hasTopics()], [2, [0], false]);
     });
-    await check("after Ctrl-C the lab's topics are gone", async () => {
+    await check("Ctrl-C deletes the lab's topics", async () => {
       const child = new RunningProcess(naru, running.split(" "));
       await until("the lab's topics", LIMIT_MS, async () => (await hasTopics()) || undefined);
       child.signal("SIGINT");

@@ -68,13 +68,14 @@ export const monitorExporters: Suite = {
     ];
     await using monitor = await serve(naruCommand, words, "/burrow/admin/ready");
     await Promise.all([checkPrometheus(context, monitor.url), checkAlerts(context, inbox)]);
-    await check("OpenTelemetry's definitions read our OTLP", async () => {
+    await check("the OTLP export decodes with OpenTelemetry's definitions", async () => {
       assert.match(
         await readOtlp(await inbox.at("/v1/metrics")),
         /^kafka.consumer_group.lag group=orders topic=orders partition=0 8$/m,
       );
     });
-    if (isLong) await check("statsd_exporter reads our DogStatsD", () => checkStatsd(udpPort));
+    if (isLong)
+      await check("statsd_exporter parses the DogStatsD export", () => checkStatsd(udpPort));
     await check("without a broker /metrics has naru_up 0 and no lag", async () => {
       await broker.kill();
       await until(
@@ -112,7 +113,7 @@ async function checkPrometheus({ check, folder }: SuiteContext, url: string): Pr
   const instance = new URL(url).host;
   await using prometheus = await startPrometheus(folder, { target: instance, token: TOKEN });
   await check(
-    "promtool takes our rules, and of our metrics minds one name that is kafka-lag-exporter's",
+    "promtool accepts the rules, and flags only a metric name from kafka-lag-exporter",
     async () => {
       await output("promtool", [
         "check",
@@ -126,7 +127,7 @@ async function checkPrometheus({ check, folder }: SuiteContext, url: string): Pr
     },
   );
   await check(
-    "every query of the three dashboards gives data, with and without a namespace",
+    "every query of the three dashboards returns data, with and without a namespace",
     async () => {
       const queries = ["", "shop"].flatMap((namespace) =>
         dashboardQueries({ instance, namespace, cluster: "prod" }),
@@ -147,7 +148,7 @@ async function checkPrometheus({ check, folder }: SuiteContext, url: string): Pr
 }
 
 async function checkAlerts({ check, folder }: SuiteContext, inbox: Inbox): Promise<void> {
-  await check("our webhook is what Alertmanager sends for the same alert", async () => {
+  await check("the webhook payload matches Alertmanager's for the same alert", async () => {
     const comparable = (body: string): { alerts: object[] } =>
       JSON.parse(body, (key, value: string) => {
         if (key === "startsAt") return Date.parse(value);
@@ -169,7 +170,7 @@ async function checkAlerts({ check, folder }: SuiteContext, inbox: Inbox): Promi
     assert.deepEqual(comparable(ours), comparable(await inbox.at("/theirs")));
   });
   await check(
-    "--test-alert tries each receiver, and tells of one that fails without its secret",
+    "--test-alert calls each receiver, and reports a failure without its secret",
     async () => {
       fs.writeFileSync(`${folder}/receive`, `#!/bin/sh\ncat > "$0.json"\n`, { mode: 0o700 });
       const receivers = [

@@ -38,7 +38,7 @@ export const monitor: Suite = {
       await Promise.all(checks);
     }
     await check(
-      "the lag of idle groups is that of kafka-consumer-groups, but never negative",
+      "the lag of idle groups matches kafka-consumer-groups, but is never negative",
       async () => {
         using tools = new KafkaTools();
         const { stdout } = await tools.run("kafka-consumer-groups", [

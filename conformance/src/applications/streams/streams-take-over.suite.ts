@@ -71,7 +71,7 @@ export const streamsTakeOver: Suite = {
       await streams.start();
       await Promise.race([caughtUp(admin), streams.ended]);
     };
-    await check("counts, windows, sessions and a join are as if one had done it all", async () => {
+    await check("counts, windows, sessions and a join match an uninterrupted run", async () => {
       const phases = inputPhases(Date.now() - 600_000);
       for (const [index, records] of phases.entries()) {
         await kafka.producer().send(records);
@@ -90,7 +90,7 @@ export const streamsTakeOver: Suite = {
         await internalTopicsOf(admin, "shop"),
       );
     });
-    await check("kafka-streams-application-reset prints the lines of Kafka's", () =>
+    await check("kafka-streams-application-reset prints the same as Kafka's tool", () =>
       compareResetTools(broker.bootstrap),
     );
   },

@@ -2,7 +2,7 @@
  * A known difference between KafkaJS and the drop-in in one observation (`note`) of a program. The
  * kinds are:
  *
- *   mended    the drop-in fixes a KafkaJS bug
+ *   fixed     the drop-in fixes a KafkaJS bug
  *   added     the drop-in has a feature that KafkaJS lacks
  *   left out  the drop-in omits a KafkaJS internal
  */
@@ -11,7 +11,7 @@ export interface Difference {
   readonly note: string;
   readonly kafkajs: unknown;
   readonly ours: unknown;
-  readonly kind: "mended" | "added" | "left out";
+  readonly kind: "fixed" | "added" | "left out";
   readonly because: string;
 }
 
@@ -21,15 +21,15 @@ export const differences: readonly Difference[] = [
     note: "story",
     kafkajs: "a STOP DISCONNECT CRASH",
     ours: "a a b b c c d d",
-    kind: "mended",
-    because: "One record that is no JSON must not end a consumer for good.",
+    kind: "fixed",
+    because: "One record that is not valid JSON must not stop a consumer permanently.",
   },
   {
     program: "three records that fail once each",
     note: "story",
     kafkajs: "a a b b c STOP DISCONNECT asked CRASH CONNECT GROUP_JOIN c d",
     ours: "a a b b c c d",
-    kind: "mended",
+    kind: "fixed",
     because: "Retries are counted for each record.",
   },
   {
@@ -37,23 +37,23 @@ export const differences: readonly Difference[] = [
     note: "otherGoesOn",
     kafkajs: false,
     ours: true,
-    kind: "mended",
-    because: "A back-off belongs to its partition.",
+    kind: "fixed",
+    because: "A backoff applies only to its partition.",
   },
   {
     program: "disconnect that a handler awaits",
     note: "returns",
     kafkajs: false,
     ours: true,
-    kind: "mended",
-    because: "KafkaJS waits for the handler, which waits for it.",
+    kind: "fixed",
+    because: "KafkaJS deadlocks, because it waits for the handler.",
   },
   {
     program: "a handler that takes longer than rebalanceTimeout",
     note: "heartbeatsGoOn",
     kafkajs: false,
     ours: true,
-    kind: "mended",
+    kind: "fixed",
     because: "Heartbeats have a timer of their own.",
   },
   {
@@ -61,7 +61,7 @@ export const differences: readonly Difference[] = [
     note: "becomesStale",
     kafkajs: false,
     ours: true,
-    kind: "mended",
+    kind: "fixed",
     because: "A handler must be able to learn that another member has its records.",
   },
   {
@@ -69,15 +69,15 @@ export const differences: readonly Difference[] = [
     note: "returns",
     kafkajs: false,
     ours: true,
-    kind: "mended",
-    because: "A process must be able to end while its cluster is away.",
+    kind: "fixed",
+    because: "A process must be able to exit while its cluster is unreachable.",
   },
   {
     program: "a lost response among the sends of an idempotent producer",
     note: "isOnceAndInOrder",
     kafkajs: false,
     ours: true,
-    kind: "mended",
+    kind: "fixed",
     because: "KafkaJS gives the sequence number of a failed send to the next one.",
   },
   {
@@ -85,7 +85,7 @@ export const differences: readonly Difference[] = [
     note: "warnings",
     kafkajs: ["TimeoutNegativeWarning"],
     ours: [],
-    kind: "mended",
+    kind: "fixed",
     because: "KafkaJS sets a timer in the past after each response.",
   },
   {
@@ -93,15 +93,15 @@ export const differences: readonly Difference[] = [
     note: "requests",
     kafkajs: 10,
     ours: 1,
-    kind: "mended",
-    because: "Sends that are made together share a batch.",
+    kind: "fixed",
+    because: "Concurrent sends share a batch.",
   },
   {
     program: "sends that are refused",
     note: "missingPartition",
     kafkajs: "",
     ours: 'KafkaJSNonRetriableError: Invalid partition 9 for topic "NAME", expected 0 to 1',
-    kind: "mended",
+    kind: "fixed",
     because: "KafkaJS drops the record and resolves.",
   },
   {
@@ -109,7 +109,7 @@ export const differences: readonly Difference[] = [
     note: "undefinedHeader",
     kafkajs: false,
     ours: true,
-    kind: "mended",
+    kind: "fixed",
     because: "KafkaJS's types allow a header that is undefined, and its encoder throws.",
   },
   {
@@ -126,7 +126,7 @@ export const differences: readonly Difference[] = [
     kafkajs: ["roundRobin"],
     ours: ["roundRobin", "range", "cooperativeSticky"],
     kind: "added",
-    because: "They let a group be shared with Java's and librdkafka's members.",
+    because: "They allow a group to include Java and librdkafka members.",
   },
   {
     program: "an assigner of the program's",

@@ -29,7 +29,7 @@ export const fromKafkajs: Suite = {
   runsAlone: true,
   async run({ target, check, note }) {
     await using broker = await target.start({ settings });
-    await check("six members change to ours and back, and no record is passed over", async () => {
+    await check("six members migrate to Naru and back without skipping a record", async () => {
       const { records, calls } = await rollingMigration(broker.bootstrap);
       note(`${records} records in ${calls} calls of handlers`);
     });

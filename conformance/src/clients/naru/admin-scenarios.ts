@@ -5,21 +5,24 @@ import type { ClientScenario } from "./scenario.ts";
 /** Calls of `admin()` with valid and invalid arguments. */
 export const adminScenarios: readonly ClientScenario[] = [
   scenario("topics are created, described, extended and deleted", topics),
-  scenario("of several topics the wrong ones fail, and the others are there", partlyWrong),
-  scenario("offsets are listed, and records deleted before one", offsets),
+  scenario("invalid topics fail, and the others of the request are created", partlyWrong),
+  scenario("offsets are listed, and records are deleted up to an offset", offsets),
   scenario("single keys of a configuration are altered", configs),
   {
     ...scenario("resources that have a configuration are listed by type", configResources),
     since: "4.1",
   },
-  scenario("a group's offsets are listed, altered and deleted, and the group", groupOffsets),
-  scenario("groups are listed, described, and lose their members", groups),
+  scenario(
+    "a group's offsets are listed, altered and deleted, and the group is deleted",
+    groupOffsets,
+  ),
+  scenario("groups are listed and described, and members are removed", groups),
   scenario("transactions and producers are described, and fenced", transactions),
-  scenario("the cluster tells of its brokers, folders, features and quorum", theCluster),
-  scenario("a call ends with its signal, and within its time", endings),
-  scenario("ACLs are created, found and deleted, where there is an authorizer", acls),
-  scenario("quotas and credentials are set, described and taken away", quotasAndCredentials),
-  scenario("elections, reassignments and moves are asked for", replicas),
+  scenario("brokers, log directories, features and the quorum are described", theCluster),
+  scenario("a call is aborted by its signal, and fails at its timeout", endings),
+  scenario("ACLs are created, described and deleted if there is an authorizer", acls),
+  scenario("quotas and credentials are set, described and removed", quotasAndCredentials),
+  scenario("elections, reassignments and directory moves are requested", replicas),
 ];
 
 function scenario(

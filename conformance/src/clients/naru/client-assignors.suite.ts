@@ -33,7 +33,7 @@ export const clientAssignors: Suite = {
     const seed = seedOfRun();
     note(`seed ${seed}`);
     for (const assignor of assignors) {
-      await check(`${assignor}: ${GROUP_COUNT * TURN_COUNT} assignments are Kafka's`, () =>
+      await check(`${assignor}: ${GROUP_COUNT * TURN_COUNT} assignments match Kafka's`, () =>
         compareAssignments(assignor, seed),
       );
     }

@@ -54,7 +54,7 @@ export const clientConfigs: Suite = {
   async run({ check, note }) {
     using tools = new KafkaTools();
     for (const { name, className, table } of clients) {
-      await check(`of the ${name}`, async () => {
+      await check(`the ${name} has the keys, types and defaults of Java's`, async () => {
         const configs = await kafkaConfigs(tools, className);
         note(`${configs.size} keys of the ${name} compared`);
         assert.ok(configs.size > 80, `found ${configs.size} keys`);

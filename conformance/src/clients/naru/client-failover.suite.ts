@@ -37,10 +37,13 @@ export const clientFailover: Suite = {
     const count = isLong ? RECORD_COUNT.all : RECORD_COUNT.some;
     const killer = new Killer(cluster, admin);
     try {
-      await check(`${count} records of an idempotent producer stand once, in order`, async () => {
-        await produce(kafka, count);
-        assertNumbers(await readAll(kafka, "numbers"), count);
-      });
+      await check(
+        `${count} records of an idempotent producer are written once, in order`,
+        async () => {
+          await produce(kafka, count);
+          assertNumbers(await readAll(kafka, "numbers"), count);
+        },
+      );
       for (const groupProtocol of ["classic", "consumer"] as const) {
         await check(`a group of the ${groupProtocol} protocol reads every record`, () =>
           readInGroup(cluster, groupProtocol, count),

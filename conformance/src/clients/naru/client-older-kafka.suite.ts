@@ -28,7 +28,7 @@ export const clientOlderKafka: Suite = {
     await check("members of a classic group join and leave, and nothing is lost", () =>
       shareTopic(broker),
     );
-    await check("what only a newer Kafka has is refused with a clear error", () =>
+    await check("features that need a newer Kafka fail with a clear error", () =>
       askForTooMuch(broker.bootstrap),
     );
   },

@@ -36,11 +36,12 @@ export const clientPartitioners: Suite = {
   limitMs: 2 * LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check }) {
-    await check(`${KEY_COUNT} keys have Java's partitions, of ${PARTITION_COUNTS.join(", ")}`, () =>
-      compareWithJava(),
+    await check(
+      `${KEY_COUNT} keys map as in Java, with ${PARTITION_COUNTS.join(", ")} partitions`,
+      () => compareWithJava(),
     );
     for (const [name, theirs] of librdkafkas) {
-      await check(`${name} places keys as librdkafka's ${theirs}`, () =>
+      await check(`${name} partitions keys like librdkafka's ${theirs}`, () =>
         compareWithLibrdkafka(name, theirs),
       );
     }

@@ -45,7 +45,7 @@ export const reportedScenarios: readonly ClientScenario[] = [
     },
   },
   {
-    name: "a topic that is deleted and made anew is read from its first record",
+    name: "a deleted and recreated topic is read from its first record",
     async run(bootstrapServers) {
       await using kafka = new Kafka({ bootstrapServers });
       await using reader = new Kafka({ bootstrapServers, logger: silentLogger });

@@ -10,7 +10,7 @@ const codecs = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 
 export const clientScenarios: readonly ClientScenario[] = [
   {
-    name: "the lines of the interface do what they say",
+    name: "the basic producer and consumer example works",
     async run(bootstrapServers) {
       const seen = await produceAndConsume(bootstrapServers);
       const expected = [
@@ -27,11 +27,11 @@ export const clientScenarios: readonly ClientScenario[] = [
     },
   },
   ...codecs.map((compressionType) => ({
-    name: `bytes, tombstones and headers come back as they went, with ${compressionType}`,
+    name: `bytes, tombstones and headers survive a round trip with ${compressionType}`,
     run: (bootstrapServers: string) => roundTrip(bootstrapServers, { compressionType }),
   })),
   {
-    name: "a loop that is left gets the record in hand again",
+    name: "a record is redelivered after a break out of the loop",
     async run(bootstrapServers) {
       await using kafka = new Kafka({ bootstrapServers });
       const values = ["a", "b", "c"];
@@ -45,7 +45,7 @@ export const clientScenarios: readonly ClientScenario[] = [
     },
   },
   {
-    name: "a consumer that was polled can be closed; what nobody committed comes again",
+    name: "a polled consumer can be closed, and uncommitted records are redelivered",
     async run(bootstrapServers) {
       await using kafka = new Kafka({ bootstrapServers });
       await kafka.producer().send(["a", "b"].map((value) => ({ topic: "polled", value })));
@@ -65,7 +65,7 @@ export const clientScenarios: readonly ClientScenario[] = [
     },
   },
   {
-    name: "an array of which some records are refused keeps the others",
+    name: "the valid records of an array are written although others are rejected",
     async run(bootstrapServers) {
       await using kafka = new Kafka({ bootstrapServers });
       await kafka.admin().createTopic({ name: "partly", numPartitions: 1 });

@@ -35,7 +35,7 @@ interface TransactionScenario {
 
 const scenarios: readonly TransactionScenario[] = [
   {
-    name: "a transaction is seen when it is committed, and never when it is aborted",
+    name: "a committed transaction is visible, and an aborted one never is",
     async run(kafka, own) {
       const producer = kafka.producer({ transactionalId: own });
       const write = async (value: string): Promise<void> => {
@@ -48,7 +48,7 @@ const scenarios: readonly TransactionScenario[] = [
     },
   },
   {
-    name: "what a transaction's work returns comes back, and what it throws comes out",
+    name: "transaction returns its callback's result, and rethrows its error",
     async run(kafka, own) {
       const producer = kafka.producer({ transactionalId: own });
       const returned = await producer.transaction((tx) => {
@@ -65,7 +65,7 @@ const scenarios: readonly TransactionScenario[] = [
     },
   },
   {
-    name: "a send that fails and that nobody awaits fails the commit, and the next one works",
+    name: "a failed send that is not awaited fails the commit, and the next transaction works",
     async run(kafka, own) {
       const topic = { name: own, numPartitions: 1, configs: { "max.message.bytes": "1000" } };
       await kafka.admin().createTopic(topic);
@@ -83,7 +83,7 @@ const scenarios: readonly TransactionScenario[] = [
     },
   },
   {
-    name: "a newer producer with the same transactional id ends the older one",
+    name: "a newer producer with the same transactional id fences the older one",
     async run(kafka, own) {
       const older = kafka.producer({ transactionalId: own });
       const tx = await older.beginTransaction();
@@ -95,7 +95,7 @@ const scenarios: readonly TransactionScenario[] = [
     },
   },
   {
-    name: "offsets are committed with the transaction, and refused from no member",
+    name: "offsets are committed with the transaction, and rejected from a non-member",
     async run(kafka, own) {
       await kafka.admin().createTopic({ name: own, numPartitions: 1 });
       const producer = kafka.producer({ transactionalId: own });

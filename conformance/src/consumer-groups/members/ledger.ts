@@ -143,9 +143,9 @@ class PartitionCheck {
         `${who} begins at ${first}, committed was ${committed}`,
       );
       const end = this.#highestRead + 1;
-      assert.ok(first <= end, `${who} begins at ${first}, nobody has read beyond ${end}`);
+      assert.ok(first <= end, `${who} begins at ${first}, but no member has read beyond ${end}`);
     } else if (!this.#redelivers || first > reading.next) {
-      assert.equal(first, reading.next, `${who} goes on at ${first}, after ${reading.next - 1}`);
+      assert.equal(first, reading.next, `${who} continues at ${first}, after ${reading.next - 1}`);
     }
     const expected = offsets.map((_, index) => first + index);
     assert.deepEqual(offsets, expected, `${who} reads without gaps`);

@@ -72,7 +72,7 @@ const mistakes: readonly string[] = [
 
 /** Compares bin/kafka-console-consumer.sh with Kafka's tool. */
 export async function compareConsoleConsumers(both: BothTools, check: Check): Promise<void> {
-  await check("six records to read", async () => {
+  await check("six records are written for the following checks", async () => {
     const topic = "--create --topic read --partitions 1".split(" ");
     assert.equal((await both.theirs("kafka-topics", topic)).code, 0);
     const words = `--topic read ${INPUT_WORDS}`.split(" ");
@@ -85,7 +85,7 @@ export async function compareConsoleConsumers(both: BothTools, check: Check): Pr
     );
   }
   for (const words of mistakes) {
-    await check(`${TOOL} ${words}: no`, () =>
+    await check(`${TOOL} ${words}: rejected`, () =>
       both.same(TOOL, words === "" ? [] : words.split(" ")),
     );
   }
@@ -128,7 +128,7 @@ async function compareGroups(both: BothTools, check: Check): Promise<void> {
     "--include rea.|nothing --from-beginning --max-messages 6 --timeout-ms 30000",
     "--topic read --from-beginning --max-messages 6 --timeout-ms 30000",
   ]) {
-    await check(`${TOOL} ${words}, in a group of any name`, () =>
+    await check(`${TOOL} ${words}, with a generated group id`, () =>
       both.same(TOOL, words.split(" ")),
     );
   }

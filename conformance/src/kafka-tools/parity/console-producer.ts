@@ -81,7 +81,7 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
     });
   }
   for (const words of mistakes) {
-    await check(`${TOOL} ${words}: no`, () =>
+    await check(`${TOOL} ${words}: rejected`, () =>
       both.same(TOOL, words === "" ? [] : words.split(" "), { input: "x\n" }),
     );
   }

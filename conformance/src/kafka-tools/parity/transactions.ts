@@ -48,14 +48,14 @@ export async function compareTransactions(both: BothTools, check: Check): Promis
     await check(`${TOOL} ${words}`, () => both.same(TOOL, words.split(" "), { code: 0 }));
   }
   for (const words of mistakes) {
-    await check(`${TOOL} ${words}: no`, () =>
+    await check(`${TOOL} ${words}: rejected`, () =>
       both.same(TOOL, words === "" ? [] : words.split(" "), { code: 1 }),
     );
   }
-  await check(`${TOOL} describe of what is open`, () =>
+  await check(`${TOOL} describes an open transaction`, () =>
     both.same(TOOL, ["describe", "--transactional-id", "open"], { plain: withoutDuration }),
   );
-  await check(`${TOOL} abort, and nothing hangs any more`, async () => {
+  await check(`${TOOL} abort ends the hanging transaction`, async () => {
     const aborted = await both.ours(
       TOOL,
       "abort --topic hung --partition 0 --start-offset 1".split(" "),
@@ -72,7 +72,7 @@ export async function compareTransactions(both: BothTools, check: Check): Promis
     assert.match(stdout, /\tEmpty *\t/);
     await both.same(TOOL, ["list"]);
   });
-  await check("the transactions' own topic, as JSON", () => {
+  await check("the transaction log is printed as JSON", () => {
     const read = "--topic __transaction_state --partition 0 --from-beginning --timeout-ms 1500";
     const formatter = "org.apache.kafka.tools.consumer.TransactionLogMessageFormatter";
     return both.same("kafka-console-consumer", `${read} --formatter ${formatter}`.split(" "));

@@ -65,7 +65,7 @@ export const accepted: readonly Accepted[] = [
     path: /(SCRAM, unknown user|old librdkafka|wrong token|after the handshake|another mechanism)$/,
     naru: ANY,
     kafka: ANY,
-    because: "Decision 0031: where logins differ from Kafka's.",
+    because: "Decision 0031: where authentication differs from Kafka's.",
   },
   {
     kind: "decision",
@@ -73,7 +73,7 @@ export const accepted: readonly Accepted[] = [
     path: /errorMessage$/,
     naru: /^Cluster authorization failed\.$/,
     kafka: /^(null$|Request Request\()/,
-    because: "Kafka says nothing, or shows a refused client the insides of its request object.",
+    because: "Kafka sends no message, or shows a rejected client its internal request object.",
   },
   {
     kind: "kafka",
@@ -129,7 +129,7 @@ export const accepted: readonly Accepted[] = [
     path: /recordErrors.*Message$/,
     naru: /^Timestamp -?\d+ of message with offset \d+ is out of range/,
     kafka: /^Timestamp -?\d+ of message with offset \d+ is out of range/,
-    because: "Each says the range by its own clock.",
+    because: "Each broker reports the range by its own clock.",
   },
   {
     kind: "kafka",
@@ -168,7 +168,7 @@ export const accepted: readonly Accepted[] = [
     naru: /^INVALID_RECORD$/,
     kafka: /^NONE$/,
     at: /byte \d+ \d+ is|field at 57/,
-    because: "Offset deltas that do not follow each other are refused, compressed or not.",
+    because: "Offset deltas that are not consecutive are rejected, with or without compression.",
   },
   {
     kind: "kafka",
@@ -176,7 +176,8 @@ export const accepted: readonly Accepted[] = [
     path: /errorCode$/,
     naru: REFUSED,
     kafka: /^UNKNOWN_SERVER_ERROR$/,
-    because: "An exception inside Kafka on damaged bytes; we say that they are damaged.",
+    because:
+      "Kafka fails with an internal exception on corrupt bytes. Naru reports the corruption.",
   },
   {
     kind: "kafka",
@@ -184,7 +185,7 @@ export const accepted: readonly Accepted[] = [
     path: /errorCode$/,
     naru: REFUSED,
     kafka: REFUSED,
-    because: "Both refuse what is wrong in two ways; which of the two is told first differs.",
+    because: "Both reject a request with two errors, but they report a different one first.",
   },
   {
     kind: "kafka",
@@ -192,7 +193,7 @@ export const accepted: readonly Accepted[] = [
     path: /abortedTransactions/,
     naru: /^(null|missing)$/,
     kafka: /^(0|missing)$/,
-    because: "Where a partition has an error, no list or an empty one.",
+    because: "A partition with an error has either no list or an empty one.",
   },
   {
     kind: "kafka",
@@ -211,7 +212,7 @@ export const accepted: readonly Accepted[] = [
     path: /errorCode$/,
     naru: /^UNKNOWN_LEADER_EPOCH$/,
     kafka: /^(NONE|UNKNOWN_TOPIC_OR_PARTITION)$/,
-    because: "Replicas are not served yet: a replica id of a broker is refused.",
+    because: "Naru rejects a ListOffsets request with the replica id of a broker.",
   },
   {
     kind: "kafka",
@@ -239,7 +240,8 @@ export const accepted: readonly Accepted[] = [
     path: /\[(2|0|99) [^\]]?\]\.error(Code|Message)$/,
     naru: /^(INVALID_REQUEST|Unknown resource type \d+|Default topic resources .*)$/,
     kafka: /^(INVALID_CONFIG|UNKNOWN_SERVER_ERROR|.*(not supported|duplicate|SUBTRACT|APPEND).*)$/,
-    because: "A resource that cannot be, with a setting that cannot be: which is told first.",
+    because:
+      "An invalid resource with an invalid setting: the brokers report a different error first.",
   },
   {
     kind: "kafka",
@@ -247,7 +249,7 @@ export const accepted: readonly Accepted[] = [
     path: /\[log\.dirs\]/,
     naru: /^\//,
     kafka: /^\//,
-    because: "Each has a folder of its own.",
+    because: "Each broker has its own directory.",
   },
   {
     kind: "kafka",

@@ -98,7 +98,7 @@ async function compareRestarts({ check, folder }: SuiteContext): Promise<void> {
     [1, "kill"],
     [2, "stop"],
   ] as const) {
-    await check(`the same state after ${end}, and in each other's folder`, async () => {
+    await check(`the state is the same after ${end}, and after swapping directories`, async () => {
       const folders = {
         naru: path.join(folder, `naru-${end}`),
         kafka: path.join(folder, `kafka-${end}`),

@@ -59,7 +59,7 @@ export function scramExchange(server: ScramServer): SaslExchange {
     const user = name.replaceAll("=2C", ",").replaceAll("=3D", "=");
     if ((authorizationId ?? name) !== name) return otherAuthorizationId(user);
     if (message.includes(",tokenauth=true"))
-      return { kind: "failure", reason: "delegation tokens are not served", user };
+      return { kind: "failure", reason: "delegation tokens are not supported", user };
     // Computed for known users too, so that timing does not reveal whether a user exists.
     const decoy = decoyCredential(server, user);
     const credential = server.credentials().get(user, server.mechanism) ?? decoy;

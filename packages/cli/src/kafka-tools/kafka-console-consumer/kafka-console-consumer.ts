@@ -87,7 +87,9 @@ function includePattern(text: string): RegExp {
   const [, flags = "", rest = text] = /^\(\?(i)\)(.*)$/.exec(text) ?? [];
   const foreign = ONLY_IN_JAVA.exec(rest)?.[0];
   if (foreign !== undefined) {
-    throw new Error(`--include: found '${foreign}' in '${text}', which is not served here.`);
+    throw new Error(
+      `--include: found '${foreign}' in '${text}', which is Java syntax that Naru does not support.`,
+    );
   }
   try {
     return new RegExp(`^(?:${rest})$`, flags);

@@ -92,7 +92,7 @@ async function measure(given: Given, services: Services, io: Io): Promise<number
       throw new Error(`poll() timed out before finding a result (timeout:[${POLL_TIMEOUT_MS}ms])`);
     if (received.length > 1 || received[0]!.value?.equals(record.value) !== true) {
       throw new Error(
-        `topic ${record.topic}: found a record that was not sent, expected a topic that nobody else writes to.`,
+        `topic ${record.topic}: found a record that was not sent, expected a topic without other producers.`,
       );
     }
     if (index % PRINT_EVERY === 0) io.out(`${index}\t${latencyMs.toFixed(6)}`);

@@ -248,9 +248,9 @@ describe("arrays", () => {
 
 describe("combinators", () => {
   const short = { type: "string", maxLength: 1 };
-  // oxlint-disable-next-line unicorn/no-thenable -- `then` is a JSON Schema keyword.
   const when = (condition: object, then: object, otherwise = {}) => ({
     if: condition,
+    // oxlint-disable-next-line unicorn/no-thenable -- `then` is a JSON Schema keyword.
     then,
     else: otherwise,
   });
