@@ -149,7 +149,7 @@ function isrError(
   const ids = isr.map((replica) => replica.brokerId);
   const isSubset = ids.every((id) => partition.replicas.includes(id));
   const isRecovering = recoveryStateOf(wanted.leaderRecoveryState ?? 0) === "RECOVERING";
-  if (ids.length === 0 || !isSubset || new Set(ids).size !== ids.length) return "INVALID_REQUEST";
+  if (!isSubset || new Set(ids).size !== ids.length) return "INVALID_REQUEST";
   if (!ids.includes(partition.leader)) return "INVALID_REQUEST";
   if (isRecovering && (ids.length > 1 || partition.leaderRecoveryState === "RECOVERED")) {
     return "INVALID_REQUEST";
