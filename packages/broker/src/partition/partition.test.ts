@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { DiskError } from "@naru/runtime";
-import { batch, marker } from "../log/log.fixture.ts";
+import { LogRig, TOPIC_ID, batch, marker } from "../log/log.fixture.ts";
 import { PartitionRig, image, type Sent } from "./partition.fixture.ts";
+import { Partition } from "./partition.ts";
 
 describe("an append", () => {
   test("with acks=0 or 1 is acknowledged and readable once it is written", async () => {
@@ -216,6 +217,17 @@ describe("a full disk", () => {
 });
 
 describe("leadership", () => {
+  test("is unknown until the first metadata arrives", async () => {
+    const { log, clock } = await LogRig.open();
+    const replica = { topic: "orders", index: 0, topicId: TOPIC_ID, nodeId: 1, onDiskFailure() {} };
+    const partition = new Partition({ ...replica, log, clock, acksAllFlush: "disk" });
+    const { isLeader, isFollower, leaderEpoch, partitionEpoch, isr, replicas } = partition;
+    assert.deepEqual([isLeader, isFollower, leaderEpoch, partitionEpoch], [false, false, -1, -1]);
+    assert.deepEqual([isr, replicas, partition.lostReplicas], [[], [], []]);
+    const request = { bytes: batch(), requiredAcks: 1, origin: "client", done() {} } as const;
+    assert.throws(() => partition.append(request), { code: "ASSERTION_FAILED" });
+  });
+
   test("with an older leader epoch but a newer partition epoch fails an assertion", async () => {
     const { partition } = await PartitionRig.open();
     partition.become(image({ leaderEpoch: 5, partitionEpoch: 5 }), 1);
