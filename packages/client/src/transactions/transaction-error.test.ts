@@ -71,7 +71,8 @@ const asInJava: Readonly<Record<string, Table>> = {
     TRANSACTIONAL_ID_AUTHORIZATION_FAILED: "fatal",
     UNSUPPORTED_VERSION: "fatal",
   },
-  EndTxn: openTransactionErrors,
+  // After an unexpected error, the transaction may have been committed.
+  EndTxn: { ...openTransactionErrors, UNKNOWN_SERVER_ERROR: "fatal" },
 };
 
 /** These errors are fatal in Java 4. Naru aborts, and the abort reveals a fenced producer. */

@@ -6,6 +6,7 @@ const situations = {
   beginning: "A transaction cannot be started now.",
   open: "The transaction must be aborted.",
   ending: "The outcome of the transaction is unknown. Retry the commit or abort.",
+  inDoubt: "The transaction may have been committed. Create a new producer.",
 } as const;
 
 /**
@@ -23,9 +24,10 @@ export class TransactionError extends NaruError {
     const isTransient = isRetriable(cause) || transientCodes.has(code);
     const isFatalCause = fatalCodes.has(code) || ("fatal" in cause && cause.fatal === true);
     // Without a producer id, there is no transaction whose abort could restore the producer.
-    const fatal = isFatalCause || (situation === "beginning" && !isTransient);
+    const isUnusable = isFatalCause || (situation === "beginning" && !isTransient);
+    const fatal = isUnusable || situation === "inDoubt";
     const retriable = !fatal && isTransient;
-    const consequence = fatal
+    const consequence = isUnusable
       ? "This producer can no longer be used. Create a new one."
       : situations[situation];
     super(`${cause.message} ${consequence}`, { code, retriable }, { cause });

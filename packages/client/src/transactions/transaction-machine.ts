@@ -245,9 +245,11 @@ export class TransactionMachine {
     } else if (isTimeout(error)) {
       this.#error = failure;
       this.#enter("Unresolved");
-    } else if (isCommit) {
+    } else if (isCommit && failure.retriable) {
       // The coordinator aborted the transaction, usually because transaction.timeout.ms expired.
       this.#mustAbort(new TransactionError("open", error));
+    } else if (isCommit) {
+      this.#failFatally(new TransactionError("inDoubt", error));
     } else {
       // The abort was rejected. InitProducerId ends any transaction that is still open.
       this.#initialize();
