@@ -113,6 +113,7 @@ export class GroupRig {
   };
   readonly topics = new TopicsRig();
   readonly warnings: string[] = [];
+  readonly infos: string[] = [];
   /** Operations for the share coordinator that the test has not completed yet. */
   readonly operations: StateOperation[] = [];
   #ids = 0;
@@ -248,6 +249,7 @@ export class GroupRig {
       clock: this.clock,
       logger: {
         ...silentLogger,
+        info: (line) => void this.infos.push(line),
         warn: (line) => void this.warnings.push(line),
         error: (what) => assert.fail(what),
       },
