@@ -46,7 +46,10 @@ export async function warmUp(testbed: Testbed, name: string): Promise<string> {
   return `${name} was warmed up for ${seconds} s: its rate became ${rise} times the first${end}.`;
 }
 
-/** Adds Kafka's perf tool, which uses newer API versions than the raw loads. Also warms its JVM. */
+/**
+ * Returns a warm-up load that runs Kafka's producer perf tool. It covers newer API versions than
+ * the pre-encoded requests, and warms up the tool's JVM.
+ */
 function toolLoad(tools: WarmTools): Load {
   const producer = { acks: "1", "batch.size": "4096" };
   return toolProduce("tool", tools, {

@@ -33,7 +33,7 @@ export interface ClusterParts {
   readonly timeoutMs: number;
 }
 
-/** The nodes of a test cluster and their faults. Its session adds the methods of `TestKit`. */
+/** A test cluster's nodes and fault injection. `session` provides the methods of `TestKit`. */
 export class RunningCluster implements Omit<Cluster, keyof TestKit> {
   readonly brokers: readonly ClusterNode[];
   readonly controller: ClusterNode;

@@ -24,8 +24,8 @@ export interface ThrottleOptions {
 export class ReplicationThrottle {
   readonly #options: ThrottleOptions;
   /**
-   * Caches each list as a set, because it has an entry per moving replica and is searched per
-   * fetch.
+   * Caches each list of throttled replicas as a set. The lists can be long, and every fetch
+   * searches them.
    */
   readonly #sets = new WeakMap<readonly string[], ReadonlySet<string>>();
   #balanceBytes = 0;

@@ -13,8 +13,8 @@ export interface FollowerTruncationOptions {
 
 /**
  * Truncates a follower's log. As a last defence against a leader that has lost records without
- * detecting it, committed records are saved to a file first. If they do not fit, the log is not
- * truncated, unless unclean leader election is allowed.
+ * detecting it, committed records are saved to a file first. If they exceed the size limit for
+ * saved records, the log is not truncated, unless unclean leader election is allowed.
  *
  * Each method resolves to the reason why the log was not changed, or to undefined on success.
  */

@@ -210,7 +210,8 @@ export class ListenerConsumer {
       if (worker.isClosed) return;
       worker = this.#workers.restartAt(batch, first.offset);
     }
-    // A closed partition also accepts the records, so that no commit skips them.
+    // Add the records even if the worker is closed. They then count as unprocessed, so no commit
+    // advances past them.
     worker.add(
       this.#options.isBatch
         ? worker.batchDeliveries(batch)

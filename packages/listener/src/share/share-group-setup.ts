@@ -66,7 +66,7 @@ async function applyGroupConfig(
   try {
     const [config] = await kafka.admin().describeConfigs([{ type: "group", name }]);
     const entry = config?.entries.get(key);
-    // Without the key, the cluster has no share groups, which joining reports.
+    // A missing key means that share groups are unsupported. The consumer reports that on joining.
     if (entry === undefined) return undefined;
     if (value === undefined || value === entry.value) return entry.value ?? undefined;
     if (entry.source === "groupConfig") throw new Error(`The group has ${key}=${entry.value}.`);

@@ -2,8 +2,9 @@
  * Two files, each a JSON object of controller settings. Apache Kafka ignores both.
  *
  *   naru-controller-settings.json   the settings of the controller that last ran in this directory,
- *                                   or that this broker last followed; read only to replace it
- *   naru-inherited-settings.json    the defaults of a restored controller at every start
+ *                                   or that this broker last followed. Used when that controller
+ *                                   is replaced.
+ *   naru-inherited-settings.json    the defaults that a restored controller loads at every start.
  */
 import { decodeText } from "@naru/config";
 import { messageOf, TextDecoder, type Disk } from "@naru/runtime";

@@ -49,7 +49,7 @@ export class StoppedLogs {
       const folder = `${this.#path}/${name}`;
       for (const file of this.#disk.list(folder)) {
         const isDeleted = kind === "delete" || file.name.endsWith(DELETED_SUFFIX);
-        // The markers of the journal and of the log start have that suffix too, and are empty.
+        // Keep empty files: the marker files of the journal and the log start have this suffix too.
         if (!isDeleted || file.bytes === 0) continue;
         await this.#disk.unlink(`${folder}/${file.name}`);
         bytes += file.bytes;

@@ -188,7 +188,8 @@ function removeMember(
 ): void {
   const { step } = context;
   const { groupId, waitingJoins } = group;
-  // This may be the last subscriber of a topic that was created since its previous heartbeat.
+  // Initialize new partitions before the member is removed. It may be the last subscriber of a
+  // topic that was created after the member's last heartbeat.
   initializeNewPartitions(context, group);
   for (const record of memberTombstones(groupId, memberId)) step.write(record);
   bumpGroupEpoch(context, group, `member ${memberId} ${reason}`);
