@@ -4,7 +4,7 @@ import { ProtocolError } from "@naru/protocol";
 import { PartialFailureError } from "./partial-failure-error.ts";
 import { TransactionError } from "./transactions/transaction-error.ts";
 
-test("a partial failure in a transaction takes fatal and abortable from its errors", () => {
+test("PartialFailureError derives its fatal and abortable flags from its transaction errors", () => {
   const failedWith = (cause: Error): PartialFailureError => {
     const failures = new Map([[0, new TransactionError("open", cause)]]);
     return new PartialFailureError("records were not sent", 2, failures);

@@ -87,7 +87,7 @@ test("a member rejoins after an outage that outlasts its session", () =>
     });
   }));
 
-test("close keeps its timeout when the broker does not respond", () =>
+test("close returns within its timeout when the broker does not respond", () =>
   onShareCluster(1, async (queue, cluster) => {
     await queue.create(["a"]);
     const consumer = queue.consumer();
@@ -151,7 +151,7 @@ for (const seed of [1, 2]) {
     ));
 }
 
-test("a group setting is rejected as an option, and logged as a default that differs from the group's", () =>
+test("a group-level setting is rejected as an option, and a conflicting client default is logged", () =>
   onShareCluster(1, async (queue, cluster) => {
     await queue.create(["a"]);
     const consumer = { isolationLevel: "read_committed", autoOffsetReset: "earliest" } as const;

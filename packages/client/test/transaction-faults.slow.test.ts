@@ -6,7 +6,7 @@ const seeds = seedsOfTest({ first: 1, count: 25 });
 
 for (const level of [1, 2] as const) {
   for (const run of [writeUnderFaults, copyUnderFaults]) {
-    test(`${run.name}, with transaction.version ${level} and ${seeds.length} seeds`, async () => {
+    test(`${run.name} is exactly-once, with transaction.version ${level} and ${seeds.length} seeds`, async () => {
       for (const seed of seeds) {
         await run(seed, level).catch((error: unknown) => {
           throw new Error(`seed ${seed}`, { cause: error });

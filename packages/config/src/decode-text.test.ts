@@ -21,7 +21,7 @@ async function streamed(bytes: Uint8Array, chunkBytes: number): Promise<Buffer> 
 }
 
 for (const [name, bytes] of Object.entries(saved)) {
-  test(`${name} gives the same text, whole and in chunks of any size`, async () => {
+  test(`${name} decodes to the same text, whether whole or in chunks of any size`, async () => {
     assert.equal(decodeText(bytes, "a"), text);
     for (const size of [1, 2, 3, 5, 1000]) assert.equal(String(await streamed(bytes, size)), text);
   });

@@ -12,7 +12,7 @@ const position = fc.record({
 const keyOf = ({ topic, partition }: { topic?: string | undefined; partition: number }) =>
   `${topic}-${partition}`;
 
-test("incremental requests keep a model of the broker's session current, and repeat nothing", () => {
+test("incremental fetches keep the broker's session in sync, and omit unchanged partitions", () => {
   const requests = fc.array(fc.uniqueArray(position, { selector: keyOf }), { size: "medium" });
   const property = fc.property(requests, (all) => {
     const session = new FetchSession();

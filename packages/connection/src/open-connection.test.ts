@@ -58,7 +58,7 @@ test("only the response to a request with `allocate` arrives in the caller's buf
   );
 });
 
-test("a request without a response resolves only after the socket has drained", async () => {
+test("a request that expects no response resolves only after the socket has drained", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const accepted: Connection[] = [];
   const silent = { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };

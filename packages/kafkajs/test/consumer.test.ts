@@ -168,7 +168,7 @@ for (const [protocol, config, interrupted] of [
   ["cooperative-sticky", { partitionAssigners: [PartitionAssigners.cooperativeSticky] }, 2],
   ["uniform", { groupProtocol: "consumer" as const }, 2],
 ] as const) {
-  test(`a second member of a ${protocol} group interrupts ${interrupted} of four handlers`, () =>
+  test(`when a second member joins a ${protocol} group, ${interrupted} of four handlers are interrupted`, () =>
     inWorld(async (world) => {
       const [running, ended] = [new Set<number>(), new Set<number>()];
       for (const partition of [0, 1, 2, 3]) await world.send("a", partition);

@@ -18,7 +18,7 @@ async function producerOf(world: World, config?: ProducerConfig): Promise<Produc
   return producer;
 }
 
-test("a send fails after its retries while the broker is down, and the next one works later", () =>
+test("a send fails after its retries while the broker is down, and a send after recovery succeeds", () =>
   inWorld(async (world) => {
     const producer = await producerOf(world, {
       retry: { retries: 3, initialRetryTime: 1_000, factor: 0 },

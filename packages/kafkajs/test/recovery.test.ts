@@ -17,7 +17,7 @@ async function memberAtEnd(world: World, run: ConsumerRunConfig): Promise<Consum
   return consumer;
 }
 
-test("a record produced while the group is empty is delivered, although no record was ever processed", () =>
+test("a record produced while the group is empty is delivered, even if the group never processed one", () =>
   inWorld(async (world) => {
     await world.send("a");
     await (await memberAtEnd(world, into([]))).disconnect();
@@ -28,7 +28,7 @@ test("a record produced while the group is empty is delivered, although no recor
     assert.deepEqual(values, ["b"]);
   }));
 
-test("starting offsets are committed at the join, without an event, and only with autoCommit", () =>
+test("with autoCommit only, starting offsets are committed on join, without a COMMIT_OFFSETS event", () =>
   inWorld(async (world) => {
     await world.send("a");
     await (await memberAtEnd(world, { ...into([]), autoCommit: false })).disconnect();
@@ -38,7 +38,7 @@ test("starting offsets are committed at the join, without an event, and only wit
     assert.deepEqual([await world.committed(), commits], [["1", "0", "0", "0"], []]);
   }));
 
-test("a topic that only a follower subscribes to is read, and so are its new partitions", () =>
+test("a topic that the group leader does not subscribe to is assigned, as are its new partitions", () =>
   inWorld(async (world) => {
     await world.cluster.createTopic("refunds", { numPartitions: 1 });
     await world.member(into([]), { metadataMaxAge: 1_000 });
@@ -61,7 +61,7 @@ const reactions = {
   "disconnect connect disconnect": 1,
 };
 for (const [calls, expectedCount] of Object.entries(reactions)) {
-  test(`after a CRASH listener calls ${calls}, the record has had ${expectedCount} deliveries`, () =>
+  test(`when a CRASH listener calls ${calls}, the record's delivery count is ${expectedCount}`, () =>
     inWorld(async (world) => {
       let count = 0;
       const run = {
@@ -88,7 +88,7 @@ for (const [calls, expectedCount] of Object.entries(reactions)) {
     }));
 }
 
-test("a batch over 64 MiB is read by default, and a lower limit crashes with the option's name", () =>
+test("a batch over 64 MiB is read by default, and one over maxDecompressedBatchBytes causes a CRASH", () =>
   inWorld(
     async (world) => {
       const producer = world.kafka.producer();
@@ -152,7 +152,7 @@ test("a consumer continues without a crash when its principal changes", () =>
   ));
 
 // Covers the scenario of tulios/kafkajs 1122.
-test("a member that a STOP listener runs again shares no partition with the other member", () =>
+test("a consumer restarted from its STOP listener shares no partition with the other member", () =>
   inWorld(async (world) => {
     const values: string[] = [];
     const [, consumer] = [await world.member(into(values)), await world.member(into(values))];

@@ -39,7 +39,7 @@ test("the delay is a fixed second by default, and a maxDelay of 0 means no limit
   }
 });
 
-test("jitter never makes a delay negative, and counts as randomization", () => {
+test("jitter never makes a delay negative, and isRandomized is true with jitter", () => {
   const { random } = simulatedRuntime({ seed: 1 });
   const waits = Array.from({ length: 20 }, () => randomized(1, { jitter: 500 }, random));
   assert.equal(Math.min(...waits), 0);

@@ -171,7 +171,7 @@ test("a discard during a redrive fails with IN_USE, and the redrive completes", 
 
 for (const others of [{}, { where: ({ record }: DeadLetter) => record.offset !== 5 }]) {
   const pendingCount = "where" in others ? 1 : 0;
-  test(`discarding what another process has redriven leaves ${pendingCount} pending`, () =>
+  test(`a discard that races with another process's redrive leaves ${pendingCount} pending`, () =>
     besideBroker(1, async (_sim, kafka) => {
       await makeChain(kafka);
       await sendDead(kafka, 10);
@@ -335,7 +335,7 @@ test("iteration fails instead of hanging when the topic is deleted", () =>
   }));
 
 // By default, a share group of Kafka 4.4 dead-letters only the location of a record.
-test("a dead letter that has only the record's location cannot be redriven", () =>
+test("a dead letter that holds only the original's topic, partition and offset cannot be redriven", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const place = { topic: "t", partition: "3", offset: "7" };
@@ -348,7 +348,7 @@ test("a dead letter that has only the record's location cannot be redriven", () 
     await kafka.close();
   }));
 
-test("an aborted record does not count as a dead letter", () =>
+test("a record of an aborted transaction does not count as a dead letter", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const producer = kafka.producer({ transactionalId: "x" });

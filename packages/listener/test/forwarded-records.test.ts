@@ -55,7 +55,7 @@ for (const [name, read] of Object.entries(readers)) {
   };
 
   describe(`a record from ${name}`, () => {
-    test("behaves like data", () =>
+    test("can be destructured, spread, compared and printed like a plain object", () =>
       besideBroker(1, async (_, kafka) => {
         const record = await received(kafka, "1", "2");
         const { key, ...rest } = record;
@@ -103,7 +103,7 @@ test("a key that is removed from a copy stays removed", () =>
     assert.equal((await firstOf(kafka, "out")).key, null);
   }));
 
-test("sending a copy of a lazy record warns that it has no key", (t) =>
+test("sending a spread copy of a lazy record warns that the key and headers are omitted", (t) =>
   besideBroker(1, async (_, kafka) => {
     // oxlint-disable-next-line no-restricted-globals -- observes a process warning
     const { mock } = t.mock.method(process, "emitWarning", () => {});
@@ -137,7 +137,7 @@ test("readDeadLetter returns binary values and poison pills", () =>
     assert.deepEqual(letters, [["k", 1.5], "RangeError"]);
   }));
 
-test("readDeadLetter throws a temporary failure, so that its handler is retried", () =>
+test("readDeadLetter rejects with a retriable error when a serde fails temporarily", () =>
   besideBroker(1, async (_, kafka) => {
     await kafka.producer().send({ topic: "t-dlt", value: "b" });
     const flaky = topic("t", { value: flakySerde(failing("b", 1)) });

@@ -52,7 +52,7 @@ async function redriveSome(sim: SimulatedRuntime, seed: number): Promise<number>
 }
 
 for (const seed of [1, 2]) {
-  test(`killed redrives lose nothing, seed ${seed}`, () =>
+  test(`a redrive that is killed and restarted loses no dead letter, seed ${seed}`, () =>
     besideBroker(3, async (sim, kafka) => {
       await kafka.admin().createTopic({ name: DLT, numPartitions: 3 });
       await kafka.producer().send(letters);

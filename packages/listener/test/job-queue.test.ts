@@ -31,7 +31,7 @@ async function release(queue: ShareQueue, count: number): Promise<void> {
   for (const _ of numbers(count)) await consumer.release(await take(consumer, 1));
 }
 
-test("a failing job costs one delivery when eight workers close together", () =>
+test("a failing job's delivery count rises by only one when eight workers close together", () =>
   withQueue(async (queue) => {
     await queue.create(["a"]);
     const workers = await Promise.all(numbers(8).map(() => listen(queue, {}, fail)));
@@ -54,7 +54,7 @@ for (const [name, failingCount, durationMs, backoff] of [
   ["50 jobs that always fail", 50, 0, undefined],
   ["retries that occupy every slot", 3, 1_000, { delay: 10 }],
 ] as const) {
-  test(`healthy jobs finish behind ${name}`, () =>
+  test(`healthy jobs finish despite ${name}`, () =>
     withQueue(async (queue) => {
       await queue.create(numbers(failingCount + 10));
       const done: string[] = [];
@@ -66,7 +66,7 @@ for (const [name, failingCount, durationMs, backoff] of [
     }));
 }
 
-test("a late delivery runs alone, and other jobs run during its backoff", () =>
+test("a job near its delivery limit runs alone, and other jobs run during its backoff", () =>
   withQueue(async (queue) => {
     await queue.create(["late", "b", "c"]);
     await release(queue, 2);
@@ -81,7 +81,7 @@ test("a late delivery runs alone, and other jobs run during its backoff", () =>
     assert.equal(steps.join(" "), "+late -late +b +c -b -c +late -late");
   }));
 
-test("a batch listener receives a late delivery alone", () =>
+test("a batch listener receives a record near its delivery limit in a batch of its own", () =>
   withQueue(async (queue) => {
     await queue.create(["a", "b"]);
     await using consumer = queue.explicitConsumer();
@@ -96,7 +96,7 @@ test("a batch listener receives a late delivery alone", () =>
     assert.deepEqual(seen, ["a", "b"]);
   }));
 
-test("without a dead-letter topic, the start, a last delivery and its timeout are logged", () =>
+test("a listener without a dead-letter topic logs that at start, and logs a job that gets archived", () =>
   withQueue(async (queue, _, logs) => {
     await queue.create(["a"]);
     await release(queue, 4);
@@ -125,7 +125,7 @@ test("a dead letter that cannot be written blocks no other job, and is reported 
     assert.deepEqual(seen, ["b", [0, undefined]]);
   }));
 
-test("state reports a failing job only while it blocks the lock window", () =>
+test("state() reports a failing job only while it keeps later records from being acquired", () =>
   withQueue(async (queue) => {
     await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
     let isBroken = true;
@@ -155,7 +155,7 @@ test("each handler starts in its own event-loop iteration", () =>
     assert.equal(steps.join(" "), "0 yield 1 yield 2 yield");
   }));
 
-test("a backlog costs one request for each round of handlers", () =>
+test("a backlog of 100 jobs at concurrency 10 takes only 10 share requests", () =>
   withQueue(async (queue) => {
     await queue.create(numbers(100));
     const apis: string[] = [];
@@ -208,7 +208,7 @@ test("a job keeps its lock during a long close, and its failure still becomes a 
   }));
 
 // Regression test for a problem reported with sqs-consumer.
-test("a start during a stop keeps the concurrency", () =>
+test("calling start() during stop() does not exceed the concurrency limit", () =>
   withQueue(async (queue) => {
     await queue.create(["a", "b", "c"]);
     const steps: string[] = [];
@@ -223,7 +223,7 @@ test("a start during a stop keeps the concurrency", () =>
     assert.equal(steps.join(""), "aabbcc");
   }));
 
-test("a paused listener holds a redelivered job without running it, for longer than its lock", () =>
+test("a paused listener holds a redelivered job past the lock duration without running it", () =>
   withQueue(async (queue) => {
     await queue.create(["a"]);
     await release(queue, 1);

@@ -10,7 +10,7 @@ function fail(): never {
   throw new Error("fails");
 }
 
-test("a listener that joins a busy shared group starts soon, and loses no retry", () =>
+test("a listener that joins a busy retry group starts within 20 s, and loses no retry", () =>
   besideBroker(1, async (sim, kafka) => {
     const options = { groupId: "g", retryableTopic: { attempts: 2, backoff: { delay: 100 } } };
     await using first = new KafkaListeners(kafka);
@@ -82,7 +82,7 @@ for (const isRolling of [false, true]) {
     }));
 }
 
-test("created topics get the given configuration and a size limit above the source's", () =>
+test("retry and dead-letter topics get the given configs, and a size limit above the source topic's", () =>
   besideBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const retryableTopic = {
@@ -106,7 +106,7 @@ test("created topics get the given configuration and a size limit above the sour
   }));
 
 for (const transactional of [false, true]) {
-  test(`transactional ${transactional}: a copy that cannot fit waits until the limit is raised`, () =>
+  test(`an oversized dead letter waits until max.message.bytes is raised: transactional ${transactional}`, () =>
     besideBroker(1, async (sim, kafka) => {
       const lines: string[] = [];
       const log = (line: string): void => void lines.push(line);
@@ -161,7 +161,7 @@ test("a reply that is too large reaches the caller as an error", () =>
   }));
 
 // In Spring, headers could grow with each attempt until the record was too large.
-test("the headers of many attempts do not outgrow a retry topic", () =>
+test("retry headers stay within max.message.bytes over 150 attempts", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const configs = { "max.message.bytes": "1500" };

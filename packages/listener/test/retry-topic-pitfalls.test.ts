@@ -210,7 +210,7 @@ test("a dltHandler that starts later receives earlier dead letters", () =>
     assert.equal(await handled.promise, "early");
   }));
 
-test("start waits until other applications' members of a retry group have committed", () =>
+test("start waits until another application in the retry group has committed its offsets", () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     await kafka.admin().createTopic({ name: "t-retry", numPartitions: 1 });

@@ -34,7 +34,7 @@ test("a handler that times out is aborted, and its record is retried", () =>
     assert.equal(offset?.offset, 1);
   }));
 
-test("stuck is emitted for a record that keeps failing and for one that hangs", () =>
+test("the stuck event is emitted for a record that keeps failing and for one that hangs", () =>
   besideBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const stuck = new Map<string, number[]>();
@@ -61,7 +61,7 @@ test("stuck is emitted for a record that keeps failing and for one that hangs", 
     await listeners.close();
   }));
 
-test("idle is emitted repeatedly, and a record resets the idle time", () =>
+test("the idle event is emitted repeatedly, and a record resets the idle time", () =>
   besideBroker(1, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const idle: number[] = [];
@@ -76,7 +76,7 @@ test("idle is emitted repeatedly, and a record resets the idle time", () =>
     assert.deepEqual(idle, [10, 20, 10]);
   }));
 
-test("autoStartup false skips a listener, and missingTopicsFatal fails its own start", () =>
+test("autoStartup: false skips a listener, and missingTopicsFatal makes its manual start fail", () =>
   besideBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const options = { groupId: "g", autoStartup: false, missingTopicsFatal: true };

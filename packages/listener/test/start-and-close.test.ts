@@ -10,7 +10,7 @@ import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broke
 const earliest = { groupId: "g", consumer: { autoOffsetReset: "earliest" } } as const;
 
 describe("start", () => {
-  test("every record sent after it is delivered, even to a new group that starts at the log end", () =>
+  test("records sent after start() are delivered, even to a new group that starts at the log end", () =>
     besideBroker(3, async (_, kafka) => {
       const template = new KafkaTemplate(kafka);
       await template.send("t", "before");
@@ -49,7 +49,7 @@ describe("start", () => {
       await second.close();
     }));
 
-  test("it resolves for a member without partitions, which later takes over", () =>
+  test("resolves for a member without partitions, which later takes over", () =>
     besideBroker(1, async (sim, kafka) => {
       const first = new KafkaListeners(clientOn(sim.node("first")));
       first.listen("t", earliest, () => {});
@@ -64,7 +64,7 @@ describe("start", () => {
       await second.close();
     }));
 
-  test("without a group it waits until all existing records are processed", () =>
+  test("waits until all existing records are processed if the listener has no group", () =>
     besideBroker(3, async (sim, kafka) => {
       const template = new KafkaTemplate(kafka);
       const send = (count: number): Promise<unknown> =>
@@ -86,7 +86,7 @@ describe("start", () => {
       assert.deepEqual(await kafka.admin().listGroups(), []);
     }));
 
-  test("it rejects on a non-retriable error", () =>
+  test("rejects on a non-retriable error", () =>
     besideBroker(1, async (_, kafka) => {
       const listeners = new KafkaListeners(kafka);
       listeners.listen("not a topic", { groupId: "g" }, () => {});
@@ -103,7 +103,7 @@ describe("start", () => {
 });
 
 describe("close", () => {
-  test("it waits for records in progress and commits them", () =>
+  test("waits for records in progress and commits them", () =>
     besideBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isRunning = deferred<void>();
@@ -144,7 +144,7 @@ describe("close", () => {
       assert.deepEqual(begun.toSorted(), ["one: first", "two: first"]);
     }));
 
-  test("it meets its timeout when a handler hangs, and commits the processed records", () =>
+  test("returns within its timeout when a handler hangs, and commits the processed records", () =>
     besideBroker(2, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isRunning = deferred<void>();
@@ -168,7 +168,7 @@ describe("close", () => {
       assert.deepEqual(await committed(kafka), [1, 1]);
     }));
 
-  test("it meets its timeout when a handler awaits it", () =>
+  test("returns within its timeout when a handler awaits close()", () =>
     besideBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isClosed = deferred<void>();

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, Reject } from "@naru/listener";
 
-test("the state follows a start, a rejected record, a resume and a stop", () =>
+test("state() reflects a start, a rejected record, a resume and a stop", () =>
   besideBroker(1, async (sim, kafka) => {
     await kafka.admin().createTopic({ name: "orders", numPartitions: 2 });
     const [first, second] = [

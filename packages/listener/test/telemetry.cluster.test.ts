@@ -89,7 +89,7 @@ test("one trace follows a record through the retry topics to the dltHandler", as
   }
 });
 
-test("metrics have the names and attributes of the conventions", async () => {
+test("metric names and attributes follow the OpenTelemetry messaging conventions", async () => {
   await reader.forceFlush();
   const found =
     measured

@@ -32,7 +32,7 @@ async function filtered(
 
 const down = new Error("down");
 
-test("a filter that returns an error has not handled it", async () => {
+test("an error is rethrown if the exception filter returns an error", async () => {
   await assert.rejects(
     filtered(down, (error) => error),
     down,
@@ -55,7 +55,7 @@ test("a filter that returns an error has not handled it", async () => {
   );
 });
 
-test("a filter that returns another value has handled the error", async () => {
+test("an error counts as handled if the exception filter returns a value that is not an error", async () => {
   assert.equal(await filtered(down, () => "skipped"), "skipped");
 });
 
@@ -64,7 +64,7 @@ test("commitOnReturnedError counts a returned error as handled", async () => {
 });
 
 // A filter written for HTTP throws when it is called for a record.
-test("a filter that throws has not handled the error", async () => {
+test("an error thrown by the exception filter is propagated", async () => {
   await assert.rejects(
     filtered(down, () => assert.fail("no response")),
     /no response/,

@@ -18,7 +18,7 @@ const { shareModule } = (await importCompiled(
   ) => DynamicModule;
 };
 
-test("a provider reads from a share group, and shutdown accepts its running record", () =>
+test("a provider reads from a share group, and shutdown waits to accept the record in progress", () =>
   besideBroker(1, async (sim, kafka) => {
     const called = deferred<ListenerRecord>();
     const options = {

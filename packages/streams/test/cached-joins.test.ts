@@ -7,7 +7,7 @@ import { input, listOf, Stage, text } from "./test-cluster.ts";
 const other = topic("other", text);
 
 for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
-  test(`${kind}: a row whose two sides are cached together is aggregated once`, () =>
+  test(`${kind}: a joined row is aggregated once when both sides change before a cache flush`, () =>
     Stage.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       const left = builder.table(input, { store: "left" }).mapValues((value) => `${value}+`);

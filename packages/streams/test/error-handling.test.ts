@@ -97,7 +97,7 @@ test("a repartition topic gets the partition count of the table that it is joine
     assert.deepEqual((await stage.start(builder)).tasks(), ["0_0", "0_1", "1_0", "1_1", "1_2"]);
   }));
 
-test("start rejects shifted generated names, but accepts a new store at the end", () =>
+test("start fails with NAMES_SHIFTED if generated store names change, but accepts an appended store", () =>
   Stage.run(1, async (stage) => {
     const first = new StreamsBuilder();
     const shifted = new StreamsBuilder();

@@ -13,7 +13,7 @@ function records(count: number, sizeBytes: number, prefix = ""): [string, string
   return Array.from({ length: count }, (_, index) => [prefix + index, "x".repeat(sizeBytes), 1]);
 }
 
-test("a partition is paused one poll after bufferedRecordsPerPartition", () =>
+test("a partition is paused within one poll of exceeding bufferedRecordsPerPartition", () =>
   Stage.run(1, async (stage) => {
     let queuedCount = 0;
     // An asynchronous serde runs when a record enters the queue.
@@ -38,7 +38,7 @@ test("a partition is paused one poll after bufferedRecordsPerPartition", () =>
     assert.equal(queuedCount, 500);
   }));
 
-test("the caches of all stores are flushed to statestoreCacheMaxBytes after each slice", () =>
+test("caches are flushed until all stores together fit in statestoreCacheMaxBytes", () =>
   Stage.run(1, async (stage) => {
     let heldBytes = 0;
     const builder = new StreamsBuilder();
@@ -61,7 +61,7 @@ test("the caches of all stores are flushed to statestoreCacheMaxBytes after each
     assert.ok(heldBytes > 0 && heldBytes <= 30_000, `${heldBytes} bytes`);
   }));
 
-test("8 MiB of store changes cause a commit, and a checkpoint during a restore", (t) =>
+test("8 MiB of store changes force a commit while processing, and a checkpoint while restoring", (t) =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
     builder

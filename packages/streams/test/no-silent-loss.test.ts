@@ -70,7 +70,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
       }
     }));
 
-  test(`${processingGuarantee}: no handler skips a record whose serde fails temporarily`, () =>
+  test(`${processingGuarantee}: a temporary serde failure is retried, and no record is skipped`, () =>
     Stage.run(1, async (stage) => {
       const builder = new StreamsBuilder();
       builder
@@ -143,7 +143,7 @@ function countingBy(kind: string): StreamsBuilder {
 }
 
 for (const before of Object.keys(windows)) {
-  test(`the state of a ${before} store opens only as that kind`, () =>
+  test(`start fails with STORE_KIND_CHANGED if a ${before} store is reopened as another kind`, () =>
     Stage.run(1, async (stage) => {
       const streams = await stage.start(countingBy(before));
       await stage.send([["customer-0000012345", "x", 1_767_000_000_000]]);

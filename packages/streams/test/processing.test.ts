@@ -48,7 +48,7 @@ test("a static member that restarts with more topics gets a new assignment", () 
     assert.deepEqual((await stage.start(counting().builder)).tasks(), ["0_0", "1_0"]);
   }));
 
-test("a second instance takes half of the tasks without restarting the rest, and queries name its server", () =>
+test("a second instance takes half the tasks, the rest keep running, and KEY_ELSEWHERE names its server", () =>
   Stage.run(2, async (stage) => {
     const { builder, counts } = counting();
     const one = await stage.start(builder, { applicationServer: "one:80" });

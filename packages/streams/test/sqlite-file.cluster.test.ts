@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { nodeRuntime } from "@naru/runtime/node";
 import { sqliteOpener } from "../src/node/sqlite-storage.ts";
 
-test("a thread merges the write-ahead log, which stays bounded while the store is read", async (context) => {
+test("a worker thread checkpoints SQLite's write-ahead log, which stays bounded during reads", async (context) => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
   const path = `${folder}/rows.sqlite`;
   const workers = nodeRuntime().workers.threads(1);

@@ -64,7 +64,7 @@ test("state is kept and consumption continues when retention has deleted the com
 
 for (const topologyOptimization of ["none", "all"]) {
   // Java copies the bad record from the source topic into the store (KAFKA-8037).
-  test(`${topologyOptimization}: a table restored after a restart excludes the record that was dropped`, () =>
+  test(`${topologyOptimization}: a restored table excludes a record that failed to deserialize`, () =>
     Stage.run(1, async (stage) => {
       await stage.send(
         [

@@ -64,7 +64,7 @@ for (const [version, message] of [
   [2, "the whole"],
   [1, "no a.version"],
 ] as const) {
-  test(`a version ${version} error response rejects with the controller's message`, async () => {
+  test(`updateFeatures rejects with the controller's error message (UpdateFeatures v${version})`, async () => {
     const isWhole = version === 2;
     const { cluster, admin } = await rig(
       isWhole ? "INVALID_UPDATE_VERSION" : "NONE",

@@ -18,7 +18,7 @@ test("each unresponsive bootstrap host delays the first request by half a second
   client.close();
 });
 
-test("an unreachable broker in the metadata is avoided, also after its backoff", async () => {
+test("an unreachable broker in the metadata is avoided, even after its backoff has ended", async () => {
   const brokers = await ScriptedCluster.start({ brokerCount: 2 });
   brokers.sim.links.partition(["localhost"], ["broker1"]);
   const client = brokers.client({ bootstrapServers: "broker1:9092,broker2:9092" });

@@ -58,7 +58,7 @@ describe("metadata updates", () => {
     [["awaited"], ["new", "awaited"]],
     ["all", ["new", "all"]],
   ] as const) {
-    test(`request an auto-creatable topic separately while a follower uses ${String(followedTopics)}`, async () => {
+    test(`request an auto-creatable topic separately from the followed topics (${String(followedTopics)})`, async () => {
       const brokers = await ScriptedCluster.start();
       const requests: string[] = [];
       const missing = { errorCode: codeOf("UNKNOWN_TOPIC_OR_PARTITION"), topicId: TOPIC_ID };

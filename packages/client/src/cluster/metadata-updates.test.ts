@@ -5,7 +5,7 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import { MetadataUpdates } from "./metadata-updates.ts";
 import { Metadata } from "./metadata.ts";
 
-test("close leaves no timer after a follower has requested an update from its callback", async () => {
+test("close leaves no timer running after a metadataChanged callback has requested an update", async () => {
   const clock = new SimulatedClock();
   let requestCount = 0;
   const updates = new MetadataUpdates({

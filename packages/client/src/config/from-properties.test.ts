@@ -69,6 +69,6 @@ test("a properties file may be given as bytes, and errors name its path", () => 
   assert.throws(() => fromProperties("\nb=C:\\users", { path: "a" }), /a line 2: found '\\u'/);
 });
 
-test("an invalid sasl.mechanism is the only problem reported", () => {
+test("an invalid sasl.mechanism is reported as one problem, without follow-on errors", () => {
   assert.throws(() => fromProperties(login.replace("=PLAIN", "=plain")), /one problem/);
 });

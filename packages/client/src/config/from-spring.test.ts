@@ -76,7 +76,7 @@ spring.kafka:
     });
   });
 
-  test("gives properties precedence over Spring's keys, and per-client settings over common ones", () => {
+  test("prefers properties.* to Spring's own keys, and per-client settings to common ones", () => {
     const [{ producer, consumer, requestTimeoutMs }] = read(`
 spring:
   kafka:
@@ -213,25 +213,25 @@ spring:
   });
 });
 
-describe("a producer and a consumer of different clusters", () => {
+describe("conflicting producer and consumer settings", () => {
   const text = `
 spring.kafka:
   producer: { bootstrap-servers: "a:1", client-id: p }
   consumer: { bootstrap-servers: "b:1", client-id: c }
 `;
 
-  test("are rejected together, but can be read separately with the side option", () => {
+  test("are rejected if they name different clusters, unless the side option selects one", () => {
     assert.throws(() => read(text), /differ in bootstrapServers.*Create two/);
     assert.deepEqual(read(text, { side: "consumer" })[0].bootstrapServers, ["b:1"]);
     assert.deepEqual(read(text, { side: "producer" })[0].clientId, "p");
   });
 
-  test("may differ from the cluster of Kafka Streams", () => {
+  test("do not prevent side: streams from reading a third cluster", () => {
     const streams = `${text}  streams.bootstrap-servers: c:1`;
     assert.deepEqual(fromSpring(streams, { side: "streams" }).bootstrapServers, ["c:1"]);
   });
 
-  test("may differ in client.id, with a warning", () => {
+  test("are accepted with a warning if only their client.id differs", () => {
     const [{ clientId }, notes] = read(text.replace("b:1", "a:1"));
     assert.equal(clientId, "p");
     assert.match(notes.join(), /differ in clientId/);
@@ -239,12 +239,12 @@ spring.kafka:
 });
 
 // The conformance suite spring-boot compares many more files with Spring Boot itself.
-describe("Spring Boot's rules", () => {
+describe("fromSpring with Spring Boot's configuration rules", () => {
   const idOf = (text: string, options?: SpringOptions): unknown => read(text, options)[0].clientId;
   const when = (condition: string): string =>
     `spring.kafka.client-id: a\n---\nspring.config.activate.${condition}\nspring.kafka.client-id: b`;
 
-  test("apply a document only on its profile and platform", () => {
+  test("applies a YAML document only if its on-profile or on-cloud-platform condition holds", () => {
     const env = { KUBERNETES_SERVICE_HOST: "h", KUBERNETES_SERVICE_PORT: "1" };
     assert.equal(idOf(when("onProfile: prod")), "a");
     assert.equal(idOf(when("on-cloud-platform: kubernetes")), "a");
@@ -252,25 +252,25 @@ describe("Spring Boot's rules", () => {
     assert.equal(idOf(when("on-profile: x & (y | z)"), { profiles: ["x", "z"] }), "b");
   });
 
-  test("give a new random value each time", () => {
+  test("resolves the random.uuid placeholder to a new value each time", () => {
     const text = "spring.kafka.client-id: ${random.uuid}";
     assert.match(String(idOf(text)), /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/);
     assert.notEqual(idOf(text), idOf(text));
   });
 
-  test("read application.properties, and bytes in UTF-16", () => {
+  test("reads the application.properties format, including UTF-16 bytes", () => {
     const bytes = Buffer.from("\uFEFF# note\r\nspring.kafka.clientId = é\r\n", "utf16le");
     assert.equal(read(bytes)[0].clientId, "é");
     assert.equal(idOf("spring.kafka.client-id:a"), "a");
     assert.throws(() => read(bytes.toString()), { name: "ConfigError", message: /NUL.*UTF-16/ });
   });
 
-  test("accept disabled and empty security settings", () => {
+  test("accepts disabled and empty security settings", () => {
     const text = "spring.kafka: { jaas.enabled: off, properties.sasl.mechanism: '${MECHANISM:}' }";
     assert.deepEqual(read(text), [{ producer: {}, consumer: {} }, []]);
   });
 
-  test("pass each key through once, under its canonical name", () => {
+  test("passes each key to the spring option once, under its canonical name", () => {
     const text = `
 spring.application.name: app
 spring.kafka:
@@ -288,7 +288,7 @@ spring.kafka:
     );
   });
 
-  test("warn of a file without Kafka settings, and of unread profile files", () => {
+  test("warns about a file without Kafka settings, and about unread profile files", () => {
     assert.match(read("server.port: 80")[1].join(), /no spring\.kafka settings/);
     assert.match(
       read("spring.profiles.active: dev")[1].join(),
@@ -312,7 +312,7 @@ spring.kafka:
       /side: "streams"/,
     ],
   ] as const) {
-    test(`reject ${JSON.stringify(text.split("\n").at(-1))}`, () => {
+    test(`rejects ${JSON.stringify(text.split("\n").at(-1))}`, () => {
       assert.throws(() => read(text), { name: "ConfigError", message: cause });
     });
   }
@@ -330,7 +330,7 @@ spring.kafka:
     ["spring.kafka.consumr.group-id: g", /Did you mean consumer\.group-id/],
     ["spring.kafka.producer.transaction-id-prefx: t", /Did you mean transaction-id-prefix/],
   ] as const) {
-    test(`load ${line} with a warning`, () => {
+    test(`loads ${line} with a warning`, () => {
       const [{ clientId }, notes] = read(`spring.kafka.client-id: a\n${line}`);
       assert.equal(clientId, "a");
       assert.equal(notes.length, 1);
@@ -338,13 +338,13 @@ spring.kafka:
     });
   }
 
-  test("reject SPRING_CONFIG_LOCATION only if it names another file than path", () => {
+  test("rejects SPRING_CONFIG_LOCATION if it differs from the path option, and warns without a path", () => {
     const [text, env] = ["spring.kafka.client-id: a", { SPRING_CONFIG_LOCATION: "/etc/a.yml" }];
     assert.match(read(text, { env })[1].join(), /read other files/);
     assert.throws(() => read(text, { env, path: "/none/b.yml" }), /read other files/);
   });
 
-  test("warn of brokers under another key, and of a mistyped separator", () => {
+  test("warns about bootstrap-servers outside spring.kafka, and about a mistyped separator", () => {
     assert.match(
       read("kafka.bootstrap-servers=a:1\nspring.kafka.client-id=a")[1].join(),
       /line 1 .* is not read/,
@@ -352,12 +352,12 @@ spring.kafka:
     assert.match(read("a=1\nspring.kafka.client-id：billing")[1].join(), /line 2 .* is ignored/);
   });
 
-  test("skip the imports that the caller lists", () => {
+  test("skips the imports listed in skipImports", () => {
     const text = "spring.config.import: optional:vault://\nspring.kafka.client-id: a";
     assert.equal(idOf(text, { skipImports: ["vault:"] }), "a");
   });
 
-  test("fail only with a ConfigError, whatever the text", () => {
+  test("throws only ConfigError, for any input text", () => {
     const keys = [
       "spring.kafka.",
       "spring.config.activate.on-profile",

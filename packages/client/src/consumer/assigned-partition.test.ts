@@ -44,7 +44,7 @@ test("a new partition has no known offsets, and is not fetched until it has a po
   assert.deepEqual([partition.isFetchable, partition.fetchEpoch], [true, -1]);
 });
 
-test("pausing or revoking stops fetches and delivery, and a stop offset only delivery", () => {
+test("pausing or revoking stops both fetching and delivery, but a stop offset stops only delivery", () => {
   for (const [state, isFetchable, offsets] of [
     [{}, true, [5]],
     [{ isPaused: true }, false, [undefined]],
@@ -129,7 +129,7 @@ test("seek discards the buffered records, their epochs and the backoff", () => {
   assert.deepEqual([fetchEpoch, doneEpoch, attempts, retryAtMs, bufferedBytes], [9, -1, 0, 0, 0]);
 });
 
-test("an internal move never marks an unprocessed record as processed", () => {
+test("move() changes the position without marking an unprocessed record as processed", () => {
   for (const [readCount, offset, done] of [
     [0, 9, 9],
     [2, 9, 5],
@@ -197,7 +197,7 @@ test("discarded records are fetched again, and may then have another leader epoc
   }
 });
 
-test("detaching frees the batches that were already delivered", () => {
+test("detachBuffered frees the batches that were already delivered", () => {
   const partition = partitionAt(0);
   fetched(partition, batch(0, 1), batch(1, 2));
   read(partition, 2);
@@ -206,7 +206,7 @@ test("detaching frees the batches that were already delivered", () => {
   assert.deepEqual(read(partition, 2), [2, undefined]);
 });
 
-test("a caller can process whole fetches instead of records", () => {
+test("chunkDone marks all records of a fetch as processed at once", () => {
   const partition = partitionAt(0);
   fetched(partition, batch(0, 2));
   fetched(partition, batch(2, 3));

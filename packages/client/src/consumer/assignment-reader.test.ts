@@ -339,7 +339,7 @@ test('a loop with until: "end" waits to join the group after an earlier manual a
 });
 
 for (const topics of [["t"], /^t$/]) {
-  test(`a loop to the end of ${String(topics)} waits for brokers that are initially unreachable`, async () => {
+  test(`reading ${String(topics)} to the end waits for brokers that are initially unreachable`, async () => {
     const broker = await Broker.start();
     broker.end = 3;
     broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);

@@ -25,7 +25,7 @@ function oneRecord(options: BatchOptions, value = Buffer.from("v")): Uint8Array 
   return Uint8Array.from(builder.build());
 }
 
-test("stop() before a loop ends that loop at once, and not the one after it", async () => {
+test("stop() called before iteration ends the next consume loop at once, but not a later loop", async () => {
   const broker = await start();
   const consumer = broker.consumer();
   consumer.stop();
@@ -93,7 +93,7 @@ test("a pause ends when its partition is no longer assigned", async () => {
   assert.deepEqual(await broker.cluster.run(offsetsOf(consumer)), [0, 1]);
 });
 
-test("maxDecompressedBatchBytes limits a batch, and the error names it", async () => {
+test("a batch above maxDecompressedBatchBytes fails with an error that names the option", async () => {
   const broker = await start();
   broker.answer = () => ({ records: oneRecord({ compression: "gzip" }, Buffer.alloc(2_000)) });
   const poll = (maxDecompressedBatchBytes: number) =>

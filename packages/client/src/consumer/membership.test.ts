@@ -25,7 +25,7 @@ test("subscribe and assign are mutually exclusive", async () => {
   await brokers.run(consumer.close());
 });
 
-test("pause, resume and seek ignore a reassigned partition, and its commit is rejected", async () => {
+test("pause, resume and seek ignore a partition that was lost, and committing it is rejected", async () => {
   const [brokers, , consumer] = await start();
   const [moved, foreign] = [0, 1].map((partition) => ({ topic: "t", partition, offset: 3 }));
   await brokers.run(consumer.poll({ timeoutMs: 1_000 }));
@@ -106,7 +106,7 @@ test("a second close() resolves only after the consumer has left its group", asy
   await brokers.run(first);
 });
 
-test("a consumer has a session only while its heartbeats succeed", async () => {
+test("hasSession() is true from the join until heartbeats have failed for the session timeout", async () => {
   const [brokers, , consumer] = await start();
   const hasSessionAfter = async (ms: number): Promise<boolean> => {
     await brokers.run(brokers.sim.clock.after(ms));

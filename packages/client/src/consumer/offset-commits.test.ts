@@ -62,7 +62,7 @@ test("a partition is committed only if it has a position that differs from its l
   assert.deepEqual(sent, ["0: t 5", "10: t 0"]);
 });
 
-test("commits are sent one at a time, and a failure affects neither the next one nor a retry", async () => {
+test("commits are sent one at a time, and a failed commit does not affect the next one", async () => {
   const { cluster, commits, t, sent, failures } = await start();
   failures.push(new Error("rejected"));
   const first = commits.commit(at(1));
@@ -73,7 +73,7 @@ test("commits are sent one at a time, and a failure affects neither the next one
   assert.deepEqual([sent, t.committed], [["0: t 1", "10: t 2"], 2]);
 });
 
-test("a signal cancels a commit in flight, and ends the wait for a queued one at once", async () => {
+test("an abort signal immediately rejects a commit, whether it is in flight or queued", async () => {
   const { cluster, commits, t } = await start();
   const reason = new Error("cancelled");
   const [inFlight, queued] = [new AbortController(), new AbortController()];
@@ -98,7 +98,7 @@ test("a queued commit is not sent if one of its partitions is reassigned in the 
 });
 
 for (const change of ["deleted", "recreated"] as const) {
-  test(`the offsets of a ${change} topic are rejected, and automatic commits skip them`, async () => {
+  test(`committing offsets of a ${change} topic is rejected, and automatic commits skip them`, async () => {
     const { cluster, commits, t, u, sent, refresh, commitDone } = await start();
     if (change === "deleted") cluster.topics.delete("u");
     else cluster.topics.set("u", { leaders: [1], topicId: OTHER_ID });
@@ -139,7 +139,7 @@ test("automatic commits repeat after auto.commit.interval.ms, and include offset
   assert.deepEqual(logged, ["debug consumer: offsets were not committed. rebalancing"]);
 });
 
-test("stop ends the automatic commits, also while one is in flight", async () => {
+test("stop() ends the automatic commits, even while one is in flight", async () => {
   for (const [stopMs, count] of [
     [500, 0],
     [1_005, 1],
@@ -171,7 +171,7 @@ test("a failed commit before a revocation is logged, and does not prevent the re
   assert.match(logged.join(), /^warn .*will be redelivered\. fenced$/);
 });
 
-test("a test broker can bring the next automatic commit forward, but not duplicate it", async () => {
+test("the test hook triggers the next automatic commit early, and only once if called twice", async () => {
   const { cluster, client, t, sent } = await start();
   const [commitEarly] = client.testHooks.committers;
   await cluster.pass(100);

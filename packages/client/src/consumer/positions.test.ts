@@ -117,7 +117,7 @@ test("with auto.offset.reset none, a partition without a committed offset report
   assert.match(errors[0]!.message, /^t-1: has no committed offset, and autoOffsetReset is none/);
 });
 
-test("a seek during a lookup takes precedence, and the lookup is not started twice", async () => {
+test("a seek during an offset lookup takes precedence, and the lookup is not started twice", async () => {
   const { cluster, group, a, b, positions, find } = await start();
   group.offsets = [committed];
   const found = positions.find([a, b]);
@@ -129,7 +129,7 @@ test("a seek during a lookup takes precedence, and the lookup is not started twi
   assert.deepEqual([a.position, a.committed, b.position, group.fetchesMs.length], [11, -1, 12, 1]);
 });
 
-test("a retriable failure is retried after retry.backoff.ms, except for a removed partition", async () => {
+test("a failed offset lookup is retried after retry.backoff.ms, except for a removed partition", async () => {
   const { cluster, group, errors, a, b, find } = await start({ retryBackoffMs: 70 });
   group.errors.push(new ProtocolError("UNSTABLE_OFFSET_COMMIT"));
   await find();
@@ -196,7 +196,7 @@ for (const outOfRange of ["reset", "nearest"] as const) {
     if (outOfRange === "nearest") assert.deepEqual(cluster.warnings, []);
   });
 
-  test(`a lookup is abandoned after default.api.timeout.ms: ${outOfRange}`, async () => {
+  test(`the lookup for an out-of-range offset stops after default.api.timeout.ms: ${outOfRange}`, async () => {
     const rig = await start({ outOfRange, defaultApiTimeoutMs: 1 });
     rig.leader.error = "OFFSET_NOT_AVAILABLE";
     await rig.outOfRange(5);

@@ -13,7 +13,7 @@ for (const [end, offset] of [
   ["finish", 5],
   ["giveBack", 3],
 ] as const) {
-  test(`${end} continues at offset ${offset}, and releases the partition for revocation`, async () => {
+  test(`${end}() leaves the position at offset ${offset}, and lets a pending revocation proceed`, async () => {
     const clock = new SimulatedClock();
     const unprocessed = new UnprocessedRecords();
     const [partition, other] = [delivered(0), delivered(1)];
@@ -31,7 +31,7 @@ for (const [end, offset] of [
   });
 }
 
-test("revocation keeps waiting if the partition delivers again before it resumes", async () => {
+test("a revocation keeps waiting if new records are delivered right after finish()", async () => {
   const clock = new SimulatedClock();
   const unprocessed = new UnprocessedRecords();
   const partition = delivered(0);

@@ -37,7 +37,7 @@ for (const [name, options, limit] of cases) {
   });
 }
 
-test("growth stops at 500 records, but does not shrink a batch of tiny records", async () => {
+test("a batch stops growing at 500 records, unless it is still below the default batch.size", async () => {
   assert.equal((await send(values(2_000, 100))).batches[0]!.records, 500);
   assert.ok((await send(values(2_000, 1))).batches[0]!.bytes > 16_000);
 });
@@ -57,7 +57,7 @@ test("grown batches count toward bufferMemory", async () => {
 });
 
 for (const options of [{}, { acks: 1 }, { acks: 1, retries: 0 }] as ProducerOptions[]) {
-  test(`a small max.message.bytes keeps the order with ${JSON.stringify(options)}`, async () => {
+  test(`records stay in order when a grown batch exceeds max.message.bytes: ${JSON.stringify(options)}`, async () => {
     const [cluster, leaders] = await startLeaders();
     leaders.batchBytesMax = 40_000;
     leaders.delayMs = 10;
@@ -86,7 +86,7 @@ test("a batch above the topic's segment.bytes is split", async () => {
 });
 
 for (const partitionerClass of ["default", "sticky"]) {
-  test(`the ${partitionerClass} partitioner switches as often as without growth`, async () => {
+  test(`batch growth does not change how often the ${partitionerClass} partitioner switches partitions`, async () => {
     const switches = async (options: ProducerOptions): Promise<number> => {
       const { sent } = await send(values(3_000), { partitionerClass, ...options }, [1, 1, 1, 1]);
       const partitions = Array.from(sent, ({ partition }) => partition);

@@ -53,7 +53,7 @@ test("the retry backoff doubles up to retry.backoff.max.ms, and varies by 20% (K
   }
 });
 
-test("a leader that the response names is used without a backoff or a refresh (KIP-951)", async () => {
+test("a batch is retried at once on the leader named in the response, without a refresh (KIP-951)", async () => {
   const { cluster, leaders, send } = await start();
   await cluster.listen(2, "broker2");
   leaders.errors.push("NOT_LEADER_OR_FOLLOWER");
@@ -64,7 +64,7 @@ test("a leader that the response names is used without a backoff or a refresh (K
   assert.deepEqual(intervalsOf(leaders.arrivalsMs), [0]);
 });
 
-test("a disconnect refreshes the metadata, and is retried as often as retries allows", async () => {
+test("a disconnect refreshes the metadata, and the batch is retried up to the retries limit", async () => {
   const { cluster, leaders, send, totals } = await start({ retries: 2 });
   leaders.errors.push("hang-up", "hang-up", "lost");
   await assert.rejects(cluster.run(send("b")), { code: "CONNECTION_FAILED" });
@@ -118,7 +118,7 @@ test("the batches behind a rejected batch are renumbered, and the epoch is bumpe
   assert.deepEqual(leaders.batches.slice(3), ["1/1#0 c", "1/1#1 d", "1/1#2 e", "1/1#0 f"]);
 });
 
-test("a batch that runs out of retries keeps the epoch if the next batch proves it written", async () => {
+test("the epoch is not bumped after a batch runs out of retries, if the next batch is accepted", async () => {
   const { cluster, leaders, send } = await start({ retries: 1 });
   leaders.errors.push("lost", "REQUEST_TIMED_OUT", "NOT_ENOUGH_REPLICAS");
   leaders.delayMs = 10;
@@ -146,7 +146,7 @@ test("a queued batch expires exactly at delivery.timeout.ms, with its last error
   assert.deepEqual(totals(), { sent: 1, retried: 4, failed: 1, usedBytes: 0 });
 });
 
-test("a batch without a leader expires unsent, and does not cost an epoch", async () => {
+test("a batch without a leader expires unsent, and the producer epoch is not bumped", async () => {
   const { cluster, leaders, client, send } = await start(shortTimeouts);
   cluster.topics.set("t", { leaders: [-1, 1] });
   await cluster.run(client.updates.update());
@@ -168,7 +168,7 @@ for (const [late, next] of [
   ["NOT_ENOUGH_REPLICAS", "1/1#0 c"],
   ["silent", "1/1#0 c"],
 ] as const) {
-  test(`a batch expires in flight, and its late result decides the next epoch: ${late}`, async () => {
+  test(`after a batch expires in flight, its late response decides whether the epoch is bumped: ${late}`, async () => {
     const { cluster, leaders, send, totals } = await start(shortTimeouts);
     leaders.errors.push("NOT_ENOUGH_REPLICAS", late);
     leaders.delayMs = 600;
@@ -192,7 +192,7 @@ test("a batch that expires in flight is counted once, however often the sender r
   assert.deepEqual(totals(), { sent: 2, retried: 1, failed: 1, usedBytes: 0 });
 });
 
-test("without idempotence, batches have no producer id, also after a failure", async () => {
+test("without idempotence, batches have no producer id, even after a failure", async () => {
   const options = { enableIdempotence: false, retries: 0, maxInFlightRequestsPerConnection: 1 };
   const { cluster, leaders, send } = await start(options);
   leaders.errors.push("NOT_ENOUGH_REPLICAS", "hang-up");
@@ -229,7 +229,7 @@ test("the outcome of each batch is published on naru:client:batch", async (t) =>
   ]);
 });
 
-test("one stale leader among a response's partitions refreshes the metadata", async () => {
+test("a stale-leader error for one partition of a response triggers a metadata refresh", async () => {
   const { cluster, leaders, send } = await start({ retries: 1 });
   const partitionResponses = (["NOT_LEADER_OR_FOLLOWER", "NONE"] as const).map((error, index) => ({
     index,

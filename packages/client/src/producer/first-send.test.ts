@@ -28,7 +28,7 @@ for (const [leader, roundTrips, connections] of [
   });
 }
 
-test("other requests do not use the connection that a producer has adopted", async () => {
+test("a producer takes over the bootstrap connection, and other requests open a new one", async () => {
   const [cluster] = await startLeaders();
   cluster.roundTripMs = 1_000;
   const client = cluster.client();
@@ -38,7 +38,7 @@ test("other requests do not use the connection that a producer has adopted", asy
   assert.equal(cluster.connectionCount, 2);
 });
 
-test("a connection that a call has chosen but not used yet is not adopted", async () => {
+test("adoptConnection does not take a connection that another request is about to use", async () => {
   const [cluster] = await startLeaders();
   const client = cluster.client();
   await cluster.run(client.refresh([]));

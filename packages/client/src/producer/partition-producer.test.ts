@@ -44,7 +44,7 @@ async function start(options: Partial<PartitionProducerOptions> = {}) {
   return { cluster, leaders, coordinator, client, producer, write, outcomes, results };
 }
 
-test("writes share a batch, and each reports the position of its first record once", async () => {
+test("writes share a batch, and each write reports its own base offset once", async () => {
   const { cluster, leaders, write, outcomes, results } = await start();
   await cluster.pass(1_000);
   leaders.partitionFields = { logStartOffset: 1, logAppendTimeMs: 77 };
@@ -69,7 +69,7 @@ test("a write with acks=0 has no position", async () => {
   assert.deepEqual(await cluster.run(written), { ...where, ...position });
 });
 
-test("an invalid record fails its own write as a whole, and no other write in its batch", async () => {
+test("an invalid record fails the whole write that contains it, but no other write in the batch", async () => {
   const { cluster, leaders, write, outcomes } = await start({ enableIdempotence: false });
   leaders.errors.push("INVALID_RECORD", "INVALID_RECORD");
   write("ab");
@@ -192,7 +192,7 @@ test("a write waits for a partition that has no leader, or whose topic is not lo
 });
 
 for (const allowAutoTopicCreation of [true, false]) {
-  test(`a write waits for a deleted topic, with allowAutoTopicCreation ${allowAutoTopicCreation}`, async () => {
+  test(`a write waits until its deleted topic exists again: allowAutoTopicCreation ${allowAutoTopicCreation}`, async () => {
     const { cluster, client, write, outcomes } = await start({ allowAutoTopicCreation });
     const metadata = cluster.scripts.get(apis.Metadata.key)!;
     const creatable = new Set<string | null>();

@@ -34,7 +34,7 @@ function fill(sequences: PartitionSequences, as = identity): number[] {
 
 // A leader detects duplicates only among a producer's last five batches. After a sixth, a retry of
 // the oldest, which may already be written, would be rejected as out of order until it expires.
-test("a new batch waits if it would push the oldest unacknowledged one out of the duplicate window", () => {
+test("a new batch waits if it would push an unacknowledged one out of the broker's five-batch window", () => {
   const sequences = new PartitionSequences();
   const first = batch();
   sequences.number(first, identity);
@@ -70,14 +70,14 @@ test("only the oldest unacknowledged batch is retried", () => {
   assert.deepEqual(retriable(), [true, true]);
 });
 
-test("a new epoch waits for the batches of the old one, and then sends sequence 0 alone", () => {
+test("after an epoch bump, sequence 0 waits for the old epoch's batches and is then sent alone", () => {
   const [sequences, old] = partitionAfter(3, 2);
   assert.deepEqual(fill(sequences, nextEpoch), []);
   sequences.acknowledged(old!);
   assert.deepEqual(fill(sequences, nextEpoch), [0]);
 });
 
-test("the next expected batch follows the highest acknowledged one, in any order of responses", () => {
+test("isNext is true for the batch after the highest acknowledged one, in any response order", () => {
   const [sequences, a, b, c] = partitionAfter(2, 3, 1, 4);
   const expected = (): boolean[] => [a!, b!, c!].map((each) => sequences.isNext(each));
   assert.deepEqual(expected(), [true, false, false]);
@@ -94,7 +94,7 @@ test("sequences wrap from 2^31 - 1 to 0", () => {
   assert.equal(sequences.isNext(c!), true);
 });
 
-test("an abandoned batch blocks new batches until a later acknowledgement proves it written", () => {
+test("an abandoned batch blocks new batches until a later acknowledgement proves that it was written", () => {
   const [sequences, a, b, c] = partitionAfter(1, 2, 1, 1);
   sequences.giveUp(a!);
   assert.deepEqual([sequences.isNext(b!), sequences.isNext(c!)], [true, false]);
@@ -108,7 +108,7 @@ test("an abandoned batch blocks new batches until a later acknowledgement proves
   assert.deepEqual(fill(sequences), [5, 6, 7, 8, 9]);
 });
 
-test("an abandoned batch without a later acknowledgement is a gap", () => {
+test("an abandoned batch leaves a sequence gap if no later batch is acknowledged", () => {
   const [sequences, a] = partitionAfter(1, 2);
   sequences.giveUp(a!);
   assert.equal(sequences.resolve(), "gap");

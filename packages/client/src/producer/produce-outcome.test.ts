@@ -85,7 +85,7 @@ for (const error of [
   });
 }
 
-test("splitRejectedBatches splits a batch with an invalid record, and no other", async () => {
+test("splitRejectedBatches splits a batch after an invalid-record error, but not a retriable one", async () => {
   const options = { splitRejectedBatches: true };
   assert.deepEqual(await afterError("INVALID_RECORD", options), split);
   assert.deepEqual(await afterError("INVALID_TIMESTAMP", options), split);
@@ -155,7 +155,7 @@ test("OUT_OF_ORDER_SEQUENCE_NUMBER is retried if an earlier batch explains the g
   assert.equal(outcomes({ ...verdict, mayRetry: false }), "failed, failed");
 });
 
-test("UNKNOWN_PRODUCER_ID is retried unchanged without a log start offset, or after a renumbering", () => {
+test("UNKNOWN_PRODUCER_ID is retried as is if logStartOffset is unknown or the batch was renumbered", () => {
   const error = "UNKNOWN_PRODUCER_ID";
   // Java retries a transactional batch from sequence 0 if retention deleted the producer's records.
   assert.equal(outcomes({ error }), "renumber, failed");

@@ -55,7 +55,7 @@ test("a failed prefetch is ignored and not repeated", async () => {
   assert.equal(identity.current?.producerId, 2);
 });
 
-test("retriable errors are retried, and a timeout does not prevent the next request", async () => {
+test("InitProducerId is retried after retriable errors, and can be requested again after a timeout", async () => {
   const errors = Array<ErrorName>(100).fill("COORDINATOR_LOAD_IN_PROGRESS");
   const { identity, call, requestCount } = await start(errors);
   await call("acquire");
@@ -85,7 +85,7 @@ test("the epoch is bumped locally up to 32,767, and then a new producer id is re
   assert.deepEqual(identity.current, { producerId: 2, producerEpoch: 0 });
 });
 
-test("a batch that needs a new epoch after the last one waits for a new producer id", async () => {
+test("when the producer epoch is exhausted, a batch waits for a new producer id", async () => {
   const { cluster, leaders, client } = await start([], 32_767);
   const producer = new Producer(client);
   await cluster.run(producer.send({ topic: "t", value: "a" }));

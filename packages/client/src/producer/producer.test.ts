@@ -386,7 +386,7 @@ test("with acks=0, close respects its timeout when the broker is unresponsive", 
   assert.equal(cluster.sim.clock.monotonicMs() - beganMs, 500);
 });
 
-test("a fence stops the retry of a record, which fails with its error", async () => {
+test("when the fence callback returns an error, a record fails with it instead of being retried", async () => {
   const [cluster, produce] = await startLeaders();
   const error = new Error("the partition has moved");
   const fence = (): Error | undefined => (produce.requests.length > 0 ? error : undefined);
@@ -396,7 +396,7 @@ test("a fence stops the retry of a record, which fails with its error", async ()
   assert.equal(produce.requests.length, 1);
 });
 
-test("a fence that is not a function is rejected", async () => {
+test("a fence option that is not a function is rejected", async () => {
   const [cluster] = await startLeaders();
   assert.throws(
     () => new Producer(cluster.client(), { fence: true as never }),

@@ -40,7 +40,7 @@ test("nothing is delivered or acknowledged without an acquired range", () => {
   assert.equal(read([batch(0, 6)], []).summary, "");
 });
 
-test("compacted offsets are gaps, and offsets in a truncated batch are released", () => {
+test("compacted offsets are acknowledged as gaps, and offsets in a truncated batch are released", () => {
   const batches = [batch(2, 1), batch(1e9, 1), batch(1e9 + 1, 1).subarray(0, 30)];
   assert.equal(
     read(batches, [[0, 1e9 + 1]]).summary,
@@ -85,7 +85,7 @@ function batchOf(content: Content, baseOffset: number, count: number): Uint8Arra
   return Uint8Array.from(builder.build());
 }
 
-test("in random logs, each acquired offset is delivered, a gap or released, exactly once", () => {
+test("in random logs, each acquired offset is delivered, marked as a gap or released, exactly once", () => {
   const { random } = simulatedRuntime({ seed: 1 });
   const contents = ["record", "record", "control", "corrupt", "compacted"] as const;
   const outcomes = { record: "delivered", control: "gap", corrupt: "release", compacted: "gap" };

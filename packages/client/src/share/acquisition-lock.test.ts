@@ -40,7 +40,7 @@ test("an acknowledged lock is held until the broker confirms the acknowledgement
   assert.deepEqual([lock.isHeld, lock.signal.aborted], [false, false]);
 });
 
-test("the result of a confirmed lock resolves, even if it is requested afterwards", async () => {
+test("result() resolves even if it is called after the acknowledgement was confirmed", async () => {
   const { lock } = acquire();
   lock.confirm();
   assert.equal(await Promise.race([lock.result(), Promise.resolve("pending")]), undefined);

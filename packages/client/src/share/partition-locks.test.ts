@@ -29,7 +29,7 @@ function rangesOf({ ranges }: PartitionRequest): string[] {
   return ranges.map(({ type, firstOffset, lastOffset }) => `${type} ${firstOffset}-${lastOffset}`);
 }
 
-test("queued acknowledgements and gaps are taken once", () => {
+test("takeAcknowledgements returns each queued acknowledgement and gap only once", () => {
   const { partition, locks, outcomes } = start();
   const request = partition.takeAcknowledgements(0);
   assert.deepEqual([rangesOf(request), request.locks], [["gap 7-9", "reject 1-1"], [locks[1]]]);
@@ -56,7 +56,7 @@ test("a partition is empty once its locks are settled and its gaps are sent", ()
   assert.deepEqual([metrics["acknowledgements-send-total"], metrics["locks-lost-total"]], [2, 2]);
 });
 
-test("locks expire at the end of their term, unless their acknowledgement is in flight", async () => {
+test("locks expire after the lock duration, unless their acknowledgement is in flight", async () => {
   const { partition, locks, outcomes } = start();
   partition.expire(299);
   assert.deepEqual(outcomes(), ["sent", "queued", "acquired"]);
@@ -65,7 +65,7 @@ test("locks expire at the end of their term, unless their acknowledgement is in 
   await assert.rejects(locks[1]!.result(), { topic: "t", partition: 4, message: /lock expired/ });
 });
 
-test("a redelivery to the same member loses the earlier lock", () => {
+test("when a record is redelivered to the same member, its earlier lock is lost", () => {
   const { partition, locks, outcomes } = start();
   const again = new AcquisitionLock(session, 2, term, 20);
   partition.add(again);
@@ -89,7 +89,7 @@ test("releaseAll releases only the unacknowledged records, once", () => {
   assert.deepEqual(ranges, ["gap 7-9", "release 2-2", "reject 1-1"]);
 });
 
-test("loseAll spares an acknowledgement in flight, and the end of the session does not", () => {
+test("loseAll keeps a lock whose acknowledgement is in flight, but sessionEnded loses it", () => {
   const { partition, outcomes } = start();
   partition.loseAll(error);
   assert.deepEqual(outcomes(), ["sent", "lost", "lost"]);

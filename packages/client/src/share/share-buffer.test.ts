@@ -42,7 +42,7 @@ test("take returns at most maxRecords, all of one partition", () => {
   assert.deepEqual([take(2), take(9), take(9), take(9), take(9)], [[1, 2], [3], [4], [5], []]);
 });
 
-test("take discards records whose locks expired, and starts the renewal limit of the others", async () => {
+test("take discards records whose locks expired, and starts maxLockRenewalMs for the others", async () => {
   const { clock, buffer, record, take } = start();
   const held = record("a", 0, 2);
   buffer.add([record("b", 0, 1, 50), held, record("a", 0, 3, 50)]);
@@ -72,7 +72,7 @@ test("records are delivered after their asynchronous serde, and none are request
   assert.deepEqual([clock.monotonicMs(), take(1)], [20, [1]]);
 });
 
-test("a wait ends at its timeout, signal or error, and leaves no timer or listener behind", async (t) => {
+test("wait() ends on a timeout, an abort or an error, and leaves no timer or abort listener behind", async (t) => {
   for (const [end, expectedMs] of [
     ["timeout", 100],
     ["signal", 10],
@@ -94,7 +94,7 @@ test("a wait ends at its timeout, signal or error, and leaves no timer or listen
   }
 });
 
-test("the first error is thrown once, and a listener is notified of it", async () => {
+test("check() throws only the first error, once, and the sink is notified of each failure", async () => {
   let changedCount = 0;
   const { clock, buffer } = start({
     sink: { demand: () => 8, changed: () => (changedCount += 1) },

@@ -69,7 +69,7 @@ for (const [error, effects] of [
   ["GROUP_AUTHORIZATION_FAILED", ["refreshes", "throws GROUP_AUTHORIZATION_FAILED"]],
   ["UNSUPPORTED_VERSION", ["refreshes", "throws UNSUPPORTED_VERSION"]],
 ] as const) {
-  test(`a top-level error loses all locks, and a new session follows: ${error}`, async () => {
+  test(`a top-level fetch error invalidates all locks, and a new session is opened: ${error}`, async () => {
     const rig = await startFetcher();
     const locks = await rig.acquire(0, 2);
     locks[0]!.acknowledge("accept");
@@ -110,13 +110,13 @@ for (const api of ["fetch", "acknowledge"] as const) {
     }
   });
 
-  test(`an acknowledgement to a former leader loses all locks of the partition: ${api}`, async () => {
+  test(`an acknowledgement to a former leader invalidates all locks of the partition: ${api}`, async () => {
     for (const error of leaderErrors) {
       assert.deepEqual(await acknowledge(error, api), [error, error, 1]);
     }
   });
 
-  test(`a rejected acknowledgement loses only its own lock: ${api}`, async () => {
+  test(`a rejected acknowledgement invalidates only its own lock: ${api}`, async () => {
     for (const error of ["INVALID_RECORD_STATE", "TOPIC_AUTHORIZATION_FAILED"] as const) {
       assert.deepEqual(await acknowledge(error, api), [error, "acquired", 1]);
     }

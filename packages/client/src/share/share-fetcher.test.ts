@@ -91,7 +91,7 @@ test("a compacted offset is acknowledged as a gap, and a corrupt batch is report
   }
 });
 
-test("locks are renewed after a third of their term, separately from acknowledgements", async () => {
+test("locks are renewed after a third of the lock duration, separately from acknowledgements", async () => {
   const { cluster, leader, monitor, assign, acquire } = await startFetcher();
   assign(0, 1);
   const [a, b, c] = await acquire(0, 3);
@@ -111,7 +111,7 @@ test("locks are renewed after a third of their term, separately from acknowledge
   assert.deepEqual(cluster.warnings, []);
 });
 
-test("a lock expires one term after its last renewal within maxLockRenewalMs", async () => {
+test("renewals stop at maxLockRenewalMs, and the lock expires one lock duration after the last one", async () => {
   const { cluster, leader, acquire } = await startFetcher({ maxLockRenewalMs: 1_500 });
   const [lock] = await acquire(0);
   await cluster.pass(3_998);
@@ -121,7 +121,7 @@ test("a lock expires one term after its last renewal within maxLockRenewalMs", a
   assert.equal(leader.requests.length, 2);
 });
 
-test("a rejected renewal is logged and not repeated, and the lock lasts for its term", async () => {
+test("a rejected renewal is logged and not repeated, and the lock is held until it expires", async () => {
   const { cluster, leader, monitor, acquire } = await startFetcher();
   const [lock] = await acquire(0);
   leader.replies.push(failing("INVALID_REQUEST"));
@@ -154,7 +154,7 @@ test("the acknowledgement of a lock that expired since the last check is not sen
   assert.equal(leader.requests.length, 1);
 });
 
-test("a listener is notified after each request, and every 100 ms while locks are held", async () => {
+test("the sink is notified after each request, and every 100 ms while locks are held", async () => {
   const { cluster, sink, assign, acquire } = await startFetcher({ hasSink: true });
   const changesWithin = async (ms: number): Promise<number> => {
     sink.changedCount = 0;
@@ -172,7 +172,7 @@ test("a listener is notified after each request, and every 100 ms while locks ar
   }
 });
 
-test("a fetch notifies a listener once, and starts no lock checks if it acquires nothing", async () => {
+test("a fetch notifies the sink once, and starts no lock checks if it acquires nothing", async () => {
   const { cluster, sink, fetch, acquire } = await startFetcher({ hasSink: true });
   await fetch({});
   sink.changedCount = 0;
@@ -181,7 +181,7 @@ test("a fetch notifies a listener once, and starts no lock checks if it acquires
   assert.equal(sink.changedCount, 1);
 });
 
-test("after a full fetch, a listener's next request waits briefly for the acknowledgements", async () => {
+test("with a sink, the request after a full fetch waits briefly for acknowledgements", async () => {
   for (const [hasSink, count, expectedMs] of [
     [true, 3, 50],
     [true, 2, 40],
@@ -225,7 +225,7 @@ test("a session stays open while any revoked partition has a lock", async () => 
   assert.deepEqual(leader.requests.slice(1), ["acknowledge 1, t-0 accept 0-0", "acknowledge -1"]);
 });
 
-test("a closed connection loses its locks, whose acknowledgements do not reach the next session", async () => {
+test("locks are lost when their connection closes, and are not acknowledged in the next session", async () => {
   const { cluster, leader, fetch, acquire } = await startFetcher();
   const [lock] = await acquire(0);
   cluster.sim.links.crash("broker1");

@@ -40,7 +40,7 @@ test("a session lists only changed partitions and acknowledgements, with consecu
   assert.deepEqual(cluster.warnings, []);
 });
 
-test("a revoked partition is forgotten once, and its records are acknowledged outside a fetch", async () => {
+test("a revoked partition is removed from the session once, and acknowledged with ShareAcknowledge", async () => {
   const { leader, assign, fetch, acquire } = await startFetcher();
   const [lock] = await acquire(0);
   assign(1);

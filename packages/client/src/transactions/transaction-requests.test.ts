@@ -75,7 +75,7 @@ test("partitions and offsets are grouped by topic", async () => {
   ]);
 });
 
-test("the partition that caused a failure decides the error of AddPartitionsToTxn", async () => {
+test("AddPartitionsToTxn reports the failing partition's error, not OPERATION_NOT_ATTEMPTED", async () => {
   const { cluster, errorOf } = await start();
   const errors = ["NONE", "OPERATION_NOT_ATTEMPTED", "TOPIC_AUTHORIZATION_FAILED"] as const;
   const resultsByPartition = errors.map((error, partitionIndex) => ({
@@ -98,7 +98,7 @@ test("the partition that caused a failure decides the error of AddPartitionsToTx
   assert.equal(await errorOf({ api: "AddPartitionsToTxn", partitions }), errors[2]);
 });
 
-test("a fenced producer's error is fatal, and explains both causes", async () => {
+test("a fencing error is fatal, and suggests a duplicate transactional id or a transaction timeout", async () => {
   const { coordinator, send } = await start();
   for (const error of ["PRODUCER_FENCED", "INVALID_PRODUCER_EPOCH"] as const) {
     coordinator.fail("EndTxn", error);
@@ -137,7 +137,7 @@ test("after ILLEGAL_GENERATION, offsets are resent up to three times with the cu
   }
 });
 
-test("closing the producer ends every kind of backoff", async () => {
+test("closing the producer interrupts the retry backoff of a transaction request", async () => {
   for (const error of [
     "NOT_COORDINATOR",
     "CONCURRENT_TRANSACTIONS",

@@ -46,7 +46,7 @@ for (const end of ["commit", "abort"] as const) {
   });
 }
 
-test("commit waits for all offsets that were not awaited, and empty offsets send nothing", async () => {
+test("commit waits for sendOffsets calls that were not awaited, and an empty list sends no request", async () => {
   const { cluster, coordinator, tx } = await begin();
   coordinator.fail("TxnOffsetCommit", "COORDINATOR_LOAD_IN_PROGRESS");
   await cluster.run(tx.sendOffsets([], group));
@@ -59,7 +59,7 @@ test("commit waits for all offsets that were not awaited, and empty offsets send
   ]);
 });
 
-test("sendOffsets retries a stale generation with currentGroup", async () => {
+test("after ILLEGAL_GENERATION, sendOffsets retries with the generation from currentGroup", async () => {
   const { cluster, coordinator, tx } = await begin();
   coordinator.fail("TxnOffsetCommit", "ILLEGAL_GENERATION");
   const currentGroup = () => ({ ...group, generationId: 4 });
@@ -67,7 +67,7 @@ test("sendOffsets retries a stale generation with currentGroup", async () => {
   assert.equal(coordinator.heard.at(-1), "TxnOffsetCommit 5 g m/4 at 5");
 });
 
-test("a failed transaction rejects everything but abort with its first error", async () => {
+test("after a failure, send, sendOffsets and commit reject with the first error, but abort succeeds", async () => {
   const { cluster, coordinator, leaders, producer, tx } = await begin();
   const error = { code: "GROUP_AUTHORIZATION_FAILED", abortable: true };
   coordinator.fail("TxnOffsetCommit", "GROUP_AUTHORIZATION_FAILED", "ILLEGAL_GENERATION");
@@ -110,7 +110,7 @@ test("a batch that fails before it was sent does not bump the epoch", async () =
   assert.deepEqual(coordinator.heard, ["EndTxn 4 abort 7/0"]);
 });
 
-test("an aborted signal prevents a commit, and a later abort only ends the wait", async () => {
+test("an already aborted signal prevents a commit, and aborting it later only stops the wait", async () => {
   const { cluster, coordinator, tx } = await begin();
   const reason = new Error("cancelled");
   await assert.rejects(tx.commit({ signal: AbortSignal.abort(reason) }), reason);
@@ -123,7 +123,7 @@ test("an aborted signal prevents a commit, and a later abort only ends the wait"
   assert.deepEqual([coordinator.heard, cluster.warnings], [["EndTxn 5 commit 7/0"], []]);
 });
 
-test("a signal ends the wait of beginTransaction, and is not retained afterwards", async (t) => {
+test("an abort signal rejects a pending beginTransaction, and its listener is removed on success", async (t) => {
   const { cluster, coordinator, producer } = await startProducer();
   const reason = new Error("cancelled");
   const controller = new AbortController();

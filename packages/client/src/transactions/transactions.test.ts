@@ -13,7 +13,7 @@ const record = { topic: "t", partition: 0, value: "v" };
 const group = { groupId: "g", memberId: "m", generationId: 3, groupInstanceId: null };
 const offsets = [{ topic: "orders", partition: 0, offset: 5 }];
 
-test("with transaction.version 1, partitions and groups are added first, using older request versions", async () => {
+test("with transaction.version 1, AddPartitionsToTxn and AddOffsetsToTxn precede the writes", async () => {
   const [cluster, coordinator] = await startCoordinator(1);
   const producer = new Producer(cluster.client(), options);
   const work = (): Promise<void> =>
@@ -94,7 +94,7 @@ test("requests are retried after disconnects and transient coordinator errors", 
   }
 });
 
-test("close() aborts the open transaction, and keeps its timeout if the coordinator is silent", async () => {
+test("close() aborts the open transaction, and returns in time if the coordinator does not respond", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   for (const fault of ["NONE", "silent"] as const) {
     coordinator.fail("EndTxn", fault);
@@ -275,7 +275,7 @@ test("a batch is redelivered if its transaction cannot begin yet, unless the pro
   assert.equal(givenBack(), 1);
 });
 
-test("a batch is redelivered after a transient failure, even if work throws another error", async () => {
+test("a batch is redelivered after a transient failure, even if the callback wraps the error", async () => {
   const [cluster, , leaders] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   leaders.errors.push("TRANSACTION_ABORTABLE");

@@ -40,7 +40,7 @@ test("the region comes from the broker's host name, then from the environment", 
   await assert.rejects(signer(login({}, env), "localhost"), /Set AWS_REGION/);
 });
 
-test("a profile, a role or missing keys need the SDK", () => {
+test("without the AWS SDK, a profile, a role or missing keys fail with an install hint", () => {
   const install = /npm install @aws-sdk\/credential-providers/;
   assert.throws(() => login({}, {}), install);
   assert.throws(() => login({ awsProfileName: "p" }, env), install);

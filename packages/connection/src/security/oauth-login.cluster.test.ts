@@ -49,7 +49,7 @@ test("tokens from the endpoint are shared, refreshed, and used until expiry if a
   await assert.rejects(at(180), /\/token failed: .*401.*Check the client ID/);
 });
 
-test("an endpoint needs a URL, a client ID and a secret", () => {
+test("OAuth login rejects an invalid token endpoint URL or a missing client secret", () => {
   assert.throws(() => login("idp/token", ""), /needs an https:/);
   assert.throws(() => login("https://idp.invalid", 'clientId="a"'), /clientSecret/);
 });

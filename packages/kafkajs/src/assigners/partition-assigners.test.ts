@@ -21,7 +21,7 @@ async function assigned(assigner: Assigner, ...subscriptions: string[][]) {
   );
 }
 
-test("roundRobin assigns each topic to its subscribers, whichever member leads", async () => {
+test("roundRobin assigns each topic to its subscribers, whichever member is the group leader", async () => {
   for (const assigner of [roundRobin, { ...roundRobin, name: "renamed", version: 1 }]) {
     assert.deepEqual(await assigned(assigner, ["a"], ["a", "b"]), [
       { a: [0] },

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Lease } from "./lease.ts";
 
-test("an overdue heartbeat is awaited until its response arrives, and only once if none does", async () => {
+test("awaitOverdueHeartbeat waits for the response, and does not wait again after a timeout", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const { clock } = sim;
   const lease = new Lease(clock, {

@@ -45,7 +45,7 @@ test("the failure policy decides the outcome of an exception or a rejection", ()
       }
   }));
 
-test("a copy that cannot be written is retried without calling the handler again", () =>
+test("a failed write to a retry topic is retried without calling the handler again", () =>
   ListenerScene.run(async (scene) => {
     const { process, delivery, seen } = setUp(scene, throwing, copy);
     seen.isWritable = false;
@@ -55,7 +55,7 @@ test("a copy that cannot be written is retried without calling the handler again
     assert.deepEqual([delivery.attempt, seen.thrown, seen.sent], [1, [failure], ["orders-retry"]]);
   }));
 
-test("the failure of an abandoned record is not handled", () =>
+test("the failure policy is not called for an abandoned record", () =>
   ListenerScene.run(async (scene) => {
     const { process, delivery, seen } = setUp(scene, throwing, copy);
     delivery.isAbandoned = true;

@@ -8,7 +8,7 @@ import { deliveryOf, recordOf } from "./listener-scene.fixture.ts";
 const batchOf = (...offsets: number[]) =>
   deliveryOf(...offsets.map((offset) => recordOf({ offset })));
 
-test("an error of a whole batch fails each record with a retriable copy of the error", async () => {
+test("when a batch handler throws, each record fails with a retriable copy of the error", async () => {
   const rejection = new Reject("one of them is bad");
   const failed = await failuresOf(() => Promise.reject(rejection), batchOf(1, 2));
   assert.deepEqual(
@@ -22,7 +22,7 @@ test("an error of a whole batch fails each record with a retriable copy of the e
   );
 });
 
-test("a hold, a serde outage and the error of a single record are passed on unchanged", () => {
+test("allFailed does not wrap a Hold, a SerdeUnavailableError or the error of a one-record batch", () => {
   for (const [delivery, thrown] of [
     [batchOf(1, 2), new Hold()],
     [batchOf(1, 2), new SerdeUnavailableError()],
@@ -31,7 +31,7 @@ test("a hold, a serde outage and the error of a single record are passed on unch
     assert.equal(allFailed(delivery, thrown)[0]!.thrown, thrown);
 });
 
-test("a batch continues with its unfinished records, under the verdict on the first of them", () => {
+test("combinedOutcome returns a batch's unfinished records, with the verdict of the first one", () => {
   const batch = batchOf(1, 2, 3);
   const singles = singlesOf(batch);
   const judged = (["done", "stop", { retryAtMs: 5 }] as const).map((verdict, index) => ({

@@ -111,7 +111,7 @@ for (const [code, isOfTopic] of Object.entries({
   TOPIC_AUTHORIZATION_FAILED: true,
   REBALANCE_IN_PROGRESS: false,
 })) {
-  test(`after ${code}, a commit is ${isOfTopic ? "" : "not "}repeated for each topic`, () =>
+  test(`after ${code}, a commit is ${isOfTopic ? "" : "not "}retried separately for each topic`, () =>
     ListenerScene.run(async (scene) => {
       const { a, b, commits, errors, requestsAfter } = setUp(scene);
       errors.set("b", errorWithCode(code));
@@ -133,7 +133,7 @@ test("with transactions, only a partition without unprocessed records is committ
     assert.deepEqual(await requestsAfter(0), ["a@3 in generation 4"]);
   }));
 
-test("the test broker can bring a pending commit forward", () =>
+test("the test hook triggers a pending commit early", () =>
   ListenerScene.run(async (scene) => {
     const { a, commits, committers, requestsAfter } = setUp(scene);
     const [commitEarly] = committers;

@@ -56,7 +56,7 @@ test("any ranges within METADATA_SPAN_MIN offsets survive a round trip", () => {
   );
 });
 
-test("keeps the first ranges when the metadata is full", () => {
+test("the first ranges are kept when not all of them fit in the offset metadata", () => {
   fc.assert(
     fc.property(offsets, lengthsUpTo(1_000, 10_000), (offset, each) => {
       const done = rangesFrom(offset, each);
@@ -117,7 +117,7 @@ test("each format uses the whole 4,096 characters before it omits a range", () =
   assert.equal(keptCount([[128, 128], ...repeated(1_532, 100)]), 766);
 });
 
-test("an empty, incomplete or oversized run is ignored, as is a later version", () => {
+test("decoding ignores an empty, incomplete or oversized range, and a newer format version", () => {
   const decoded = (...given: Parameters<typeof metadataOf>) =>
     decodeOffsetMetadata(0, metadataOf(...given));
   assert.deepEqual(decoded("naru1r", 1, 0, 2, 1, 5), [{ from: 3, to: 4 }]);

@@ -39,7 +39,7 @@ function assertCapacity(worker: PartitionWorker, startedCount: number): void {
   assert.equal(takeAll(worker).length, CAPACITY - rangeCount - startedCount);
 }
 
-test("each processed range and each started record takes the space of one range", () => {
+test("each processed range and each started record reserves one range in the offset metadata", () => {
   const fates = fc.array(fc.constantFrom("done before", "done", "running", "retried"));
   const property = fc.property(fates, fc.boolean(), (fateOf, isReversed) => {
     const done = fateOf.flatMap((fate, from) =>
@@ -61,7 +61,7 @@ test("each processed range and each started record takes the space of one range"
   fc.assert(property, { numRuns: 40 });
 });
 
-test("the ranges around the failed records of a batch take space too", () => {
+test("the processed ranges between a batch's failed records also reserve offset metadata", () => {
   const property = fc.property(
     fc.subarray([2, 3, 4, 5], { minLength: 1 }),
     fc.subarray([0, 1, 6]),
@@ -83,7 +83,7 @@ test("the ranges around the failed records of a batch take space too", () => {
   fc.assert(property, { numRuns: 40 });
 });
 
-test("the previous member's ranges take space until they are reached, except from the first record", () => {
+test("ranges inherited from the previous member reserve metadata, but never block the first record", () => {
   const ranges = (count: number) =>
     Array.from({ length: count }, (_, at) => ({ from: 2 * (FAR + at), to: 2 * (FAR + at) + 1 }));
   for (const [rangeCount, startedCount] of [
@@ -96,14 +96,14 @@ test("the previous member's ranges take space until they are reached, except fro
   }
 });
 
-test("any number of records can start within the span of a bitmap", () => {
+test("records within METADATA_SPAN_MIN offsets of the position start without a range limit", () => {
   const worker = workerAt(100);
   worker.add(keyless(100, CAPACITY));
   worker.add(keyless(100 + METADATA_SPAN_MIN - 1, 2));
   assert.equal(takeAll(worker).at(-1)!.nextOffset, 100 + METADATA_SPAN_MIN);
 });
 
-test("once a distant record has started, a nearby record also needs space for a range", () => {
+test("once a record beyond the bitmap's span has started, nearer records also need metadata space", () => {
   const worker = workerAt(0);
   worker.add(deliveriesOf([null, "k", "k"].map((key, offset) => ({ offset, key }))));
   worker.add(keyless(FAR, CAPACITY));

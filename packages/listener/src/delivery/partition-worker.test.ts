@@ -76,7 +76,7 @@ function takeOffsets(worker: PartitionWorker): number[] {
   return offsets;
 }
 
-test("records start concurrently unless the ordering puts them into one lane", () => {
+test("records start concurrently unless ordering by partition or by key makes them sequential", () => {
   const expected = { partition: [0], key: [0, 2, 3, 4, 5], none: [0, 1, 2, 3, 4, 5, 6] };
   for (const ordering of ["partition", "key", "none"] as const) {
     const worker = workerAt(0, ordering);
@@ -106,7 +106,7 @@ test("a batch's bytes are its keys, values and overhead, or the sizes that its r
   assert.equal(worker.bytes, 113 + 2 * DELIVERY_BYTES);
 });
 
-test("progress has the leader epoch of the preceding record, unless its offset is further on", () => {
+test("progress() has the last processed record's leader epoch, or -1 if the position is past it", () => {
   const worker = workerAt(6, "none");
   const progress = (position?: number) => Object.values(worker.progress(position));
   assert.deepEqual(progress(), [6, -1, ""]);
@@ -119,7 +119,7 @@ test("progress has the leader epoch of the preceding record, unless its offset i
   assert.deepEqual(progress(9), [9, -1, ""]);
 });
 
-test("the previous member's ranges are committed again until the position passes them", () => {
+test("processed ranges from the previous member stay in each commit until the position passes them", () => {
   const done = [
     { from: 1, to: 4 },
     { from: 100, to: 200 },
@@ -135,7 +135,7 @@ test("the previous member's ranges are committed again until the position passes
   assert.deepEqual(doneAt(), done);
 });
 
-test("a batch is split around processed records, and where a bitmap could not describe it", () => {
+test("a batch is split around already processed records, and where it exceeds METADATA_SPAN_MIN", () => {
   const worker = workerAt(0, "partition", [{ from: 2, to: 4 }]);
   const parts = addBatch(worker, [0, 1, 2, 3, 4, 3 + METADATA_SPAN_MIN, 4 + METADATA_SPAN_MIN]);
   assert.deepEqual(

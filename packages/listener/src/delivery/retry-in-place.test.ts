@@ -35,13 +35,13 @@ test("a failed record is retried with a delay that doubles from 100 ms to 30 s b
     }
   }));
 
-test("a held record is retried without a log message", () =>
+test("a record whose handler throws Hold is retried without a log message", () =>
   ListenerScene.run((scene) => {
     const [verdict, , logs] = fail(scene, {}, 1, new Hold("why"));
     assert.deepEqual([verdict, logs], [{ retryAtMs: 1_100 }, []]);
   }));
 
-test("with attempts, a record is skipped after its last attempt or a rejection", () =>
+test("with an attempts limit, a record is skipped after its last attempt or a Reject", () =>
   ListenerScene.run((scene) => {
     for (const [attempt, thrown] of [
       [3, error],
@@ -55,7 +55,7 @@ test("with attempts, a record is skipped after its last attempt or a rejection",
     }
   }));
 
-test("without attempts, a rejected record stops its partition", () =>
+test("without an attempts limit, a Reject stops the record's partition", () =>
   ListenerScene.run((scene) => {
     assert.deepEqual(fail(scene, {}, 1, new Reject("why")), [
       "stop",

@@ -109,7 +109,7 @@ test("an internal error stops the partition and is reported", async () => {
   assert.ok(worker.isPaused);
 });
 
-test("finishing the first record starts several records that full offset metadata had blocked", async () => {
+test("records blocked by full offset metadata start when the oldest record finishes", async () => {
   const bench = new Bench(3);
   // The first record hangs, and every second record after it fails.
   const worker = bench.partition(0, 1_000, "none");

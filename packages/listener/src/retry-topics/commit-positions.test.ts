@@ -31,7 +31,7 @@ function setUp(scene: ListenerScene, offsets: Record<string, number>) {
   return { state, kafka: scene.kafka({ admin: () => admin }) };
 }
 
-test("only partitions without an offset are committed, at offsets that were listed first", () =>
+test("commitPositions lists the log offsets first, and commits only partitions without an offset", () =>
   ListenerScene.run(async (scene) => {
     for (const [spec, offset] of [
       ["earliest", 3],
@@ -46,7 +46,7 @@ test("only partitions without an offset are committed, at offsets that were list
     }
   }));
 
-test("a group with members is left to commit for itself, and any other error is thrown", () =>
+test("commitPositions returns false if the group has members, and throws any other error", () =>
   ListenerScene.run(async (scene) => {
     const { state, kafka } = setUp(scene, {});
     state.error = errorWithCode("UNKNOWN_MEMBER_ID");
@@ -55,7 +55,7 @@ test("a group with members is left to commit for itself, and any other error is 
     await assert.rejects(commitPositions(kafka, group, "latest"), state.error);
   }));
 
-test("the wait for a group's members ends when every partition has an offset, or on stop", () =>
+test("awaitPositions returns when every partition has a committed offset, or when it is stopped", () =>
   ListenerScene.run(async (scene) => {
     const { state, kafka } = setUp(scene, { "a-0": 0, "a-1": 5 });
     await awaitPositions(kafka, group, () => state.calls.length === 2);
@@ -65,7 +65,7 @@ test("the wait for a group's members ends when every partition has an offset, or
     assert.deepEqual([scene.clock.monotonicMs(), scene.logs()], [1_500, []]);
   }));
 
-test("after 30 seconds without an offset, the wait ends with a warning that names the fix", () =>
+test("awaitPositions gives up after 30 s without an offset, and suggests auto.offset.reset=earliest", () =>
   ListenerScene.run(async (scene) => {
     await awaitPositions(setUp(scene, { "a-0": -1 }).kafka, group, () => false);
     assert.equal(scene.clock.monotonicMs(), 31_000);

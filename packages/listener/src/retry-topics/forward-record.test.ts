@@ -33,7 +33,7 @@ function setUp(scene: ListenerScene, options: RetryableTopicOptions = {}) {
   return { topics, fail, consumed };
 }
 
-test("a record passes through its chain, and each hop is reported after its copy is written", () =>
+test("a failing record moves through the retry topics, and each hop is reported once it is written", () =>
   ListenerScene.run((scene) => {
     const { fail, consumed } = setUp(scene);
     let record = recordOf();
@@ -79,14 +79,14 @@ test("without a dead-letter topic, a rejected record is dropped and reported", (
     assert.match(scene.logs().join(), /^error .* is dropped because there is no dead-letter topic/);
   }));
 
-test("a held record is logged at the info level, and its delay has the configured jitter", () =>
+test("a Hold is logged at the info level, and its retry delay has the configured jitter", () =>
   ListenerScene.run((scene) => {
     const { fail } = setUp(scene, { backoff: { delay: 1_000, random: true } });
     fail(recordOf(), 1, new Hold("why")).written({} as RecordMetadata);
     assert.match(scene.logs().join(), /^info .* will be retried in [5-9]\d\d ms/);
   }));
 
-test("a copy keeps its partition number if the next topic has that partition", () =>
+test("a forwarded record keeps its partition number if the next topic has that partition", () =>
   ListenerScene.run((scene) => {
     const { fail, topics } = setUp(scene);
     assert.equal(fail(recordOf()).record.partition, undefined);
@@ -110,7 +110,7 @@ test("the timeout counts from the record's timestamp in the source topic", () =>
     assert.equal(String(consumed(republished).headers.get("kafka_original-topic")), "other");
   }));
 
-test("a copy that is too large is compressed first, and then loses its diagnostic headers", () =>
+test("an oversized forwarded record is compressed first, and then loses its diagnostic headers", () =>
   ListenerScene.run((scene) => {
     const forms = setUp(scene)
       .fail(recordOf())
@@ -135,7 +135,7 @@ function handling(calls: unknown[]) {
   };
 }
 
-test("a copy is retried after its due time, with its attempt number and the last error", () =>
+test("a forwarded record is retried after its due time, with its attempt number and the last error", () =>
   ListenerScene.run(async (scene) => {
     const { clock } = scene;
     const { fail, consumed } = setUp(scene);
@@ -152,7 +152,7 @@ test("a copy is retried after its due time, with its attempt number and the last
     ]);
   }));
 
-test("a retry topic's delay caps the due time, and a record without one is due at once", () =>
+test("a retry topic's delay caps the due time, and a record without a due time is handled at once", () =>
   ListenerScene.run((scene) => {
     const { clock } = scene;
     const { fail, consumed } = setUp(scene);
@@ -161,7 +161,7 @@ test("a retry topic's delay caps the due time, and a record without one is due a
     assert.equal(process(deliveryOf(recordOf({ timestamp: clock.nowMs() })), worker), "stop");
   }));
 
-test("the copies of another group are skipped, and a dead letter's attempts count from 1", () =>
+test("records forwarded by another group are skipped, and a dead letter's attempts count from 1", () =>
   ListenerScene.run((scene) => {
     const { fail, consumed } = setUp(scene);
     const calls: unknown[] = [];

@@ -24,7 +24,7 @@ test("only retry topics that a different backoff would generate are obsolete", (
   );
 });
 
-test("a record that fails in an obsolete topic joins the current chain at its attempt", () => {
+test("a record that fails in an obsolete topic goes to the current retry topic for its attempt", () => {
   const [from] = obsoleteTopicsAmong(["t-retry"], "t", chain);
   const suffixes = [2, 3, 4].map(
     (attempt) =>

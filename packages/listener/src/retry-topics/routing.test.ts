@@ -30,7 +30,7 @@ test("a failing record moves through the retry topics until its attempts are exh
   assert.equal(routeAfter(error, options, { attempt: 4, from: 1 }), "-dlt");
 });
 
-test("the next topic follows the record's topic, and its attempt only if that topic is obsolete", () => {
+test("routing picks the next topic in the chain, and uses the attempt only for an obsolete topic", () => {
   const options = { attempts: 4, backoff: { delay: 10, multiplier: 2 } };
   assert.equal(routeAfter(error, options, { attempt: 1, from: 0 }), "-retry-20");
   assert.equal(routeAfter(error, options, { attempt: 3 }), "-retry-10");

@@ -111,7 +111,7 @@ function run(
   return ListenerScene.run((scene) => program(new Member(scene, options), scene));
 }
 
-test("a processed record is accepted, a stopped one is released, and the next job starts", () =>
+test("a record is accepted on 'done' and released on 'stop', and then the next job starts", () =>
   run({}, async (member, scene) => {
     assert.deepEqual(await member.acquire([1], [2]), ["run 1"]);
     assert.deepEqual(await member.end(1, "done"), ["accept 1", "run 2"]);
@@ -135,7 +135,7 @@ test("demand is the number of free handlers, or a full poll for a batch listener
   }
 });
 
-test("nothing is acquired while the keys and values reach maxBufferedBytes", () =>
+test("no records are acquired while the buffered keys and values reach maxBufferedBytes", () =>
   run({ concurrency: 5, maxBufferedBytes: 12 }, async (member) => {
     await member.acquire([1], [2, 1, { serializedKeySize: -1 }]);
     assert.equal(member.deliveries.demand, 3);
@@ -145,7 +145,7 @@ test("nothing is acquired while the keys and values reach maxBufferedBytes", () 
     assert.equal(member.deliveries.demand, 3);
   }));
 
-test("a failed job keeps its lock and frees its handler until its backoff ends", () =>
+test("a failed job keeps its lock but frees its concurrency slot during its backoff", () =>
   run({}, async (member) => {
     await member.acquire([1], [2]);
     assert.deepEqual(await member.fail(1), ["run 2"]);
@@ -163,7 +163,7 @@ test("an internal error is logged, and the job is retried after ten seconds", ()
     ]);
   }));
 
-test("acquisition slows down when more jobs fail than can run, until a job succeeds", () =>
+test("acquisition slows down when failed jobs outnumber the concurrency, until a job succeeds", () =>
   run({ concurrency: 2 }, async (member) => {
     const later = { retryAtMs: 60_000 };
     await member.acquire([1], [2]);
@@ -182,7 +182,7 @@ test("acquisition slows down when more jobs fail than can run, until a job succe
     assert.equal(member.deliveries.demand, 2);
   }));
 
-test("a batch is sorted and excludes late deliveries, and its failed records are retried alone", () =>
+test("a batch is sorted, omits records near the delivery limit, and retries failed records singly", () =>
   run({ isBatch: true, concurrency: 2 }, async (member) => {
     assert.deepEqual(await member.acquire([3], [1, 2], [9, 3], [2], [4]), ["run 9"]);
     assert.deepEqual(await member.end(9, "stop"), ["release 9", "run 1,2,3,4"]);
@@ -200,7 +200,7 @@ test("a batch in which every record fails does not count as a success", () =>
     assert.equal(member.deliveries.demand, 0);
   }));
 
-test("after a late delivery, no job starts until its acceptance is confirmed", () =>
+test("after a job near its delivery limit, no job starts until the broker confirms the accept", () =>
   run({}, async (member) => {
     assert.deepEqual(await member.acquire([1, 3], [2]), ["run 1"]);
     assert.deepEqual(await member.end(1, "done"), ["accept 1"]);
@@ -250,7 +250,7 @@ test("a pause releases the waiting jobs that are on their first delivery, and ho
     assert.deepEqual(await member.steps(), ["run 3"]);
   }));
 
-test("a pause holds a batch with a redelivered record, and a job whose next delivery is late", () =>
+test("a pause does not release a batch with a redelivered record, or a job near the delivery limit", () =>
   run({ isBatch: true }, async (member) => {
     member.deliveries.isPaused = true;
     assert.deepEqual(await member.acquire([1], [2, 2]), []);
@@ -258,7 +258,7 @@ test("a pause holds a batch with a redelivered record, and a job whose next deli
     assert.deepEqual(await member.acquire([3]), []);
   }));
 
-test("a closing member gives each job a first attempt, and releases failed jobs only later", () =>
+test("drain() gives each job a first attempt, and failed jobs are held until releaseWaiting()", () =>
   run({}, async (member) => {
     const { deliveries } = member;
     await member.acquire([1], [2], [3]);
@@ -275,14 +275,14 @@ test("a closing member gives each job a first attempt, and releases failed jobs 
     assert.deepEqual([await member.end(5, "done"), deliveries.demand], [["accept 5"], 0]);
   }));
 
-test("each phase of a close reports a change, so that an idle member finishes closing", () =>
+test("drain() and releaseWaiting() each report a change, so that an idle member finishes closing", () =>
   run({}, async (member) => {
     member.deliveries.drain();
     member.deliveries.releaseWaiting();
     assert.equal(member.changeCount, 2);
   }));
 
-test("a retry that is running when the member drains keeps its handler", () =>
+test("a retry that is running when drain() is called keeps its concurrency slot", () =>
   run({}, async (member) => {
     await member.acquire([1]);
     await member.fail(1);
@@ -292,7 +292,7 @@ test("a retry that is running when the member drains keeps its handler", () =>
     assert.deepEqual(await member.steps(), []);
   }));
 
-test("a last delivery is reported, and so is its release by a close", () =>
+test("a record at its delivery limit emits lastDelivery, and is reported as dead if close releases it", () =>
   run({}, async (member, scene) => {
     member.deliveries.isPaused = true;
     await member.acquire([1, LAST]);
@@ -311,7 +311,7 @@ test("a last delivery is reported, and so is its release by a close", () =>
     );
   }));
 
-test("a last delivery that has failed is reported as dead with its handler's error", () =>
+test("a record that fails at its delivery limit is reported as dead with its handler's error", () =>
   run({}, async (member, scene) => {
     await member.acquire([1, LAST]);
     member.calls.get(1)!.delivery.failure = new Error("why");
@@ -320,7 +320,7 @@ test("a last delivery that has failed is reported as dead with its handler's err
     assert.deepEqual(scene.emitted()[1], { dead: 1, error: "why", topic: undefined });
   }));
 
-test("a last delivery that loses its lock may be archived, and is not reported as dead", async () => {
+test("a record that loses its lock at its delivery limit is logged as possibly archived, not as dead", async () => {
   for (const hasDeadLetters of [false, true]) {
     await run({ hasDeadLetters }, async (member, scene) => {
       await member.acquire([1, LAST]);

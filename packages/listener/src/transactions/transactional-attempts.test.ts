@@ -112,7 +112,7 @@ test("a handler's sends are committed with the offset of its record", () =>
     assert.deepEqual([script.delivery.attempt, script.worker.committed?.offset], [1, 1]);
   }));
 
-test("a failed attempt is aborted, and a skip or a copy is committed in its own transaction", () =>
+test("a failed attempt is aborted, and skipping or forwarding the record gets its own transaction", () =>
   ListenerScene.run(async (scene) => {
     for (const [kind, expected] of [
       ["retry", [RETRY, "send out", "abort"]],
@@ -147,7 +147,7 @@ test("a send that is rejected fails the attempt, even if the handler ignores the
     assert.deepEqual([script.delivery.attempt, script.thrown], [1, [error]]);
   }));
 
-test("an abort that the handler did not cause uses up no attempt, and backs off until a commit", () =>
+test("an abort not caused by the handler uses no attempt, and its backoff grows until a commit", () =>
   ListenerScene.run(async (scene) => {
     const script = new Script(scene);
     const delayAfter = async (pattern: RegExp): Promise<number> => {
@@ -199,7 +199,7 @@ test("if forwarding is aborted, all failed records of the batch are redelivered"
     );
   }));
 
-test("a copy that is too large tries one form per transaction, without calling the handler", () =>
+test("an oversized dead letter is retried in one smaller form per transaction, without the handler", () =>
   ListenerScene.run(async (scene) => {
     const script = new Script(scene);
     const forms = (["gzip", "zstd", "gzip"] as const).map((compression, index) => ({

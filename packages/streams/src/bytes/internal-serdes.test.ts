@@ -40,7 +40,7 @@ function stored(value: AnySerde, json: string): unknown {
   return seen;
 }
 
-test("a schema's transform is applied once, and its dates survive", () => {
+test("a schema's transform is applied once, and the Date that it produces survives a store", () => {
   const order = parsing(({ price, at }: { price: number; at: string }) => ({
     price: price * 100,
     at: new Date(at),
@@ -58,7 +58,7 @@ test("dates required by a topic's schema survive a store, and an explicit serde 
   assert.deepEqual(namedSerde(dated).deserialize(Buffer.from(json), context), JSON.parse(json));
 });
 
-test("output that neither JSON nor the schema can restore is an error", () => {
+test("storing a schema's output throws if it cannot be restored from JSON, as with a Set", () => {
   const tags = parsing((text: string) => new Set(text.split(" ")));
   assert.throws(() => stored(tags, '"a b"'), /value is a Set/);
 });

@@ -94,7 +94,7 @@ test("committed rows are checkpointed once per interval, even without further in
     }
   }));
 
-test("after a slow checkpoint, the next one waits ten times as long as it took", () =>
+test("after a slow checkpoint, the next one is delayed by ten times its duration", () =>
   run({}, async (committer, script) => {
     script.checkpointMs = 700;
     for (const commit of [LAST, REGULAR]) {
@@ -104,7 +104,7 @@ test("after a slow checkpoint, the next one waits ten times as long as it took",
     assert.equal(committer.dueInMs(script.tasks), 7_000);
   }));
 
-test("pending rows of all stores above the limit force a commit and a checkpoint", () =>
+test("a commit and a checkpoint are forced when all stores' pending rows exceed PENDING_BYTES_MAX", () =>
   run(NO_CACHE, async (committer, script) => {
     const half = "v".repeat(PENDING_BYTES_MAX / 2 - ROW_BYTES);
     await script.process("a", ["1"], half);
@@ -134,7 +134,7 @@ test("a cache is flushed when its own task has no backlog", () =>
     }
   }));
 
-test("behind a repartition topic, a cache is flushed once a second while another task is busy", () =>
+test("a cache downstream of a repartition is flushed once a second while the upstream task is busy", () =>
   run({}, async (committer, script) => {
     await committer.commit(REGULAR);
     for (const [afterMs, upstreamLag, isFlushed] of [

@@ -39,7 +39,7 @@ test("a commit covers the processed records and skipped offsets, but no queued r
     assert.throws(() => task.offsets(), { code: "ILLEGAL_GENERATION" });
   }));
 
-test("a wall-clock punctuation needs a commit, which also fulfils a commit request", () =>
+test("a wall-clock punctuation sets needsCommit, and committing clears its commit request", () =>
   ScriptedTasks.run({ define }, async ({ tasks: [running], clock }) => {
     const { task } = running!;
     task.schedule(50, "wallClockTime", () => task.requestCommit());
@@ -96,7 +96,7 @@ test("a task waits for an empty partition that has unfetched records, unless max
   }
 });
 
-test("the wait of maxTaskIdleMs starts again after each record of the empty partition", () =>
+test("the maxTaskIdleMs wait restarts each time the empty partition receives a record", () =>
   ScriptedTasks.run({ define, options: { maxTaskIdleMs: 100 } }, async (script) => {
     const sentAfter = async (ms: number): Promise<string[]> => {
       await script.clock.after(ms);
@@ -113,7 +113,7 @@ test("the wait of maxTaskIdleMs starts again after each record of the empty part
     assert.deepEqual(await sentAfter(1), ["send out 2", "send out 3"]);
   }));
 
-test("one call processes the records of all partitions, in timestamp order", () =>
+test("one process() call handles the records of all partitions, in timestamp order", () =>
   ScriptedTasks.run({ define }, async (script) => {
     await script.poll("a", ["1"]);
     script.consumer.positions.set("b", 20);

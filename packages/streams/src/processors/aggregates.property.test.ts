@@ -129,7 +129,7 @@ function sessions(windows: SessionWindows, stored: Stored<string, string>): Driv
   }, NO_CACHE);
 }
 
-test("a record replaces the sessions within its gap with one session, unless that is closed", () => {
+test("a record merges the sessions within its gap, and is dropped if the merged session is closed", () => {
   const shapes = fc.record({ inactivityGapMs: fc.nat(3), graceMs: fc.constantFrom(0, 2, 20) });
   const property = fc.property(shapes, inputs, (windows, list) => {
     const { inactivityGapMs: gapMs, graceMs } = windows;

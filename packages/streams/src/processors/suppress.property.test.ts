@@ -107,7 +107,7 @@ function probing(options = {}): DrivenTopology {
   }, options);
 }
 
-test("a join sees a window's value from before it was buffered, until the window closes", () => {
+test("a join does not see a window's suppressed updates until the window closes", () => {
   const probe = { side: "right", value: "?", timestamp: 0 } as const;
   for (const [options, prior] of [
     [{}, "null"],
@@ -121,7 +121,7 @@ test("a join sees a window's value from before it was buffered, until the window
   }
 });
 
-test("a session without a gap or grace period is emitted at once, as is the next one", () => {
+test("with no inactivity gap or grace period, each session is emitted at once", () => {
   const topology = finalSessions({ inactivityGapMs: 0, graceMs: 0 });
   assert.deepEqual(topology.pipe(...at(1, 2)).results(), ["k 1-1: a @1", "k 2-2: b @2"]);
 });

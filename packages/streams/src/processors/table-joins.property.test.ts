@@ -120,7 +120,7 @@ for (const kind of ["join", "leftJoin"] as const) {
   });
 }
 
-test("a missing row does not raise the timestamp of a result", () => {
+test("a left join without a right row keeps the left row's timestamp, even if it is 0", () => {
   const topology = new DrivenTopology((builder) =>
     joinedTables(builder, "leftJoin").toStream().to(output),
   );

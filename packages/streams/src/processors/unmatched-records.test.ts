@@ -66,7 +66,7 @@ test("the changelog has Java's format, and a match without a stored record write
   );
 });
 
-test("restored records are emitted, also without the mark that Java does not commit", () => {
+test("restored unmatched records are emitted, even if Java committed them without Naru's metadata", () => {
   for (const hasMarks of [true, false]) {
     const { store, marks, add } = open({ left: 10, right: 10 });
     add("left", 0);
@@ -77,14 +77,14 @@ test("restored records are emitted, also without the mark that Java does not com
   }
 });
 
-test("the store is not scanned until its oldest record can be closed", () => {
+test("the store is not scanned until the join window of its oldest record has closed", () => {
   const { store, add, closedAt } = open({ left: 10, right: 10 });
   add("left", 5);
   assert.deepEqual([closedAt("left", 15), store.scannedCount], [[], 0]);
   assert.deepEqual([closedAt("left", 16), store.scannedCount], [[5], 1]);
 });
 
-test("a scan ends one record after it has found open records of both sides", () => {
+test("a scan stops one record after it has found an open join window on both sides", () => {
   for (const [recordCount, scannedCount] of [
     [1, 3],
     [2, 2],
@@ -96,7 +96,7 @@ test("a scan ends one record after it has found open records of both sides", () 
   }
 });
 
-test("after a scan of 64 open rows, the next scan waits until the first record closes", () => {
+test("after scanning 64 records with open windows, no scan runs until the first window closes", () => {
   const { store, add, closedAt } = open({ left: 1_000, right: 0 });
   for (let timestamp = 100; timestamp < 200; timestamp += 1) add("left", timestamp);
   assert.deepEqual([closedAt("right", 300), store.scannedCount], [[], 65]);
@@ -104,7 +104,7 @@ test("after a scan of 64 open rows, the next scan waits until the first record c
   assert.deepEqual(closedAt("right", 1_101), [100]);
 });
 
-test("a record that is added after a full scan is emitted when its own window closes", () => {
+test("a record added after a scan has hit its 64-record limit is emitted when its own window closes", () => {
   const { store, add, closedAt } = open({ left: 1_000, right: 0 });
   for (let timestamp = 100; timestamp < 200; timestamp += 1) add("left", timestamp);
   closedAt("right", 300);

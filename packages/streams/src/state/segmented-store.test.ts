@@ -97,7 +97,7 @@ test("the cache forwards no old value for an expired window", () => {
   );
 });
 
-test("a checkpoint deletes expired segments, and a cached store keeps them for twice as long", () => {
+test("a checkpoint deletes expired segments, and a cached store keeps them for twice retentionMs", () => {
   for (const [options, retentionMs, newest, isKept] of [
     [{}, 100, 60_098, true],
     [{}, 100, 60_099, false],
@@ -163,7 +163,7 @@ test("each store of a task has its own sequence numbers", () => {
   assert.deepEqual(second.loggedKeys(), first.loggedKeys());
 });
 
-test("a null value advances retention, except in a store on disk that retains duplicates", () => {
+test("a tombstone expires older windows, except in an on-disk store that retains duplicates", () => {
   for (const [shape, isInMemory, visible] of [
     [windows, false, []],
     [duplicates, true, []],
@@ -185,7 +185,7 @@ test("only the store of a join writes headers to its changelog", () => {
   assert.deepEqual([plain.changelog[0]!.headers, join.changelog[0]!.headers], [undefined, headers]);
 });
 
-test("a session's change has the session's end as its timestamp, and headers only from a cache", () => {
+test("a session update is forwarded at the session's end time, with headers only if it was cached", () => {
   for (const [shape, options, expected] of [
     [windows, {}, [7, headers]],
     [windows, cached, [7, headers]],

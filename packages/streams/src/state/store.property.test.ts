@@ -80,7 +80,7 @@ for (const [name, open] of Object.entries({
   });
 }
 
-test("a sorted map keeps its order while runs are split and emptied", () => {
+test("SortedMap keeps its keys in order through thousands of inserts and deletes", () => {
   const map = new SortedMap<string>();
   const keys = Array.from({ length: 3_001 }, (_, index) => String((index * 1_237) % 3_001));
   for (const key of keys) {

@@ -9,7 +9,7 @@ function committed(markCount: number) {
   return marks.annotate([{ topic: "t", partition: 0, offset: 7, partitionTime: 510 }])[0]!;
 }
 
-test("marks are restored with their offset, but ignored if Java copied them to a later offset", () => {
+test("task marks are restored from offset metadata, unless Java copied them to a later offset", () => {
   assert.equal(new TaskMarks([committed(1)]).get("mark 0").value, 500);
   const afterJava = new TaskMarks([{ ...committed(1), offset: 9 }]);
   assert.equal(afterJava.get("mark 0", 3).value, 3);
@@ -29,7 +29,7 @@ test("the first 150 marks are committed, and a mark that was not committed start
   assert.deepEqual([marks.get("mark 149").value, marks.get("mark 150").value], [500, -1]);
 });
 
-test("a commit after a restore has the same metadata, with each partition's own time", () => {
+test("TaskMarks restores each partition's time, and writes the same offset metadata again", () => {
   const offsets = [
     { topic: "a", partition: 0, offset: 7, partitionTime: 70 },
     { topic: "b", partition: 0, offset: 9, partitionTime: 90 },

@@ -21,7 +21,7 @@ test("a layer's size is its keys and values plus 64 bytes per entry", () => {
   assert.equal(layer.get("key"), undefined);
 });
 
-test("writes replace, delete and add to the rows below, in key order", () => {
+test("a WriteLayer applies its updates, deletes and inserts to the stored rows, in key order", () => {
   const layer = new WriteLayer<Write>();
   for (const key of ["a", "d", "h"]) layer.put(rowOf(key, "new"));
   for (const key of ["c", "e", "i"]) layer.put({ key, value: null, timestamp: 0 });

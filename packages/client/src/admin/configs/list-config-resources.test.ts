@@ -9,7 +9,7 @@ import { script, ScriptedCluster } from "../../scripted-broker.fixture.ts";
 import { listConfigResources } from "./list-config-resources.ts";
 
 // Version 0 of the request has no resource types. Kafka before 4.1 lists only client metrics.
-test("a version 0 broker lists client metrics, and other types fail with UNSUPPORTED_VERSION", async () => {
+test("ListConfigResources v0 lists client metrics, and other types fail with UNSUPPORTED_VERSION", async () => {
   const brokers = await ScriptedCluster.start();
   brokers.versions.set(apis.ListConfigResources.key, { min: 0, max: 0 });
   brokers.on(

@@ -66,7 +66,7 @@ function layouts(rackNames: readonly string[]): fc.Arbitrary<ClusterLayout> {
   });
 }
 
-test("without racks, replicas and each topic's leaders become even, and a second plan is empty", () => {
+test("without racks, a plan balances replicas and each topic's leaders, and a second plan is empty", () => {
   fc.assert(
     fc.property(layouts(["a"]), (before) => {
       const after = applied(before, planRebalance(before, everything).moves);
@@ -99,7 +99,7 @@ test("each partition keeps its replica count and uses as many racks as possible"
   );
 });
 
-test("a broker added to a balanced cluster is the target of all moves, except at most one per additional topic", () => {
+test("every move targets a newly added broker, except at most one move per topic after the first", () => {
   fc.assert(
     fc.property(layouts(["a"]), (random) => {
       const balanced = applied(random, planRebalance(random, everything).moves);
@@ -134,7 +134,7 @@ test("cordoned brokers, unselected topics and partitions that are out of sync ar
   );
 });
 
-test("a single node that grows to n replicas on n brokers has even leaders in each topic", () => {
+test("growing from one broker to n, with replication factor n, balances each topic's leaders", () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 50 }), { maxLength: 6 });
   fc.assert(
     fc.property(sizes, fc.integer({ min: 2, max: 5 }), (partitionCounts, count) => {

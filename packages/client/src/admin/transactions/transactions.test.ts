@@ -160,7 +160,7 @@ function listTransactions({ ids }: World): ReturnType<typeof script> {
   );
 }
 
-test("a transactional id is described by its own coordinator", async () => {
+test("describeTransaction queries the coordinator of the transactional id", async () => {
   const [cluster, admin] = await start({ ids: new Map([[7, "a"]]), tracked: new Set(["a"]) });
   assert.deepEqual(await cluster.run(admin.describeTransaction("a")), {
     transactionalId: "a",

@@ -34,7 +34,7 @@ for (const [groupProtocol, rebalancing] of [
   ["classic", "REBALANCE_IN_PROGRESS"],
   ["consumer", "STALE_MEMBER_EPOCH"],
 ] as const) {
-  test(`a commit is retried after a transient error, and throws any other: ${groupProtocol}`, async () => {
+  test(`a commit is retried after a transient error, and rejects after any other: ${groupProtocol}`, async () => {
     const { brokers, coordinator, member, owner } = await startMember({ groupProtocol });
     for (const error of [...retried, rebalancing]) {
       coordinator.fail(apis.OffsetCommit, error);

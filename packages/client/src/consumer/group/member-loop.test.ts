@@ -5,7 +5,7 @@ import { SimulatedClock } from "@naru/runtime/simulated";
 import { MemberLoop } from "./member-loop.ts";
 
 // The leave timeout expires during a JoinGroup, whose response arrives after LeaveGroup.
-test("a loop that has ended runs no further join or sync step", async () => {
+test("a MemberLoop runs no further join or sync step after end()", async () => {
   const clock = new SimulatedClock();
   const joined = deferred<void>();
   const steps = ["join", "revoke", "sync", "sync", "leave"];

@@ -15,8 +15,8 @@ const write = (serde: Serde<unknown>, value: unknown) => serde.serialize(value, 
 const read = (serde: Serde<unknown>, text: string) => serde.deserialize(Buffer.from(text), context);
 const roundTrip = (serde: Serde<unknown>, value: unknown) => read(serde, write(serde, value));
 
-describe("dates", () => {
-  test("are revived only where the schema rejects the string", () => {
+describe("Date values in the JSON serde", () => {
+  test("are revived only where the schema rejects the ISO string", () => {
     const schema = z.object({
       at: z.date(),
       either: z.union([z.date(), z.string()]),
@@ -26,7 +26,7 @@ describe("dates", () => {
     assert.deepEqual(value, { at, either: iso, any: iso });
   });
 
-  test("survive in random schemas, and are written as JSON.stringify writes them", () => {
+  test("survive a round trip in random schemas, and are written as by JSON.stringify", () => {
     type Case = readonly [z.ZodType, unknown];
     const { tree } = fc.letrec<{ tree: Case }>((tie) => ({
       tree: fc.oneof(
@@ -51,7 +51,7 @@ describe("dates", () => {
     fc.assert(property, { seed: 1, numRuns: 300 });
   });
 
-  test("survive in a union member with many of them", () => {
+  test("survive a round trip in a union member that contains 40 dates", () => {
     const value = Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`d${index}`, at]));
     assert.deepEqual(
       roundTrip(json(z.union([z.int(), z.record(z.string(), z.date())])), value),
@@ -59,14 +59,14 @@ describe("dates", () => {
     );
   });
 
-  test("are revived with two validations, regardless of their number", () => {
+  test("are revived in two validation passes, however many dates there are", () => {
     let count = 0;
     const schema = z.preprocess((value) => (count++, value), z.array(z.date()));
     read(json(schema), JSON.stringify(Array.from({ length: 1_000 }, () => at)));
     assert.equal(count, 2);
   });
 
-  test("are not blamed for another field's error, and are not guessed", () => {
+  test("are not blamed for another field's error, and are not revived from invalid or partial dates", () => {
     const serde = json(z.object({ at: z.date(), id: z.int() }));
     assert.throws(() => read(serde, JSON.stringify({ at, id: "x" })), /schema\. id: [^;]*$/);
     assert.throws(() => read(json(z.date().min(1, "too early")), `"${iso}"`), /too early$/);
@@ -75,8 +75,8 @@ describe("dates", () => {
   });
 });
 
-describe("a send", () => {
-  test("is rejected if JSON would corrupt a nested value", () => {
+describe("JSON serialization", () => {
+  test("rejects a nested value that JSON would corrupt", () => {
     const values = [NaN, -Infinity, new Date(NaN), new Map(), new Set([1]), /x/, new Error("x")];
     for (const serde of [json(), json(z.any())]) {
       for (const value of values)
@@ -84,13 +84,13 @@ describe("a send", () => {
     }
   });
 
-  test("is rejected if consumers could not read it", () => {
+  test("rejects a value that consumers could not deserialize", () => {
     assert.throws(() => write(json(z.set(z.int())), new Set([1])), /value is a Set/);
     assert.throws(() => write(json(z.instanceof(URL)), new URL("a:b")), /could not read it/);
     assert.throws(() => write(json(z.array(z.int().optional())), [undefined]), /could not read/);
   });
 
-  test("accepts classes, toJSON, omitted fields and corruption in a stripped field", () => {
+  test("accepts class instances, toJSON, omitted fields and a Map in a field that the schema strips", () => {
     class Point {
       x = 1;
     }
@@ -100,12 +100,12 @@ describe("a send", () => {
     assert.equal(write(json(z.object({})), { cache: new Map() }), '{"cache":{}}');
   });
 
-  test("of a small bigint is read as a bigint where the schema requires one", () => {
+  test("round-trips a small bigint as a bigint where the schema requires one", () => {
     const serde = json(z.object({ id: z.bigint(), count: z.int() }), { largeIntegers: "bigint" });
     assert.deepEqual(roundTrip(serde, { id: 5n, count: 5 }), { id: 5n, count: 5 });
   });
 
-  test("accepts the input, or an output that can be reversed", () => {
+  test("accepts a value of the schema's input type, or an output that converts back to the input", () => {
     const millis = json(
       z.codec(z.int(), z.date(), { decode: (ms) => new Date(ms), encode: Number }),
     );
@@ -144,7 +144,7 @@ describe("stripUnknown", () => {
     );
   });
 
-  test("rejects what it cannot strip", () => {
+  test("throws without a schema, or if the schema renames fields", () => {
     const renamed = z.object({ a: z.int().optional() }).transform(({ a }) => ({ b: a }));
     assert.throws(() => published(renamed, { a: 1, token: "x" }), /renames or combines/);
     assert.throws(() => json({ stripUnknown: true }), /requires a schema/);

@@ -85,7 +85,7 @@ test("the first heartbeat has all fields, and later ones only the changed fields
   assert.deepEqual(driver.beat(1), { memberEpoch: 1 });
 });
 
-test("a new member with an empty assignment waits before it reports the assignment", () => {
+test("a new member delays reporting an empty assignment, in case its partitions arrive soon", () => {
   // The coordinator may not know a newly created topic yet.
   const driver = new MemberDriver();
   driver.beat(1, "");
