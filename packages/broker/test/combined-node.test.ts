@@ -87,23 +87,26 @@ function scenario(name: string, script: (nodes: Nodes) => Promise<void>): void {
 }
 
 for (const [key, config] of Object.entries({ voters: {}, "bootstrap servers": withoutIds })) {
-  scenario(`the lowest ID creates the cluster once all ${key} are empty`, async (nodes) => {
-    for (const id of [1, 3]) void nodes.start(id, config);
-    await nodes.wait();
-    assert.equal(nodes.launched.size, 0);
-    assert.match(nodes.warnings.at(-1)!, /needs all 3 nodes.*n2:9093/);
-    void nodes.start(2, config);
-    await nodes.wait();
-    assert.deepEqual([...nodes.launched.keys()], [1]);
-    assert.deepEqual(await nodes.voterIds(1), [1]);
-    assert.equal(readIdentity(nodes.machine(2), "/data"), undefined);
-    const { values } = nodes.launched.get(1)!;
-    assert.equal(values["controller.quorum.voters"], undefined);
-    assert.equal(values["controller.quorum.bootstrap.servers"], ADDRESSES);
-  });
+  scenario(
+    `the node with the lowest ID creates the cluster once all ${key} report no metadata`,
+    async (nodes) => {
+      for (const id of [1, 3]) void nodes.start(id, config);
+      await nodes.wait();
+      assert.equal(nodes.launched.size, 0);
+      assert.match(nodes.warnings.at(-1)!, /needs all 3 nodes.*n2:9093/);
+      void nodes.start(2, config);
+      await nodes.wait();
+      assert.deepEqual([...nodes.launched.keys()], [1]);
+      assert.deepEqual(await nodes.voterIds(1), [1]);
+      assert.equal(readIdentity(nodes.machine(2), "/data"), undefined);
+      const { values } = nodes.launched.get(1)!;
+      assert.equal(values["controller.quorum.voters"], undefined);
+      assert.equal(values["controller.quorum.bootstrap.servers"], ADDRESSES);
+    },
+  );
 }
 
-scenario("a peer that does not respond is not assumed to be empty", async (nodes) => {
+scenario("no cluster is created while a peer does not respond", async (nodes) => {
   void nodes.start(3);
   await nodes.sim.clock.after(1_000);
   nodes.machine(3).pause();
@@ -112,13 +115,16 @@ scenario("a peer that does not respond is not assumed to be empty", async (nodes
   assert.equal(nodes.launched.size, 0);
 });
 
-scenario("empty nodes wait for a single node that still runs its own controller", async (nodes) => {
-  await nodes.startAlone(3);
-  for (const id of [1, 2]) void nodes.start(id);
-  await nodes.wait();
-  assert.equal(nodes.launched.size, 0);
-  assert.match(nodes.warnings.join("\n"), /n3:9093 is Naru's single controller/);
-});
+scenario(
+  "nodes without metadata create no cluster while a peer still runs as a single node",
+  async (nodes) => {
+    await nodes.startAlone(3);
+    for (const id of [1, 2]) void nodes.start(id);
+    await nodes.wait();
+    assert.equal(nodes.launched.size, 0);
+    assert.match(nodes.warnings.join("\n"), /n3:9093 is Naru's single controller/);
+  },
+);
 
 scenario("nodes with the same ID create no cluster", async (nodes) => {
   for (const id of [1, 2, 3]) void nodes.start(id, { ...withoutIds, "node.id": Math.min(id, 2) });
@@ -127,61 +133,70 @@ scenario("nodes with the same ID create no cluster", async (nodes) => {
   assert.match(nodes.warnings.at(-1)!, /2 at n2:9093, 2 at n3:9093, expected distinct IDs/);
 });
 
-scenario("a formatted directory counts as empty, and keeps its ID and features", async (nodes) => {
-  const features = [{ name: "metadata.version", level: 27 }];
-  const voters = [1, 2, 3].map((voterId) => ({
-    voterId,
-    voterDirectoryId: CLUSTER_ID,
-    endpoints: [],
-  }));
-  const identity = { clusterId: CLUSTER_ID, nodeId: 1, directoryId: CLUSTER_ID };
-  const machine = nodes.machine(1);
-  machine.disk.makeFolder("/data");
-  await formatFolder(machine, {
-    ...identity,
-    path: "/data",
-    voterEndpoint: null,
-    voters,
-    features,
-  });
-  const records = readBootstrapRecords(machine.disk, "/data");
-  void nodes.start(1);
-  await nodes.wait();
-  assert.equal(nodes.launched.size, 0);
-  for (const id of [2, 3]) void nodes.start(id);
-  await nodes.wait();
-  assert.deepEqual(await nodes.voterIds(1), [1]);
-  assert.equal(readIdentity(machine, "/data")?.clusterId, CLUSTER_ID);
-  assert.deepEqual(readBootstrapRecords(machine.disk, "/data"), records);
-});
+scenario(
+  "a formatted directory without metadata waits for its peers, and keeps its cluster ID and features",
+  async (nodes) => {
+    const features = [{ name: "metadata.version", level: 27 }];
+    const voters = [1, 2, 3].map((voterId) => ({
+      voterId,
+      voterDirectoryId: CLUSTER_ID,
+      endpoints: [],
+    }));
+    const identity = { clusterId: CLUSTER_ID, nodeId: 1, directoryId: CLUSTER_ID };
+    const machine = nodes.machine(1);
+    machine.disk.makeFolder("/data");
+    await formatFolder(machine, {
+      ...identity,
+      path: "/data",
+      voterEndpoint: null,
+      voters,
+      features,
+    });
+    const records = readBootstrapRecords(machine.disk, "/data");
+    void nodes.start(1);
+    await nodes.wait();
+    assert.equal(nodes.launched.size, 0);
+    for (const id of [2, 3]) void nodes.start(id);
+    await nodes.wait();
+    assert.deepEqual(await nodes.voterIds(1), [1]);
+    assert.equal(readIdentity(machine, "/data")?.clusterId, CLUSTER_ID);
+    assert.deepEqual(readBootstrapRecords(machine.disk, "/data"), records);
+  },
+);
 
-scenario("a node with metadata starts its controller without its peers", async (nodes) => {
-  await (await nodes.startAlone(2)).close();
-  const before = readIdentity(nodes.machine(2), "/data");
-  const jaas = "listener.name.controller.plain.sasl.jaas.config";
-  const secret = 'org.apache.kafka.common.security.plain.PlainLoginModule required user_a="b";';
-  const passed = { "num.partitions": "6", "controller.quorum.fetch.timeout.ms": "5000" };
-  const kept = {
-    "naru.journal.bytes": 0,
-    "metric.reporters": "a.B",
-    "listener.name.plaintext.max.connections": 9,
-  };
-  void nodes.start(2, { ...passed, ...kept, [jaas]: secret });
-  await nodes.sim.clock.after(1_000);
-  assert.deepEqual(readIdentity(nodes.machine(2), "/data"), before);
-  const { values, secrets } = nodes.launched.get(2)!;
-  assert.deepEqual(secrets, { [jaas]: secret });
-  assert.partialDeepStrictEqual(values, { ...passed, listeners: "CONTROLLER://n2:9093" });
-  for (const key of [...Object.keys(kept), jaas]) assert.equal(values[key], undefined, key);
-});
+scenario(
+  "a node with metadata starts its controller without waiting for its peers",
+  async (nodes) => {
+    await (await nodes.startAlone(2)).close();
+    const before = readIdentity(nodes.machine(2), "/data");
+    const jaas = "listener.name.controller.plain.sasl.jaas.config";
+    const secret = 'org.apache.kafka.common.security.plain.PlainLoginModule required user_a="b";';
+    const passed = { "num.partitions": "6", "controller.quorum.fetch.timeout.ms": "5000" };
+    const kept = {
+      "naru.journal.bytes": 0,
+      "metric.reporters": "a.B",
+      "listener.name.plaintext.max.connections": 9,
+    };
+    void nodes.start(2, { ...passed, ...kept, [jaas]: secret });
+    await nodes.sim.clock.after(1_000);
+    assert.deepEqual(readIdentity(nodes.machine(2), "/data"), before);
+    const { values, secrets } = nodes.launched.get(2)!;
+    assert.deepEqual(secrets, { [jaas]: secret });
+    assert.partialDeepStrictEqual(values, { ...passed, listeners: "CONTROLLER://n2:9093" });
+    for (const key of [...Object.keys(kept), jaas]) assert.equal(values[key], undefined, key);
+  },
+);
 
-scenario("a node that has lost only its metadata log does not vote", async (nodes) => {
-  await (await nodes.startAlone(1)).close();
-  nodes.machine(1).disk.makeFolder("/data/orders-0");
-  await nodes.machine(1).disk.removeFolder(METADATA);
-  assert.match(String(await nodes.start(1)), /cannot vote safely/);
-  assert.equal(nodes.launched.size, 0);
-});
+scenario(
+  "a node that has partitions but has lost its metadata log fails to start, as it cannot vote safely",
+  async (nodes) => {
+    await (await nodes.startAlone(1)).close();
+    nodes.machine(1).disk.makeFolder("/data/orders-0");
+    await nodes.machine(1).disk.removeFolder(METADATA);
+    assert.match(String(await nodes.start(1)), /cannot vote safely/);
+    assert.equal(nodes.launched.size, 0);
+  },
+);
 
 scenario(
   "a directory of another cluster is rejected before the controller starts",
@@ -195,14 +210,17 @@ scenario(
   },
 );
 
-scenario("a shutdown ends the wait, and releases the directory and the port", async (nodes) => {
-  const started = nodes.start(1);
-  await nodes.wait();
-  nodes.stop.abort("SIGTERM");
-  assert.equal(await started, "SIGTERM");
-  await (await nodes.startAlone(1)).close();
-});
+scenario(
+  "a shutdown while waiting for peers releases the data directory and the port",
+  async (nodes) => {
+    const started = nodes.start(1);
+    await nodes.wait();
+    nodes.stop.abort("SIGTERM");
+    assert.equal(await started, "SIGTERM");
+    await (await nodes.startAlone(1)).close();
+  },
+);
 
-scenario("startBroker rejects several voters, and names the command", async (nodes) => {
+scenario("startBroker rejects several voters, and points to 'naru start'", async (nodes) => {
   await assert.rejects(nodes.startAlone(1, withoutIds), /only 'naru start' runs/);
 });

@@ -87,7 +87,7 @@ test("DeleteRecords fails but frees space if not even an empty file can be creat
   ));
 
 for (const isKilledWhileFull of [false, true]) {
-  test(`a recreated topic inherits no checkpoint${isKilledWhileFull ? " across a kill" : ""}`, () =>
+  test(`a recreated topic does not inherit checkpointed offsets${isKilledWhileFull ? ", even after a kill" : ""}`, () =>
     inWorld(
       async (first) => {
         await fillSegments(first, orders);

@@ -6,7 +6,7 @@ import { orders } from "./crash-workload.ts";
 import { JournalRig } from "./journal.fixture.ts";
 import { afterKill, inWorld, isOfLog, valuesOf } from "./world.ts";
 
-test("journal replay writes entries that are already readable in their segment", async () => {
+test("after a failed sync, journal replay rewrites entries even if they are readable in their segment", async () => {
   const rig = new JournalRig();
   await rig.sim.run(async () => {
     await rig.startJournaling();

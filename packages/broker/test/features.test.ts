@@ -64,7 +64,7 @@ describe("feature levels", () => {
       await later.broker.close();
     }));
 
-  test("of metadata.version can be downgraded only if no record type is lost", () =>
+  test("allow a metadata.version downgrade only if no record type is lost", () =>
     inWorld(async ({ client }) => {
       const lower = async (maxVersionLevel: number) => {
         const featureUpdates = [{ feature: "metadata.version", maxVersionLevel, upgradeType: 2 }];

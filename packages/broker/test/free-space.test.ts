@@ -39,7 +39,7 @@ for (const [bytes, left] of [
   });
 }
 
-test("emptying a log reuses no offset from the journal, and keeps the other logs' entries", async () => {
+test("emptying a stopped log does not reuse journaled offsets, and keeps other logs' journal entries", async () => {
   const rig = new JournalRig();
   await rig.sim.run(async () => {
     await rig.startJournaling();

@@ -8,7 +8,7 @@ const SEEDS = 5;
 // member epochs and committed offsets never decrease, and all partitions end up assigned.
 // Method: each seed runs a group with both protocols. Members and topics come and go while the
 // broker restarts and crashes, and a fault-free phase follows.
-test("group invariants hold through crashes and changes", { timeout: 60_000 }, async () => {
+test("group invariants hold through crashes and member changes", { timeout: 60_000 }, async () => {
   const sums = { crashes: 0, claims: 0, members: 0, consumed: 0 };
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const outcome = await simulateGroup(seed).catch((error: unknown) => {

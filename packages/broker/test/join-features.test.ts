@@ -8,7 +8,7 @@ import { featuresOfNewControllers } from "../src/metadata/feature-levels.ts";
 import { checkFeatures } from "../src/server/remote-controller/check-cluster.ts";
 import { formatFolder } from "../src/tools.ts";
 
-test("a cluster with streams.version 1 is joined only with naru.allow.streams.version", async () => {
+test("a broker joins a cluster with streams.version 1 only if naru.allow.streams.version is set", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   const node = { runtime, host: "localhost", port: 9092, dataDir: "/data" };
   const config = { "process.roles": "broker", "controller.quorum.voters": "100@localhost:9093" };

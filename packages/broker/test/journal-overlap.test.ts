@@ -63,7 +63,7 @@ for (const [who, acksAllFlush, requiredAcks, leader, replicas, isSynced] of [
   ["a follower", "page-cache", 1, 2, [1, 2], false],
 ] as const) {
   const outcome = isSynced ? "overlaps a write with its sync" : "does not sync a write";
-  test(`${who} with flush=${acksAllFlush} ${outcome} with acks=${requiredAcks}`, async () => {
+  test(`${who} with flush=${acksAllFlush} and acks=${requiredAcks} ${outcome}`, async () => {
     const rig = new JournalRig();
     await rig.sim.run(rig.startJournaling());
     const { clock } = rig.sim;
@@ -105,7 +105,7 @@ describe("after a segment write has failed", () => {
     assert.equal(rig.log(0).logEndOffset, logEndOffset);
   });
 
-  test("the log accepts no append or roll until the cancellation is durable", async () => {
+  test("the log accepts no append or roll until the cancellation of its journal entry is durable", async () => {
     const rig = new JournalRig();
     await rig.sim.run(rig.startJournaling());
     rig.disk.slowBy(1_000);
@@ -118,7 +118,7 @@ describe("after a segment write has failed", () => {
     await rig.sim.run(others.then(() => rig.produce(0)));
   });
 
-  test("records that waited in the same entry become durable", async () => {
+  test("earlier records in the cancelled journal entry still become durable", async () => {
     await crashAtEveryCall(async (rig) => {
       await rig.write(0);
       const written = [...rig.expected[0]!.written];
@@ -135,7 +135,7 @@ describe("after a segment write has failed", () => {
     ["the journal", 10],
     ["a segment sync", 140_000],
   ] as const) {
-    test(`a power loss keeps a retry that was acknowledged at the same offset through ${path}`, async () => {
+    test(`a retry at the same offset, made durable by ${path}, survives a power loss`, async () => {
       await crashAtEveryCall(async (rig) => {
         const { others } = await failOneWrite(rig);
         await retry(rig, () => rig.produce(0, { valueBytes }));

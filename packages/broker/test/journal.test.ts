@@ -83,7 +83,7 @@ describe("group commit", () => {
     { journalBytes: 67_108_864 },
   );
 
-  rigTest("a journal sync that hangs is reported for its logs", async (rig) => {
+  rigTest("a journal sync that hangs for 30 s is reported for each of its logs", async (rig) => {
     await rig.startJournaling();
     rig.disk.slowBy(60_000);
     const round = rig.round();
@@ -148,16 +148,19 @@ describe("a failing disk", () => {
     );
   }
 
-  rigTest("a segment whose checkpoint sync fails keeps its entries", async (rig) => {
-    await rig.startJournaling();
-    rig.disk.failAt(({ kind, path }) => kind === "sync" && path === SEGMENT, "EIO");
-    await rig.logs.checkpointRecoveryPoints();
-    assert.equal(rig.failures.length, 1);
-    await rig.logs.close({ clean: true });
-    rig.losePower();
-    await rig.start();
-    await rig.check();
-  });
+  rigTest(
+    "a segment's journal entries are kept if its sync fails during a checkpoint",
+    async (rig) => {
+      await rig.startJournaling();
+      rig.disk.failAt(({ kind, path }) => kind === "sync" && path === SEGMENT, "EIO");
+      await rig.logs.checkpointRecoveryPoints();
+      assert.equal(rig.failures.length, 1);
+      await rig.logs.close({ clean: true });
+      rig.losePower();
+      await rig.start();
+      await rig.check();
+    },
+  );
 });
 
 describe("journal replay", () => {
@@ -196,7 +199,7 @@ describe("journal replay", () => {
     "has a damaged frame before its end": (rig: JournalRig) =>
       change(rig, JOURNAL, 2 * BLOCK_BYTES + 70, Uint8Array.of(9, 9)),
   })) {
-    rigTest(`records a loss if the journal ${what}, also across a crash`, async (rig) => {
+    rigTest(`records the journal as lost if it ${what}, even across another crash`, async (rig) => {
       await rig.startJournaling();
       await rig.rounds(3);
       rig.losePower();

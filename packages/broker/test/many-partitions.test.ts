@@ -48,7 +48,7 @@ function watchDescriptors(disk: SimulatedDisk): () => number {
   };
 }
 
-test("operations on all partitions use one descriptor per partition plus a bounded number", () =>
+test("operations on all partitions use one file descriptor per partition, plus at most 160", () =>
   inWorld(
     async (first) => {
       const { clock } = first.sim;

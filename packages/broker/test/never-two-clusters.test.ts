@@ -7,7 +7,7 @@ import { handOverQuorum, readIdentity, writeIdentity } from "../src/tools.ts";
 const config = { "process.roles": "broker", "controller.quorum.voters": "100@localhost:9093" };
 
 // Naru's controller stands in for Apache Kafka's, which the into-the-quorum suite uses.
-test("a data directory starts in only one mode, before and after its metadata moves to a quorum", async () => {
+test("a data directory starts only as a single node until its metadata moves to a quorum, then only as a broker", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   const { disk } = runtime;
   const node = { runtime, host: "localhost", port: 9092, dataDir: "/data" };

@@ -34,7 +34,7 @@ const damages = [
 
 for (const [name, damage, left, message] of damages) {
   for (const end of ["a clean shutdown", "a kill", "a kill with an old recovery point"]) {
-    test(`${name} is reported after ${end}, and the rest is served`, () =>
+    test(`${name} is reported after ${end}, and the remaining records are readable`, () =>
       inWorld(async (world) => {
         await fillSegments(world, orders);
         if (end === "a clean shutdown") await world.broker.close();
@@ -71,7 +71,7 @@ for (const batchIndex of [0, 2]) {
     }));
 }
 
-test("a transaction whose marker was lost in a gap does not stay open", () =>
+test("a transaction does not stay open after the segment with its commit marker is lost", () =>
   inWorld(async (world) => {
     await world.client.createTopic("orders", { configs: { "segment.ms": "1000" } });
     await clientOf(world)

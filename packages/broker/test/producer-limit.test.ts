@@ -34,7 +34,7 @@ function atLimit(script: (world: World) => Promise<void>, config = limits): Prom
   );
 }
 
-test("at the limit, only producers that are new to a partition are rejected", () =>
+test("at naru.producer.entries.max, only producers that are new to a partition are rejected", () =>
   atLimit(async (world) => {
     assert.equal(await send(world, 5), REJECTED);
     assert.equal(await send(world, 1), REJECTED);
@@ -75,7 +75,7 @@ test("a batch rejected by a full disk leaves no producer entry", () =>
     { ...limits, "naru.producer.entries.max": 6 },
   ));
 
-test("a broker loads more entries than its limit, and still detects their duplicates", () => {
+test("a broker loads more producers than naru.producer.entries.max, and still detects their duplicates", () => {
   const config = { ...limits };
   return atLimit(async (first) => {
     config["naru.producer.entries.max"] = 2;

@@ -61,7 +61,7 @@ async function loseController(config: Record<string, string | number | boolean>)
   return { runtime, lines, admin, start, restore };
 }
 
-test("a restored controller enforces ACLs, also after its next start", async () => {
+test("a restored controller enforces ACLs, even after a restart", async () => {
   const { runtime, lines, admin, start, restore } = await loseController(authorizing);
   for (const begin of [restore, start]) {
     const stop = await begin();
@@ -85,7 +85,7 @@ test("a restored controller keeps the topic defaults that its own settings do no
   assert.equal((await runtime.run(admin.describeTopic("later"))).partitions.length, 4);
 });
 
-test("a restore that would not enforce ACLs needs the override, and every start warns", async () => {
+test("a restore that would not enforce ACLs requires --allow-no-authorizer, and every start logs a warning", async () => {
   const { runtime, lines, start, restore } = await loseController(authorizing);
   await runtime.run(runtime.disk.unlink(COPY));
   await assert.rejects(restore(), /contains ACLs.*--allow-no-authorizer/);
@@ -96,7 +96,7 @@ test("a restore that would not enforce ACLs needs the override, and every start 
   assert.equal(lines.filter((line) => line.includes("contains ACLs")).length, 2);
 });
 
-test("unknown settings cause a warning even without ACLs", async () => {
+test("a restore without the controller settings file logs a warning, even if there are no ACLs", async () => {
   const { runtime, lines, restore } = await loseController({});
   await runtime.run(runtime.disk.unlink(COPY));
   await restore();

@@ -49,7 +49,7 @@ async function assigned(raw: RawSession): Promise<unknown> {
   return assignment?.topicPartitions.flatMap(({ partitions }) => partitions);
 }
 
-test("the first join finalizes share.version, and a later downgrade is respected", () =>
+test("the first share group join enables share.version, but does not undo a later downgrade", () =>
   inCluster({}, async ({ kafka, raw }) => {
     await assert.rejects(kafka.admin().describeShareGroups([groupId]), /not found/);
     assert.deepEqual(await kafka.admin().listShareGroupOffsets(groupId), []);
@@ -64,13 +64,13 @@ test("the first join finalizes share.version, and a later downgrade is respected
     assert.equal(await raw.errorsOf("ShareGroupHeartbeat", join), "UNSUPPORTED_VERSION");
   }));
 
-test("a partition leader accepts a fetch before it has seen the automatic upgrade", () =>
+test("a partition leader accepts a ShareFetch before it has seen the automatic share.version upgrade", () =>
   inCluster({}, async ({ raw }) => {
     const [request] = sampleRequests.ShareFetch!(2, []);
     assert.equal(await raw.errorsOf("ShareFetch", { ...request, shareSessionEpoch: 0 }), "NONE");
   }));
 
-test("without automatic enabling, the error names the upgrade command", () =>
+test("with naru.share.groups.auto.enable=false, a join fails and the error names the upgrade command", () =>
   inCluster({ config: { "naru.share.groups.auto.enable": false } }, async ({ raw }) => {
     const { errorMessage } = await raw.ask<ShareGroupHeartbeatResponse>(
       "ShareGroupHeartbeat",
@@ -177,7 +177,7 @@ test("resetting one partition does not replay the other partitions of the topic"
     assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[1]?.startOffset, 1);
   }));
 
-test("records that reuse the offsets of lost records are delivered, even if they precede a fetch", () =>
+test("new records at the offsets of lost records are delivered, even if written before the first fetch", () =>
   inCluster({ writeBackMs: 600_000 }, async ({ cluster, kafka }) => {
     const consumeAll = async (): Promise<string> => {
       await using consumer = kafka.shareConsumer({ groupId, topics: [topic] });
@@ -195,7 +195,7 @@ test("records that reuse the offsets of lost records are delivered, even if they
   }));
 
 for (const compressionType of ["none", "gzip"] as const) {
-  test(`offsets that compaction removed inside a batch are not acquired, ${compressionType}`, () =>
+  test(`offsets that compaction removed inside a batch are not acquired (compression: ${compressionType})`, () =>
     inCluster({}, async ({ cluster, kafka }) => {
       const set = { "cleanup.policy": "compact", "segment.ms": "1000" };
       await kafka.admin().incrementalAlterConfigs([{ type: "topic", name: topic, set }]);

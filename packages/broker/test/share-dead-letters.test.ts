@@ -67,7 +67,7 @@ for (const [name, run] of Object.entries(deadLetterScenarios)) {
 test("the topic is created if the brokers allow it", () =>
   inCluster({}, ({ queue }) => createsTopic(queue)));
 
-test("below share.version 2, the broker warns and lists only the keys that are set", () =>
+test("below share.version 2, no dead letter is written, and dead-letter configs are listed only if set", () =>
   inCluster({}, async ({ queue, logged }) => {
     await setLevel(queue, 1, "safe-downgrade");
     await createQueue(queue, ["a"]);
@@ -84,7 +84,7 @@ test("below share.version 2, the broker warns and lists only the keys that are s
     );
   }));
 
-test("a misconfigured topic is logged with the lost offsets and the fix", () =>
+test("a misconfigured dead-letter topic is logged with the affected offsets and the fix", () =>
   inCluster({}, async ({ queue, logged }) => {
     await createQueue(queue, ["a", "b"], { topic: { configs: {} } });
     await reject(queue, 2);
@@ -92,7 +92,7 @@ test("a misconfigured topic is logged with the lost offsets and the fix", () =>
     assert.match(logged.join("\n"), /without a dead letter in jobs-0, offsets 0-1.*group.enable=/);
   }));
 
-test("a compacted topic receives the records that have a key", () =>
+test("a compacted dead-letter topic receives only the records that have a key", () =>
   inCluster({}, async ({ queue }) => {
     const configs = { [ENABLE]: "true", "cleanup.policy": "compact" };
     await createQueue(queue, [], { topic: { configs } });
@@ -114,7 +114,7 @@ test("dead letters reach another broker with authentication and ACLs enabled", (
     assert.deepEqual(await deadLetters(world.queue), [letter(world.queue, "0 null=a")]);
   }));
 
-test("dead letters wait for their leader to restart, also after the last member has left", () =>
+test("dead letters are written once their topic's leader restarts, even after the last member has left", () =>
   inCluster(threeBrokers, async (world) => {
     const { queue } = world;
     const { target } = await withRemoteTopic(world, ["a"]);
@@ -130,7 +130,7 @@ test("dead letters wait for their leader to restart, also after the last member 
   }));
 
 for (const how of ["stop", "kill"] as const) {
-  test(`after a ${how}, the next leader writes pending dead letters at share.version 1`, () =>
+  test(`after a ${how}, the next leader writes pending dead letters despite a downgrade to share.version 1`, () =>
     inCluster(threeBrokers, async (world) => {
       const { queue, cluster } = world;
       const { source } = await withRemoteTopic(world, ["a"]);

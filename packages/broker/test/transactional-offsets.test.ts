@@ -17,7 +17,7 @@ const heartbeat = {
 };
 const config = { "transaction.state.log.num.partitions": 1, "offsets.topic.num.partitions": 1 };
 
-test("TxnOffsetCommit 6 identifies topics by id, and has specific errors for members", () =>
+test("TxnOffsetCommit v6 identifies topics by id, and returns more specific group errors than v5", () =>
   inWorld(
     async ({ client }) => {
       const { wire } = client;

@@ -144,7 +144,7 @@ describe("the __transaction_state topic", () => {
   );
 
   brokerTest(
-    "accepts writes when min.isr exceeds its replication factor",
+    "accepts writes when transaction.state.log.min.isr exceeds its replication factor",
     async (world) => {
       const wire = await wireOf(world);
       assert.equal(await find(wire, "t", 6), "NONE");
@@ -193,37 +193,40 @@ describe("transactions", () => {
     }
   });
 
-  brokerTest("add all partitions of a request, or none", async (world) => {
-    const wire = await wireOf(world);
-    await world.client.createTopic("orders");
-    const producer = new TransactionalClient(wire, "t", oldVersions);
-    await producer.init();
-    const add = async (version: number, partitions: number[]): Promise<ErrorName[]> => {
-      const topics = [{ name: "orders", partitions }];
-      const { producerId, producerEpoch } = producer;
-      const response = await wire.call(
-        transactionCodecs.addPartitions,
-        version < 4
-          ? {
-              v3AndBelowTransactionalId: "t",
-              v3AndBelowProducerId: producerId,
-              v3AndBelowProducerEpoch: producerEpoch,
-              v3AndBelowTopics: topics,
-            }
-          : { transactions: [{ transactionalId: "t", producerId, producerEpoch, topics }] },
-        version,
-      );
-      const [topic] =
-        response.resultsByTransaction[0]?.topicResults ?? response.resultsByTopicV3AndBelow;
-      return topic!.resultsByPartition.map((each) => errorByCode(each.partitionErrorCode));
-    };
-    const refused = ["OPERATION_NOT_ATTEMPTED", "UNKNOWN_TOPIC_OR_PARTITION"];
-    for (const version of versionsOf(transactionCodecs.addPartitions)) {
-      assert.deepEqual(await add(version, [0, 9]), refused, `AddPartitionsToTxn ${version}`);
-      assert.equal((await stateOf(wire, "t")).split(" ")[0], version === 0 ? "Empty" : "Ongoing");
-      assert.deepEqual(await add(version, [0]), ["NONE"], `AddPartitionsToTxn ${version}`);
-    }
-  });
+  brokerTest(
+    "add either all or none of the partitions in an AddPartitionsToTxn request",
+    async (world) => {
+      const wire = await wireOf(world);
+      await world.client.createTopic("orders");
+      const producer = new TransactionalClient(wire, "t", oldVersions);
+      await producer.init();
+      const add = async (version: number, partitions: number[]): Promise<ErrorName[]> => {
+        const topics = [{ name: "orders", partitions }];
+        const { producerId, producerEpoch } = producer;
+        const response = await wire.call(
+          transactionCodecs.addPartitions,
+          version < 4
+            ? {
+                v3AndBelowTransactionalId: "t",
+                v3AndBelowProducerId: producerId,
+                v3AndBelowProducerEpoch: producerEpoch,
+                v3AndBelowTopics: topics,
+              }
+            : { transactions: [{ transactionalId: "t", producerId, producerEpoch, topics }] },
+          version,
+        );
+        const [topic] =
+          response.resultsByTransaction[0]?.topicResults ?? response.resultsByTopicV3AndBelow;
+        return topic!.resultsByPartition.map((each) => errorByCode(each.partitionErrorCode));
+      };
+      const refused = ["OPERATION_NOT_ATTEMPTED", "UNKNOWN_TOPIC_OR_PARTITION"];
+      for (const version of versionsOf(transactionCodecs.addPartitions)) {
+        assert.deepEqual(await add(version, [0, 9]), refused, `AddPartitionsToTxn ${version}`);
+        assert.equal((await stateOf(wire, "t")).split(" ")[0], version === 0 ? "Empty" : "Ongoing");
+        assert.deepEqual(await add(version, [0]), ["NONE"], `AddPartitionsToTxn ${version}`);
+      }
+    },
+  );
 
   brokerTest("can be verified in batches with verifyOnly", async (world) => {
     const wire = await wireOf(world);

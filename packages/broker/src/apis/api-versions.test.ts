@@ -90,7 +90,7 @@ test("stores the client's software name and version on the connection", async ()
   assert.deepEqual(context.clientSoftware, { name: "naru-test", version: "1.0.0" });
 });
 
-test("an unsupported version gets a version 0 response with UNSUPPORTED_VERSION and one API key", () => {
+test("an unsupported version gets a version 0 UNSUPPORTED_VERSION response that lists only ApiVersions", () => {
   const { api } = rig();
   const writer = new Writer();
   api.encode(writer, api.unsupportedVersion!(), 0);
@@ -99,7 +99,7 @@ test("an unsupported version gets a version 0 response with UNSUPPORTED_VERSION 
   assert.deepEqual(response.apiKeys, [{ apiKey: 18, minVersion: 0, maxVersion: 5 }]);
 });
 
-test("a client that expects another cluster or node must rebootstrap", async () => {
+test("a client that expects another cluster id or node id gets REBOOTSTRAP_REQUIRED", async () => {
   const { api, broker } = rig();
   const { clusterId, nodeId } = broker;
   const errorOf = async (expected: { clusterId?: string; nodeId?: number }, asked = api) => {

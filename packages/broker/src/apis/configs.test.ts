@@ -125,7 +125,7 @@ for (const [type, name, code, message] of describeRefusals) {
   });
 }
 
-test("this broker is described by its id, and the cluster's defaults by an empty name", async () => {
+test("DescribeConfigs selects this broker by its id, and the cluster-wide defaults by an empty name", async () => {
   const own = await describe(4, [BROKER, "1"], ["num.partitions"]);
   assert.equal(own.results[0]?.configs[0]?.value, "1");
   const defaults = await describe(4, [BROKER, ""], null);

@@ -86,7 +86,7 @@ describe("fetch sessions", () => {
     );
   });
 
-  test("a forgotten partition is no longer read, and forgetting the last one closes the session", () => {
+  test("a partition in forgottenTopicsData is no longer read, and removing the last one closes the session", () => {
     const { cache } = setUp(10);
     const { id } = open(cache);
     const next = planFetch(request({ id, epoch: 1 }, [], [0]), VERSION, cache);
@@ -153,7 +153,7 @@ describe("fetch sessions", () => {
     assert.equal(cache.size, 0);
   });
 
-  test("a full cache serves clients without a session until an old one can be evicted", async () => {
+  test("when the session cache is full, new fetches are sessionless until an old session can be evicted", async () => {
     const { runtime, cache } = setUp(1);
     const first = open(cache);
     assert.equal(open(cache).kind, "sessionless");

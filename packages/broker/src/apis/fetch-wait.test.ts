@@ -262,7 +262,7 @@ describe("a delayed Fetch that fails", () => {
     assert.equal(rig.failures.length, 1);
   });
 
-  test("rejects on an unexpected exception, like a handler that throws", async () => {
+  test("rejects its promise with the exception if reading a partition throws unexpectedly", async () => {
     for (const isWoken of [false, true]) {
       const { rig, fetch } = await waiting();
       const partition = rig.partition("orders");

@@ -63,7 +63,7 @@ for (const version of versions) {
   });
 }
 
-test("an empty list selects all topics in version 0, and null does in later versions", async () => {
+test("all topics are selected by an empty topic list in version 0, and by null in later versions", async () => {
   const broker = brokerWithTopics();
   const all = ["__consumer_offsets", "orders"];
   const names = async (version: number, topics: [] | null) =>

@@ -88,7 +88,7 @@ describe("Produce in a transaction", () => {
     assert.equal(rig.written.length, 1);
   });
 
-  test("copies the batch while it waits for the coordinator", async () => {
+  test("copies the batch before waiting for the coordinator, so the request buffer can be reused", async () => {
     const rig = await recordRig({ orders: 1 });
     const bytes = Buffer.from(batch({ producerId: 7, sequence: 0, isTransactional: true }));
     const { context } = watchedContext(ADDING);
@@ -111,7 +111,7 @@ describe("Produce in a transaction", () => {
     assert.deepEqual(Buffer.from(appended!.batchBytes).subarray(61), kept.subarray(61));
   });
 
-  test("holds later requests only while a request waits for the coordinator", async () => {
+  test("blocks later requests on the connection only while it waits for the coordinator", async () => {
     const rig = await recordRig({ orders: 1 });
     const held: string[] = [];
     const send = (name: string, sequence: number): unknown => {

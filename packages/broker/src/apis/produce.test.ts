@@ -125,7 +125,7 @@ describe("Produce rejects, with Kafka's error codes,", () => {
     }
   });
 
-  test("invalid writes, and includes the log start offset for the same errors as Kafka", async () => {
+  test("invalid writes, and returns the log start offset only with the errors for which Kafka does", async () => {
     const rig = await recordRig({ orders: 1, __consumer_offsets: 1 });
     for (let count = 0; count < 3; count += 1) await rig.append("orders", batch());
     rig.partition("orders").log.raiseLogStartOffset(2);

@@ -95,7 +95,7 @@ test("an expired lock wakes a waiting fetch, and a renewed lock does not expire"
   assert.equal(rig.sharePartitions.all()[0]!.lockTimeoutCount, 2);
 });
 
-test("after a failed write the member still holds its records", async () => {
+test("a member keeps its acquired records if its acknowledgement cannot be stored", async () => {
   const { rig, a, b } = await acquired(2);
   rig.coordinatorError = "COORDINATOR_NOT_AVAILABLE";
   assert.equal(await a.acknowledge([ack(0, 1, RELEASE)]), "COORDINATOR_NOT_AVAILABLE");
@@ -106,7 +106,7 @@ test("after a failed write the member still holds its records", async () => {
   assert.equal(await b.fetch(), "0-1/2");
 });
 
-test("a fenced write discards the loaded state", async () => {
+test("after a write fails with FENCED_STATE_EPOCH, the share partition reloads its state", async () => {
   const { rig, a } = await acquired(4);
   rig.coordinatorError = "FENCED_STATE_EPOCH";
   assert.equal(await a.acknowledge([ack(0, 3, ACCEPT)]), "NOT_LEADER_OR_FOLLOWER");

@@ -48,7 +48,7 @@ function storedStates({ writes }: ShareRig): string[] {
   });
 }
 
-test("ARCHIVING is stored before the dead letter, and ARCHIVED after it", async () => {
+test("a rejected record is stored as ARCHIVING until its dead letter is written, then as ARCHIVED", async () => {
   const [rig, member, topic] = await setUp(batch({ records: 2 }));
   await member.fetch();
   topic.failure = unavailable;
@@ -70,7 +70,7 @@ test("no dead letter is written if the REJECT could not be stored", async () => 
   assert.equal(topic.attemptCount, 0);
 });
 
-test("the dead letter of an expired lock waits until the coordinator has stored the state", async () => {
+test("when a record's last lock expires, its dead letter is written only after ARCHIVING is stored", async () => {
   const [rig, member, topic] = await setUp(batch());
   await member.fetch();
   await member.acknowledge([ack(0, 0, RELEASE)]);
@@ -85,7 +85,7 @@ test("the dead letter of an expired lock waits until the coordinator has stored 
   assert.equal(rig.sharePartitions.exhaustedCount, 0);
 });
 
-test("a new leader infers the cause of stored ARCHIVING records, and does not deliver them", async () => {
+test("a new leader dead-letters stored ARCHIVING records with an inferred cause, without redelivering them", async () => {
   const [rig, member, topic] = await setUp(batch({ records: 4 }));
   const stateBatches = [0, 1].map((offset) => {
     return { firstOffset: offset, lastOffset: offset, deliveryState: 3, deliveryCount: offset + 1 };
@@ -98,7 +98,7 @@ test("a new leader infers the cause of stored ARCHIVING records, and does not de
   assert.equal(rig.stored.startOffset, 3);
 });
 
-test("after two minutes of failures, the records are archived, logged and counted", async () => {
+test("after two minutes of failed dead-letter writes, the records are archived, logged and counted", async () => {
   const [rig, member, topic] = await setUp(batch());
   topic.failure = unavailable;
   await member.fetch();
@@ -114,7 +114,7 @@ test("after two minutes of failures, the records are archived, logged and counte
   assert.deepEqual(rig.sharePartitions.all(), []);
 });
 
-test("a former leader stops retrying and archives nothing", async () => {
+test("a former leader stops retrying a dead letter, and leaves the record ARCHIVING", async () => {
   const [rig, member, topic] = await setUp(batch());
   topic.failure = unavailable;
   await member.fetch();

@@ -65,7 +65,7 @@ test("a share fetch waits for minBytes, and returns fewer bytes on timeout", asy
   assert.ok(rig.clock.monotonicMs() - startMs >= 500);
 });
 
-test("a full window blocks share fetches until its first record is acknowledged", async () => {
+test("at the record lock limit, share fetches wait until the oldest in-flight record is acknowledged", async () => {
   const rig = await shareRig({ partitionMaxRecordLocks: 100 });
   await rig.append("jobs", batch({ records: 300 }));
   const [a, b] = [new Member(rig, "a"), new Member(rig, "b")];
@@ -78,7 +78,7 @@ test("a full window blocks share fetches until its first record is acknowledged"
   assert.equal(await a.fetch(recordLimit(500)), "200-249/1");
 });
 
-test("a share session rotates its partitions, and forgets them on request", async () => {
+test("a share session reads its partitions in rotation, and drops those in forgottenTopicsData", async () => {
   const rig = await shareRig();
   const member = new Member(rig, "a");
   await member.fetch({ topics: [...topicsOf(0), ...topicsOf(1)] });
@@ -125,7 +125,7 @@ test("share.auto.offset.reset chooses the start offset, which is stored at once"
   }
 });
 
-test("a share partition follows the log start offset", async () => {
+test("a share partition's start offset advances when the log start offset passes it", async () => {
   const rig = await shareRig();
   await rig.append("jobs", batch({ records: 10 }));
   const member = new Member(rig, "a");
@@ -137,7 +137,7 @@ test("a share partition follows the log start offset", async () => {
   assert.equal(rig.stored.startOffset, 6);
 });
 
-test("a new session sees an offset reset or a recreated group while an old session lingers", async () => {
+test("a new share session sees an offset reset or a recreated group, even while an old session is open", async () => {
   for (const reset of [
     { stateEpoch: 3, startOffset: 0 },
     { stateEpoch: 2, startOffset: -1 },
@@ -162,7 +162,7 @@ test("a share fetch waits while the share coordinator is unavailable", async () 
   assert.equal(summaryOf(await rig.clock.run(waiting)), "0-0/1");
 });
 
-test("a leader change completes a waiting share fetch with the new leader", async () => {
+test("on a leader change, a waiting share fetch gets NOT_LEADER_OR_FOLLOWER and the new leader's address", async () => {
   const rig = await shareRig();
   const waiting = new Member(rig, "a").send();
   await rig.clock.advance(10);
@@ -269,7 +269,7 @@ test("a start offset beyond the log end does not skip new records", async () => 
   assert.match(rig.warnings.join(), /restarts at offset 2/);
 });
 
-test("a new leader corrects a stored lag that omits finished records", async () => {
+test("a new leader advances the stored start offset past records that are already acknowledged", async () => {
   const rig = await shareRig();
   await rig.append("jobs", batch({ records: 2 }));
   const accepted = { firstOffset: 0, lastOffset: 1, deliveryState: 2, deliveryCount: 1 };

@@ -174,7 +174,7 @@ describe("altering a broker", () => {
     ]);
   });
 
-  test("accepts a change although a cross-key check was already failing", () => {
+  test("accepts an unrelated change even if another stored value is already invalid", () => {
     const layers = { ...emptyLayers, clusterDefault: new Map([["log.roll.ms", "0"]]) };
     const set = changes(["SET", "message.max.bytes", "5"]);
     assert.equal(outcome(alterBrokerConfigs(layers, "broker", set)), "message.max.bytes=5");

@@ -30,7 +30,7 @@ function resolve(value: string, more: Record<string, string> = {}): string | und
   return resolved[1]?.value;
 }
 
-test("placeholders of declared providers are replaced once", () => {
+test("placeholders of declared providers are resolved, but not recursively", () => {
   assert.equal(resolve("${env:RACK}-${file:/secrets/tls.properties:store}"), "east-pa$&ss");
   assert.equal(resolve("${dir:/secrets:token}"), "abc");
   assert.equal(resolve("${file:/secrets/tls.properties:nested}"), "${env:RACK}");

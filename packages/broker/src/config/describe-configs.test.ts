@@ -51,7 +51,7 @@ describe("describing a topic", () => {
   });
 
   // Matches Kafka: log.retention.hours is a synonym of log.retention.ms, but is never listed first.
-  test("lists no synonyms if only a key with a different unit is set", () => {
+  test("lists no synonyms for retention.ms if only log.retention.hours is set", () => {
     const layers = layersWith({ fixed: new Map([["log.retention.hours", "1"]]) });
     const config = find(describeTopicConfigs(none, layers), "retention.ms");
     assert.equal(config.value, "3600000");

@@ -4,7 +4,7 @@ import { emptyLayers } from "./config-layers.ts";
 import { describeTopicConfigs } from "./describe-configs.ts";
 import { isListed } from "./listed-configs.ts";
 
-test("a key of Kafka 4.4 is listed when it is set, or from metadata.version 31", () => {
+test("a config key added in Kafka 4.4 is listed only if it is set or metadata.version is at least 31", () => {
   const key = "max.decompressed.message.bytes";
   const lists = (metadataVersion: number, overrides = new Map<string, string>()): boolean =>
     describeTopicConfigs(overrides, emptyLayers).some(

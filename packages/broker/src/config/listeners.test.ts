@@ -46,7 +46,7 @@ describe("listeners", () => {
     assert.deepEqual(listeners.advertised, listeners.listeners);
   });
 
-  test("may share a port only between IPv4 and IPv6, or if the port is 0", () => {
+  test("may share a port only if one is IPv4 and the other IPv6, or if the port is 0", () => {
     const map = { "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,B:PLAINTEXT" };
     for (const other of ["B://[::1]:9092", "B://127.0.0.1:0"]) {
       const listeners = `PLAINTEXT://127.0.0.1:${other.endsWith(":0") ? 0 : 9092},${other}`;
@@ -56,7 +56,7 @@ describe("listeners", () => {
     assert.match(firstProblem({ listeners: twice, ...map }), /must have a different port/);
   });
 
-  test("that are invalid are rejected with Kafka's error messages", () => {
+  test("are rejected with Kafka's error messages if they are invalid", () => {
     const cases: [Readonly<Record<string, string>>, RegExp][] = [
       [{ listeners: "PLAINTEXT:9092" }, /Unable to parse PLAINTEXT:9092 to a broker endpoint/],
       [{ listeners: "PLAINTEXT://h:70000" }, /Unable to parse/],

@@ -151,7 +151,7 @@ describe("parsing the broker configuration", () => {
     assert.match(problemsOf("broker.id=7\nnode.id=8")[0] ?? "", /same value as `broker.id`/);
   });
 
-  test("reports a failed cross-key check at the source of the key that was set", () => {
+  test("reports a failed check across several keys at the line of the key that was set", () => {
     const cases: [string, RegExp][] = [
       ["log.retention.hours=0", /line 1: log\.retention\.ms must be unlimited/],
       ["log.roll.ms=0", /log\.roll\.ms must be greater than or equal to 1/],
@@ -219,7 +219,7 @@ describe("a combined node with several voters", () => {
     assert.match(problemsOf(node.replace("://:9093", "://:0")).join(), /fixed port/);
   });
 
-  test("applies the keys of Kafka's controller, which a single node reports as unused", () => {
+  test("accepts controller.quorum.fetch.timeout.ms, which a single node reports as unused", () => {
     const key = "controller.quorum.fetch.timeout.ms=5000";
     assert.deepEqual(parse(node + key).notes, []);
     assert.match(parse(key).notes.join(), /does not apply/);

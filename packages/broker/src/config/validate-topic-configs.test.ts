@@ -18,7 +18,7 @@ describe("topic overrides", () => {
     assert.deepEqual(validationOrder.toSorted(), keys.toSorted());
   });
 
-  test("that are invalid are rejected with Kafka's error messages", () => {
+  test("are rejected with Kafka's error messages if they are invalid", () => {
     const cases: [Readonly<Record<string, string | null>>, string][] = [
       [
         { "segment.bytes": "1000" },
@@ -62,13 +62,13 @@ describe("topic overrides", () => {
     assert.equal(errors[0], "Unknown topic config name: nonsense");
   });
 
-  test("with an unsupported value are rejected", () => {
+  test("are rejected if a value is not supported", () => {
     assert.deepEqual(errorsOf({ "compression.lz4.level": "3" }), [
       "Invalid value 3 for configuration compression.lz4.level: It is not supported yet. Supported values: 9",
     ]);
   });
 
-  test("with an existing unsupported value do not block changes to other keys", () => {
+  test("can be changed even if another key already has an unsupported value", () => {
     const configs = new Map([
       ["compression.lz4.level", "3"],
       ["retention.ms", "5"],

@@ -36,7 +36,7 @@ function quotasOf(rig: ControllerRig): unknown[] {
     ]);
 }
 
-test("quotas are stored per entity regardless of component order, and are included in snapshots", () => {
+test("quotas are stored per entity, in any order of user and client-id, and are included in snapshots", () => {
   const rig = new ControllerRig();
   alter(rig, { user: "ann", "client-id": "a" }, { producer_byte_rate: 5 });
   alter(rig, { "client-id": "a", user: "ann" }, { producer_byte_rate: 6, request_percentage: 0.5 });

@@ -105,7 +105,7 @@ test("a fenced, stopping or unregistered broker cannot join the ISR", () => {
   );
 });
 
-test("a replica joins with its current broker epoch or with none, but not with another", () => {
+test("a replica can join the ISR with its current broker epoch or with none, but not with a stale one", () => {
   const errorWith = (replica: { brokerEpoch?: number }): ErrorName => {
     const newIsrWithEpochs = [{ brokerId: 1 }, { brokerId: 2, ...replica }];
     return propose(shrunk(), { newIsrWithEpochs }).error;
@@ -130,7 +130,7 @@ test("a recovering leader can expand the ISR only by reporting that it has recov
   assert.equal(partition?.leaderRecoveryState, "RECOVERED");
 });
 
-test("an ISR that completes a reassignment away from the leader gets NEW_LEADER_ELECTED", () => {
+test("an ISR change that completes a reassignment and removes the leader gets NEW_LEADER_ELECTED", () => {
   const rig = shrunk({ addingReplicas: [2], removingReplicas: [1] });
   assert.equal(propose(rig, { newIsr: [1, 2] }).error, "NEW_LEADER_ELECTED");
   assert.equal(placeOf(rig), "2 of 2, isr 2");

@@ -30,7 +30,7 @@ test("the quorum is described if the request names only the metadata partition",
 });
 
 // The expected responses match Apache Kafka 4.3.1.
-test("any other request gets UNKNOWN_TOPIC_OR_PARTITION for each partition, and no nodes", () => {
+test("a request for anything but the metadata partition gets UNKNOWN_TOPIC_OR_PARTITION and no nodes", () => {
   const unknown = "3:This server does not host this topic-partition.";
   assert.equal(describe(), "0 nodes");
   assert.equal(describe(["__cluster_metadata"]), "0 nodes");

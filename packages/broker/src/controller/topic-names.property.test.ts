@@ -13,7 +13,7 @@ function topicsNamed(names: readonly string[]): TopicsImage {
   return topics;
 }
 
-test("the collision search returns the same topic as a linear scan", () => {
+test("the search for a colliding topic name returns the same topic as a linear scan", () => {
   const anyName = fc.string({
     unit: fc.constantFrom("a", "A", ".", "_"),
     minLength: 1,

@@ -15,7 +15,7 @@ async function openRig(options: RigOptions & { seed?: number; bytesMin?: number 
   return await clock.run(LogRig.open({ ...options, clock, disk, turn }));
 }
 
-test("a large write waits for the disk without blocking, and a small one is immediate", async () => {
+test("a large write runs in the background, and a small one is synchronous", async () => {
   const reasons: string[] = [];
   const rig = await openRig({ bytesMin: 1_000, onUnwritable: (reason) => reasons.push(reason) });
   rig.disk.slowBy(40_000);
@@ -30,7 +30,7 @@ test("a large write waits for the disk without blocking, and a small one is imme
   assert.deepEqual([outcomes, rig.log.writtenEndOffset], [["NONE"], 2]);
 });
 
-test("a large write to a fully synced log is immediate, and the next one is not", async () => {
+test("a large write is synchronous if the log is fully synced, and the next one runs in the background", async () => {
   const rig = await openRig({ bytesMin: 1_000 });
   await rig.append(batch());
   await rig.clock.run(rig.log.sync());
@@ -42,7 +42,7 @@ test("a large write to a fully synced log is immediate, and the next one is not"
   assert.deepEqual([rig.log.writtenEndOffset, rig.log.logEndOffset], [2, 3]);
 });
 
-test("after a stall, all writes run in the background for a minute", async () => {
+test("after a write blocks for 100 ms, all writes run in the background for a minute", async () => {
   let nowMs = 0;
   const clock = Object.assign(new SimulatedClock(), { monotonicMs: () => nowMs });
   const turn = new WriteTurn(clock, { backgroundBytesMin: 1_000 });
@@ -56,7 +56,7 @@ test("after a stall, all writes run in the background for a minute", async () =>
   assert.equal(await bytesMinAfter(1), 1_000);
 });
 
-test("the buffers of a superseded write are not reused until it completes", async () => {
+test("the buffers of a superseded background write are not reused until that write completes", async () => {
   const rig = await openRig({ tailBytes: 16_384 });
   rig.disk.slowBy(100);
   for (const text of "abcdef") await rig.append(batch({ text, valueBytes: 15_000 }));

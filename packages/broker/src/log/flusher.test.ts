@@ -166,7 +166,7 @@ test("a log can be closed in the same event-loop iteration as an append", async 
   }
 });
 
-test("a callback that throws fails the log, and the other callbacks still run", async () => {
+test("a sync callback that throws fails the log, and the other callbacks still run", async () => {
   const { rig } = await slowDisk();
   const told: number[] = [];
   rig.stage(batch());
@@ -224,7 +224,7 @@ test("a sync covers the directory and the indexes only after a roll", async () =
   assert.deepEqual([log.segmentSyncedCount, log.flusher.hasSealed], [1, false]);
 });
 
-test("the synced size of a segment is its size when the sync started, until a truncation", async () => {
+test("syncedSegment has the segment's size at the start of the sync, and a truncation clears it", async () => {
   const log = new StubLog();
   const { clock, flusher } = log;
   log.append(100);
@@ -238,7 +238,7 @@ test("the synced size of a segment is its size when the sync started, until a tr
   assert.equal(flusher.syncedSegment, undefined);
 });
 
-test("a truncation never raises the synced offset, and a restart sets it", async () => {
+test("truncated() never raises the synced offset, and restarted() sets it to the new start offset", async () => {
   const log = new StubLog();
   const { clock, flusher } = log;
   const offsets = (): number[] => [flusher.syncedEndOffset, flusher.recoveryPoint];
@@ -255,7 +255,7 @@ test("a truncation never raises the synced offset, and a restart sets it", async
   assert.deepEqual([...offsets(), flusher.hasSealed], [50, 50, false]);
 });
 
-test("a sync that is in flight during a restart does not cover the new log", async () => {
+test("a sync that is in flight when the log restarts at a new offset does not mark the new log as synced", async () => {
   const log = new StubLog();
   for (let count = 0; count < 3; count += 1) log.append();
   const sync = log.flusher.sync();
@@ -263,7 +263,7 @@ test("a sync that is in flight during a restart does not cover the new log", asy
   assert.deepEqual([await log.clock.run(sync), log.flusher.syncedSegment], [1, undefined]);
 });
 
-test("a sync counts as stalled from its first observation until it ends", async () => {
+test("stalledMs measures a sync from the first call that sees it, and resets when the sync ends", async () => {
   const log = new StubLog();
   const { clock, flusher } = log;
   assert.deepEqual([flusher.stalledMs(100), flusher.stalledMs(150)], [0, 0]);

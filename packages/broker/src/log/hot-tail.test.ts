@@ -64,7 +64,7 @@ test("a chunk that is being sent is not reused until it is released", () => {
   assert.equal(hot.pool.take(16_384), read.chunks[0]!.buffer);
 });
 
-test("WriteTurn runs its callbacks, then writes every log, then settles every log", async () => {
+test("WriteTurn runs the beforeWrites callbacks, then write() on every log, then settle() on every log", async () => {
   const clock = new SimulatedClock();
   const turn = new WriteTurn(clock);
   const events: string[] = [];

@@ -45,7 +45,7 @@ test("epochs and start offsets strictly increase after any sequence of assignmen
 });
 
 // The log is authoritative. Even a stale or corrupt checkpoint ends up with the log's epochs.
-test("replaying a log's batches corrects any cache", () => {
+test("replaying a log's batches corrects a leader epoch cache with arbitrary entries", () => {
   const cases = fc.record({
     found: fc.array(fc.tuple(fc.nat({ max: 20 }), fc.nat({ max: 50 })), { maxLength: 10 }),
     steps: fc.array(fc.nat({ max: 3 }), { minLength: 1, maxLength: 40 }),

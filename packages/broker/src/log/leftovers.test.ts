@@ -113,7 +113,7 @@ for (const [title, before, after] of [
   });
 }
 
-test("a directory is not a leftover, and nothing is synced without leftovers", async () => {
+test("tidyLeftovers ignores a directory named *.deleted, and syncs nothing if it removes nothing", async () => {
   const disk = new SimulatedDisk();
   disk.makeFolder(`${FOLDER}/backup.deleted`);
   const calls = recordCalls(disk, "syncFolder");

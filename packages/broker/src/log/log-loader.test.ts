@@ -87,7 +87,7 @@ test("after a crash, the records and snapshots that may not be durable are rewri
   assert.deepEqual(rewritten, ["6.snapshot", "9.snapshot", "10.snapshot", "9.log"]);
 });
 
-test("rebuilt indexes are durable, and the active segment's are not written", async () => {
+test("a rebuilt index is durable, and the active segment's indexes are not synced", async () => {
   const disk = await written(pathOf(3, ".timeindex"));
   const calls = recordCalls(disk, "sync", "syncFolder");
   const { log } = await LogRig.open({ disk, cleanShutdown: true });
@@ -200,7 +200,7 @@ describe("a log without its segment of offsets 3 to 5", () => {
   });
 });
 
-test("a gap without a snapshot at its end keeps the producers from before it", async () => {
+test("producers from before a missing segment are restored even if no snapshot follows the gap", async () => {
   for (const snapshots of [
     [6, 9],
     [3, 6, 9],
@@ -224,7 +224,7 @@ test("producers are replayed from the newest remaining snapshot, or else from th
   assert.equal(producersOf(await LogRig.open({ disk: bare, cleanShutdown: true })), "3456789");
 });
 
-test("lost leader epochs are rebuilt without applying batches to the producers again", async () => {
+test("a lost leader-epoch-checkpoint is rebuilt without restoring expired producers", async () => {
   const rig = await LogRig.open();
   await rig.append(batch({ producerId: 7, sequence: 0 }), { leaderEpoch: 4 });
   rig.log.expireProducers(Number.MAX_SAFE_INTEGER, 1);
@@ -246,7 +246,7 @@ for (const [logStartOffset, segments, producers] of [
   [10, [0, 3, 6, 9], "0123456789"],
   [11, [11], ""],
 ] as const) {
-  test(`a log that ends at 10 and starts at ${logStartOffset} has segments ${segments.join()}`, async () => {
+  test(`a log that ends at 10, opened with log start offset ${logStartOffset}, has segments ${segments.join()}`, async () => {
     const rig = await LogRig.open({ disk: await written(), logStartOffset, cleanShutdown: true });
     assert.deepEqual([rig.log.logEndOffset, producersOf(rig)], [logStartOffset, producers]);
     assert.equal(rig.log.epochAt(8), -1);

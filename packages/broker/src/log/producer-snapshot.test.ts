@@ -16,7 +16,7 @@ function producer(producerId: number, lastOffset: number): ProducerEntry {
   return entry;
 }
 
-test("a producer round-trips through a snapshot with only its newest batch", () => {
+test("a producer snapshot round trip keeps only the newest batch of each producer", () => {
   const entry = producer(4_294_967_301, 42);
   entry.currentTxnFirstOffset = 40;
   const decoded = decodeProducerSnapshot(encodeProducerSnapshot([entry, new ProducerEntry(1)]));

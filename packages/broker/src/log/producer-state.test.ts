@@ -45,7 +45,7 @@ test("a producer's sequence numbers must be consecutive", () => {
   assert.equal(rig.send({ sequence: 4 }), "append");
 });
 
-test("sequence numbers wrap from 2^31 - 1 to 0, also within a batch", () => {
+test("sequence numbers wrap from 2^31 - 1 to 0, even within a batch", () => {
   const rig = new Rig();
   assert.equal(rig.send({ sequence: SEQUENCE_MAX - 1, records: 2 }), "append");
   assert.equal(rig.send({ sequence: 0 }), "append");

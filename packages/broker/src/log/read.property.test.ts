@@ -141,7 +141,7 @@ test("a large file read is asynchronous, and returns the same bytes as a small o
   assert.ok(Buffer.concat(chunks).subarray(0, small.bytes).equals(Buffer.concat(small.chunks)));
 });
 
-test("a large read works on a disk whose files have no readLarge", async () => {
+test("a large read returns its batches even if the disk does not implement readLarge", async () => {
   const disk = new SimulatedDisk();
   const open = disk.open.bind(disk);
   disk.open = (...given) =>

@@ -12,7 +12,7 @@ for (const [sizeBytes, position, writeCount] of [
   [CHUNK_BYTES + 50, 50, 1],
   [CHUNK_BYTES + 50, 0, 2],
 ] as const) {
-  test(`after a failed sync, bytes ${position} to ${sizeBytes} and the length become durable`, async () => {
+  test(`after a failed sync, rewriteFile makes bytes ${position} to ${sizeBytes} and the file length durable`, async () => {
     const disk = new SimulatedDisk();
     const file = disk.open("/file", { mode: "new" });
     const bytes = Buffer.alloc(sizeBytes, "records");

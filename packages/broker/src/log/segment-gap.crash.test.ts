@@ -13,7 +13,7 @@ for (const [name, change] of [
   ["deleting the oldest segments", deleteOldest],
   ["truncating over several segments", truncateOverSeveral],
 ] as const) {
-  test(`a crash while ${name} leaves no gap`, async () => {
+  test(`a crash while ${name} leaves no gap between segments`, async () => {
     for (let call = 1; ; call += 1) {
       const disk = newDisk("hole");
       const model = new Model();

@@ -50,26 +50,26 @@ for (const [bytes, problem, nextOffset] of [
   });
 }
 
-test("a batch may end just before the next segment", async () => {
+test("a batch is kept if its last offset is just below the next segment's base offset", async () => {
   const { log } = await recover([sizedBatch(1, 100, 8)], { nextOffset: 10 });
   assert.deepEqual([log.logEndOffset, log.recovery.truncatedFrom], [10, undefined]);
 });
 
-test("the error for a log that was closed cleanly says so", async () => {
+test("the corruption error mentions that the log was closed cleanly", async () => {
   await assert.rejects(recover([cutShort], { cleanShutdown: true }), /but was closed cleanly/);
 });
 
-test("an old message is reported with its segment, even if more bytes follow it", async () => {
+test("a message in an old format is reported with its segment's path, even if more bytes follow it", async () => {
   const message = Buffer.from("00000000000000120000001149a5aa880000ffffffff000000036f6c64", "hex");
   const expected = { path: pathOf(0), hint: /on Apache Kafka/, segmentOffset: undefined };
   await assert.rejects(recover([message, Buffer.alloc(9)]), expected);
 });
 
-describe("the only replica, which accepts gaps,", () => {
+describe("recovery of a partition's only replica (acceptsGaps)", () => {
   const options = { acceptsGaps: true, recoveryPoint: 10, nextOffset: 10 };
 
   for (const keptBytes of [1, 11, 12, 99]) {
-    test(`keeps the segments after one that ends ${keptBytes} bytes into a durable batch`, async () => {
+    test(`keeps later segments if a segment is cut ${keptBytes} bytes into a durable batch`, async () => {
       const { log } = await recover([cutShort.subarray(0, keptBytes)], options);
       const { bytesTruncated, truncatedFrom } = log.recovery;
       assert.deepEqual([log.logEndOffset, bytesTruncated, truncatedFrom], [10, keptBytes, 1]);
@@ -117,17 +117,17 @@ describe("a worker thread", () => {
     assert.deepEqual(await recoverWithWorker(rest, 2), [[0, 100, 300], 4, 400]);
   });
 
-  test("is not asked again after a batch that is out of order", async () => {
+  test("verifies nothing more after a batch that is out of order", async () => {
     const rest = [sizedBatch(1), sizedBatch(1), Buffer.alloc(THREAD_BYTES_MIN)];
     assert.deepEqual(await recoverWithWorker(rest, 2), [[0, 100], 2, 200]);
   });
 
-  test("is optional", async () => {
+  test("is not required to recover a segment of 8 MiB", async () => {
     const { log } = await recover([Buffer.alloc(THREAD_BYTES_MIN)]);
     assert.equal(log.recovery.bytesTruncated, THREAD_BYTES_MIN);
   });
 
-  test("is not started for a smaller segment", async () => {
+  test("is not started for a segment below 8 MiB", async () => {
     assert.deepEqual(await recoverWithWorker([sizedBatch(1)], 1), [[], 2, 200]);
   });
 });

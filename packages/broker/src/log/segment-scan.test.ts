@@ -84,13 +84,13 @@ describe("scanBatches", () => {
     assert.equal(readBytes, CHUNK_BYTES);
   });
 
-  test("stops at a malformed batch, also before the last chunk", async () => {
+  test("stops at a malformed batch, even before the last chunk", async () => {
     const bytes = Buffer.concat([sizedBatch(0), Buffer.alloc(CHUNK_BYTES)]);
     const { position, found } = await scan(bytes);
     assert.deepEqual([position, found], [100, "bad-length"]);
   });
 
-  test("returns its buffer to the pool, also if a read fails", async () => {
+  test("returns its buffer to the pool, even if a read fails", async () => {
     const buffer = pool.take(CHUNK_BYTES);
     pool.give(buffer);
     const file = { readCold: () => Promise.reject(new Error("EIO")) };

@@ -67,7 +67,7 @@ test("the previous transaction's marker does not invalidate the next transaction
   assert.equal(await rig.send(guard, { sequence: 0, producerEpoch: 1 }), "NONE");
 });
 
-test("a batch that overtakes one that is being verified is out of order", async () => {
+test("a batch that overtakes an earlier batch awaiting verification gets OUT_OF_ORDER_SEQUENCE_NUMBER", async () => {
   const rig = await Rig.open();
   rig.begin(0, 0, false);
   const guard = rig.begin(0, 3, false);

@@ -37,7 +37,7 @@ test("waiting connections resume in FIFO order, a few per iteration, ahead of ne
   assert.equal(budget.isSpent, false);
 });
 
-test("waiting connections are served with a clock that has no atEndOfNextTurn", async () => {
+test("waiting connections resume even if the clock does not implement atEndOfNextTurn", async () => {
   const clock = new SimulatedClock();
   Object.assign(clock, { atEndOfNextTurn: undefined });
   const budget = new EventLoopBudget(clock);

@@ -49,7 +49,7 @@ test("a response counts as unsent until it has been handed to the operating syst
 
 // Sequence: a is written to the socket, b is added in the next iteration, and the socket drains
 // before b is written.
-test("a drain does not complete responses that have not been written to the socket yet", async () => {
+test("a socket drain does not complete responses that have not been written to the socket yet", async () => {
   const { clock, outbox, events, response } = rig();
   response("a");
   await clock.settle();

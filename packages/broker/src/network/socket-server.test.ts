@@ -130,7 +130,7 @@ test("an exception with a protocol error code returns that error", async () => {
   assert.deepEqual(lines, []);
 });
 
-test("an exception closes the connection of an API without an error response", async () => {
+test("a handler exception closes the connection if the API defines no error response", async () => {
   const api = echoApi(PLAIN, () => Promise.reject(new Error("broken")));
   const { sim, connect } = await startRig({ apis: [api] });
   const client = await connect();

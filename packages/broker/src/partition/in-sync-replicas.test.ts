@@ -50,7 +50,7 @@ describe("in-sync replicas", () => {
     assert.deepEqual(changeOf(replicas, { nowMs: LAG_MS + 1 }), [1, 2]);
   });
 
-  test("a follower that always reaches the leader's end offset of its previous fetch stays in the ISR", () => {
+  test("a follower stays in the ISR if each fetch reaches the leader's end offset as of the previous fetch", () => {
     const replicas = led([1, 2, 3]);
     fetched(replicas, 3, 100);
     for (let nowMs = 0; nowMs < 3 * LAG_MS; nowMs += 1_000) {
@@ -225,7 +225,7 @@ describe("a follower's lag", () => {
     assert.equal(changeOf(replicas, { nowMs: 2 * START_MS }), undefined);
   });
 
-  test("is not reset by an election if it is outside the ISR", () => {
+  test("is not reset by a leader election if the follower is outside the ISR", () => {
     const replicas = electedLater([1]);
     fetched(replicas, 2, 99, START_MS);
     assert.equal(changeOf(replicas, { nowMs: START_MS }), undefined);
@@ -235,7 +235,7 @@ describe("a follower's lag", () => {
     [LAG_MS, [1, 2]],
     [LAG_MS + 1, undefined],
   ] as const) {
-    test(`${isr ? "allows" : "prevents"} joining through a fetch that is ${ageMs} ms old`, () => {
+    test(`${isr ? "allows" : "prevents"} joining the ISR if the last fetch was ${ageMs} ms ago`, () => {
       const replicas = electedLater([1]);
       fetched(replicas, 2, 100, START_MS);
       assert.deepEqual(changeOf(replicas, { nowMs: START_MS + ageMs, highWatermark: 100 }), isr);
@@ -243,7 +243,7 @@ describe("a follower's lag", () => {
   }
 });
 
-describe("the high watermark and a follower outside the ISR", () => {
+describe("the high watermark", () => {
   /** Broker 3 fetches at offset 40 when the leader is at 60, and then as given. */
   function catchingUp({ offset = 60, brokerEpoch = 13 } = {}): InSyncReplicas {
     const replicas = led([1, 2]);
@@ -269,7 +269,7 @@ describe("the high watermark and a follower outside the ISR", () => {
     });
   }
 
-  test("stops waiting as soon as the controller has removed it", () => {
+  test("stops waiting for a follower as soon as the controller has removed it from the ISR", () => {
     const replicas = catchingUp();
     replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2, 3] });
     changeOf(replicas);
@@ -277,7 +277,7 @@ describe("the high watermark and a follower outside the ISR", () => {
     assert.equal(replicas.highWatermark(100), 100);
   });
 
-  test("does not wait for it because of a proposal that omits it", () => {
+  test("does not wait for a follower outside the ISR that a pending proposal omits", () => {
     const replicas = catchingUp();
     replicas.proposed([own]);
     assert.equal(replicas.highWatermark(100), 100);
@@ -331,7 +331,7 @@ test("a follower's log start offset is -1 until a fetch reports it", () => {
   assert.equal(replicas.startOffsetOf(2), 5);
 });
 
-test("the holders of an offset are the in-sync followers that cover it, longest log first", () => {
+test("holdersOf returns the in-sync followers whose logs cover an offset, highest end offset first", () => {
   const replicas = new InSyncReplicas(1);
   replicas.applyMetadata({ replicas: [1, 2, 3, 4, 5], isr: [1, 2, 3, 4] });
   for (const [replicaId, startOffset, offset] of [
@@ -346,7 +346,7 @@ test("the holders of an offset are the in-sync followers that cover it, longest 
   assert.deepEqual(holders, [[2, 4], [3, 2, 4], [3, 2], [3], []]);
 });
 
-test("leadership is confirmed by requests that all in-sync followers sent later", () => {
+test("allFetchedAfter is true only if a later fetch was received from every in-sync follower", () => {
   const replicas = new InSyncReplicas(1);
   replicas.applyMetadata({ replicas: [1, 2, 3, 4], isr: [1, 2, 3] });
   fetched(replicas, 2, 100, 9);
@@ -354,7 +354,7 @@ test("leadership is confirmed by requests that all in-sync followers sent later"
   assert.deepEqual([replicas.allFetchedAfter(4), replicas.allFetchedAfter(5)], [true, false]);
 });
 
-test("min.insync.replicas is capped at the replicas that are not still being added", () => {
+test("min.insync.replicas is capped at the replica count, excluding replicas that are still being added", () => {
   const replicas = new InSyncReplicas(1);
   replicas.setMinInsync(9);
   replicas.applyMetadata({ replicas: [1, 2, 3, 4, 5], isr: [1, 2] });

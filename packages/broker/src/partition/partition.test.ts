@@ -216,7 +216,7 @@ describe("a full disk", () => {
   });
 });
 
-describe("leadership", () => {
+describe("partition leadership", () => {
   test("is unknown until the first metadata arrives", async () => {
     const { log, clock } = await LogRig.open();
     const replica = { topic: "orders", index: 0, topicId: TOPIC_ID, nodeId: 1, onDiskFailure() {} };
@@ -228,14 +228,14 @@ describe("leadership", () => {
     assert.throws(() => partition.append(request), { code: "ASSERTION_FAILED" });
   });
 
-  test("with an older leader epoch but a newer partition epoch fails an assertion", async () => {
+  test("metadata with an older leader epoch but a newer partition epoch fails an assertion", async () => {
     const { partition } = await PartitionRig.open();
     partition.become(image({ leaderEpoch: 5, partitionEpoch: 5 }), 1);
     const backwards = image({ leaderEpoch: 4, partitionEpoch: 6 });
     assert.throws(() => partition.become(backwards, 1), { code: "ASSERTION_FAILED" });
   });
 
-  test("loss fails the pending appends", async () => {
+  test("losing leadership fails the pending appends with NOT_LEADER_OR_FOLLOWER", async () => {
     const rig = await PartitionRig.open();
     rig.send(batch());
     await rig.syncs();
@@ -252,7 +252,7 @@ describe("leadership", () => {
     assert.equal(rig.partition.isLeader, false);
   });
 
-  test("loss in a controlled shutdown of the only replica still acknowledges pending appends", async () => {
+  test("the only replica still acknowledges pending appends after losing leadership in a controlled shutdown", async () => {
     const rig = await PartitionRig.open();
     const waiting = rig.send(batch());
     await rig.turn();
@@ -293,7 +293,7 @@ describe("leadership", () => {
     assert.equal(waiting.responses, 1);
   });
 
-  test("too few in-sync replicas reject only acks=all appends", async () => {
+  test("with too few in-sync replicas, only acks=all appends are rejected", async () => {
     const rig = await PartitionRig.open();
     rig.partition.become(image({ replicas: [1, 2, 3], partitionEpoch: 1 }), 2);
     assert.equal(rig.send(batch()).error, "NOT_ENOUGH_REPLICAS");
@@ -375,7 +375,7 @@ describe("a reader", () => {
     });
   }
 
-  test("with read_committed stops at an open transaction, and learns of its abort", async () => {
+  test("with read_committed stops at an open transaction, and sees it listed as aborted after the marker", async () => {
     const { partition, clock } = await PartitionRig.open();
     const append = (bytes: Uint8Array): Promise<void> => {
       partition.append({ bytes, requiredAcks: 1, origin: "coordinator", done() {} });

@@ -98,7 +98,7 @@ describe("a leader", () => {
     assert.deepEqual([sent.error, partition.isr, partition.partitionEpoch], ["NONE", [1, 2], 2]);
   });
 
-  test("keeps a pending proposal when metadata that it already has arrives", async () => {
+  test("keeps a pending ISR proposal when metadata with the current partition epoch arrives", async () => {
     const rig = await leader();
     rig.partition.isrChanged({ isr: [1, 2], partitionEpoch: 2 });
     rig.partition.inSync.proposed(withThree);
@@ -108,7 +108,7 @@ describe("a leader", () => {
     assert.equal(rig.partition.inSync.isChanging, false);
   });
 
-  test("takes the replicas from metadata whose ISR it already has", async () => {
+  test("updates its replica list from metadata even if it has already applied that partition epoch", async () => {
     const rig = await leader();
     rig.partition.isrChanged({ isr: [1, 2], partitionEpoch: 2 });
     rig.become({ replicas: [1, 2], isr: [1, 2], partitionEpoch: 2 });
@@ -143,7 +143,7 @@ describe("a leader", () => {
     assert.equal(sent.error, "NONE");
   });
 
-  test("holds an append that awaits replicas until the ISR is large enough", async () => {
+  test("keeps an append with awaitsReplicas pending until the ISR reaches min.insync.replicas", async () => {
     const rig = await leader();
     rig.become({ isr: [1] });
     const errors: string[] = [];
@@ -156,7 +156,7 @@ describe("a leader", () => {
     assert.deepEqual(errors, ["NONE"]);
   });
 
-  test("does not count a replica that a reassignment is adding for min.insync.replicas", async () => {
+  test("does not count a replica that is being added by a reassignment towards min.insync.replicas", async () => {
     const rig = await leader();
     rig.become({ replicas: [1, 2], isr: [1], adding: [2] });
     const sent = rig.send(batch());
@@ -174,7 +174,7 @@ describe("a leader", () => {
     assert.equal(rig.partition.log.syncedEndOffset, 1);
   });
 
-  test("reports the fetches of followers outside the ISR", async () => {
+  test("calls onCaughtUp only for fetches of followers outside the ISR", async () => {
     let count = 0;
     const rig = await PartitionRig.open({ partition: { onCaughtUp: () => void (count += 1) } });
     rig.become({ isr: [1, 2] });
@@ -286,7 +286,7 @@ describe("a follower", () => {
     return { rig, append, partition: rig.partition, log: rig.partition.log };
   }
 
-  test("is a replica whose partition has another leader", async () => {
+  test("has isFollower set only while another broker leads the partition", async () => {
     const { rig, partition } = await follower();
     const roles = [
       { leader: 0, replicas: [0, 1], isr: [0, 1] },
@@ -326,7 +326,7 @@ describe("a follower", () => {
   }
 
   for (const flush of ["disk", "page-cache"] as const) {
-    test(`with flush=${flush} does not meet the flush policy while an append is in flight`, async () => {
+    test(`with flush=${flush} has meetsFlushPolicy false while an append is in flight`, async () => {
       const { rig, partition } = await follower({ flush });
       void partition.appendAsFollower(leaderBatches(0, 1), { highWatermark: 0, logStartOffset: 0 });
       assert.equal(partition.meetsFlushPolicy, false);
@@ -335,7 +335,7 @@ describe("a follower", () => {
     });
   }
 
-  test("adopts the leader's high watermark up to its own end, and notifies readers of it", async () => {
+  test("adopts the leader's high watermark, capped at its own log end offset, and notifies readers", async () => {
     const { append, partition } = await follower();
     const seen: number[] = [];
     partition.addWaiter({ progressed: ({ highWatermark }) => seen.push(highWatermark) });
@@ -355,7 +355,7 @@ describe("a follower", () => {
     assert.deepEqual([log.logStartOffset, checkpointCount], [2, 1]);
   });
 
-  test("counts only appended bytes, and ignores the offsets of a response that fails", async () => {
+  test("neither counts the bytes nor adopts the high watermark of a fetch response that it cannot append", async () => {
     const counters = new TopicCounters();
     const { rig, append, log } = await follower({ partition: { counters } });
     await append(leaderBatches(0, 2));

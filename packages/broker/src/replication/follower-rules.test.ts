@@ -72,7 +72,7 @@ describe("a follower", () => {
     });
   }
 
-  test("keeps its records if its offset is in the leader's range again", () => {
+  test("keeps its records after OFFSET_OUT_OF_RANGE if its offset is back in the leader's range", () => {
     for (const leader of [
       { startOffset: 100, endOffset: 300 },
       { startOffset: 0, endOffset: 100 },

@@ -40,14 +40,14 @@ async function follower({ savedBatchesMax = 100, isLossAllowed = false, logStart
   return { rig, log: partition.log, truncation, truncate, lines, checkpoints, savedOffsets };
 }
 
-test("a truncation at the log end only drops a leader epoch without records", async () => {
+test("truncating to the log end offset removes only a leader epoch that has no records", async () => {
   const { log, truncate, lines, checkpoints } = await follower();
   log.assignEpochStart(5, 10);
   assert.equal(await truncate(10), undefined);
   assert.deepEqual([log.logEndOffset, log.latestEpoch, lines, checkpoints], [10, 1, [], []]);
 });
 
-test("uncommitted records are saved, and their truncation is not an error", async () => {
+test("truncated uncommitted records are saved, and the truncation is logged at info level", async () => {
   const { log, truncate, lines, checkpoints, savedOffsets } = await follower();
   assert.equal(await truncate(6), undefined);
   assert.deepEqual([log.logEndOffset, checkpoints, savedOffsets()], [6, [6], [6, 7, 8, 9]]);
@@ -60,19 +60,19 @@ test("uncommitted records are truncated even if none can be saved", async () => 
   assert.match(lines.join(), /No records were saved/);
 });
 
-test("committed records that just fit are saved, and their loss is logged as an error", async () => {
+test("committed records that just fit naru.saved.records.max.bytes are saved, and an error is logged", async () => {
   const { log, truncate, lines, savedOffsets } = await follower({ savedBatchesMax: 2 });
   assert.deepEqual([await truncate(4), log.logEndOffset, savedOffsets()], [undefined, 4, [4, 5]]);
   assert.match(lines.join(), /^error .* Offsets 4 to 5 were committed.* 4 to 5 are saved/);
 });
 
-test("committed records that do not fit stop the truncation before any change", async () => {
+test("the log is not truncated if its committed records exceed naru.saved.records.max.bytes", async () => {
   const { log, truncate, checkpoints, savedOffsets } = await follower({ savedBatchesMax: 2 });
   assert.match((await truncate(3))!, /broker 2, lacks the committed offsets 3 to 5, /);
   assert.deepEqual([log.logEndOffset, checkpoints, savedOffsets()], [10, [], []]);
 });
 
-test("committed records that do not fit are discarded if unclean election is allowed", async () => {
+test("committed records that are too large to save are truncated if unclean election is allowed", async () => {
   const { log, truncate } = await follower({ savedBatchesMax: 2, isLossAllowed: true });
   assert.deepEqual([await truncate(3), log.logEndOffset], [undefined, 3]);
 });
@@ -82,7 +82,7 @@ test("records below the log start offset are not saved", async () => {
   assert.deepEqual([await truncate(1), savedOffsets()], [undefined, [4, 5]]);
 });
 
-test("two concurrent truncations cannot claim the same space", async () => {
+test("two concurrent truncations cannot together exceed naru.saved.records.max.bytes", async () => {
   const [first, second] = [await follower({ savedBatchesMax: 2 }), await follower()];
   const results = [first, second].map(({ rig }) => first.truncation.truncate(rig.partition, 4));
   const [, refusal] = await first.rig.clock.run(Promise.all(results));
@@ -90,7 +90,7 @@ test("two concurrent truncations cannot claim the same space", async () => {
   assert.deepEqual([first.log.logEndOffset, second.log.logEndOffset], [4, 10]);
 });
 
-test("the log is unchanged if the records cannot be written to the disk", async () => {
+test("the log is not truncated if saving its records fails with a disk error", async () => {
   const { rig, log, truncate } = await follower();
   const freeSpace = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
   assert.match((await truncate(4))!, /the disk is full/);
@@ -100,7 +100,7 @@ test("the log is unchanged if the records cannot be written to the disk", async 
   assert.equal(log.logEndOffset, 10);
 });
 
-test("a restart lowers the checkpoints to 0, and empties the log", async () => {
+test("restarting the log at a new offset empties it, and lowers its checkpoints to 0", async () => {
   const { rig, log, truncation, checkpoints } = await follower();
   assert.equal(await rig.clock.run(truncation.restart(rig.partition, 50)), undefined);
   assert.deepEqual([log.logStartOffset, log.logEndOffset, checkpoints], [50, 50, [0]]);

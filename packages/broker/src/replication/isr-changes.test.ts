@@ -83,7 +83,7 @@ async function expanding() {
   return { ...world, produced };
 }
 
-test("a caught-up follower is proposed with all epochs, and joins when the controller accepts", async () => {
+test("a caught-up follower is proposed with leader, partition and broker epochs, and joins once accepted", async () => {
   const { rig, partition, sent, catchUp } = await leader({ leaderEpoch: 4, partitionEpoch: 7 });
   await catchUp();
   const newIsrWithEpochs = [1, 2, 3].map((brokerId) => ({ brokerId, brokerEpoch: 10 + brokerId }));
@@ -117,7 +117,7 @@ for (const [what, metadata, brokers] of [
   });
 }
 
-test("a broker that has lost leadership before the evaluation proposes nothing", async () => {
+test("a broker that loses leadership before a scheduled ISR check proposes nothing", async () => {
   const { rig, partition, changes, sent } = await leader();
   rig.fetched(3, 0);
   changes.scheduleEvaluation(partition);
@@ -126,7 +126,7 @@ test("a broker that has lost leadership before the evaluation proposes nothing",
   assert.deepEqual(sent, []);
 });
 
-test("lagging followers are detected twice per replica.lag.time.max.ms", async () => {
+test("the leader checks for lagging followers twice per replica.lag.time.max.ms", async () => {
   const { rig, sent } = await leader({ isr: [1, 2, 3] });
   rig.fetched(2, 0);
   await rig.clock.advance(1.5 * LAG_MS - 1);
@@ -154,7 +154,7 @@ test("the high watermark stops waiting for a follower that no longer catches up"
   assert.deepEqual([partition.highWatermark, sent], [3, []]);
 });
 
-test("changes that arise during a request are sent together in the next one", async () => {
+test("ISR changes that arise while a request is in flight are sent together in the next request", async () => {
   const { rig, sent, catchUp } = await leader();
   await catchUp();
   const others = [];

@@ -4,7 +4,7 @@ import { withBroker, withTopic } from "../apis/api.fixture.ts";
 import { emptyImage } from "../metadata/metadata-image.ts";
 import { GroupTopics } from "./group-topics.ts";
 
-test("a topic's view is cached until the topic or any broker changes", () => {
+test("GroupTopics caches a topic's metadata until the topic or any broker changes", () => {
   const topics = new GroupTopics();
   const image = withTopic(withBroker(emptyImage, { id: 1, rack: "a" }), "orders", [{}]);
   const shown = topics.view(image).byName("orders")!;

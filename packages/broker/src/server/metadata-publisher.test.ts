@@ -300,7 +300,7 @@ describe("MetadataPublisher", () => {
       }));
   }
 
-  test("a topic recreated while its logs are still changing ends up with only the newest id's logs", async () => {
+  test("a topic that is repeatedly deleted and recreated ends up with only the logs of its newest topic id", async () => {
     for (let seed = 0; seed < 20; seed += 1) {
       await inRig(async ({ sim, data, publisher, replicas, create, remove, failures }) => {
         for (const partitionCount of [20, 3, 18]) {

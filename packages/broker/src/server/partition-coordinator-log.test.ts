@@ -34,7 +34,7 @@ test("a load syncs the records that it has read", async () => {
 // based on records that the new leader never received. A partition would then count as part of a
 // transaction, and its records would be committed with the producer's next transaction.
 for (const moment of ["before", "during"]) {
-  test(`a load does not complete if leadership moves ${moment} it`, async () => {
+  test(`a coordinator load does not complete if leadership moves ${moment} the load`, async () => {
     const rig = await PartitionRig.open();
     const both = { replicas: [1, 2], isr: [1, 2] };
     rig.partition.become(image({ ...both, partitionEpoch: 1 }), 1);
@@ -53,7 +53,7 @@ for (const moment of ["before", "during"]) {
   });
 }
 
-test("an error at the end of a load fails the load", async () => {
+test("a coordinator load fails if its end callback throws", async () => {
   const rig = await PartitionRig.open();
   rig.send(batch({ records: 1 }));
   await rig.syncs();
@@ -66,7 +66,7 @@ test("an error at the end of a load fails the load", async () => {
   assert.deepEqual(failures.map(String), ["Error: it cannot be served"]);
 });
 
-test("a batch is never larger than a segment", async () => {
+test("batchBytesMax is capped at segment.bytes", async () => {
   const rig = await PartitionRig.open({ config: { segmentBytes: 2_000, maxMessageBytes: 3_000 } });
   assert.equal(logOf(rig).batchBytesMax, 2_000);
 });
@@ -86,7 +86,7 @@ test("a load fails instead of completing with partial state if its remaining rec
   assert.deepEqual(outcomes, ["Error: records were deleted during the load."]);
 });
 
-test("a load reads the log start offset after its sync", async () => {
+test("a coordinator load skips records that are deleted while it waits for its sync", async () => {
   const rig = await PartitionRig.open();
   rig.send(batch({ records: 1 }));
   await rig.syncs();

@@ -112,7 +112,7 @@ describe("producer ids", () => {
     assert.equal(await ids.next(), 1_010);
   });
 
-  test("take returns an id as soon as there is a block", async () => {
+  test("take() returns undefined without a block of ids, and an id once a block arrives", async () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
     assert.equal(ids.take(), undefined);

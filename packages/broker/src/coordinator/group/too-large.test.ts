@@ -10,7 +10,7 @@ import { commitOffsets, failedCommit } from "./offsets/commit-offsets.ts";
 // Appending an oversized batch fails and forces the shard to reload all its groups. An oversized
 // request must therefore be rejected up front, so that only its sender is affected.
 describe("data that exceeds the batch size", () => {
-  test("a leader's assignments fail the pending SyncGroup requests and start a rebalance", async () => {
+  test("in a leader's assignments fails the pending SyncGroup requests and starts a rebalance", async () => {
     const rig = new GroupRig({ initialRebalanceDelayMs: 0 });
     const group = { groupId: "g", memberId: "" };
     let memberId = "";
@@ -37,7 +37,7 @@ describe("data that exceeds the batch size", () => {
     rig.checkReplay();
   });
 
-  test("a subscription is rejected and leaves the group unchanged", () => {
+  test("in a subscription is rejected, and leaves the group unchanged", () => {
     const rig = new GroupRig();
     rig.topics.create("orders", 2);
     const { state } = rig;
@@ -56,7 +56,7 @@ describe("data that exceeds the batch size", () => {
     rig.checkReplay();
   });
 
-  test("an offset commit fails with INVALID_COMMIT_OFFSET_SIZE", () => {
+  test("in an offset commit is rejected with INVALID_COMMIT_OFFSET_SIZE", () => {
     for (const [batchBytesMax, fitting] of [
       [100, 0],
       [500, 5],

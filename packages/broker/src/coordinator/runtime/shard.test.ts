@@ -84,7 +84,7 @@ describe("a shard", () => {
     ]);
   });
 
-  test("responds once records are durable, and makes reads wait for the records they have seen", () => {
+  test("responds to a write once it is durable, and to a read once all earlier writes are durable", () => {
     const rig = new Rig();
     rig.write("first", "a", "b");
     rig.ask("read", ({ seen }) => seen.length);
@@ -314,10 +314,10 @@ describe("an operation that throws an exception", () => {
   });
 });
 
-describe("the records of a divisible operation", () => {
+describe("the records of a large operation", () => {
   const big = (letter: string): string => letter.repeat(600);
 
-  test("are split into several batches, and the response waits for the last one", () => {
+  test("are split into several batches if it is marked divisible, and the response waits for the last one", () => {
     const rig = new Rig();
     rig.ask("all", (_state, step) => {
       step.isDivisible = true;

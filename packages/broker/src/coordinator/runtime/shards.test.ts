@@ -46,7 +46,7 @@ describe("the shards of a coordinator", () => {
   });
 
   for (const trigger of ["timer", "request"]) {
-    test(`defer part of a large change until the next ${trigger}`, async () => {
+    test(`apply a large change to one shard, and defer the others until the next ${trigger}`, async () => {
       const { clock, shards, ask, partition } = rig();
       for (const each of [1 - partition, partition]) {
         const log = new ManualLog();

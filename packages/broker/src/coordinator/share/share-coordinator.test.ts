@@ -75,7 +75,7 @@ test("the state is the latest snapshot plus later updates, even after pruning", 
   assert.deepEqual(await rig.read(), [0, { ...accepted(1, 3), ...untagged }, accepted(5)]);
 });
 
-test("a read fences older leaders, and a reset fences older state, across a reload", async () => {
+test("a read fences older leader epochs and an offset reset fences older state epochs, even after a reload", async () => {
   const rig = new Rig();
   await rig.write({ stateBatches: [accepted(8)] });
   await rig.read(4);
@@ -89,7 +89,7 @@ test("a read fences older leaders, and a reset fences older state, across a relo
   assert.deepEqual(await rig.read(4), [7]);
 });
 
-test("an election after close loads no shard", () => {
+test("becoming the leader after close() does not load a shard", () => {
   const { coordinator, log } = new Rig();
   coordinator.shards.close();
   coordinator.shards.elected({ partition: 0, leaderEpoch: 1 }, log);
@@ -127,7 +127,7 @@ test("reversed ranges and state that would not fit in a snapshot are rejected", 
   assert.deepEqual(await rig.read(), [-1]);
 });
 
-test("an idle partition blocks pruning only until its snapshot is rewritten, which happens once", async () => {
+test("an idle share partition's snapshot is rewritten once, so that older records can be pruned", async () => {
   const rig = new Rig();
   const busy = { ...key, partition: 1 };
   await rig.coordinator.initialize(busy, { stateEpoch: 2, startOffset: 0 });

@@ -20,7 +20,7 @@ const ranksAt = (all: readonly StateBatch[], offset: number): number[] =>
     .filter(({ firstOffset, lastOffset }) => firstOffset <= offset && offset <= lastOffset)
     .map(rankOf);
 
-test("each offset keeps its highest count and state, in the fewest sorted batches", () => {
+test("mergeStateBatches keeps each offset's highest delivery count and state, in the fewest sorted batches", () => {
   const property = fc.property(batches, batches, fc.nat(20), (first, second, startOffset) => {
     const merged = mergeStateBatches(mergeStateBatches([], first, -1), second, startOffset);
     for (let offset = 0; offset <= 41; offset += 1) {

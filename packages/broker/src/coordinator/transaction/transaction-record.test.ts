@@ -22,7 +22,7 @@ describe("a record of the transaction topic", () => {
     assert.deepEqual(decodeTransaction(key, value), record);
   });
 
-  test("without a value deletes the id", () => {
+  test("with a null value is a tombstone for its transactional id", () => {
     const { key, value } = encodeTransaction({ transactionalId: "t", metadata: null }, 2);
     assert.equal(value, null);
     assert.deepEqual(decodeTransaction(key, value), { transactionalId: "t", metadata: null });

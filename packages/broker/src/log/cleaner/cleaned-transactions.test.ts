@@ -58,7 +58,7 @@ test("an aborted transaction that is reported for two segments is counted once",
 // A read_committed consumer must still see the aborts in the compacted log. The first pass removes
 // the data, the second removes the index entry and sets the marker's delete horizon, and a pass
 // after the horizon removes the marker.
-test("an aborted transaction loses its records, then its index entry, then its expired marker", async () => {
+test("successive passes remove an aborted transaction's records, then its index entry, then its marker", async () => {
   const rig = await openCompacted({ config: { deleteRetentionMs: 1_000 } });
   const transaction = { producerId: 1, isTransactional: true };
   await put(rig, pairs([["k", "aborted"]], { ...transaction, baseSequence: 0 }));

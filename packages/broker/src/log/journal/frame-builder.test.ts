@@ -54,7 +54,7 @@ for (const source of ["tail", "file"]) {
   });
 }
 
-test("a range without staged bytes omits bytes that were staged since", () => {
+test("an entry omits bytes that were staged after its range was computed", () => {
   const log = new StubLog();
   log.append();
   const range = rangeOf(log);
@@ -75,7 +75,7 @@ test("the buffer is reused for a frame that is up to twice as large", () => {
   assert.equal(frame.buffer, buffer);
 });
 
-test("a segment file that lacks written bytes fails an assertion", () => {
+test("a segment file that is shorter than the bytes written to it fails an assertion", () => {
   const log = new StubLog();
   log.append();
   log.tail.clear();

@@ -43,13 +43,13 @@ test("a new journal is durable and empty", async () => {
   });
 });
 
-test("frames fill the ring up to its last block", async () => {
+test("frames fill the journal's ring buffer up to its last block", async () => {
   const { file, write } = await ring();
   assert.deepEqual([write(2), write(5), write(4), write(1)], [1, "full", 3, "full"]);
   assert.deepEqual([file.isEmpty, file.usedBytes], [false, 6 * BLOCK_BYTES]);
 });
 
-test("the ring wraps around, and its end stays before its first frame", async () => {
+test("writes wrap around the ring buffer, and never overwrite the oldest frame still in use", async () => {
   const { disk, file, write } = await ring();
   write(4, 1);
   const second = file.end;
@@ -65,7 +65,7 @@ test("the ring wraps around, and its end stays before its first frame", async ()
   );
 });
 
-test("an emptied ring starts again at its first block, and its old frames stay obsolete", async () => {
+test("after all frames are freed, writes restart at the first block and the old frames are not read", async () => {
   const { disk, file, write } = await ring();
   write(1, 1);
   write(1, 2);
@@ -105,7 +105,7 @@ test("the file grows by whole MiB, and its size is recorded once, after a sync",
   assert.deepEqual(writes, []);
 });
 
-test("a failed growth is undone, and only a full disk is an expected outcome", async () => {
+test("if the file cannot grow, ENOSPC restores its size and reports a full journal, and EIO is thrown", async () => {
   const { disk, write } = await ring(4 * MIB);
   const freeSpace = disk.failAt(({ kind }) => kind === "append", "ENOSPC");
   assert.deepEqual([write(256), disk.usedBytes, write(1)], ["full", MIB, 1]);
@@ -115,7 +115,7 @@ test("a failed growth is undone, and only a full disk is an expected outcome", a
 });
 
 for (const failing of ["open", "append", "sync", "syncFolder"]) {
-  test(`ENOSPC in ${failing} leaves no journal, and EIO is thrown`, async () => {
+  test(`when ${failing} fails during creation, ENOSPC leaves no journal file, and EIO is thrown`, async () => {
     const disk = await newDisk();
     const freeSpace = disk.failAt(({ kind }) => kind === failing, "ENOSPC");
     assert.deepEqual([await create(disk), disk.list("/data")], [undefined, []]);

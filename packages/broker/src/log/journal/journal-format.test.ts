@@ -40,7 +40,7 @@ test("a header is decoded only if it is complete", () => {
   assert.equal(decodeHeader(withCrc("00".repeat(19))), undefined);
 });
 
-test("frames are read in sequence order, without the obsolete ones, up to a missing one", () => {
+test("frames are read in sequence order, skipping obsolete frames and stopping at a missing one", () => {
   const bodies = ["a", "b", "c"].map((text) => entryOf(text));
   assert.deepEqual(read(fileOf(bodies, { sequences: [8, 6, 7] })), ["c", "a"]);
   assert.deepEqual(read(fileOf(bodies, { sequences: [7, 9, 10] })), ["a", "gap"]);
@@ -51,7 +51,7 @@ test("a frame may hold several entries, empty entries, or none", () => {
   assert.deepEqual(read(fileOf([Buffer.alloc(0), several])), ["a", "b", ""]);
 });
 
-test("a frame that ends with the file is read, and a longer one is a torn write", () => {
+test("a frame that ends exactly at the end of the file is read, and a truncated frame is ignored", () => {
   const file = fileOf([entryOf("a")]);
   assert.deepEqual(read(file.subarray(0, BLOCK_BYTES + 57)), ["a"]);
   for (const bytes of [56, 23, 1])
@@ -72,12 +72,12 @@ for (const [what, body] of Object.entries({
   "a negative length": entryOf("b", { lengthBytes: -1 }),
   "a length beyond its frame": entryOf("b", { lengthBytes: 2 }),
 })) {
-  test(`an entry with ${what} is a gap`, () => {
+  test(`an entry with ${what} is reported as a gap, and reading stops there`, () => {
     assert.deepEqual(read(fileOf([entryOf("a"), body, entryOf("c")])), ["a", "gap"]);
   });
 }
 
-test("a file that is shorter than its recorded size or than one block has a gap", () => {
+test("a file that is shorter than its recorded size, or than one block, is reported as having a gap", () => {
   const file = fileOf([entryOf("a")]);
   assert.deepEqual(read(file.subarray(0, BLOCK_BYTES)), []);
   assert.deepEqual(read(file.subarray(0, BLOCK_BYTES - 1)), ["gap"]);

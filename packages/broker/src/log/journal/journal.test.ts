@@ -87,7 +87,7 @@ async function opened(bytesMax?: number) {
 }
 
 describe("the journal's file", () => {
-  test("is created when a sync overlaps that of another log, and not before", async () => {
+  test("is not created until the syncs of two logs overlap", async () => {
     const { disk, journal, round, a, b } = unopened();
     await round(a);
     await round(b);
@@ -98,7 +98,7 @@ describe("the journal's file", () => {
     assert.deepEqual([disk.stat(JOURNAL)?.bytes, journal.bytesMax], [65_536, 65_536]);
   });
 
-  test("is used for 31 rounds after the last overlap", async () => {
+  test("stays in use for 31 sync rounds after the syncs of two logs last overlapped", async () => {
     const { journal, round, a } = await opened();
     for (let count = 1; count <= 32; count += 1) {
       assert.equal(journal.isInUse, count < 32);
@@ -106,7 +106,7 @@ describe("the journal's file", () => {
     }
   });
 
-  test("is retried a minute after a full disk", async () => {
+  test("is created a minute later if the first attempt fails with ENOSPC", async () => {
     const { clock, disk, round, a, b, failures } = unopened();
     const freeSpace = disk.failAt(({ kind }) => kind === "open", "ENOSPC");
     await round(a, b);
@@ -122,7 +122,7 @@ describe("the journal's file", () => {
     assert.equal(disk.openFileCount, 1);
   });
 
-  test("reports any other failure of its creation", async () => {
+  test("reports a disk failure if its creation fails with EIO", async () => {
     const { disk, round, a, b, failures } = unopened();
     disk.failAt(({ kind }) => kind === "sync", "EIO");
     await round(a, b);
@@ -132,7 +132,7 @@ describe("the journal's file", () => {
     );
   });
 
-  test("gives each log a marker with its id and a new key", async () => {
+  test("gives each log a marker with the journal id and a new key", async () => {
     const { disk, journal } = await opened();
     const { journalId } = syncedJournal(disk);
     const markers = [1, 2].map((key) => ({ journalId, key, generation: 0 }));
@@ -140,7 +140,7 @@ describe("the journal's file", () => {
   });
 });
 
-describe("a round", () => {
+describe("a sync round of the journal", () => {
   test("commits after one sync, and later requests share the next round", async () => {
     const { clock, journal, observed, a, b } = await opened();
     const c = new ScriptedLog();
@@ -159,13 +159,13 @@ describe("a round", () => {
     assert.deepEqual(observed, ["journal", "journal"]);
   });
 
-  test("asks a log without a range to join, and writes no empty frame", async () => {
+  test("calls join() on a log that has no range to journal, and writes no empty frame", async () => {
     const { journal, round, a } = await opened();
     a.lengthBytes = undefined;
     assert.deepEqual([await round(a), journal.usedBytes], [["join direct"], 0]);
   });
 
-  test("postpones a range that does not fit, and declines one that never can", async () => {
+  test("defers a range that does not fit in this frame, and syncs the segment if it fits in no frame", async () => {
     const { round, observed, a, b } = await opened();
     a.lengthBytes = b.lengthBytes = 10_000;
     assert.deepEqual([await round(a, b), observed.length], [[JOURNALED, JOURNALED], 2]);
@@ -173,7 +173,7 @@ describe("a round", () => {
     assert.deepEqual(await round(b, a), ["direct", JOURNALED]);
   });
 
-  test("writes staged bytes, and commits only after a failed entry is durably cancelled", async () => {
+  test("writes staged bytes, and if a write fails, commits only after its entry is durably cancelled", async () => {
     const { clock, disk, journal, a, b } = await opened();
     const c = new ScriptedLog();
     b.stagedBytes = c.stagedBytes = 1;
@@ -189,7 +189,7 @@ describe("a round", () => {
     );
   });
 
-  test("that fails is reported once, fails its logs and stops the journal", async () => {
+  test("reports a failed sync once, fails the logs of the round, and stops the journal", async () => {
     const { disk, journal, round, failures, a, b } = await opened();
     disk.failAt(({ kind }) => kind === "sync", "EIO");
     assert.deepEqual(await round(a, b), ["framed EIO", "framed EIO"]);
@@ -204,7 +204,7 @@ describe("a checkpoint", () => {
     [64 * MIB, 2, 2 * MIB],
     [64 * MIB, 10, 2.5 * MIB],
   ] as const) {
-    test(`of ${logCount} logs starts at ${thresholdBytes} of ${bytesMax} bytes`, async () => {
+    test(`starts when ${logCount} logs have used ${thresholdBytes} of ${bytesMax} bytes`, async () => {
       const { journal, round, a } = await opened(bytesMax);
       await round(...Array.from({ length: logCount - 1 }, () => new ScriptedLog()));
       a.lengthBytes = thresholdBytes / 2 - BLOCK_BYTES - HEAD_BYTES - ENTRY_HEAD_BYTES;
@@ -217,7 +217,7 @@ describe("a checkpoint", () => {
     });
   }
 
-  test("starts when the file cannot grow, and the logs of that round sync themselves", async () => {
+  test("starts when the file cannot grow, and the logs of that round sync their own segments", async () => {
     const { disk, journal, round, a } = await opened(64 * MIB);
     disk.failAt(({ kind }) => kind === "append", "ENOSPC");
     a.lengthBytes = 600_000;
@@ -225,7 +225,7 @@ describe("a checkpoint", () => {
     assert.deepEqual([journal.usedBytes, a.checkpointCount], [0, 1]);
   });
 
-  test("syncs two logs at a time, and holds them until their frames are freed", async () => {
+  test("syncs two logs at a time, and holds() is true for each log until its frames are freed", async () => {
     const { clock, journal, round } = await opened();
     const logs = Array.from({ length: 3 }, () => new ScriptedLog());
     for (const log of logs) log.onCheckpoint = () => clock.after(100);
@@ -242,7 +242,7 @@ describe("a checkpoint", () => {
     assert.ok(!logs.some((log) => journal.holds(log)));
   });
 
-  test("keeps the frames that are written meanwhile, which the next one covers", async () => {
+  test("keeps frames that are written while it runs, and the next checkpoint frees them", async () => {
     const { clock, disk, journal, round, a, b } = await opened();
     a.onCheckpoint = () => clock.after(100);
     await round(a);
@@ -268,7 +268,7 @@ describe("a checkpoint", () => {
   });
 
   for (const isStopped of [false, true]) {
-    test(`that cannot free its frames is ${isStopped ? "ignored after a stop" : "reported once"}`, async () => {
+    test(`${isStopped ? "ignores a failure after stop()" : "reports one failure"} if it cannot free its frames`, async () => {
       const { clock, disk, journal, round, failures, a } = await opened();
       await round(a);
       a.onCheckpoint = async () => (isStopped ? journal.stop() : undefined);
@@ -291,7 +291,7 @@ describe("a checkpoint", () => {
     assert.deepEqual([a.checkpointCount, failures], [0, []]);
   });
 
-  test("that fails frees nothing, and is reported with its cause", async () => {
+  test("frees no frames if it fails, and reports the cause", async () => {
     const { clock, disk, journal, round, failures, a } = await opened();
     const cause = new Error("a bug");
     a.onCheckpoint = () => Promise.reject(cause);
@@ -304,7 +304,7 @@ describe("a checkpoint", () => {
 });
 
 describe("closing the journal", () => {
-  test("after a drain removes the file, and logs sync themselves in between", async () => {
+  test("removes the file if drain() was called, after which logs sync their own segments", async () => {
     const { clock, disk, journal, round, a, b } = await opened();
     await round(a, b);
     await clock.run(journal.drain());
@@ -314,13 +314,13 @@ describe("closing the journal", () => {
     assert.deepEqual([disk.list("/data"), disk.openFileCount], [[], 0]);
   });
 
-  test("without a drain keeps the file", async () => {
+  test("keeps the file if drain() was not called", async () => {
     const { clock, disk, journal } = await opened();
     await clock.run(journal.close());
     assert.deepEqual([disk.list("/data").length, disk.openFileCount], [1, 0]);
   });
 
-  test("after a stop keeps the file, even if it is drained later", async () => {
+  test("keeps the file if stop() was called, even if drain() runs afterwards", async () => {
     const { clock, disk, journal } = await opened();
     journal.stop();
     await clock.run(journal.drain().then(() => journal.close()));
@@ -341,7 +341,7 @@ describe("closing the journal", () => {
   });
 
   for (const isDrained of [true, false]) {
-    test(`${isDrained ? "with" : "without"} a drain waits for the file's creation`, async () => {
+    test(`waits for the file's creation to finish, ${isDrained ? "with" : "without"} drain()`, async () => {
       const { clock, disk, journal, a, b } = unopened();
       for (const log of [a, b]) journal.request(log);
       await clock.settle();

@@ -80,7 +80,7 @@ class Rig {
   }
 }
 
-describe("the range for the journal", () => {
+describe("the byte range that a log writes to the journal", () => {
   test("starts at the end of the last entry or segment sync, whichever is later", async () => {
     const rig = await Rig.joined();
     rig.commit();
@@ -102,7 +102,7 @@ describe("the range for the journal", () => {
     assert.deepEqual([rig.range, rig.journaled.unsyncedRange()?.baseOffset], [[70, 80, 0, 4], 2]);
   });
 
-  test("needs a durable marker, and a waiter", async () => {
+  test("is undefined unless the log has a durable journal marker and a caller is waiting for a sync", async () => {
     const rig = new Rig();
     await rig.syncSegments();
     rig.produce();
@@ -115,7 +115,7 @@ describe("the range for the journal", () => {
     assert.equal(rig.range, undefined);
   });
 
-  test("may have 128 KiB", async () => {
+  test("can be as large as 128 KiB", async () => {
     const rig = await Rig.joined();
     rig.produce(RANGE_BYTES_MAX);
     assert.deepEqual(rig.range, [100, RANGE_BYTES_MAX, 0, 2]);
@@ -128,7 +128,7 @@ describe("the range for the journal", () => {
     "has a failed flusher": ({ log }) => log.flusher.stop("failure"),
     "is leaving the journal": ({ journaled }) => void journaled.leave(),
   })) {
-    test(`is withheld, and new waiters go to the flusher, while the log ${when}`, async () => {
+    test(`is undefined, and new sync requests go to the flusher, while the log ${when}`, async () => {
       const rig = await Rig.joined();
       rig.produce();
       change(rig);
@@ -142,8 +142,8 @@ describe("the range for the journal", () => {
   }
 });
 
-describe("a waiter", () => {
-  test("is served by the frame that covers it, and each round is requested once", async () => {
+describe("a caller that waits for a sync", () => {
+  test("is notified when the frame with its records is synced, and each round is requested only once", async () => {
     const rig = await Rig.joined();
     rig.produce();
     rig.produce();
@@ -155,7 +155,7 @@ describe("a waiter", () => {
     assert.deepEqual([rig.outcomes, rig.journal.requestCount], [[3, 3, 3], 2]);
   });
 
-  test("that throws fails the log, and the others are still served", async () => {
+  test("fails the log if its callback throws, and the other callers are still notified", async () => {
     const rig = await Rig.joined();
     const bug = new Error("a bug");
     rig.journaled.syncSoon(() => assert.fail(bug));
@@ -163,7 +163,7 @@ describe("a waiter", () => {
     assert.deepEqual([rig.outcomes, rig.log.failures], [[2], [bug]]);
   });
 
-  test("is served by a segment sync if the journal declines", async () => {
+  test("is notified after a segment sync if the journal is bypassed", async () => {
     const rig = await Rig.joined();
     const done = (): void => void rig.outcomes.push("done");
     rig.journaled.syncWithoutJournal(done);
@@ -178,7 +178,7 @@ describe("a waiter", () => {
     assert.deepEqual([rig.outcomes, rig.journal.requestCount], [["closed", "done"], 2]);
   });
 
-  test("fails with the journal, whether or not it is in a frame", async () => {
+  test("gets the error when the journal fails, whether or not its records are in a frame", async () => {
     const rig = await Rig.joined();
     rig.produce();
     rig.frame();
@@ -189,7 +189,7 @@ describe("a waiter", () => {
     assert.deepEqual([rig.outcomes, rig.log.failures], [["EIO", "EIO", "EIO"], ["EIO"]]);
   });
 
-  test("counts as stalled from its first observation until a sync ends", async () => {
+  test("counts as stalled from the first stalledMs() call that sees it until a sync ends", async () => {
     const rig = await Rig.joined();
     const { journaled } = rig;
     assert.deepEqual([journaled.stalledMs(100), journaled.stalledMs(150)], [0, 0]);
@@ -214,7 +214,7 @@ describe("staged bytes", () => {
     return rig;
   }
 
-  test("are framed and written if their sync was announced, but later ones are not", async () => {
+  test("are journaled and written if expectSync() was called for them, but later bytes are not", async () => {
     const rig = await expecting(70);
     assert.deepEqual([rig.range, rig.journal.requestCount], [[100, 70, 70, 2], 1]);
     rig.frame();
@@ -225,7 +225,7 @@ describe("staged bytes", () => {
     assert.deepEqual([rig.journaled.syncedEndOffset, rig.range], [2, undefined]);
   });
 
-  test("request no round without a journal in use, a marker and a synchronous write", async () => {
+  test("trigger a round only if the journal is in use, the log has a marker and the write is synchronous", async () => {
     const [idle, background] = [await Rig.joined(), await Rig.joined()];
     idle.journal.isInUse = false;
     background.writer.writesSynchronously = false;
@@ -235,14 +235,14 @@ describe("staged bytes", () => {
     }
   });
 
-  test("are left out if their write has become asynchronous, or the round was declined", async () => {
+  test("are not journaled if their write has become asynchronous, or the journal was bypassed", async () => {
     const [background, declined] = [await expecting(), await expecting()];
     background.writer.writesSynchronously = false;
     declined.journaled.syncWithoutJournal(() => {});
     assert.deepEqual([background.range, declined.range], [undefined, undefined]);
   });
 
-  test("are left out if they make the range too large, and then are no longer expected", async () => {
+  test("are not journaled if they would make the range too large, not even in the next round", async () => {
     const rig = await Rig.joined();
     rig.produce();
     rig.log.stage(RANGE_BYTES_MAX - 99);
@@ -253,7 +253,7 @@ describe("staged bytes", () => {
     assert.equal(rig.range, undefined);
   });
 
-  test("that cannot be written cancel the entry, whose waiters go to the flusher", async () => {
+  test("cancel their journal entry if their write fails, and its waiters get a segment sync instead", async () => {
     const rig = await Rig.joined();
     rig.produce();
     rig.log.stage();
@@ -269,7 +269,7 @@ describe("staged bytes", () => {
   });
 });
 
-describe("the marker", () => {
+describe("a log's journal marker file", () => {
   test("is created once, and not after a stop", async () => {
     const [joined, stopped] = [await Rig.joined(), new Rig()];
     const calls = recordCalls(joined.log.disk, "open");
@@ -280,7 +280,7 @@ describe("the marker", () => {
   });
 
   for (const code of ["ENOSPC", "EIO"] as const) {
-    test(`${code === "EIO" ? "fails" : "does not fail"} the log on ${code}`, () => {
+    test(`${code === "EIO" ? "fails" : "does not fail"} the log if its creation fails with ${code}`, () => {
       const { log, journaled } = new Rig();
       log.disk.failAt(({ kind }) => kind === "open", code);
       journaled.join();
@@ -325,7 +325,7 @@ describe("leaving the journal", () => {
     assert.equal(rig.journaled.syncedEndOffset, 1);
   });
 
-  test("serves the waiters of a log without a marker", async () => {
+  test("completes pending sync requests even if the log has no journal marker", async () => {
     const rig = new Rig();
     rig.produce();
     await rig.clock.run(rig.journaled.leave());
@@ -349,7 +349,7 @@ describe("a checkpoint", () => {
     assert.deepEqual([calls.length, rig.log.flusher.syncedEndOffset], [1, 2]);
   });
 
-  test("fails with the segment's sync, unless the log was deleted", async () => {
+  test("fails if the segment's sync fails, unless the log was deleted", async () => {
     const rig = await Rig.joined();
     rig.commit();
     rig.log.disk.failAt(({ kind }) => kind === "sync", "EIO");

@@ -106,14 +106,14 @@ for (const [logStartOffset, left] of [
   [5, ["damaged"]],
   [6, []],
 ] as const) {
-  test(`a missing segment 5 is ${left[0] ?? "expected"} with log start offset ${logStartOffset}`, async () => {
+  test(`an entry for missing segment 5 leaves ${left[0] ?? "no"} files with log start offset ${logStartOffset}`, async () => {
     const disk = diskWith(fileOf([entryOf("X", { baseOffset: 5 })]));
     if (logStartOffset) putFile(disk, `${LOG}/naru-log-start.${logStartOffset}.deleted`);
     assert.deepEqual((await replay(disk)).left, left);
   });
 }
 
-test("a journal that is kept is unchanged, and a warning names it", async () => {
+test("a damaged journal is renamed with its contents unchanged, and a warning gives the new path", async () => {
   const disk = diskWith(withGap);
   const { lines } = await replay(disk);
   const { name } = disk.list("/data").find((file) => file.name.endsWith(".damaged"))!;
@@ -142,7 +142,7 @@ test("each step of a replay is durable before the next one starts", async () => 
   ]);
 });
 
-test("a loss is durable before the marker that reveals it is removed", async () => {
+test("the loss of the journal is recorded durably before a log's journal marker is removed", async () => {
   const disk = diskWith();
   await disk.syncFolder("/");
   disk.failAt(({ kind }) => kind === "unlink", "EIO");
@@ -158,7 +158,7 @@ test("a directory without a journal is neither written nor synced", async () => 
   assert.deepEqual(calls, []);
 });
 
-test("a recorded loss is forgotten durably", async () => {
+test("forgetJournalLoss durably clears the record of a lost journal", async () => {
   const disk = diskWith();
   await disk.syncFolder("/");
   await replay(disk);
@@ -174,7 +174,7 @@ test("a newer format is rejected with the journal's path and a hint", async () =
   await assert.rejects(replay(diskWith(file)), { path: JOURNAL, hint: /newer version/ });
 });
 
-test("a log's journaled end offset is that of its last entry with the marker's identity", async () => {
+test("journaledEndOffset returns the end offset of the last entry that matches the log's marker", async () => {
   const journal = fileOf([
     entryOf("", { endOffset: 3 }),
     entryOf("", { endOffset: 4 }),

@@ -42,7 +42,7 @@ test("the first leader appends the bootstrap records, which brokers read from th
   });
 });
 
-test("a log that an older release started without bootstrap records reads them from the snapshot", async () => {
+test("bootstrap records are read from the snapshot if an older release wrote the log without them", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   await runtime.run(async () => {
     await format(runtime);

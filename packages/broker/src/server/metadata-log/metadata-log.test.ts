@@ -337,7 +337,7 @@ test("a data directory that was one of several log.dirs is rejected", async () =
   });
 });
 
-test("a waiting reader is called once, after the next append, unless it has cancelled", async () => {
+test("an onNextAppend callback runs once, after the next append, unless it is cancelled", async () => {
   const { sim, open } = await world(1);
   const log = await open();
   await sim.run(log.lead());

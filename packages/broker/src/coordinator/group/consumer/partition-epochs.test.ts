@@ -5,7 +5,7 @@ import { PartitionEpochs } from "./partition-epochs.ts";
 
 const owned: OwnedPartitions = new Map([["t", new Map([[0, 1]])]]);
 
-test("a partition is held until its member has confirmed the revocation", () => {
+test("a partition stays owned until the epoch of its owner is removed", () => {
   const epochs = new PartitionEpochs();
   epochs.add(owned, 3);
   assert.ok(epochs.isHeld("t", 0));
@@ -14,7 +14,7 @@ test("a partition is held until its member has confirmed the revocation", () => 
   assert.ok(!epochs.isHeld("t", 0));
 });
 
-test("a partition stays held while a member with a later epoch holds it", () => {
+test("a partition stays owned when an earlier owner releases it, if a later epoch owns it", () => {
   const epochs = new PartitionEpochs();
   epochs.add(owned, 3);
   epochs.add(owned, 5);

@@ -38,7 +38,7 @@ function join(rig: GroupRig, memberId: string, protocols: Protocols): string {
 }
 
 // A join validates only the member's first protocol, but a downgrade may select another one.
-test("a downgrade succeeds although the selected protocol of a member has a malformed subscription", async () => {
+test("a downgrade to a classic group succeeds even if a member's subscription is malformed", async () => {
   for (const other of ["", "ff", "ffff", "7fff"]) {
     const rig = new GroupRig();
     rig.topics.create("orders", 2);

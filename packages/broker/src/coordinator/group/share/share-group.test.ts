@@ -88,7 +88,7 @@ function withMember(): Rig {
   return rig;
 }
 
-test("a join waits for initialization, which starts once its intent is durable", () => {
+test("a join waits for share state initialization, which starts once the group's records are durable", () => {
   const rig = new Rig();
   rig.log.isHolding = true;
   rig.heartbeat("a");
@@ -100,7 +100,7 @@ test("a join waits for initialization, which starts once its intent is durable",
   assert.equal(rig.heartbeat("a"), "unchanged, next in 5000");
 });
 
-test("a slow initialization is not repeated, and the member heartbeats more often", async () => {
+test("a slow share state initialization is not repeated, and the member gets a shorter heartbeat interval", async () => {
   const rig = new Rig();
   rig.heartbeat("a");
   await rig.clock.advance(40_000);
@@ -110,7 +110,7 @@ test("a slow initialization is not repeated, and the member heartbeats more ofte
   assert.deepEqual([rig.heartbeat("a"), rig.operations], ["[0], next in 5000", []]);
 });
 
-test("only failed partitions are retried, after a backoff and with a higher state epoch", async () => {
+test("initialization is retried only for failed partitions, after a backoff and with a higher state epoch", async () => {
   const rig = new Rig();
   rig.heartbeat("a");
   const { stateEpoch } = rig.operations[0]!;
@@ -143,7 +143,7 @@ test("the assignment interval delays only members that have partitions", async (
   assert.equal(rig.heartbeat("a"), "[0,1], next in 5000");
 });
 
-test("a lost response is repeated, other epochs are fenced, and the group size is limited", () => {
+test("heartbeats accept the previous member epoch, fence older ones, and enforce the group size limit", () => {
   const rig = withMember();
   const { memberEpoch } = rig.responses.get("a")!;
   rig.heartbeat("b");
@@ -155,7 +155,7 @@ test("a lost response is repeated, other epochs are fenced, and the group size i
   assert.equal(rig.heartbeat("a", 0), "[0], next in 5000");
 });
 
-test("sessions still expire after a reload, but the empty group is kept", async () => {
+test("member sessions still expire after a coordinator reload, and the empty group is kept", async () => {
   const rig = withMember();
   rig.restart();
   await rig.clock.advance(600_000);
@@ -172,7 +172,7 @@ test("an initialization continues after its member leaves, and blocks a group de
   assert.equal(rig.received("b"), "[0,1], next in 5000");
 });
 
-test("a group is deleted only after all its state, even if that takes two attempts", () => {
+test("a group is deleted only after all its share state is deleted, even if that takes two attempts", () => {
   const rig = withMember();
   assert.equal(rig.deleteGroup(), "NON_EMPTY_GROUP");
   rig.heartbeat("a", -1);
@@ -186,7 +186,7 @@ test("a group is deleted only after all its state, even if that takes two attemp
   assert.equal(rig.state.groups.size, 0);
 });
 
-test("a member that joins during a deletion gets newly initialized partitions", () => {
+test("a member that joins during a group deletion gets newly initialized partitions", () => {
   const rig = withMember();
   rig.heartbeat("a", -1);
   rig.deleteGroup();
@@ -228,7 +228,7 @@ test("a topic that is created after the subscription starts at 0, even if the me
   assert.deepEqual([rig.operations.length, startOffsets(rig)], [2, "0,0"]);
 });
 
-test("a member that joins during a deletion does not replay the topic", () => {
+test("a member that joins during a group deletion starts at the latest offset", () => {
   const rig = withMember();
   rig.heartbeat("a", -1);
   rig.deleteGroup();
