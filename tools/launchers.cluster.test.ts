@@ -177,13 +177,13 @@ test("adding a test file neither rebuilds the bundle nor makes it stale", () => 
   assert.equal(run("bin/naru").output.made, "first", "expected the bundle to run");
 });
 
-test("start runs from its own script, and start --secure from the main bundle", () => {
+test("naru start runs from a separate script, and naru start --secure runs from the main bundle", () => {
   assert.equal(bundle(), "");
   assert.equal(run("bin/naru", "start").output.made, "start first");
   assert.equal(run("bin/naru", "start", "--secure").output.made, "first");
 });
 
-test("the compile cache of start is not reused for a different script of the same length", () => {
+test("naru start does not reuse its compile cache for a different script of the same length", () => {
   bundle();
   assert.equal(run("bin/naru", "start", "keep").status, 0);
   write("packages/cli/src/start-main.ts", startCommand("other"));
@@ -191,7 +191,7 @@ test("the compile cache of start is not reused for a different script of the sam
   assert.equal(run("bin/naru", "start").output.made, "start other");
 });
 
-test("the compile cache of start is used, and is rebuilt if it is corrupt", () => {
+test("naru start uses its compile cache, unless the cache is corrupt", () => {
   bundle();
   run("bin/naru", "start", "keep");
   const [file = ""] = fs.globSync(path.join(folder, "cache/*/naru-*"));

@@ -75,7 +75,7 @@ test("polls that repeat or skip offsets are detected", () => {
   assert.equal(anomalies(nonmonotonicPolls(reads(0, 1, 1, 3))), "nonmonotonic poll,poll skip");
 });
 
-test("a lower watermark is allowed only from an earlier leader epoch", () => {
+test("a falling high watermark is detected, unless the lower value is from an earlier leader epoch", () => {
   const first = { partition: 0, leaderEpoch: 2, offset: 9 };
   const found = [1, 2, 3].map(
     (leaderEpoch) => fallingWatermarks([first, { ...first, leaderEpoch, offset: 8 }]).length,

@@ -17,7 +17,7 @@ const commitCall = apiCall(
   commits.decodeOffsetCommitResponse,
 );
 
-test("without followers, a commit times out but persists, the next is rejected, and heartbeats succeed", async () => {
+test("with the coordinator's followers down, a commit times out but persists, the next fails, and heartbeats succeed", async () => {
   const cluster = new SimulatedCluster(1, {
     config: { "offsets.topic.num.partitions": 1, "offsets.commit.timeout.ms": 1_000 },
   });

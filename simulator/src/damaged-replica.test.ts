@@ -353,7 +353,7 @@ describe("when the last eligible replica is damaged", () => {
     );
 
     ordersTest(
-      `it leads if it still has the longest log (ELR ${hasElr})`,
+      `the damaged replica leads if it still has the longest log (ELR ${hasElr})`,
       { topic, hasElr },
       async (rig) => {
         await stagger(rig);
@@ -379,7 +379,7 @@ describe("when the last eligible replica is damaged", () => {
     },
   };
   for (const [name, force] of Object.entries(forces)) {
-    ordersTest(`the operator can make it lead by ${name}`, { topic }, async (rig) => {
+    ordersTest(`the damaged replica can be made leader by ${name}`, { topic }, async (rig) => {
       await stagger(rig);
       await removeDirectory(rig.cluster.disk("b1"), "orders-0");
       await rig.start("b1");

@@ -61,7 +61,7 @@ ordersTest(
 );
 
 ordersTest(
-  "a restored compacted log is re-replicated, and its old segments are kept",
+  "a compacted log restored from an old backup is re-replicated, and its old records are saved",
   compacted,
   async (rig) => {
     const producer = rig.kafka.producer();
@@ -85,7 +85,7 @@ ordersTest(
 
 for (const isTransactional of [false, true]) {
   ordersTest(
-    `offsets do not apply to a recreated topic (in a transaction: ${isTransactional})`,
+    `committed offsets do not carry over to a recreated topic (in a transaction: ${isTransactional})`,
     {},
     async (rig) => {
       const offsets = [{ ...ORDERS, offset: 1 }];

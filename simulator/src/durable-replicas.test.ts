@@ -31,7 +31,7 @@ ordersTest(
 );
 
 ordersTest(
-  "an only replica with a gap is not truncated while a reassignment copies it",
+  "a sole replica with a missing segment is not truncated while a reassignment copies it",
   { replicas: [1], topic: { "segment.ms": "1000" } },
   async (rig) => {
     await rig.sendSegments(1, 1, 1);

@@ -161,7 +161,7 @@ function count(lines: readonly string[], pattern: RegExp): number {
 }
 
 loggedClusterTest(
-  "running brokers and an emptied controller each log the repair once",
+  "after the controller loses its disk, it and a running broker each suggest --restore-from once",
   async (cluster, _, lines) => {
     await cluster.startAll();
     cluster.replaceDisk(CONTROLLER);
@@ -177,7 +177,7 @@ loggedClusterTest(
 );
 
 loggedClusterTest(
-  "a listener name that the leader lacks is logged once",
+  "a follower logs once that the leader has no listener with the inter-broker listener name",
   async (cluster, logger, lines) => {
     await cluster.startAll();
     const config = {
@@ -226,7 +226,7 @@ loggedClusterTest(
   },
 );
 
-clusterTest("--controllers with a broker's port fails with the cause", async (cluster) => {
+clusterTest("joining fails with the cause if --controllers is a broker's port", async (cluster) => {
   await cluster.startAll();
   const config = { "node.id": 4, "controller.quorum.bootstrap.servers": "b1:9092" };
   await assert.rejects(join(cluster, "b4", { config }), /b1:9092 is a broker's listener/);

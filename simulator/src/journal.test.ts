@@ -27,7 +27,7 @@ ordersTest("a broker that has replayed its journal may lead again", setup, async
   assert.deepEqual(rig.logged(/^ERROR/), []);
 });
 
-ordersTest("a broker that has lost its journal waits for the others", setup, async (rig) => {
+ordersTest("a broker that lost its journal waits for the other replicas", setup, async (rig) => {
   await losePowerAsLastLeader(rig);
   await removeJournal(rig.cluster.disk("b1"));
   await rig.start("b1");
@@ -41,8 +41,12 @@ ordersTest("a broker that has lost its journal waits for the others", setup, asy
 
 // Release 72ff1c0 registers as cleanly shut down if a line of this file equals the last incarnation
 // id.
-ordersTest("an older release cannot match a journaled incarnation id", setup, async (rig) => {
-  const { incarnationId } = rig.cluster.image.brokers.get(1)!;
-  const bytes = rig.cluster.disk("b1").readWhole("/data/naru-synced-incarnations", 4_096);
-  assert.deepEqual(Buffer.from(bytes).toString().split("\n"), [`${incarnationId} journal`, ""]);
-});
+ordersTest(
+  "a journaled incarnation id is stored with a suffix, so that older releases do not trust it",
+  setup,
+  async (rig) => {
+    const { incarnationId } = rig.cluster.image.brokers.get(1)!;
+    const bytes = rig.cluster.disk("b1").readWhole("/data/naru-synced-incarnations", 4_096);
+    assert.deepEqual(Buffer.from(bytes).toString().split("\n"), [`${incarnationId} journal`, ""]);
+  },
+);

@@ -80,7 +80,7 @@ clusterTest(
 );
 
 clusterTest(
-  "a former leader counts toward the high watermark only after its tail is synced",
+  "a former leader counts toward the high watermark only after it has synced the end of its log",
   async (cluster, kafka) => {
     const { clock } = cluster.sim;
     await cluster.stop("b1");

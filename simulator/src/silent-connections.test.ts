@@ -12,7 +12,7 @@ function silenceController({ cluster }: OrdersRig) {
 for (const intervalMs of [2_000, 3_500]) {
   const config = { "broker.heartbeat.interval.ms": intervalMs };
   ordersTest(
-    `silent connections fence no broker with heartbeats every ${intervalMs} ms`,
+    `no broker is fenced when its controller connection goes silent (heartbeats every ${intervalMs} ms)`,
     { config },
     async (rig) => {
       for (let count = 0; count < 5; count += 1) {
@@ -25,7 +25,7 @@ for (const intervalMs of [2_000, 3_500]) {
 }
 
 ordersTest(
-  "admin requests and crash detection are fast after silent connections",
+  "topic creation and failover stay fast after the controller's connections go silent",
   {},
   async (rig) => {
     silenceController(rig);
@@ -81,7 +81,7 @@ ordersTest("a slow disk does not delay a broker's reconnection", {}, async (rig)
   assert.deepEqual(rig.logged(/Fencing broker 3/), []);
 });
 
-ordersTest("heartbeats that time out at a slow controller still count", {}, async (rig) => {
+ordersTest("a slow controller fences no broker whose heartbeats time out", {}, async (rig) => {
   rig.cluster.disk(CONTROLLER).slowBy(12_000);
   await rig.kafka.admin().createTopic({ name: "slow" });
   await rig.wait();

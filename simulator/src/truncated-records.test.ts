@@ -65,7 +65,7 @@ ordersTest(
 );
 
 ordersTest(
-  "a stopped follower continues when unclean elections are enabled",
+  "a follower stopped by the saved-records limit resumes when unclean elections are enabled",
   { config: SMALL },
   async (rig) => {
     await loseRecords(rig);
@@ -78,7 +78,7 @@ ordersTest(
 
 const raised = { ...SMALL };
 ordersTest(
-  "a stopped follower continues when the limit is raised",
+  "a follower stopped by the saved-records limit resumes when the limit is raised",
   { config: raised },
   async (rig) => {
     await loseRecords(rig);
@@ -106,7 +106,7 @@ ordersTest(
 );
 
 ordersTest(
-  "uncommitted records are saved, and evicted by newer ones",
+  "truncated uncommitted records are saved, until newer truncated records evict them",
   { config: SMALL },
   async (rig) => {
     const { cluster } = rig;

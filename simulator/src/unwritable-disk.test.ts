@@ -112,7 +112,7 @@ ordersTest("a leader whose disk hangs gives up leadership", {}, async (rig) => {
 });
 
 ordersTest(
-  "a broker that is killed twice on a full disk is not mistaken for an older copy",
+  "a broker that is killed twice on a full disk does not report its data as an older backup",
   {},
   async (rig) => {
     await rig.send(1);

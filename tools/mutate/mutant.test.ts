@@ -7,7 +7,7 @@ import { type Mutant, shuffle } from "./mutant.ts";
 
 const mutants = Array.from({ length: 20 }, (_, id) => ({ id: `${id}` }) as Mutant);
 
-test("the order of a sample depends on the seed, and not on the other mutants", () => {
+test("the order of shuffled mutants depends on the seed, and not on which other mutants exist", () => {
   const order = shuffle(mutants, 1);
   assert.notDeepEqual(shuffle(mutants, 2), order);
   const remaining = mutants.slice(5).toReversed();
@@ -17,7 +17,7 @@ test("the order of a sample depends on the seed, and not on the other mutants", 
   );
 });
 
-test("every file that an area names exists", () => {
+test("every file pattern of a mutation area matches existing files", () => {
   const cwd = path.join(import.meta.dirname, "../..");
   for (const pattern of Object.values(areas).flat()) {
     const countMin = pattern.split(",").length;

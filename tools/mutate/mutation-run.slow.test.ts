@@ -48,7 +48,7 @@ function start(t: TestContext, assertions: readonly string[]): Promise<MutationR
   return MutationRun.start(code, files, 2);
 }
 
-test("each mutant gets the verdict of the tests that reach it", async (t) => {
+test("each mutant is reported as killed, timeout, survived or unreached by the tests that cover it", async (t) => {
   // Only the slowest of the files that call `add` can tell a sum from a difference.
   const slowly = "Array.from({ length: 2e6 }, () => 1).length / 2e6";
   const weak = Array<string>(4).fill("await add(1, 0), 1");
@@ -66,6 +66,6 @@ test("each mutant gets the verdict of the tests that reach it", async (t) => {
     assert.equal((await run.test({ id, file: "add.mts" } as Mutant)).verdict, verdict, id);
 });
 
-test("tests that fail without a mutant stop the run", async (t) => {
+test("a mutation run fails if the tests fail on the unmutated code", async (t) => {
   await assert.rejects(start(t, ["add(1, 1), 3"]), /fail without a mutant: case \[0\]/);
 });

@@ -9,7 +9,7 @@ test("added names are accepted", () => {
   assert.equal(missingFrom(released, today).size, 0);
 });
 
-test("a name that is removed, or is only under another heading, is reported", () => {
+test("a released name is reported if it was removed or moved to another heading", () => {
   const today = parseSurface("values of a: x\ntypes of a: y\n");
   const missing = formatSurface(missingFrom(released, today));
   assert.equal(missing, "values of a: y\nHTTP routes: GET:/:id\n");

@@ -21,11 +21,11 @@ const reading = {
 const found = (files: Readonly<Record<string, string>>): string[] =>
   checkSettings(treeOf(files), tables).map(({ message }) => message.split(",")[0]!);
 
-test("accepts a has-effect key that the code reads", () => {
+test("accepts a config key that is marked has-effect and is read by the code", () => {
   assert.deepEqual(found(reading), []);
 });
 
-test("reports an unread has-effect key, and the broker key that supplies its default", () => {
+test("reports a has-effect key that no code reads, and also the broker key that supplies its default", () => {
   const without = {
     "packages/broker/src/server/limits.ts": reading["packages/broker/src/server/limits.ts"],
   };
@@ -45,12 +45,12 @@ test("a definition, a test or a copy to a property of the same name does not cou
   assert.deepEqual(found(files), ["max.things is said to have effect"]);
 });
 
-test("reports a does-not-apply key that the code reads", () => {
+test("reports a config key that is marked does-not-apply but is read by the code", () => {
   const files = { ...reading, "packages/broker/src/server/pool.ts": "pool(config.numThreads)" };
   assert.deepEqual(found(files), ["num.threads is said not to apply"]);
 });
 
-test("a client option must be read in the directories that its table applies to", () => {
+test("reports a consumer option that only the producer's code reads", () => {
   const tables = {
     client: { "client.id": { state: "has-effect" } },
     producer: { "linger.ms": { state: "has-effect" } },

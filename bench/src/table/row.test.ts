@@ -10,14 +10,14 @@ function judged(values: readonly number[], aim: Aim): string[] {
   return cellsOf({ label: "", figure, aim }).slice(3, 7);
 }
 
-test("a target applies to the ratio of Naru to Kafka, or to Naru's value if it is absolute", () => {
+test("a relative target applies to the ratio of Naru to Kafka, and an absolute target to Naru's value", () => {
   assert.deepEqual(judged([29, 31, 10], { atLeast: 3 }), ["3.00", ">= 3", "met", ""]);
   assert.deepEqual(judged([1, 1, 30], { atMost: 1 / 40 }), ["1/30", "<= 1/40", "MISSED", ""]);
   const memory = judged([72, 72, 360], { atMost: 70, isAbsolute: true });
   assert.deepEqual(memory, ["0.200", "ours <= 70", "MISSED", ""]);
 });
 
-test("a difference within the noise between the two Naru brokers is reported as same", () => {
+test("a difference from Kafka is reported as 'same' if it is within the noise between two Naru brokers", () => {
   assert.deepEqual(judged([95, 105, 108], { atLeast: 1 }), ["same", ">= 1", "met", ""]);
   assert.deepEqual(judged([95, 105, 111], { atLeast: 1 }), ["0.901", ">= 1", "MISSED", ""]);
 });

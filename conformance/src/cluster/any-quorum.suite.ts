@@ -28,7 +28,7 @@ export const anyQuorum: Suite = {
   async run({ check, isLong, note }) {
     using tools = new KafkaTools();
     await check(
-      `${kafkaVersion}: the broker joins after the fix that its error suggests`,
+      `${kafkaVersion}: a rejected broker joins once the fix in its error message is applied`,
       async () => {
         await using nodes = await MixedNodes.create({
           ...TWO_BROKERS,
@@ -62,7 +62,7 @@ export const anyQuorum: Suite = {
       assert.deepEqual(await valuesOf(nodes, "old"), ["old"]);
     });
     await check(
-      "static voters are discovered from one address, and followed through pauses",
+      "a broker finds all static voters from one address, and fails over when one is paused",
       staticVoters,
     );
     await check(

@@ -35,10 +35,10 @@ export const combinedNodes: Suite = {
     );
     await check("a secure single node grows to three machines", growsFromOneNode);
     if (!isLong) return note("--all adds: a lost disk without a majority, and Apache Kafka 4.4");
-    await check("a wiped node forms no majority with a node that lags", () =>
+    await check("a wiped node and a lagging node do not form a majority", () =>
       wipedWithoutMajority(),
     );
-    await check("a wiped node forms no majority with a lagging node on Kafka 4.4", () =>
+    await check("on Kafka 4.4, a wiped and a lagging node do not form a majority", () =>
       wipedWithoutMajority(newerKafkaVersion),
     );
   },

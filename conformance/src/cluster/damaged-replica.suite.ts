@@ -37,7 +37,7 @@ export const damagedReplica: Suite = {
       await loseDirectories(nodes, "plain");
     });
     await check("a damaged replica that has the most records leads", () => shortenSegment(nodes));
-    await check("Kafka reads the saved records, and starts on the directory", async () => {
+    await check("Kafka reads the .damaged.log file and starts on the directory", async () => {
       const saved = fs.readdirSync(nodes.dataDir(1)).find((name) => name.endsWith(".damaged.log"));
       const files = ["--print-data-log", "--files", path.join(nodes.dataDir(1), saved!)];
       assert.match(

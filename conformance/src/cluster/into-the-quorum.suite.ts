@@ -20,7 +20,7 @@ export const intoTheQuorum: Suite = {
   checkLimitMs: 3 * PATIENCE_MS,
   async run(context) {
     const { check, isLong, note } = context;
-    await check("without Java and Kafka, the error names both", async () => {
+    await check("quorum start reports that both Java and Kafka are missing", async () => {
       await using naru = new CliSession();
       const said = await naru.refused("quorum start", { KAFKA_HOME: "", JAVA_HOME: naru.folder });
       assert.match(said, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);

@@ -81,7 +81,7 @@ export const mixedCluster: Suite = {
     });
     for (const [index, name] of ["ours", "Apache Kafka's"].entries()) {
       await check(
-        `${name} is killed, the other leads, and it catches up after a restart`,
+        `a killed broker (${name}) fails over to the other, and catches up after a restart`,
         async () => {
           await brokers[index]!.kill();
           await producer.send(records);

@@ -26,7 +26,7 @@ export async function mixedReplication(
   tools: KafkaTools,
 ): Promise<void> {
   await check(
-    "batches of all codecs, idempotent and in transactions, are equal on both",
+    "idempotent and transactional batches of every codec are identical on Naru and Java replicas",
     async () => {
       await createEverywhere(nodes, "codecs", BOTH_WAYS);
       for (const codec of CODECS) {

@@ -49,7 +49,7 @@ export const startBrokers: Suite = {
       },
     );
     await check(
-      "the printed command restarts it, and an election restores its leadership",
+      "the printed command restarts the killed broker, and a preferred election makes it leader",
       async () => {
         const [, line] = await untilOutput(cluster, /To start it again:\n\s+\S+ (.*)\n/);
         const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
@@ -71,7 +71,7 @@ export const startBrokers: Suite = {
       repairThird(words, folder, () => untilDescribed("--under-replicated-partitions", /^$/)),
     );
     await check(
-      "a lost controller is restored from the brokers without losing the record",
+      "a lost controller is restored from the brokers' metadata, and no record is lost",
       async () => {
         fs.rmSync(`${folder}/controller`, { recursive: true });
         await restoreController(port + 1, folder);

@@ -214,7 +214,7 @@ async function checkJava({ check, broker }: Setting): Promise<void> {
   const server = ["--bootstrap-server", broker.bootstrap];
   const groups = (...words: string[]): Promise<string> =>
     tools.output("kafka-consumer-groups", [...server, ...words]);
-  await check("kafka-console-consumer --group, classic", async () => {
+  await check("kafka-console-consumer reads all records in a classic group", async () => {
     const words = ["--topic", TOPIC, "--group", "java", "--from-beginning"];
     const classic = ["--command-property", "group.protocol=classic"];
     const count = ["--max-messages", String(2 * RECORDS), "--timeout-ms", "30000"];
@@ -226,7 +226,7 @@ async function checkJava({ check, broker }: Setting): Promise<void> {
     ]);
     assert.equal(text.trimEnd().split("\n").length, 2 * RECORDS);
   });
-  await check("kafka-consumer-groups lists and describes", async () => {
+  await check("kafka-consumer-groups lists groups and describes their offsets", async () => {
     const listed = (await groups("--list")).trimEnd().split("\n").toSorted();
     assert.deepEqual(listed, ["java", "kcat", "platformatic"]);
     const states = await groups("--list", "--state");

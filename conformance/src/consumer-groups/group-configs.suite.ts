@@ -60,7 +60,7 @@ export const groupConfigs: Suite = {
     const alter = (...words: string[]): Promise<string> =>
       configs("--alter", "--entity-name", "g", ...words);
 
-    await check("a group's value is described with the broker's value as a synonym", async () => {
+    await check("--describe shows a group config with the broker default as synonym", async () => {
       const done = await alter("--add-config", `${session}=50000,${heartbeat}=6000`);
       assert.equal(done, "Completed updating config for group g.\n");
       assert.equal(
@@ -76,7 +76,7 @@ export const groupConfigs: Suite = {
     await check("all 17 keys are described, including those of unsupported group types", () =>
       describesAll(configs),
     );
-    await check("the value applies to the members of that group only", async () => {
+    await check("a group config applies only to the members of that group", async () => {
       using connection = await WireConnection.open(broker);
       assert.equal(await heartbeatIntervalMs(connection, "g"), 6_000);
       assert.equal(await heartbeatIntervalMs(connection, "other"), 5_000);

@@ -31,7 +31,7 @@ export const groupRules: Suite = {
     note(`seed ${seed}`);
     await checkAssignors(check, seed);
     await check(`${HASH_COUNT} metadata hashes match Kafka's`, () => compareHashes(seed));
-    await check("patterns match as in RE2/J, and invalid ones get its messages", () =>
+    await check("subscription patterns match and fail as they do in RE2/J", () =>
       comparePatterns(),
     );
   },

@@ -43,7 +43,7 @@ export const adminToolParity: Suite = {
     const server = ["--bootstrap-server", broker.bootstrap];
     const ours = (words: string): ReturnType<typeof run> =>
       run(script, [...server, ...words.split(" ")], { limitMs: 20_000 });
-    await check("the three most common commands work", async () => {
+    await check("kafka-topics creates, describes and alters a topic", async () => {
       const created = await ours(
         "--create --topic first --partitions 3 --config retention.ms=60000",
       );

@@ -117,7 +117,7 @@ async function checkRefusals({ check, tools, server }: ToolContext): Promise<voi
       assert.equal(again, "");
     },
   );
-  await check("kafka-topics deletes", async () => {
+  await check("kafka-topics deletes a topic", async () => {
     const created = await topics("--create", "--topic", "short.lived");
     assert.match(created, /^WARNING: Due to limitations in metric names/);
     await topics("--delete", "--topic", "short.lived");
@@ -129,7 +129,7 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
   const { check, tools, server, folder } = toolContext;
   using connection = await WireConnection.open(broker);
   await createTopic(connection, "headed");
-  await check("kafka-console-producer and -consumer: keys, headers and nulls", async () => {
+  await check("the console producer and consumer keep keys, headers and nulls", async () => {
     const properties = ["parse.key=true", "parse.headers=true", "null.marker=NULL"];
     const words = properties.flatMap((property) => ["--reader-property", property]);
     const input = "who:me,why:test\tk1\tfirst\nwho:you\tk2\tNULL\nNULL\tNULL\tthird\n";
@@ -149,7 +149,7 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
   });
   for (const codec of codecs) {
     await check(
-      `kafka-verifiable-producer in ${codec}, kafka-console-consumer --partition`,
+      `kafka-console-consumer --partition reads ${codec} records from kafka-verifiable-producer`,
       async () => {
         const topic = `lines-${codec}`;
         await createTopic(connection, topic, { partitions: 2 });
@@ -263,7 +263,7 @@ async function checkProducers({ check, tools, server }: ToolContext): Promise<vo
 async function checkOffsets({ check, tools, server }: ToolContext): Promise<void> {
   const offsets = (...words: string[]): Promise<string> =>
     tools.output("kafka-get-offsets", [...server, ...words]);
-  await check("kafka-get-offsets by time and by range", async () => {
+  await check("kafka-get-offsets selects by time and by partition range", async () => {
     await tools.output("kafka-topics", [...server, "--create", "--topic", "timed"]);
     await tools.output(
       "kafka-console-producer",

@@ -57,7 +57,7 @@ export const perfToolParity: Suite = {
         );
       }
     }
-    await check("kafka-e2e-latency creates its topic and measures", async () => {
+    await check("kafka-e2e-latency prints the same report as Kafka's tool", async () => {
       const words = (topic: string) =>
         `--topic ${topic} --num-records 20 --producer-acks all --record-size 10 --num-headers 1`.split(
           " ",

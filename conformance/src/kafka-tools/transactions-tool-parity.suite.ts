@@ -22,7 +22,7 @@ export const transactionsToolParity: Suite = {
     await using broker = await target.start({ settings });
     using connection = await WireConnection.open(broker);
     using both = new BothTools(broker);
-    await check("one transaction hangs, one is open, and one has ended", () =>
+    await check("setup creates a hanging, an open and a completed transaction", () =>
       makeTransactions(connection),
     );
     await compareTransactions(both, check);

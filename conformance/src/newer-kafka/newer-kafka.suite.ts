@@ -37,12 +37,12 @@ export const newerKafka: Suite = {
   checkLimitMs: 2 * PATIENCE_MS,
   async run({ check, folder, isLong, note }) {
     for (const each of [kafkaVersion, version]) {
-      await check(`a default ${each} quorum is joined only with the setting`, () => join(each));
+      await check(`joining a ${each} quorum needs naru.allow.streams.version`, () => join(each));
     }
-    await check("a used default directory moves to Naru and back", () =>
+    await check("a used Kafka directory with default features moves to Naru and back", () =>
       moveUsedDirectory(path.join(folder, "used")),
     );
-    await check("a new directory opens, with a dynamic or a static voter", async () => {
+    await check("Naru opens a newly formatted directory, dynamic or static", async () => {
       await openNewDirectory(path.join(folder, "dynamic"), "dynamic");
       await openNewDirectory(path.join(folder, "static"), "static");
     });

@@ -26,7 +26,7 @@ export const container: Suite = {
       else fs.renameSync((await pack(built, ["naru"]))[0]!, `${built}/naru.tgz`);
       await image.runStage(1);
     });
-    await check("the variables of a single apache/kafka node start a broker for kcat", async () => {
+    await check("apache/kafka's single-node variables start a broker for kcat", async () => {
       const port = await freePort();
       const env = { ...(await singleNodeVariables(port)), KAFKA_LOG_DIRS: `${folder}/logs` };
       assert.equal(await image.isHealthy(env), false);

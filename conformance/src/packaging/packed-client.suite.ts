@@ -32,7 +32,7 @@ export const packedClient: Suite = {
         const title = ["npm", npmMajor, ...flags].join(" ");
         const project = new UserProject(path.join(folder, title.replaceAll(" ", "-")), nodeMajor);
         project.write("client.mjs", program);
-        await check(`${title} installs few and small packages`, async () => {
+        await check(`${title} stays within the limits for package count and size`, async () => {
           const npm = ["node", npmProgram(Number(npmMajor))];
           await project.run([...npm, "install", "--no-audit", "--no-fund", ...flags, ...tarballs]);
           const { packageCount, bytes } = project.installed();

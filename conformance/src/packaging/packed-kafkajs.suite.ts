@@ -118,7 +118,7 @@ async function checkDependentLibraries({ check, target }: SuiteContext): Promise
       /^done$/m,
     );
   };
-  await check("Node 20.19 loads it in every way, and its codecs need no other package", () =>
+  await check("Node 20.19 loads the drop-in, and its codecs need no other package", () =>
     run("alone", broker.bootstrap, nodeProgram(20)),
   );
   await check("a program may bundle it into an ES module, as for AWS Lambda", async () => {
@@ -164,7 +164,7 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
     ["12", newer, ["nestjs-trial.cjs"]],
   ] as const) {
     await check(
-      `NestJS ${title}: three instances of each side, failures and a rebalance`,
+      `NestJS ${title}: three clients and three servers survive failures and a rebalance`,
       async () => {
         for (const file of ["src", "tsconfig.json"])
           fs.cpSync(path.join(exampleFolder, file), path.join(project, file), { recursive: true });

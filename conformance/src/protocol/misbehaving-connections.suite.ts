@@ -103,7 +103,7 @@ async function checkNoise(
       await checkServed(broker, writer);
     });
   }
-  await check(`${QUICK_CONNECTIONS} short-lived connections are handled`, async () => {
+  await check(`${QUICK_CONNECTIONS} short connections do not block other clients`, async () => {
     for (let i = 0; i < QUICK_CONNECTIONS; i += AT_ONCE) {
       for (const one of await openSome(broker)) one[Symbol.dispose]();
     }

@@ -29,10 +29,10 @@ export const schemaFormats: Suite = {
   needs: [avroJars, python.need],
   checkLimitMs: LIMIT_MS,
   async run(context) {
-    await context.check("10,000 pairs of different Avro schemas get Apache Avro's verdict", () =>
+    await context.check("compatibility matches Apache Avro for 10,000 schema pairs", () =>
       compareAvro(context),
     );
-    await context.check("text and descriptors convert to protoc's descriptors", () =>
+    await context.check("parsed Protobuf schemas match protoc's descriptors", () =>
       compareProtobuf(context),
     );
   },

@@ -48,7 +48,7 @@ export const protobufValues: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ check, note, isLong }) {
     const caseCount = isLong ? LONG_CASE_COUNT : BATCH_SIZE;
-    await check(`${caseCount} pairs of schemas give the same values on both sides`, async () => {
+    await check(`values match Google's runtime for ${caseCount} schema pairs`, async () => {
       await using broker = await startBroker({ memory: true });
       await using server = await startSchemaRegistry({ bootstrapServers: broker.bootstrapServers });
       const comparison = new Comparison(server.url);

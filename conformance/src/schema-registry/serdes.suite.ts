@@ -95,7 +95,7 @@ export const schemaSerdes: Suite = {
     await using server = await startSchemaRegistry(connection);
     await using kafka = new Kafka(connection);
     const registry = new SchemaRegistryClient(server.url);
-    await check("Python reads Naru's records in three formats and both wire forms", async () => {
+    await check("Python reads three formats, with the schema ID as prefix or header", async () => {
       await kafka.producer().send(
         cases.map(({ name, create, options, value }) => ({
           topic: topic(`naru-${name}`, { value: create(registry, options) }),
@@ -115,7 +115,7 @@ export const schemaSerdes: Suite = {
     });
     const flags = ["--bootstrap-server", broker.bootstrap, "--schema-registry", server.url];
     await check(
-      "naru consume and naru produce copy records exactly, up to an invalid line",
+      "naru consume and naru produce copy records exactly, and produce stops at an invalid line",
       async () => {
         for (const { name, create, value } of formats) {
           const json = await output(naruCommand, [

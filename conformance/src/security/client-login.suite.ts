@@ -135,7 +135,7 @@ async function checkTools(check: Check, kafka: SecuredKafka, folder: string): Pr
     const one = ["--topic", "t", "--from-beginning", "--max-messages", "1"];
     assert.equal((await ours("kafka-console-consumer", [...config, ...one])).stdout, "hello\n");
   });
-  await check("a wrong password in that file makes Naru's tools exit immediately", async () => {
+  await check("Naru's tools exit at once if --command-config has a wrong password", async () => {
     const { code, stdout } = await ours("kafka-topics", ["--command-config", wrong, "--list"]);
     assert.equal(code, 1);
     assert.match(stdout, /SCRAM-SHA-512 login failed/);

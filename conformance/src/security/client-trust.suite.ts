@@ -58,7 +58,7 @@ export const clientTrust: Suite = {
       await using broker = await startTlsBroker(stores, chain);
       for (const [format, keyStore] of Object.entries(keyStores)) {
         await check(
-          `the broker sends ${chain.join(", ")}, and the key store is ${format}`,
+          `Naru and Java trust the chain ${chain.join(", ")} with the same stores (key store: ${format})`,
           async () => {
             const accepted = { java: [] as string[], naru: [] as string[] };
             for (const names of trustStores) {

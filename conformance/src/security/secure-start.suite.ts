@@ -38,14 +38,14 @@ export const secureStart: Suite = {
     await check("the startup instructions create a user that can write with KafkaJS", () =>
       followGreeting(site),
     );
-    await check("Apache Kafka starts with the same file, and enforces the users and ACLs", () =>
+    await check("Apache Kafka starts with Naru's config and enforces its users and ACLs", () =>
       visitKafka(site),
     );
     await check("a start without --secure warns that authentication is disabled", async () => {
       await using open = await site.start("--port 0");
       assert.match(open.child.stdout, /authentication is disabled/);
     });
-    await check("a normal start keeps the changed password of admin", async () => {
+    await check("a restart does not reset the admin user's changed password", async () => {
       await using _naru = await site.start("--secure");
       await assert.rejects(site.naru("user list"), /login failed/);
     });

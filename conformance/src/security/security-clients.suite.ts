@@ -62,17 +62,17 @@ export const securityClients: Suite = {
         ({ mechanism }) => client.isKcat !== true || mechanism !== "OAUTHBEARER",
       );
       await check(
-        `${client.name}: each mechanism; wrong password, expired token, no permission`,
+        `${client.name} authenticates with each mechanism, and is rejected without valid credentials or ACLs`,
         () => tryCases(client, own, { secured, keys }),
       );
     }
-    await check("after SaslHandshake v0, as sarama sends it, tokens are sent without headers", () =>
+    await check("raw SASL tokens are accepted after SaslHandshake v0, as sarama needs", () =>
       logInBare(secured),
     );
     if ((await procFiles.missing()) === undefined)
       await checkFloods({ check, note, isLong }, secured, keys);
     if (isLong)
-      await check("a minute with sessions of 5 s and changing certificates has no error", () =>
+      await check("clients run for a minute with 5 s sessions and rotating certificates", () =>
         longTraffic(clients, keys),
       );
   },

@@ -31,7 +31,7 @@ export const securityDecisions: Suite = {
     await check("100,000 authorization decisions match Kafka and a reference model", () =>
       compare(questions, answers),
     );
-    await check("1,000 principal names match Java's, also after mapping rules", () =>
+    await check("1,000 principal names match Java's, with and without mapping rules", () =>
       compare(names, answers.slice(questions.length)),
     );
   },

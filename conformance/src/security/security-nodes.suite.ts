@@ -51,8 +51,9 @@ export const securityNodes: Suite = {
       (["naru", "apache-kafka"] as const).map((controller) => ({ keys, mechanism, controller })),
     );
     for (const pair of isLong ? pairs : pairs.slice(0, 1)) {
-      await check(`${pair.mechanism}, under a controller of ${pair.controller}`, async () =>
-        replicate({ ...pair, controllerPort: await freePort() }),
+      await check(
+        `Naru and Kafka nodes authenticate with ${pair.mechanism} and replicate (controller: ${pair.controller})`,
+        async () => replicate({ ...pair, controllerPort: await freePort() }),
       );
     }
   },

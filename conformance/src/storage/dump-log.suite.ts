@@ -79,7 +79,7 @@ async function checkSegments(check: Check, data: string, dump: Dump): Promise<vo
 
 async function checkIndexes(check: Check, data: string, dump: Dump): Promise<void> {
   const mixed = path.join(data, "mixed-0");
-  await check("offset indexes: sanity check and every entry against its segment", async () => {
+  await check("offset indexes pass --index-sanity-check and --verify-index-only", async () => {
     const indexes = filesEnding(mixed, ".index");
     const sane = await dump(indexes, "--index-sanity-check");
     assert.equal([...sane.matchAll(/passed sanity check\./g)].length, indexes.length);
@@ -90,7 +90,7 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
       entries.slice(0, 400),
     );
   });
-  await check("time indexes: sanity check and every entry against its segment", async () => {
+  await check("time indexes pass --index-sanity-check and --verify-index-only", async () => {
     const indexes = filesEnding(mixed, ".timeindex");
     const sane = await dump(indexes, "--index-sanity-check");
     assert.equal([...sane.matchAll(/passed sanity check\./g)].length, indexes.length);

@@ -40,14 +40,14 @@ export const journalHandover: Suite = {
       await second.kill();
       assert.equal(journalFiles().length, PARTITIONS.length + 1);
     });
-    await check("after a kill, Apache Kafka has every record and removes the markers", async () => {
+    await check("after a kill, Kafka has all records and removes Naru's marker files", async () => {
       await using kafka = await startKafka({ folder: data });
       assert.deepEqual(await consume(kafka), values.toSorted());
       assert.deepEqual(journalFiles(), ["naru-journal"]);
       await produce(kafka, values);
       await kafka.kill();
     });
-    await check("Naru sets the outdated journal aside, and has every record", async () => {
+    await check("Naru renames its outdated journal to .stale, and has every record", async () => {
       await using naru = await startNaru({ folder: data });
       assert.deepEqual(await consume(naru), values.toSorted());
       await produce(naru, values);

@@ -43,7 +43,7 @@ export const retention: Suite = {
     await createTopic(connection, "compacted", {
       configs: { ...segments, "cleanup.policy": "compact" },
     });
-    await check("no expired closed segment outlives its retention by two intervals", async () => {
+    await check("an expired segment is deleted within two retention check intervals", async () => {
       const full = await write(broker, { forMs: FULL_MS, perSecond: Infinity });
       const perSecond = full.count / 2 / (FULL_MS / 1000);
       note(`half of the load: ${Math.round(perSecond)} batches of ${BATCH_RECORDS} a second.`);

@@ -46,7 +46,7 @@ async function runProducer(
   using connection = await WireConnection.open(broker);
   await createTopic(connection, "paid");
   for (const words of [`abort:${aborts}`, `commit:${commits}`]) {
-    await check(`${where}: ${words.replace(":", " ")} times`, async () => {
+    await check(`${where}: transactions ${words.replace(":", " ")} times in a row`, async () => {
       const all = [program, broker.bootstrap, "paid", words];
       note((await output("java", javaWords(all), { limitMs: LONG_LIMIT_MS })).trim());
     });

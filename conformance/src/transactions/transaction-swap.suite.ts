@@ -47,7 +47,7 @@ export const transactionSwap: Suite = {
       ["Apache Kafka again", startKafka],
     ];
     for (const [index, [name, start]] of lives.entries()) {
-      await check(`${name}: handles the inherited transactions, and leaves new ones`, async () => {
+      await check(`${name}: ends inherited transactions, and leaves new ones open`, async () => {
         await using broker = await start({ folder: data, settings });
         using connection = await WireConnection.open(broker);
         if (index > 0) await checkLeft(broker, connection, index - 1);

@@ -89,7 +89,7 @@ test("health fails for a port that accepts connections and does not respond", as
   assert.match(stderr, /no response within 100 ms/);
 });
 
-test("--brokers gives each node a metrics port, relays JSON lines and warns once", async () => {
+test("--brokers gives each node a metrics port, relays their JSON logs and prints a shared warning once", async () => {
   const [port, metricsPort] = [await freePorts(2), await freePorts(2)];
   const words = `start --brokers=1 --memory --port=${port} --metrics-port=${metricsPort} --log-format=json --log-level=info`;
   const cluster = new RunningProcess(naruCommand, words.split(" "), {

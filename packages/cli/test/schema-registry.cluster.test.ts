@@ -93,7 +93,7 @@ test("a signal stops a registry that is waiting for Kafka", async () => {
   assert.equal((await child.exited).code, 0);
 });
 
-test("with --secure, every user can read and changes require ACLs", async () => {
+test("with --secure, any authenticated user can read schemas, but changing them requires ACLs", async () => {
   const ports = [await freePort(), await freePort(), await freePort()];
   const listeners = ["SASL_SSL", "INTERNAL", "CONTROLLER"]
     .map((name, index) => `${name}://127.0.0.1:${ports[index]}`)

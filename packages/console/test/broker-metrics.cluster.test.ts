@@ -10,7 +10,7 @@ import { metricsUrlOf } from "../src/broker-scraper.ts";
 
 after(removeAllFolders);
 
-test("a broker with metrics has request rates, latency and disk use", async () => {
+test("the console shows request rates, latency and disk use of a broker that exposes metrics", async () => {
   await using broker = await startBroker({
     dataDir: newFolder("console"),
     config: { "naru.metrics.port": 0 },
@@ -36,7 +36,7 @@ test("a broker without metrics is not an error", async () => {
   assert.equal(await page.ask("brokerMetrics", { name: "1" }), null);
 });
 
-test("a remote broker's bind address never selects the host to scrape", () => {
+test("metrics are scraped from a remote broker's advertised host, never from its metrics bind address", () => {
   assert.equal(metricsUrlOf("b1", { host: "other", port: 1 }), "http://b1:1/metrics");
   assert.throws(() => metricsUrlOf("b1", { host: "127.0.0.1", port: 1 }), /--metrics-host/);
 });

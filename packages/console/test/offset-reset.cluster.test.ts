@@ -30,7 +30,7 @@ test("a shift that includes a partition without a committed offset is rejected",
   }
 });
 
-test("a shift of only the committed partition is planned", async () => {
+test("a shift is accepted if it is limited to the partition that has a committed offset", async () => {
   const plan = await page.ask("resetPlan", {
     group: "shop",
     partition: "0",
@@ -42,7 +42,7 @@ test("a shift of only the committed partition is planned", async () => {
   ]);
 });
 
-test("a share group is reset from its start offset", async () => {
+test("shifting a share group moves its start offset", async () => {
   const place = { topic: "orders", partition: 0 };
   await admin.alterShareGroupOffsets("workers", [{ ...place, startOffset: 2 }]);
   const offsets = await page.ask("resetPlan", {
@@ -56,7 +56,7 @@ test("a share group is reset from its start offset", async () => {
   assert.deepEqual([after!.startOffset, after!.lag], [3, 1]);
 });
 
-test("a preview counts the records that a share group has finished", async () => {
+test("a reset preview counts the records that a share group has accepted beyond its start offset", async () => {
   const queue = new ShareQueue("jobs", kafka);
   await queue.create(numbers(7));
   await using member = queue.explicitConsumer();

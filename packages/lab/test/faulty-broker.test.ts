@@ -227,7 +227,7 @@ async function runWorkload(faulty: FaultyBroker, fields: object, bytesMax = lab.
   };
 }
 
-test("a workload's result has the expected rates, and latencies of the broker delay plus linger.ms", async () => {
+test("a workload reports the expected rates, and a latency equal to the broker delay plus linger.ms", async () => {
   const faulty = await FaultyBroker.start();
   const { result, trouble } = await runWorkload(faulty, {});
   assert.equal(trouble, undefined);

@@ -54,7 +54,7 @@ test("excluded groups are not monitored, and do not count against the limit", ()
     assert.deepEqual([idsOf(monitor), warningsOf(monitor)], [["old1", "old11"], []]);
   }));
 
-test("a warning precedes the limit, and a skipped group is monitored once capacity is free", () =>
+test("the monitor warns before it reaches maxGroups, and adds a skipped group once capacity is free", () =>
   withSimulatedFixture(async (fixture) => {
     await abandon(fixture, 4);
     await using monitor = await start(fixture, { maxGroups: 5 });
@@ -96,7 +96,7 @@ for (const [partitionCount, groupCount] of [
       assert.deepEqual(idsOf(monitor), first);
     }));
 
-test("a history with more groups than the limit loads, and a skipped group's alert does not resolve", () =>
+test("a history with more groups than maxGroups loads, and the alert of a skipped group stays firing", () =>
   withSimulatedFixture(async (fixture, { clock }) => {
     await abandon(fixture, 5);
     const history = Object.assign(new HistoryFile(IN_MEMORY, { intervalMs: MINUTE_MS }), {

@@ -56,7 +56,7 @@ test("a topic that the members no longer consume is abandoned", () =>
     assert.deepEqual([group.health, group.lag, group.unread, group.waitingMs], ["ok", 4, 0, 0]);
   }));
 
-test("partitions beyond one poll's fetch limit report a lower bound first, and their exact age later", () =>
+test("if one poll cannot fetch every partition, the rest report a minimum record age until a later poll", () =>
   withSimulatedFixture(async (fixture) => {
     await fixture.create(70);
     await Promise.all(
@@ -75,7 +75,7 @@ test("partitions beyond one poll's fetch limit report a lower bound first, and t
     await fixture.until(({ isWaitingLonger }) => !isWaitingLonger);
   }));
 
-test("a hung broker's partitions are unknown, and the last results remain when all brokers are down", async () => {
+test("a hung broker's partitions have unknown lag, and the last results are kept when all brokers are down", async () => {
   await using cluster = await startCluster({ time: "virtual", seed: 3 });
   await cluster.createTopic("orders", { replicasAssignments: [[1], [2]] });
   const kafka = new Kafka({

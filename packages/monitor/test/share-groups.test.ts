@@ -31,7 +31,7 @@ test("a share group with more members than partitions is healthy once its record
     );
   }));
 
-test("deleting the accepted records of a share group is no loss, and a reset restores its lag", () =>
+test("deleting records that a share group accepted is not data loss, and an offset reset restores its lag", () =>
   withSimulatedFixture(async (fixture) => {
     const { name: topic, admin } = fixture;
     const member = (await createQueue(fixture))();
@@ -43,7 +43,7 @@ test("deleting the accepted records of a share group is no loss, and a reset res
     assert.equal((await fixture.until(({ lag }) => lag === 4)).lostRecords, 0);
   }));
 
-test("a share group that holds one record is stalled, and its lag omits the accepted records", () =>
+test("a share group with one unacknowledged record is stalled, and its lag excludes accepted records", () =>
   withSimulatedFixture(async (fixture) => {
     const member = (await createQueue(fixture))();
     await member.accept((await member.poll()).slice(1));

@@ -47,7 +47,7 @@ declare const WebAssembly: { Instance: () => unknown };
 
 const long = new Uint8Array(65_536).map((_, at) => at % 251);
 
-test("WebAssembly is loaded once, after 64 KiB", async (t) => {
+test("the WebAssembly module is loaded once, and only after 64 KiB have been checksummed", async (t) => {
   const unused = await unusedCrc32c("late");
   const { mock } = t.mock.method(WebAssembly, "Instance");
   unused(new Uint8Array(100));

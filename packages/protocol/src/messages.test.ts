@@ -240,7 +240,7 @@ test("elementsMax limits the array elements of a message", () => {
   assert.throws(() => decode.decode(new Reader(bytes, { elementsMax: 2 }), 1), DecodeError);
 });
 
-test("lookup timestamps and offsets in requests are clamped beyond 2^53", () => {
+test("timestamps and offsets beyond 2^53 are clamped in ListOffsets, DeleteRecords and Fetch requests", () => {
   const mark = 0x01_0203_0405_0607;
   const ends = [
     [2n ** 63n - 1n, Number.MAX_SAFE_INTEGER],

@@ -34,7 +34,7 @@ describe("a configuration value", () => {
     assert.deepEqual(parsed, { value: Number.MAX_SAFE_INTEGER, text: "9223372036854775807" });
   });
 
-  test("that is an integer parses identically with and without a leading zero", () => {
+  test("parses to the same integer with and without a leading zero", () => {
     for (const type of ["short", "int", "long"] as const) {
       for (const digits of ["0", "7", "32768", "999999999", "2147483648"]) {
         for (const sign of ["", "-"]) {
@@ -47,7 +47,7 @@ describe("a configuration value", () => {
     }
   });
 
-  test("that does not fit its Java type is rejected as not a number", () => {
+  test("is rejected as not a number if it does not fit its Java type", () => {
     const long = "9223372036854775808";
     const says = (text: string, type: string): string =>
       `Invalid value ${text} for configuration a.key: Not a number of type ${type}`;
@@ -59,13 +59,13 @@ describe("a configuration value", () => {
     assert.equal(problem("double", "abc"), says("abc", "DOUBLE"));
   });
 
-  test("other than true or false is rejected as a boolean", () => {
+  test("is rejected as a boolean unless it is true or false", () => {
     const says =
       "Invalid value yes for configuration a.key: Expected value to be either true or false";
     assert.equal(problem("boolean", "yes"), says);
   });
 
-  test("that violates its rule is rejected with Kafka's error message", () => {
+  test("is rejected with Kafka's error message if it violates its rule", () => {
     const start = (value: string): string => `Invalid value ${value} for configuration a.key: `;
     assert.equal(
       problem("int", "1000", { kind: "range", min: 1_048_576 }),
@@ -94,7 +94,7 @@ describe("a configuration value", () => {
     );
   });
 
-  test("that satisfies its rule is accepted", () => {
+  test("is accepted if it satisfies its rule", () => {
     const anyCase: ConfigRule = { kind: "one-of", values: ["UPGRADE"], ignoreCase: true };
     assert.equal(problem("int", "-1", { kind: "range", min: 1, max: 9, or: -1 }), undefined);
     assert.equal(problem("list", "", { kind: "list-of", values: ["compact"] }), undefined);

@@ -22,7 +22,7 @@ test("disconnect rejects an unknown node", () =>
     assert.throws(() => cluster.disconnect([0], [1]), /found 0, expected 1, 2, 3, "controller"/);
   }));
 
-test("values rejects for a missing topic, and does not create it", () =>
+test("cluster.values() rejects for a missing topic, and does not create it", () =>
   withShop({}, async ({ cluster, kafka }) => {
     await assert.rejects(cluster.values("odrers"), { code: "UNKNOWN_TOPIC_OR_PARTITION" });
     assert.equal((await kafka.admin().listTopics()).length, 1);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withShop } from "./shop.fixture.ts";
 
-test("a broker stops on an injected disk failure, recovers on heal, and does not fail close", () =>
+test("an injected disk failure stops a broker, heal() restarts it, and the cluster still closes without error", () =>
   withShop({}, async ({ cluster, order, untilInSync }) => {
     const follower = cluster.brokers[1]!;
     follower.disk.fail();
@@ -12,7 +12,7 @@ test("a broker stops on an injected disk failure, recovers on heal, and does not
     await untilInSync(3);
   }));
 
-test("a partition from the clients blocks a client machine, even across a pause and resume", () =>
+test("disconnecting the brokers from the clients blocks sends, even after a node is paused and resumed", () =>
   withShop({}, async ({ cluster, order }) => {
     cluster.disconnect([1, 2, 3], ["clients"]);
     cluster.controller.pause();

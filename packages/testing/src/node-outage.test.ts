@@ -24,7 +24,7 @@ test("a broker failure while the controller is down blocks acks=all until the co
   }));
 
 for (const fault of ["kill", "pause"] as const) {
-  test(`a broker serves the new topic if a topic was recreated during its ${fault}`, () =>
+  test(`a broker serves only the new records of a topic that was recreated during the broker's ${fault}`, () =>
     withShop({}, async ({ cluster, kafka, order, untilInSync }) => {
       await order("old");
       await cluster.brokers[1]![fault]();

@@ -48,7 +48,7 @@ for (const [flush, leader] of [
   ["disk", 2],
   ["page-cache", undefined],
 ] as const) {
-  test(`with naru.acks.all.flush=${flush} a killed broker ${leader === undefined ? "is no longer" : "stays"} eligible`, () =>
+  test(`with naru.acks.all.flush=${flush} a killed broker ${leader === undefined ? "is no longer" : "stays"} eligible to lead`, () =>
     withShop({ config: { "naru.acks.all.flush": flush } }, async ({ cluster, untilLedBy }) => {
       for (const broker of cluster.brokers.toReversed()) {
         await broker.kill();

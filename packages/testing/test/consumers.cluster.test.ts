@@ -29,7 +29,7 @@ function slowHandlers(seed: number) {
 }
 
 for (const [name, start] of Object.entries(services)) {
-  test(`${name}: the first record is not missed, and is processed when the wait returns`, async () => {
+  test(`${name}: a record sent after waitForGroup is processed by the time waitUntilConsumed returns`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
       const handlers = slowHandlers(seed);
       await using broker = await startPatientBroker({ topics: ["orders", "invoices"] });
@@ -67,14 +67,14 @@ for (const [name, start] of Object.entries(services)) {
     assert.equal((await broker.records("parcels")).length, 3);
   };
 
-  test(`${name}: the waits cover chained groups and two groups on one topic, with one client ID`, async () => {
+  test(`${name}: waitUntilConsumed waits for chained and parallel groups that share a client ID`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
       await using broker = await startPatientBroker({ topics });
       await runChain(broker, seed);
     }
   });
 
-  test(`${name}: the waits cover chained groups on a cluster`, async () => {
+  test(`${name}: waitUntilConsumed waits for chained groups on a cluster`, async () => {
     const config = {
       "broker.session.timeout.ms": PATIENT_MS,
       "replica.lag.time.max.ms": PATIENT_MS,
@@ -104,19 +104,23 @@ test("a forced rebalance makes every kind of member rejoin", { concurrency: true
 // Without the test broker's signal, closing takes 14 to 60 s.
 const promptly = { timeout: 12_000 };
 for (const [name, start] of Object.entries(naruServices)) {
-  test(`${name}: closes after the broker, with a handler blocked in a send`, promptly, async () => {
-    const broker = await startPatientBroker({ topics });
-    const received = Promise.withResolvers<void>();
-    const handle = async (forward: () => Promise<unknown>): Promise<void> => {
-      received.resolve();
-      await broker.closed;
-      await forward().catch(() => {});
-    };
-    await using _service = await start({ ...billing(broker), handle });
-    await broker.waitForGroup("billing");
-    await broker.send({ topic: "orders", value: "book" });
-    await received.promise;
-    await broker.close();
-    assert.match((await broker.connectedClients()).join(), /^(naru|kafkajs)$/);
-  });
+  test(
+    `${name}: a client closes after its broker, even if a handler is sending`,
+    promptly,
+    async () => {
+      const broker = await startPatientBroker({ topics });
+      const received = Promise.withResolvers<void>();
+      const handle = async (forward: () => Promise<unknown>): Promise<void> => {
+        received.resolve();
+        await broker.closed;
+        await forward().catch(() => {});
+      };
+      await using _service = await start({ ...billing(broker), handle });
+      await broker.waitForGroup("billing");
+      await broker.send({ topic: "orders", value: "book" });
+      await received.promise;
+      await broker.close();
+      assert.match((await broker.connectedClients()).join(), /^(naru|kafkajs)$/);
+    },
+  );
 }

@@ -17,7 +17,7 @@ async function sendWithKafkaJs(broker: TestBroker, topic: string): Promise<unkno
   return await producer.send({ topic, messages: [{ value: "x".repeat(200) }] });
 }
 
-test("an injected error equals the real rejection, and nothing is written", async () => {
+test("a client gets the same error from failNext as from a real rejection, and nothing is written", async () => {
   await using broker = await startPatientBroker({
     topics: ["orders", { name: "small", configs: { "max.message.bytes": "100" } }],
   });
@@ -86,7 +86,7 @@ for (const name of ["KafkaJS", "Naru's consumer", "Naru's listener"] as const) {
   });
 }
 
-test("a cluster's faults do not affect replication", async () => {
+test("failNext on a cluster does not affect the fetches of follower replicas", async () => {
   await using cluster = await startCluster({ time: "virtual", topics });
   const fault = cluster.failNext({ api: "Fetch", error: "KAFKA_STORAGE_ERROR", times: Infinity });
   await cluster.send(book);

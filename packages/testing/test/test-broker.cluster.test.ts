@@ -9,7 +9,7 @@ import { billing, services } from "./services.ts";
 
 const book = { topic: "orders", value: "book" };
 
-test("records are plain objects, with strings or with the types of their topic", async () => {
+test("records are returned as plain objects, with string values or the types of a typed topic", async () => {
   const orders = topic("orders", { key: serdes.string, value: serdes.json<{ price: number }>() });
   await using broker = await startPatientBroker({ security: { users: { alice: "wonderland" } } });
   const waiting = broker.waitForRecords(orders, { where: ({ value }) => value?.price === 7 });
@@ -68,7 +68,7 @@ test("startBroker warns about unknown options and keys, with or without a logger
   }
 });
 
-test("the fetch wait is limited, unless the option lifts the limit", async () => {
+test("a test broker caps a consumer's fetch wait, unless its fetchMaxWaitMs is Infinity", async () => {
   for (const [fetchMaxWaitMs, timeoutMs, expected] of [
     [undefined, 10_000, 1],
     [Infinity, 300, 0],
@@ -114,7 +114,7 @@ test("closing a test broker fails a flush that is in progress", { timeout: 25_00
   ]);
 });
 
-test("a client flushes as usual after an ordinary broker has replaced a test broker", async () => {
+test("a client still flushes on close after startBroker has reused the port of a closed test broker", async () => {
   const first = await startPatientBroker();
   const { port } = first.endpoints[0]!;
   const kafka = new Kafka({ ...first.clientOptions(), logger });

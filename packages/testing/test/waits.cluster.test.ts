@@ -14,12 +14,12 @@ import { billing, services } from "./services.ts";
 const topics = ["orders", "invoices"];
 const book = { topic: "orders", key: "1", value: "book" };
 
-test("a wait times out before a test runner's 5 seconds", async () => {
+test("waitForGroup times out after 4 s by default, before a test runner's 5 s timeout", async () => {
   await using broker = await startTestBroker();
   await assert.rejects(broker.waitForGroup("billing"), /timed out after 4000 ms/);
 });
 
-test("a timeout names the group, partition, offset and record", async () => {
+test("a timeout error names the group, partition, offset and record that the test was waiting for", async () => {
   await using broker = await startPatientBroker({ topics });
   const released = Promise.withResolvers<void>();
   await using _service = await services.KafkaJS({
@@ -60,7 +60,7 @@ test("fetches of other consumers with the same client ID do not make a group rea
   await broker.waitForGroup("billing");
 });
 
-test("a group that started at the latest offset need not commit earlier records", async () => {
+test("waitUntilConsumed ignores earlier records if the group started at the latest offset", async () => {
   await using broker = await startPatientBroker({ topics });
   await broker.send(book);
   await using _service = await services.KafkaJS(billing(broker));
@@ -69,7 +69,7 @@ test("a group that started at the latest offset need not commit earlier records"
 });
 
 for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
-  test(`${name}: the wait uses the stored offsets of a group without members`, async () => {
+  test(`${name}: waitUntilConsumed uses the committed offsets of a group without members`, async () => {
     await using broker = await startPatientBroker({ topics });
     {
       await using _service = await services[name](billing(broker));
@@ -83,7 +83,7 @@ for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
   });
 }
 
-test("markers and aborted records are skipped, and an open transaction is awaited", async () => {
+test("waitUntilConsumed skips transaction markers and aborted records, and waits for an open transaction", async () => {
   await using broker = await startPatientBroker({ topics });
   await using _service = await services.KafkaJS(billing(broker));
   await using kafka = new Kafka(broker.clientOptions());
@@ -113,7 +113,7 @@ for (const [mode, options] of Object.entries({
   "custom suffixes": { retryableTopic: { retryTopicSuffix: ".again", dltTopicSuffix: ".dead" } },
   "a stopped dead-letter handler": { retryableTopic: { autoStartDltHandler: false } },
 } as Record<string, { transactional?: boolean; retryableTopic?: object }>)) {
-  test(`the wait follows a record through retry topics, with ${mode}`, async () => {
+  test(`waitUntilConsumed follows a record through retry topics, with ${mode}`, async () => {
     await using broker = await startPatientBroker({ topics });
     await using kafka = new Kafka({ ...broker.clientOptions(), logger });
     await using listeners = new KafkaListeners(kafka);
@@ -176,7 +176,7 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
   );
 }
 
-test("a consumer keeps its commit interval until a test waits for it", async () => {
+test("a consumer does not auto-commit before its interval, until waitUntilConsumed is called", async () => {
   await using broker = await startPatientBroker({ topics });
   await using kafka = new Kafka(broker.clientOptions());
   const consumer = kafka.consumer({
@@ -192,7 +192,7 @@ test("a consumer keeps its commit interval until a test waits for it", async () 
   await broker.waitUntilConsumed("billing");
 });
 
-test("the waits advance virtual time, and survive the loss of a broker", async () => {
+test("waitForGroup and waitUntilConsumed work in virtual time, even if a broker is killed", async () => {
   await using cluster = await startCluster({ time: "virtual", topics });
   const runtime = cluster.runtime("shop");
   const listeners = new KafkaListeners(new Kafka({ ...cluster.clientOptions(), runtime, logger }));
@@ -210,7 +210,7 @@ test("the waits advance virtual time, and survive the loss of a broker", async (
   assert.equal(completed, 1);
 });
 
-test("a client that commits before it processes ends the wait early", async () => {
+test("waitUntilConsumed returns before processing if the client commits offsets first", async () => {
   await using broker = await startPatientBroker({ topics });
   const consumer = new Consumer({
     clientId: "shop",

@@ -42,7 +42,7 @@ export const springRetryTopics: Suite = {
     await check("each of 600 emails succeeds, or is dead-lettered after five attempts", () =>
       emails.send(),
     );
-    await check("each application has retried records that failed in another", () => {
+    await check("each application retries records that failed in another application", () => {
       assert.equal(emails.takenOver().size, 3);
     });
     await check("the dead letters of every application can be redriven", () => emails.redrive());

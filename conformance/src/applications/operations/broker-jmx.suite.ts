@@ -46,7 +46,7 @@ export const brokerJmx: Suite = {
   limitMs: 400_000,
   checkLimitMs: 400_000,
   async run({ check, note }) {
-    await check("records in, bytes in and replica counts agree", async () => {
+    await check("records in, bytes in and replica counts match Kafka's JMX", async () => {
       const found = await measureNaru();
       note(
         [...TOPIC_METERS, ...GAUGES].map((name, at) => `${name}=${String(found[at])}`).join(" "),

@@ -45,7 +45,7 @@ export const lab: Suite = {
     const [report, workload, result] = ["report.html", "workload.yaml", "result.json"].map((name) =>
       path.join(folder, name),
     );
-    await check("compare measures all four goals on brokers that it starts", async () => {
+    await check("lab compare starts its own brokers and measures all four goals", async () => {
       const table = await output(
         "lab compare latency --quick --time 1s --failures 1 --rate 500/s --set partitions=2 --report",
         report!,
@@ -63,7 +63,7 @@ export const lab: Suite = {
         [],
       );
     });
-    await check("heap sees fewer pauses in a larger semi-space", async () => {
+    await check("lab heap reports fewer GC pauses with a larger semi-space", async () => {
       const table = await output(
         "lab heap --heap=--max-semi-space-size=1 --heap=--max-semi-space-size=64 --",
         process.execPath,
@@ -83,7 +83,7 @@ export const lab: Suite = {
     const running = `lab run ${workload} --output ${result} --set replication.factor=1 --yes ${there}`;
     const hasTopics = async (): Promise<boolean> =>
       (await output(`topic list ${there}`)).includes("naru-lab-");
-    await check("run writes the JSON of OpenMessaging Benchmark", async () => {
+    await check("lab run writes its result in OpenMessaging Benchmark's format", async () => {
       await output(`${running} --time 2s`);
       const { topics, publishErrorRate } = JSON.parse(fs.readFileSync(result!, "utf8"));
       assert.deepEqual([topics, publishErrorRate, await hasTopics()], [2, [0], false]);

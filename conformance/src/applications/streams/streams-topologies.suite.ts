@@ -37,7 +37,7 @@ export const streamsTopologies: Suite = {
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check, note, folder, isLong }) {
-    await check("with no optimization, all optimizations, and each one separately", async () => {
+    await check("random topologies match Java's with each optimization setting", async () => {
       const words = [...QUICK_START, ...(await compiledProgram("Topologies", folder)), folder];
       const seeds = seedsOfTest({ first: 0, count: isLong ? 2_000 : 100 });
       const verdicts: (readonly [verdict: string, run: string])[] = [];

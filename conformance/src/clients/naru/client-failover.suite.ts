@@ -49,7 +49,7 @@ export const clientFailover: Suite = {
           readInGroup(cluster, groupProtocol, count),
         );
       }
-      await check("a loop of transactions copies each record exactly once, in order", async () => {
+      await check("a transactional copy loop writes each record once, in order", async () => {
         await copy(kafka, count);
         // A commit becomes visible when its markers are written, shortly after the response.
         await until("the last markers", MARKERS_LIMIT_MS, async () => {

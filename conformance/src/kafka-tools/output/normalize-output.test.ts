@@ -15,7 +15,7 @@ test("an ID is masked even if it contains text that looks like a name prefix or 
   }
 });
 
-test("a word with the length of an ID is preserved, and masks apply inside longer words", () => {
+test("a word that is as long as an ID is not masked, but a UUID inside a longer word is", () => {
   assert.equal(
     maskVariableText(
       "UnknownServerException consumer-n-busy-1-0b1e6a52-7c1d-4f0e-9a3b-5d2c8e4f6a71",

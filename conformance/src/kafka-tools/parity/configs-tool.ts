@@ -109,7 +109,7 @@ export async function checkConfigs(
       assert.deepEqual(comparable(await ours(words)), comparable(theirs));
     });
   }
-  await check("kafka-configs reads a file of properties, and needs no server flag", async () => {
+  await check("kafka-configs reads --add-config-file, and needs no server flag", async () => {
     const file = path.join(
       fs.mkdtempSync(path.join(os.tmpdir(), "naru-configs-")),
       "added.properties",

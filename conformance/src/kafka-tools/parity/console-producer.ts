@@ -85,7 +85,7 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
       both.same(TOOL, words === "" ? [] : words.split(" "), { input: "x\n" }),
     );
   }
-  await check(`${TOOL}: records without keys for a compacted topic`, async () => {
+  await check(`${TOOL} reports keyless records on a compacted topic as Kafka does`, async () => {
     const create = "--create --topic compacted --config cleanup.policy=compact".split(" ");
     assert.equal((await both.ours("kafka-topics", create)).code, 0);
     await both.same(TOOL, ["--topic", "compacted"], { input: "a\nb\n" });

@@ -64,7 +64,7 @@ export async function compareTransactions(both: BothTools, check: Check): Promis
     const found = await both.theirs(TOOL, "find-hanging --topic hung".split(" "));
     assert.equal(found.stdout.trimEnd().split("\n").length, 1, found.stdout);
   });
-  await check(`${TOOL} forceTerminateTransaction`, async () => {
+  await check(`${TOOL} forceTerminateTransaction ends an open transaction`, async () => {
     const words = "forceTerminateTransaction --transactionalId open".split(" ");
     const ended = await both.ours(TOOL, words);
     assert.deepEqual([ended.code, ended.stdout], [0, ""], ended.stderr);

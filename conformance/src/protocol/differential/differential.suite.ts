@@ -53,7 +53,7 @@ async function compareResponses({ check, note }: SuiteContext): Promise<void> {
   await using pair = await BrokerPair.start({ settings: brokerSettings });
   for (const scenario of scenarios) {
     const count = seedCounts[scenario.name]!;
-    await check(`${count} sequences of ${scenario.name}`, async () => {
+    await check(`${count} sequences of ${scenario.name} match Kafka`, async () => {
       const before = pair.differences.length;
       for (let seed = 1; seed <= count; seed += 1) await runSeed(pair, scenario, seed);
       judge(pair.differences.slice(before));
@@ -69,7 +69,7 @@ async function compareResponses({ check, note }: SuiteContext): Promise<void> {
 async function compareUnverified({ check }: SuiteContext): Promise<void> {
   const settings = { ...brokerSettings, "transaction.partition.verification.enable": "false" };
   await using pair = await BrokerPair.start({ settings });
-  await check("3 sequences of transactions without verification", async () => {
+  await check("3 sequences of transactions without verification match Kafka", async () => {
     for (let seed = 101; seed <= 103; seed += 1) await runSeed(pair, transactions, seed);
     judge(pair.differences);
   });
@@ -84,7 +84,7 @@ async function comparePolicies({ check }: SuiteContext): Promise<void> {
   ] as const) {
     const settings = { ...brokerSettings, "group.consumer.migration.policy": policy };
     await using pair = await BrokerPair.start({ settings });
-    await check(`2 sequences of consumer-protocol, conversion ${policy}`, async () => {
+    await check(`2 group sequences match Kafka with migration policy ${policy}`, async () => {
       for (let seed = first; seed < first + 2; seed += 1) {
         await runSeed(pair, consumerProtocol, seed);
       }

@@ -75,7 +75,7 @@ export async function askCredentials(scenario: Scenario): Promise<void> {
         .toSorted((a, b) => (a.user < b.user ? -1 : 1));
       return { ...response, results };
     });
-  await describe("all when there is none", null);
+  await describe("all users, before any exists", null);
   for (const [question, { deletions = [], upsertions = [] }] of credentialChanges) {
     await scenario.ask(`AlterUserScramCredentials: ${question}`, async (connection) => {
       const draft = { deletions, upsertions };
@@ -85,10 +85,10 @@ export async function askCredentials(scenario: Scenario): Promise<void> {
         .toSorted(([a], [b]) => (a! < b! ? -1 : 1));
     });
   }
-  await describe("all", null);
+  await describe("all users", null);
   await describe("an empty list", []);
-  await describe("some", ["b", "a"]);
-  await describe("somebody unknown", ["a", "x"]);
-  await describe("twice", ["a", "a"]);
+  await describe("two existing users", ["b", "a"]);
+  await describe("an existing and an unknown user", ["a", "x"]);
+  await describe("the same user twice", ["a", "a"]);
   await describe("an empty name", [""]);
 }

@@ -22,7 +22,7 @@ async function queue() {
   return { rig, manage, consume };
 }
 
-test("the console share consumer releases, rejects and accepts only what it prints", async () => {
+test("the console share consumer acknowledges only the records it prints, with release, reject or accept", async () => {
   const { consume } = await queue();
   assert.equal((await consume("--max-messages 1 --release")).out, "Delivery:1\ta\n");
   assert.equal((await consume("--max-messages 1 --reject")).out, "Delivery:2\ta\n");

@@ -4,7 +4,7 @@ import { CommandRig } from "../command.fixture.ts";
 
 const THERE = "--bootstrap-server localhost:9092";
 
-test("on a user's cluster, the lab reports leftover topics, traffic and its plan, and requires --yes", async () => {
+test("on an existing cluster, lab compare prints leftover topics, traffic and its plan, and requires --yes", async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create naru-lab-killed-1");
   const { code, err } = await rig.line(`lab compare latency ${THERE}`);

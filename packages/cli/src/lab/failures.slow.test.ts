@@ -76,7 +76,7 @@ const outcomes: readonly (readonly [
 ];
 
 for (const [name, words, lost, gap] of outcomes) {
-  test(`${name} with ${words || "defaults"}: ${lost[0]} s are lost, and the gap is below ${gap[1]} s`, async () => {
+  test(`${name} with ${words || "defaults"}: loses ${lost[0]} s of records, and the outage is under ${gap[1]} s`, async () => {
     const { lostSeconds, gapSeconds } = await fail(name, words);
     between(lostSeconds, ...lost);
     between(gapSeconds, ...gap);

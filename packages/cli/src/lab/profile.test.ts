@@ -9,7 +9,7 @@ import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
 import { CommandRig } from "../command.fixture.ts";
 
-test("the defaults listed for goals match the client and broker config definitions", () => {
+test("the default that a tuning goal lists for each setting matches the client or broker config definition", () => {
   const tables: Record<string, ConfigTable> = {
     producer: producerConfigs,
     consumer: consumerConfigs,
@@ -60,7 +60,7 @@ test("the first of two conflicting goals takes precedence, and the conflict is r
   assert.match(out, /latency wants acks=1, but durability comes first with acks=all/);
 });
 
-test("a Spring file is reviewed despite custom serializers and unresolved placeholders", async () => {
+test("lab profile reviews a Spring file that has custom serializers and unresolved placeholders", async () => {
   const rig = await CommandRig.start();
   rig.files.set(
     "application.yml",
@@ -91,7 +91,7 @@ test("Spring's default commit setting is not mistaken for user tuning", async ()
   assert.match((await rig.line("lab profile application.yml")).out, /is tuned for throughput\./);
 });
 
-test("broker-level topic defaults are reviewed as topic settings", async () => {
+test("lab profile reviews the topic defaults in server.properties as topic settings", async () => {
   const rig = await CommandRig.start();
   rig.files.set("server.properties", "default.replication.factor=2\r\nmin.insync.replicas=2\r\n");
   assert.match(

@@ -85,7 +85,7 @@ test("the per-server rate is measured from group members that lag", async () => 
   assert.deepEqual([Math.round(perServer), threadsPerServer], [8, 2]);
 });
 
-test("a group that keeps up cannot be measured, even though it lags between commits", async () => {
+test("lab size refuses to measure a group that keeps up, even if it shows lag between commits", async () => {
   const { rig, send, work } = await withTopic();
   for (const second of indexes(30)) rig.sim.clock.schedule(second * 1_000, () => void send(10));
   void work(10);
@@ -95,7 +95,7 @@ test("a group that keeps up cannot be measured, even though it lags between comm
   assert.match(err, /keeps up.*Stop it for some minutes/);
 });
 
-test("a handler is not loaded without confirmation", async () => {
+test("lab size does not load the --handler module without confirmation", async () => {
   const { rig } = await withTopic();
   const line = "lab size --topic emails --rate 1/s --handler ./missing.ts";
   assert.match((await rig.line(line)).err, /side effects are real.*--yes/s);

@@ -76,7 +76,7 @@ test("monitor reports all invalid flags together, without printing secrets", asy
   assert.ok(!err.includes("SECRET"));
 });
 
-test("keys sort, filter and open groups, and control characters in names are escaped", async () => {
+test("key presses sort, filter and open groups in the lag screen, which escapes control characters", async () => {
   const found = JSON.parse((await (await lagging()).line("lag --json")).out) as GroupLag[];
   const groups = [...found, { ...found[1]!, groupId: `x${ESCAPE}[2J` }];
   const view = {

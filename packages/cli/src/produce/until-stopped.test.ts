@@ -8,7 +8,7 @@ async function* oneThenSilence(): AsyncGenerator<string> {
   await new Promise(() => {});
 }
 
-test("a stop signal ends an idle input after the items already read", async () => {
+test("untilStopped yields the items already read, and ends on a stop signal while the input is idle", async () => {
   const stop = new AbortController();
   const seen: string[] = [];
   for await (const item of untilStopped(oneThenSilence(), stop.signal)) {

@@ -162,7 +162,7 @@ test("new replicas take over their share of each topic's leaders", async () => {
   assert.equal(await leadersOf(rig, "wide"), "111122223333");
 });
 
-test("a replacement broker takes over the share of leaders of the drained one", async () => {
+test("draining a broker moves its partition leaderships to the empty replacement broker", async () => {
   const rig = await clusterWith("aaaa", "1:2:3,2:3:1,3:1:2,1:3:2,2:1:3,3:2:1");
   await succeeds(rig, "broker drain 3");
   assert.equal(await leadersOf(rig, "orders"), "112244");

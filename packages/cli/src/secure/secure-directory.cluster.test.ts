@@ -21,7 +21,7 @@ test("the directory is owner-only and git-ignored, and its server config contain
   assert.ok(!JSON.stringify(folder.entries()).includes(folder.adminPassword("")));
 });
 
-test("a copied directory uses its own paths, and gets a host certificate from the same CA", async () => {
+test("a copy of the secure directory uses its own paths, and gets a host certificate from the same CA", async () => {
   fs.cpSync(path.join(root, "a"), path.join(root, "b"), { recursive: true });
   const copy = new SecureFolder(runtime, path.join(root, "b", "naru-secure"));
   await copy.prepare({ hosts: ["b.example", "10.0.0.2"] });

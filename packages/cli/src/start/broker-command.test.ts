@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { brokerCommand } from "./broker-command.ts";
 
-test("the command for a broker has --host unless the controller is on loopback", () => {
+test("the suggested command to add a broker includes --host unless the controller is on loopback", () => {
   const command = (host: string, secure: boolean): string =>
     brokerCommand({ commandName: "naru", secure, controller: { host, port: 9093 } });
   assert.equal(command("localhost", false), "naru start --controllers localhost:9093");

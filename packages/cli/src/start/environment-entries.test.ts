@@ -68,7 +68,7 @@ test("key stores and their passwords come from the secrets directory", async () 
   await assert.rejects(settings({ KAFKA_SSL_KEY_CREDENTIALS: "b" }), /name of a password file/);
 });
 
-test("without the flag, one warning names the broker settings and no other variables", () => {
+test("without --config-from-env, one warning lists the ignored broker variables and no others", () => {
   const others = { KAFKA_BROKERS: "a:1", CLUSTER_ID: "b" };
   const off = { configFromEnv: false };
   assert.deepEqual(environmentWarnings(others, off), []);
@@ -80,7 +80,7 @@ test("without the flag, one warning names the broker settings and no other varia
   );
 });
 
-test("variables that are not applied are named without their values", () => {
+test("warnings name the environment variables that are not applied, but never show their values", () => {
   const environment = {
     KAFKA_HEAP_OPTS: "secret",
     KAFKA_HOME: "/opt/kafka",

@@ -32,7 +32,7 @@ test("the node ID comes from node.id, else from --host, else from the machine's 
   assert.throws(() => idOf({ voters: "b:1,b:2,b:3" }), /found 3 entries/);
 });
 
-test("a malformed or single voter is rejected", () => {
+test("--voters rejects a malformed entry and a list with only one voter", () => {
   for (const voters of ["a,b:x", "a,b:0", "a,b:65536", "a,@b", "a,http://b", "b", ""])
     assert.throws(() => settings({ voters }), /--voters: found '.*', expected/, voters);
 });

@@ -27,7 +27,7 @@ async function started({ sim }: CommandRig, applicationId: string): Promise<Kafk
   return streams;
 }
 
-test("streams describe --optimize measures bytes with the newest records, without side effects", async () => {
+test("streams describe --optimize measures repartition bytes on the newest records, without side effects", async () => {
   const rig = await rigWithSales(`${"old\n".repeat(50)}${`${"x".repeat(100)}\n`.repeat(1_000)}`);
   effects.length = 0;
   const lines = (await rig.naru(["streams", "describe", file, "--optimize"])).out
@@ -64,7 +64,7 @@ test("streams describe works without the source topic, and warns that bytes are 
   );
 });
 
-test("streams reset rejects a running application, and keeps the topics of one with a longer ID", async () => {
+test("streams reset rejects a running application, and keeps the topics of shop-eu when it resets shop", async () => {
   const rig = await rigWithSales("a\na\n");
   const sales = await started(rig, "shop");
   const other = await started(rig, "shop-eu");

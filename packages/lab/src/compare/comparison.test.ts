@@ -59,7 +59,7 @@ for (const [speed, kind] of [
   [120, "better"],
   [80, "worse"],
 ] as const) {
-  test(`with 5% noise, ${speed} against 100 is "${kind}" for at least 950 of 1,000 seeds`, (t) => {
+  test(`with 5% noise, speed ${speed} against a baseline of 100 is rated "${kind}" for at least 950 of 1,000 seeds`, (t) => {
     const plan = planWith();
     const found = indexes(1_000).filter((seed) => {
       const random = new SimulatedRandom(seed);
@@ -76,7 +76,7 @@ for (const [speed, kind] of [
   });
 }
 
-test("a speed verdict needs 5% and agreement of all rounds, and a failure verdict 1.5x and over 1 s", () => {
+test("a verdict needs a 5% speed difference in all rounds, or a failure result that differs by 1.5x and over 1 s", () => {
   const kinds = [
     rules.throughput([104, 104], [100, 100]),
     rules.throughput([200, 200, 99], [100, 100, 100]),
@@ -98,7 +98,7 @@ test("reports results without verdicts on a noisy machine and with --quick", () 
   assert.doesNotMatch(noisy + quick, /better|worse|same/);
 });
 
-test("--why names the setting that caused the gain, and the one that only loses records", () => {
+test("--why names the setting that improved throughput, and flags one that loses records for no gain", () => {
   const plan = planWith({ why: true });
   const producers = plan.contestants.map(({ settings }) => settings.producer);
   const findings = findingsOf([

@@ -16,7 +16,7 @@ test("a group that falls behind raises one alert, which resolves when the group 
   );
 });
 
-test("a crash raises an alert after seven minutes regardless of retention, and one reminder", () => {
+test("a crashed group raises an alert after seven minutes regardless of retention, and later one reminder", () => {
   const model = new ModelledGroup();
   const brief = new ModelledGroup({ retentionMs: HOUR_MS });
   for (const each of [model, brief]) each.simulate(70, KEEPING_UP);
@@ -53,7 +53,7 @@ test("deployments and hourly peaks raise no alert", () => {
   assert.deepEqual(model.alertLog, []);
 });
 
-test("a nightly job and a group that was never seen active are down, but raise no alert", () => {
+test("a group that runs nightly, or was never seen active, is reported as down but raises no alert", () => {
   const model = new ModelledGroup();
   assert.equal(model.simulate(120, GONE).health, "down");
   for (let night = 0; night < 2; night += 1) {

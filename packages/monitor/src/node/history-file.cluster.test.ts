@@ -47,7 +47,7 @@ test("coarser points keep the maximum lag and the mean rates, and each tier has 
   assert.equal(at(400 * DAY_MS)[1], 0);
 });
 
-test("a full file drops its finest and oldest points", () => {
+test("a history file at its size limit drops its oldest high-resolution points", () => {
   const file = path.join(folder, "full");
   const history = new HistoryFile(file, { ...LIMITS, bytesMax: 100_000 });
   const rows = Array.from({ length: 20 }, (_, index) => ({
@@ -78,7 +78,7 @@ test("history in memory is limited to 32 MB", () => {
   assert.ok(kept.length > 20 && kept.length <= 32, `${kept.length} MB`);
 });
 
-test("a second monitor opens a file read-only, and writes after the first has closed it", () => {
+test("a second monitor opens a history file read-only, and starts writing once the first monitor closes it", () => {
   const [first, second] = [open("shared"), open("shared")];
   first.add(0, [ROW]);
   second.add(10_000, [{ ...ROW, lag: 6 }]);

@@ -44,7 +44,7 @@ for (const isFollowed of [true, false]) {
   }
 }
 
-test("one good commit in ten does not hide an hour of growing lag", () => {
+test("a group whose lag grows for an hour is behind, even if every tenth commit reduces the lag", () => {
   const model = new ModelledGroup();
   for (let round = 0; round < 6; round += 1) {
     model.simulate(9, { in: 100, out: 70, commitEverySeconds: 60 });
@@ -60,7 +60,7 @@ test("the waiting time of a record after hours without traffic counts from its a
   assertNear(model.simulate(120, { in: 0, out: 0 }).waitingMs, 2 * HOUR_MS + 9_000, 10_000);
 });
 
-test("a stalled group's reason states whether it is committing, if commits are observable", () => {
+test("the reason for a stalled group says whether it still commits, if the monitor can observe commits", () => {
   const reasonOf = (isFollowed: boolean, commitEverySeconds: number): string => {
     const model = new ModelledGroup({ isFollowed, retentionMs: Infinity });
     model.simulate(2, KEEPING_UP);
@@ -157,7 +157,7 @@ test("progress made before the first poll does not count towards the commit rate
   assertNear(recordsPerSecond!.out, 90, 1);
 });
 
-test("two good minutes after a long growth in lag do not count as catching up", () => {
+test("a group is still behind after two minutes of falling lag that follow twenty minutes of growth", () => {
   const model = new ModelledGroup();
   model.simulate(20, { in: 100, out: 70, commitEverySeconds: 60 });
   assert.equal(model.simulate(2, { in: 100, out: 130, commitEverySeconds: 60 }).health, "behind");

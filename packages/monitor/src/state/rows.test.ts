@@ -13,7 +13,7 @@ test("values stay exact beyond 32 bits and up to 2^53", () => {
   assert.deepEqual(after([2 ** 53 - 9, 2 ** 53 - 1]), [2 ** 53 - 9, 2 ** 53 - 1]);
 });
 
-test("rows that are too far from the newest are dropped instead of overflowing", () => {
+test("an old row is dropped if its distance from the newest row would overflow", () => {
   assert.deepEqual(after([1, 2e9, 4e9]), [2e9, 4e9]);
   assert.deepEqual(after([9e9, 0]), [0]);
 });

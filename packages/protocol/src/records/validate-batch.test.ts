@@ -184,7 +184,7 @@ test("the minimum and maximum timestamps are reported, ignoring records without 
   assert.deepEqual([none.minTimestamp, none.maxTimestamp], [-1, -1]);
 });
 
-test("a timestamp beyond 2^53 is INVALID_TIMESTAMP, and such a producer id is INVALID_RECORD", () => {
+test("a timestamp beyond 2^53 is INVALID_TIMESTAMP, and a producer id beyond 2^53 is INVALID_RECORD", () => {
   const message = "One or more records have been rejected due to invalid timestamp";
   const withHighByte = (at: number): Uint8Array => changed((bytes) => (bytes[at] = 0x7f));
   refuses(withHighByte(header.MAX_TIMESTAMP_AT), "INVALID_TIMESTAMP", message);

@@ -8,14 +8,19 @@ import { NodeDisk } from "./node-disk.ts";
 
 const skip = process.platform !== "linux";
 
-test("closed files hold few descriptors while the thread pool is busy", { skip }, async (t) => {
-  const directory = fs.mkdtempSync(`${os.tmpdir()}/naru-close-`);
-  t.after(() => fs.rmSync(directory, { recursive: true }));
-  const before = fs.readdirSync("/proc/self/fd").length;
-  const busy = Array.from({ length: 4 }, () => promisify(pbkdf2)("", "", 100_000, 32, "sha256"));
-  const disk = new NodeDisk();
-  for (let count = 0; count < 100; count += 1) disk.open(`${directory}/a`, { mode: "any" }).close();
-  const heldCount = fs.readdirSync("/proc/self/fd").length - before;
-  await Promise.all(busy);
-  assert.ok(heldCount <= 16, `${heldCount} descriptors`);
-});
+test(
+  "pending closes hold at most 16 descriptors while the thread pool is busy",
+  { skip },
+  async (t) => {
+    const directory = fs.mkdtempSync(`${os.tmpdir()}/naru-close-`);
+    t.after(() => fs.rmSync(directory, { recursive: true }));
+    const before = fs.readdirSync("/proc/self/fd").length;
+    const busy = Array.from({ length: 4 }, () => promisify(pbkdf2)("", "", 100_000, 32, "sha256"));
+    const disk = new NodeDisk();
+    for (let count = 0; count < 100; count += 1)
+      disk.open(`${directory}/a`, { mode: "any" }).close();
+    const heldCount = fs.readdirSync("/proc/self/fd").length - before;
+    await Promise.all(busy);
+    assert.ok(heldCount <= 16, `${heldCount} descriptors`);
+  },
+);

@@ -115,7 +115,7 @@ test("closing a file during a sync is deferred until the sync completes", async 
   assert.throws(() => file.append([Buffer.from("x")]), { code: "CLOSED" });
 });
 
-test("the open modes existing, new and any check whether the file exists", () => {
+test("open mode 'existing' fails on a missing file, 'new' fails on an existing one, and 'any' opens it", () => {
   const name = at("modes");
   assert.throws(() => disk.open(name, { mode: "existing" }), { name: "DiskError", code: "ENOENT" });
   disk.open(name, { mode: "new" }).close();
@@ -213,7 +213,7 @@ test("on Windows a rename is retried while another program has the file open, up
   }
 });
 
-test("a file system that cannot sync a directory is tolerated, and an I/O error is not", async (t) => {
+test("syncFolder ignores EINVAL from a file system that cannot sync directories, but rejects on EIO", async (t) => {
   let code = "EINVAL";
   const fsync = t.mock.method(mutableFs, "fsync", (_: number, done: (error: Error) => void) =>
     done(osError(code)),

@@ -111,7 +111,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("every write is followed by a call of drained", async () => {
+    test("drained() is called after every write", async () => {
       const server = await startServer(network);
       const [client] = await connect(server);
       for (let count = 1; count <= 3; count += 1) {
@@ -206,7 +206,7 @@ for (const receiveBy of ["onread", "data"] as const) {
       await server.listener.close();
     });
 
-    test("destroying a connection while it is receiving stops further received calls", async () => {
+    test("received() is not called again after it has destroyed the connection", async () => {
       const server = await startServer(network);
       const [client, end] = await connect(server);
       end.onReceived = () => end.connection!.destroy();

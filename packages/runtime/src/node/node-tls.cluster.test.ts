@@ -72,7 +72,7 @@ describe("a TLS connection", () => {
     assert.deepEqual(names, ["localhost"]);
   });
 
-  test("fails with code TLS and a reason if the error is not retriable", async () => {
+  test("fails with code TLS and the reason for a bad certificate, an unreadable key or a plaintext port", async () => {
     const port = await portOf(tls.createServer({ key: pem, cert: pem }, echo));
     const refused = (message: RegExp): object => ({ code: "TLS", message });
     await assert.rejects(talk(port, {}), refused(/signed by an untrusted certificate authority/));

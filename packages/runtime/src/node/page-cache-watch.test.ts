@@ -5,7 +5,10 @@ import { PageCacheWatch, type WatchedFile } from "./page-cache-watch.ts";
 
 const target = new Uint8Array(1_048_576);
 
-/** A fake process whose reads cost `readMs` and `blocksEach`. The result shows where a read ran. */
+/**
+ * Simulates the clock and the disk read counter of a process. Each file read takes `readMs` and
+ * loads `blocksEach` blocks from disk. A read returns 1 on the event loop and 2 on a thread.
+ */
 class World {
   nowMs = 0;
   readMs = 0;

@@ -76,7 +76,7 @@ describe("TLS trust", { skip: spawnSync("openssl", ["version"]).status !== 0 }, 
     fs.writeFileSync(path.join(folder, "chain.crt"), pem("issuing-ca.crt", "root-ca.crt"));
   });
 
-  test("any certificate of the server's chain is a trust anchor, and no other", async () => {
+  test("the server is trusted if ca contains any certificate of its chain, and rejected otherwise", async () => {
     for (const name of ["root-ca", "issuing-ca", "leaf"])
       assert.equal(await connect({ ca: pem(`${name}.crt`) }), "connected", name);
     for (const name of ["namesake-ca", "sibling"])

@@ -66,7 +66,7 @@ function list(found: Set<string>): string[] {
 suite("replacing a file with a crash at any call", () => {
   const safe: Protocol = { syncsFile: true, syncsFolder: true, renames: true };
 
-  test("write, sync, rename and directory sync leave the old or new content, and the new once done", async () => {
+  test("with file and directory syncs, a crash leaves the old or new content, and only the new after completion", async () => {
     assert.deepEqual(list(await findings(safe)), ["done: new", "new", "old"]);
   });
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulatedRuntime } from "./simulated-runtime.ts";
 
-test("with writeBackMs, a crash keeps old and synced bytes and loses all others", async () => {
+test("with writeBackMs, a crash keeps only the bytes that are synced or older than writeBackMs", async () => {
   for (let seed = 0; seed < 10; seed += 1) {
     const sim = simulatedRuntime({ seed, diskWriteBackMs: 30_000 });
     const files = ["/plain", "/synced"].map((path) => sim.disk.open(path, { mode: "new" }));

@@ -98,7 +98,7 @@ test("bytes are read into the receiver's buffer if it supplies one", async () =>
   assert.equal(Buffer.from(frame).toString(), "0123456789");
 });
 
-test("a view of the shared buffer that is retained after the call reads as garbage", async () => {
+test("the shared read buffer is overwritten after received() returns, so a retained view is garbage", async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const views: Uint8Array[] = [];
   class Keeper extends Recorder {
@@ -127,7 +127,7 @@ test("a paused reader causes backpressure, and nothing is lost when it resumes",
   assert.equal(atServer.bytes().length, blockCount * block.length);
 });
 
-test("end sends the queued bytes, then both ends close gracefully, once", async () => {
+test("end() sends the queued bytes, and then each side closes once without an error", async () => {
   const sim = simulatedRuntime({ seed: 4 });
   const { client, server, atServer, atClient } = await local(sim);
   client.write(text("last words"));
@@ -166,7 +166,7 @@ test("a cut connection loses the bytes in flight and resets both ends", async ()
   assert.deepEqual(codes, ["ECONNRESET", "ECONNRESET"]);
 });
 
-test("a one-way block delays only that direction, until it is healed", async () => {
+test("a link that is blocked in one direction delays only that direction, until it is healed", async () => {
   const sim = simulatedRuntime({ seed: 7 });
   const [a, b] = [sim.node("a"), sim.node("b")];
   const pair = await connect(sim, { from: a.network, to: b.network, host: "b" });
@@ -182,7 +182,7 @@ test("a one-way block delays only that direction, until it is healed", async () 
 });
 
 for (const ending of ["end", "destroy"] as const) {
-  test(`a block also delays the notification that the peer has closed (${ending})`, async () => {
+  test(`a blocked link also delays the notification that the peer has closed (${ending})`, async () => {
     const sim = simulatedRuntime({ seed: 10 });
     const [a, b] = [sim.node("a"), sim.node("b")];
     const pair = await connect(sim, { from: a.network, to: b.network, host: "b" });

@@ -69,7 +69,7 @@ test("a timeout is retriable, and its error message omits the password", async (
   assert.equal(requests[0]!.headers["authorization"], `Basic ${btoa("me:a@,%")}`);
 });
 
-test("only the registry's own 'not found' makes a record invalid, and is cached briefly", async () => {
+test("only a 404 with the registry's error code causes INVALID_RECORD, and that result is cached briefly", async () => {
   const outages: [number, object?][] = [
     [503],
     [401],
@@ -165,7 +165,7 @@ test("Java and Spring files configure the client without warnings", async () => 
   }
 });
 
-test("every key of the client is recognized in a file", () => {
+test("fromProperties recognizes every config key of the registry client", () => {
   const keys = Object.keys(registryConfigs).filter((key) => key !== "url");
   const { schemaRegistry } = fromProperties(keys.map((key) => `${key}=x`).join("\n"));
   assert.deepEqual(Object.keys(schemaRegistry!.properties), keys);

@@ -5,7 +5,7 @@ import { Comparison, problem, type Problems } from "./comparison.ts";
 
 const mismatch = problem("MISMATCH", "");
 
-test("recursive pairs are compatible exactly if no finite derivation refutes them", () => {
+test("compatibility of recursive types matches a reference model that computes the greatest fixed point", () => {
   // Each pair needs all or any of the pairs that it refers to. An empty `any` is a mismatch.
   const pair = fc.record({ needsAll: fc.boolean(), parts: fc.array(fc.nat(5), { maxLength: 3 }) });
   fc.assert(
@@ -27,7 +27,7 @@ test("recursive pairs are compatible exactly if no finite derivation refutes the
   );
 });
 
-test("a result that depends on no failed assumption is computed once", () => {
+test("a result is cached unless it assumed that a recursive type is compatible and that proved false", () => {
   const compared: string[] = [];
   const parts: Record<string, string[]> = { plain: ["a"], recursive: ["b", "recursive"] };
   const comparison = new Comparison<string>((name): Problems => {

@@ -111,7 +111,7 @@ test("JSON survives parsing and printing", () => {
   );
 });
 
-test("deep nesting is rejected with the limit", async () => {
+test("a deeply nested schema is rejected with an error that states the depth limit", async () => {
   for (const [type, start, level] of [
     ["AVRO", "", "["],
     ["JSON", "", '{"not":'],

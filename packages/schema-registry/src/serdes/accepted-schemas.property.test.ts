@@ -28,7 +28,7 @@ async function acceptance(type: SchemaType): Promise<(schema: unknown) => boolea
 /** An Avro type, and a value of it. */
 type Sample = readonly [type: unknown, value: unknown];
 
-test("an accepted Avro schema writes and reads a value", async () => {
+test("the serde can write and read a value with any Avro schema that the registry accepts", async () => {
   const isAccepted = await acceptance("AVRO");
   const name = fc.constantFrom("a", "b", "größe", "이름", "constructor", "__proto__", "record");
   const fallback = fc.option(fc.constantFrom<unknown>(null, 1, "NaN", "0.00", "", {}, []), {
@@ -88,7 +88,7 @@ test("an accepted Avro schema writes and reads a value", async () => {
   );
 });
 
-test("an accepted JSON Schema writes a value or names the constraint that it breaks", async () => {
+test("with any JSON Schema that the registry accepts, the serde writes a value or names the violated constraint", async () => {
   const isAccepted = await acceptance("JSON");
   const drafts = ["draft-04", "draft-07", "2019-09", "2020-12"];
   const constants = [

@@ -67,7 +67,7 @@ async function read<T extends Topic>(from: T, count: number): Promise<RecordOf<T
   return records;
 }
 
-test("prefix and header records arrive in order despite outages, and a stale header is removed", async () => {
+test("records with the schema ID in a prefix or header stay in order during outages, and a stale header is removed", async () => {
   outageLength = 2;
   const headers = { __value_schema_id: "stale", trace: "1" };
   await producer.send(
@@ -88,7 +88,7 @@ test("prefix and header records arrive in order despite outages, and a stale hea
   );
 });
 
-test("references are registered first, once, and no configuration is written", async () => {
+test("references are registered once, before the schema that uses them, and no registry config is changed", async () => {
   const registry = client();
   const options = {
     schema: record("shop.Order", { line: "Line", total: "Amount" }),
@@ -116,7 +116,7 @@ test("references are registered first, once, and no configuration is written", a
   );
 });
 
-test("the options select the schema to write with", async () => {
+test("autoRegisterSchemas, useLatestVersion and useSchemaId select the writer schema", async () => {
   const idWith = async (options: SchemaOptions) =>
     ((await amount(options).serialize({ cents: 1n }, contextOf("chosen"))) as Buffer).readInt32BE(
       1,

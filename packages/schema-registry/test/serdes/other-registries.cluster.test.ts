@@ -146,7 +146,7 @@ test("Retry-After is a number of seconds or a date", async (t) => {
   }
 });
 
-test("a selected record with an unrelated name is written with a warning", async (t) => {
+test("useLatestVersion logs a warning and still writes if the latest schema has another record name", async (t) => {
   const latest = { id: 1, schema: JSON.stringify(record("New", { n: "int" })) };
   const { registry, warnings } = await mockRegistry(t, {
     "/subjects/t-value/versions/latest": latest,

@@ -241,7 +241,7 @@ registryTest("a subject inherits each global setting that it does not override",
 });
 
 registryTest(
-  "a GUID hashes metadata and rules like Confluent, and older GUIDs resolve",
+  "a GUID hashes metadata and rules as Confluent does, and GUIDs from earlier releases still resolve",
   async (r) => {
     const body = {
       schema: '"int"',

@@ -94,7 +94,7 @@ registryTest(
   },
 );
 
-registryTest("the next write fences a stalled writer and undoes its records", async (r) => {
+registryTest("a write fences a stalled writer and undoes its uncommitted records", async (r) => {
   const stalled = await r.kafka
     .producer({ transactionalId: "naru-schema-registry-_schemas" })
     .beginTransaction();

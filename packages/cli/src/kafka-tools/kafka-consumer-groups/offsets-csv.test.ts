@@ -8,7 +8,7 @@ const parsed = (text: string, groupIds = ["g"]) => [
   ...parseOffsets({ name: "a.csv", text }, groupIds),
 ];
 
-test("long names are quoted as by Kafka's tool", () => {
+test("long topic names are quoted in the CSV, as Kafka's tool does", () => {
   const long = { topic: "orders.payment.completed.events.v1", partition: 1, offset: 7 };
   assert.equal(
     formatOffsets([["g", [...offsets, long]]], { hasGroups: false }),

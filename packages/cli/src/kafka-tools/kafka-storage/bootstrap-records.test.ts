@@ -11,7 +11,7 @@ function levelsOf(release: string | undefined, ...features: string[]): (number |
   );
 }
 
-test("a release has Kafka's default levels, and the default release is 4.3", () => {
+test("each release version gets Kafka's default feature levels, and the default release is 4.3", () => {
   assert.deepEqual(levelsOf("4.1"), [27, undefined]);
   assert.deepEqual(levelsOf(undefined), [30, 1]);
   assert.deepEqual(levelsOf("4.4"), [33, 2]);

@@ -51,7 +51,7 @@ suite("a JAAS file", () => {
     KAFKA_OPTS: "-Xmx1g -Djava.security.auth.login.config=/jaas -Dpw=from-property",
   };
 
-  test("gives each mechanism its module, and a listener's section replaces KafkaServer", async () => {
+  test("supplies each mechanism's login module, and a listener's section overrides KafkaServer", async () => {
     const result = await read(environment, {
       "/jaas": `KafkaServer { ${SCRAM} username=s; ${PLAIN} user_a="1";
         ${PLAIN} user_a="2" user_b="\${pw}"; };
@@ -65,14 +65,14 @@ suite("a JAAS file", () => {
     assert.doesNotMatch(result.warnings, /Digest/);
   });
 
-  test("does not override a listener's own setting, and may be missing", async () => {
+  test("does not override a listener's sasl.jaas.config, and causes only a warning if it is missing", async () => {
     const own = { ...environment, KAFKA_LISTENER_NAME_OUT_SASL_JAAS_CONFIG: `${PLAIN};` };
     const files = { "/jaas": `KafkaServer { ${PLAIN} user_a="1"; };` };
     assert.equal(loginOf(await read(own, files), "out.plain"), undefined);
     assert.match((await read(own)).warnings, /KAFKA_OPTS is not applied, because \/jaas does not/);
   });
 
-  test("fails the start with a syntax error or an unknown system property", async () => {
+  test("fails startup if it has a syntax error or refers to an unknown system property", async () => {
     await assert.rejects(read(environment, { "/jaas": "KafkaServer {" }), /\/jaas.*line 1/);
     const files = { "/jaas": `KafkaServer { ${PLAIN} user_a="\${unset}"; };` };
     await assert.rejects(read(environment, files), /user_a refers to a system property/);

@@ -44,7 +44,7 @@ test("a syntax error reports the line and the problem without quoting the file",
   }
 });
 
-test("any user and password survive formatting, in a file and in sasl.jaas.config", () => {
+test("any user name and password round-trip through a JAAS file and through sasl.jaas.config", () => {
   const unit = fc.constantFrom(..."a1_.-@ '\"\\\n\r\t;={}/*é\u2028".split(""));
   const property = fc.property(fc.string({ unit }), fc.string({ unit }), (user, password) => {
     const module = { className: "a.B", options: new Map([[`user_${user}`, password]]) };

@@ -61,7 +61,7 @@ describe("value keywords", () => {
     ]);
   });
 
-  test("a list of values implies their types, and ignores the order of keys", () => {
+  test("enum and const imply the types of their values, and the key order of an object value is ignored", () => {
     const values = { integer: 1, number: 1.5, null: null, array: [], object: {}, boolean: true };
     for (const [type, value] of Object.entries(values))
       assertReports([
@@ -102,7 +102,7 @@ describe("value keywords", () => {
     ]);
   });
 
-  test("a keyword applies only to writers that allow its type", () => {
+  test("a reader's keyword is checked only if the writer allows the type that the keyword constrains", () => {
     const keywords = {
       string: [{ minLength: 1 }, { pattern: "a" }],
       integer: [{ minimum: 1 }],
@@ -228,7 +228,7 @@ describe("arrays", () => {
     ]);
   });
 
-  test("prefixItems of 2020-12 is the tuple of earlier drafts", () => {
+  test("prefixItems in draft 2020-12 is equivalent to an items array in earlier drafts", () => {
     const earlier = { items: [string], additionalItems: integer };
     assertReports([
       [{ prefixItems: [string], items: integer }, earlier, ""],
@@ -298,7 +298,7 @@ describe("combinators", () => {
     ]);
   });
 
-  test("the report names the first of the branches with the fewest problems", () => {
+  test("if no anyOf branch matches, the report uses the first branch with the fewest problems", () => {
     const [oneProblem, twoProblems] = [short, { ...short, minLength: 1 }];
     const changedA = { ...object, properties: { a: integer } };
     assertReports([
@@ -309,7 +309,7 @@ describe("combinators", () => {
     ]);
   });
 
-  test("a branch is not accepted on the strength of a recursive comparison that failed", () => {
+  test("an anyOf branch is rejected if it depends on a recursive comparison that later fails", () => {
     const node = (type: object): object => ({
       properties: { child: { $ref: "#/$defs/child" }, id: type },
     });
@@ -332,7 +332,7 @@ describe("unevaluated members", () => {
     oneOf: (schema) => ({ oneOf: [schema] }),
   };
   for (const [name, via] of Object.entries(ways)) {
-    test(`a member that ${name} declares is compared like the schema's own`, () => {
+    test(`a property or item that is declared through ${name} is compared as if it were declared directly`, () => {
       const record = (properties: object) => ({
         ...via({ properties }),
         unevaluatedProperties: false,

@@ -73,7 +73,7 @@ test("scalar types are compatible exactly if the Protobuf language guide says so
       assert.equal(kinds(reader.schema, writer.schema) === "", reader.group === writer.group);
 });
 
-test("a number may change between single and repeated only without an explicit label", () => {
+test("a numeric field may change to or from repeated only if it is not labelled optional or required", () => {
   const proto2 = (body: string): ProtobufSchema => parse(`message M { ${body} }`);
   const changed = "FIELD_NUMERIC_LABEL_CHANGED";
   for (const [schemaOf, single, expected] of [

@@ -172,7 +172,7 @@ test("a reader schema applies aliases and an enum's default", () => {
   assert.deepEqual(rig(record("Old", { a: kind })).read("02", reader), { b: "A" });
 });
 
-test("a mismatch fails only the records that contain it", () => {
+test("a mismatch between reader and writer schemas fails only the records that use the mismatched part", () => {
   const array = (items: unknown) => ({ type: "array", items });
   const cases: [unknown, unknown, unknown, unknown, RegExp][] = [
     [kind, { ...kind, symbols: ["A"] }, "A", "B", /at R.x, .*no symbol B/],
@@ -188,7 +188,7 @@ test("a mismatch fails only the records that contain it", () => {
   }
 });
 
-test("a record is read under another name, unless the name selects a branch", () => {
+test("reader and writer record names may differ, unless the name is needed to select a union branch", () => {
   const { read } = rig(record("Other", { n: "int" }));
   const fields = [
     { name: "id", aliases: ["n"], type: "int" },

@@ -47,7 +47,7 @@ test("a renamed field keeps its value instead of getting the default", () => {
   assert.deepEqual(convert({ b: 2 }, old, renamed), { b: 2 });
 });
 
-test("fields and branches that only the target has are written", () => {
+test("fields and union branches that exist only in the target schema are written", () => {
   const own = record("R", { a: "int", b: "int", c: "int", gone: "int" }, { b: 1, c: 1 });
   const target = record(
     "R",

@@ -37,7 +37,7 @@ test("$schema selects the draft, and unknown keywords are ignored", () => {
   }
 });
 
-test("an error names the field, also in a referenced schema", () => {
+test("a validation error names the field, even if the field is in a referenced schema", () => {
   for (const base of [{}, { $id: "https://shop.example/list.json" }]) {
     const { write } = codecRig(
       jsonFormat,
@@ -51,7 +51,7 @@ test("an error names the field, also in a referenced schema", () => {
   }
 });
 
-test("jsonFailInvalidSchema turns validation on or off in both directions", () => {
+test("jsonFailInvalidSchema can disable validation on write and enable it on read", () => {
   const invalid = codecRig(jsonFormat, order, { jsonFailInvalidSchema: false }).write({});
   assert.deepEqual(codecRig(jsonFormat, order).read(invalid), {});
   assert.throws(
@@ -138,7 +138,7 @@ test("a dynamic reference resolves to the outermost anchor", () => {
   assertVerdicts({ ...head, $ref: "tree", maxItems: 1 }, [[[1]], [[1, 2]]], { tree });
 });
 
-test("schemas from other tools are usable", () => {
+test("schemas with nonstandard keywords, patterns and references from other tools are accepted", () => {
   const text = { type: "string" };
   for (const schema of [
     { nullable: true, $async: true, allOf: [text] },

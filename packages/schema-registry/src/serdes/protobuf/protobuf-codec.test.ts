@@ -29,7 +29,7 @@ const rig = (message?: string) =>
     references: [{ name: "money.proto", schema: money }],
   });
 
-test("message indexes count the messages that the text declares", () => {
+test("message indexes follow the order in which the schema text declares its messages", () => {
   assert.deepEqual(
     [undefined, "Second", "a.Second.Inner"].map((name) => rig(name).write({})),
     ["00", "0202", "040200"],
@@ -142,7 +142,7 @@ test("the default memory limit allows a megabyte of small rows", () => {
   assert.equal(rows.length, 65_536);
 });
 
-test("the limit includes the content of an Any that is converted to JSON", () => {
+test("the decoded size limit includes the content of an Any that is converted to JSON", () => {
   const text = proto3("repeated M m = 1; google.protobuf.Any any = 2;");
   const decode = protobufJsonDecoder({ type: "PROTOBUF", text, references: [] }, 10_000);
   const json = (count: number): string => {
@@ -195,7 +195,7 @@ test("differs from Google's runtimes in the documented ways", () => {
   assert.throws(() => write({ s: "", f: 1e39 }), /expected float/);
 });
 
-test("of two versions of an import, the first is used unless the schema needs the other", () => {
+test("if two references have the same import name, the first is used unless it lacks a required type", () => {
   const references = ["message A {}", "message A { optional bool b = 1; } message B {}"].map(
     (text) => ({ name: "a.proto", text }),
   );
