@@ -275,6 +275,7 @@ describe("partition leadership", () => {
     rig.send(batch());
     await rig.syncs();
     rig.partition.become(image({ leaderEpoch: 3, partitionEpoch: 1 }), 1);
+    assert.deepEqual(rig.partition.log.endOffsetForEpoch(3), { epoch: 3, endOffset: 1 });
     rig.partition.become(image({ leaderEpoch: 5, partitionEpoch: 2 }), 1);
     rig.send(batch());
     await rig.syncs();
