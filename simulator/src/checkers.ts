@@ -77,7 +77,9 @@ export function inconsistentOffsets(reads: readonly Read[]): Findings {
 export function groupSkips(worked: readonly Read[], log: readonly Read[]): Findings {
   const done = new Set(worked.map(({ value }) => value));
   return log.flatMap(({ partition, offset, value }) =>
-    done.has(value) ? [] : [`group skip: no member processed '${value}' at ${partition}-${offset}.`],
+    done.has(value)
+      ? []
+      : [`group skip: no member processed '${value}' at ${partition}-${offset}.`],
   );
 }
 

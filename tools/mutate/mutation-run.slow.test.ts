@@ -36,7 +36,9 @@ function start(t: TestContext, assertions: readonly string[]): Promise<MutationR
       import assert from "node:assert/strict";
       import { describe, test } from "node:test";
       import { add, ZERO } from "./add.mts";
-      describe("add", () => test("case [${index}] (a + b)", async () => assert.equal(${assertion})));`;
+      describe("add", () => {
+        test("case [${index}] (a + b)", async () => assert.equal(${assertion}));
+      });`;
     fs.writeFileSync(file, text);
     return file;
   });

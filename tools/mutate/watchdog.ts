@@ -26,7 +26,8 @@ export class Watchdog {
       const samples = [];
       setInterval(() => {
         const nowMs = (${cpuMs.toString()})();
-        const isIdle = samples.push(nowMs) > ${IDLE_POLLS} && nowMs - samples.shift() < ${IDLE_CPU_MS};
+        samples.push(nowMs);
+        const isIdle = samples.length > ${IDLE_POLLS} && nowMs - samples.shift() < ${IDLE_CPU_MS};
         if (!isIdle && nowMs < Atomics.load(deadlineMs, 0)) return;
         require("node:fs").writeSync(3, message);
         process.kill(process.pid, "SIGKILL");

@@ -69,12 +69,12 @@ export const mixedCluster: Suite = {
     // With two partitions in each topic, each broker coordinates one of these groups, and each data
     // partition has one share coordinator on each broker.
     const queue = new ShareQueue(["a", "b"]);
-    await check("each broker stores share state at the other's share coordinator", async () => {
+    await check("Naru and Kafka store share state at each other's coordinator", async () => {
       await enableShareGroups(brokers[0]!);
       await queue.create(kafka, { replicasAssignments: onBothBrokers });
       await queue.round(kafka);
     });
-    await check("each broker deletes share state at the other's share coordinator", async () => {
+    await check("Naru and Kafka delete share state at each other's coordinator", async () => {
       const other = new ShareQueue(["c", "d"], "other-jobs");
       await other.create(kafka, { replicasAssignments: onBothBrokers });
       await other.delete(kafka);

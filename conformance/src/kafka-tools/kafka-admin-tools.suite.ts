@@ -123,25 +123,22 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
       /  log\.retention\.ms=86400000 .*\{DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=8/,
     );
   });
-  await check(
-    "kafka-configs shows that the default applies to the broker and to topics",
-    async () => {
-      const all = await configs("--entity-name", "1", "--describe", "--all");
-      assert.match(all, /^All configs for broker 1 are:\n/);
-      assert.match(
-        all,
-        /\n  log\.retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
-      );
-      assert.match(all, /\n  node\.id=1 sensitive=false/);
-      assert.ok(all.split("\n").length > 200, `${all.split("\n").length} lines`);
-      const topic = ["--entity-type", "topics", "--entity-name", "orders", "--describe", "--all"];
-      const ofTopic = await tools.output("kafka-configs", [...server, ...topic]);
-      assert.match(
-        ofTopic,
-        /  retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
-      );
-    },
-  );
+  await check("kafka-configs shows the default on the broker and on topics", async () => {
+    const all = await configs("--entity-name", "1", "--describe", "--all");
+    assert.match(all, /^All configs for broker 1 are:\n/);
+    assert.match(
+      all,
+      /\n  log\.retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
+    );
+    assert.match(all, /\n  node\.id=1 sensitive=false/);
+    assert.ok(all.split("\n").length > 200, `${all.split("\n").length} lines`);
+    const topic = ["--entity-type", "topics", "--entity-name", "orders", "--describe", "--all"];
+    const ofTopic = await tools.output("kafka-configs", [...server, ...topic]);
+    assert.match(
+      ofTopic,
+      /  retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
+    );
+  });
   await check("kafka-configs sets and deletes a setting of one broker", async () => {
     const broker = ["--entity-name", "1"];
     const add = [...broker, "--alter", "--add-config", "message.max.bytes=2000000"];

@@ -96,7 +96,10 @@ async function createProject(): Promise<string> {
   return project;
 }
 
-/** Returns a module that exports every type within six properties or calls of an entry point. */
+/**
+ * Returns the source of a module that exports every type that an entry point exposes through at
+ * most six property accesses or calls.
+ */
 function inferredTypesProgram(): string {
   const exports = entryPoints.flatMap((specifier, entry) => [
     `import * as entry${entry}_0 from "${specifier}";`,

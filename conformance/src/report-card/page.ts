@@ -60,7 +60,8 @@ Each project's own test suite runs against Naru's broker. A failed test is rerun
 brokers. If it then passes, it is *flaky*. If it fails again, it runs on Apache Kafka
 ${kafkaVersion} with the same \`server.properties\`. A failure on both is attributed to
 the test or its environment. Subtests are counted individually. Files that never use a broker are
-not run, but other such tests count. In the repository, \`conformance/README.md\` explains how to run it.
+not run, but other such tests count.
+In the repository, \`conformance/README.md\` explains how to run it.
 
 ${table(
   [

@@ -409,7 +409,7 @@ export class Segment {
 
   /**
    * Sets the log file's temporary suffix, or removes it if `ending` is empty. Returns the new path
-   * in an array, which is empty if nothing was renamed. Current readers continue through the open file.
+   * in an array, which is empty if nothing was renamed. Current readers keep the open file.
    */
   renameLog(ending: string): string[] {
     const path = this.#renamedPath(LOG_SUFFIX, ending);

@@ -53,7 +53,7 @@ async function sixLogs(context: TestContext) {
   return { rigs, write, end, makeBusy, syncing: () => running.map(({ index }) => index) };
 }
 
-test("logs without writes during their syncs bypass the queue and sync concurrently", async (context) => {
+test("a log bypasses the sync queue if it was not written to during its previous sync", async (context) => {
   const { write, syncing } = await sixLogs(context);
   await write();
   assert.deepEqual(syncing(), [0, 1, 2, 3, 4, 5]);

@@ -9,9 +9,9 @@ import { walkHeaders } from "./segment-scan.ts";
 import { withFile } from "./with-file.ts";
 
 /**
- * Deletes the segments before `baseOffset` from a log that is not open, or all records if it is
- * undefined. Returns the new log start offset. It creates only empty files, and never reuses an
- * offset.
+ * Deletes a closed log's segments before `baseOffset`, or all records if `baseOffset` is undefined.
+ * Returns the new log start offset. Offsets are never reused. Only empty files are created, so that
+ * this works on a full disk.
  */
 export async function trimStoppedLog(
   disk: Disk,

@@ -197,7 +197,7 @@ spring:
     });
   });
 
-  test("for invalid YAML with the line number, without quoting the content", () => {
+  test("if its YAML is invalid, with an error that gives the line number but not the content", () => {
     assert.throws(
       () => read("a: 1\nb: {password: hunter2"),
       (error: Error) => {

@@ -167,7 +167,7 @@ test("the epoch to commit is that of the last processed record, across fetches",
   assert.deepEqual([epochs, partition.fetchEpoch], [[2, 3, 4], 5]);
 });
 
-test("rewind refetches the unprocessed records, and keeps the buffer if there are none", () => {
+test("rewind refetches delivered but unprocessed records, and does nothing if all were processed", () => {
   const partition = partitionAt(0);
   fetched(partition, batch(0, 1, 2), batch(1, 3, 3));
   read(partition, 1);

@@ -102,7 +102,7 @@ test("identify rejects if the broker denies a producer id", async () => {
   await assert.rejects(cluster.run(producer.identify()), { code });
 });
 
-test("a transactional write uses the transaction's producer id, and close ends the transactions", async () => {
+test("a transactional write uses the transaction's producer id, and commit rejects after close()", async () => {
   const { cluster, leaders, coordinator, producer, write } = await start({ transactionalId: "tx" });
   await cluster.run(producer.transactions!.begin());
   write("a");

@@ -172,7 +172,7 @@ test("the sink is notified after each request, and every 100 ms while locks are 
   }
 });
 
-test("a fetch notifies the sink once, and starts no lock checks if it acquires nothing", async () => {
+test("an empty fetch starts no lock-expiry timer, and a fetch with records reports one change", async () => {
   const { cluster, sink, fetch, acquire } = await startFetcher({ hasSink: true });
   await fetch({});
   sink.changedCount = 0;

@@ -30,7 +30,7 @@ function assignOf(assigner: { readonly assign: object }): object {
   return assigner.assign;
 }
 
-/** The methods use `this`, because applications spread the assigner into one with another name. */
+/** The methods use `this`, because applications rename an assigner with `{ ...assigner, name }`. */
 const roundRobin: PartitionAssigner = ({ cluster }) => {
   const assigner: Assigner = {
     name: "RoundRobinAssigner",

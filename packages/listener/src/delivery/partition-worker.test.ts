@@ -106,7 +106,7 @@ test("a batch's bytes are its keys, values and overhead, or the sizes that its r
   assert.equal(worker.bytes, 113 + 2 * DELIVERY_BYTES);
 });
 
-test("progress() has the last processed record's leader epoch, or -1 if the position is past it", () => {
+test("progress() has the leader epoch of the record before its offset, or -1 if none was read there", () => {
   const worker = workerAt(6, "none");
   const progress = (position?: number) => Object.values(worker.progress(position));
   assert.deepEqual(progress(), [6, -1, ""]);
@@ -174,7 +174,7 @@ test("a paused partition starts no record", () => {
   assert.deepEqual(takeOffsets(worker), [0]);
 });
 
-test("close cancels retries, starts no record, and resolves when none is in progress", async () => {
+test("close() cancels retries, stops dispatching, and resolves once no record is being processed", async () => {
   const worker = workerAt(0, "none");
   worker.add(withKeys("a", "b", "c", "d"));
   const [parked, finished, hanging] = [worker.take()!, worker.take()!, worker.take()!];

@@ -7,7 +7,7 @@ import { topicChain } from "./topic-chain.ts";
 const options = { attempts: 4, backoff: { delay: 100, multiplier: 2 } };
 const chain = topicChain(options);
 
-test("only retry topics that a different backoff would generate are obsolete", () => {
+test("a topic is obsolete only if it has a retry-topic name that the current backoff does not use", () => {
   const names = [
     "t-retry",
     "t-retry-100",

@@ -239,7 +239,7 @@ test("a job that loses its lock during its backoff is not retried", () =>
     assert.deepEqual([await member.steps(1_000), member.deliveries.demand], [["release 1"], 1]);
   }));
 
-test("a pause releases the waiting jobs that are on their first delivery, and holds the others", () =>
+test("pausing releases queued records on their first delivery, and keeps redelivered ones acquired", () =>
   run({}, async (member) => {
     await member.acquire([1], [2], [3, 2]);
     member.deliveries.isPaused = true;

@@ -147,7 +147,7 @@ test("a send that is rejected fails the attempt, even if the handler ignores the
     assert.deepEqual([script.delivery.attempt, script.thrown], [1, [error]]);
   }));
 
-test("an abort not caused by the handler uses no attempt, and its backoff grows until a commit", () =>
+test("an abort that the handler did not cause is not counted as an attempt, and is retried with backoff", () =>
   ListenerScene.run(async (scene) => {
     const script = new Script(scene);
     const delayAfter = async (pattern: RegExp): Promise<number> => {

@@ -154,7 +154,8 @@ export class AlertRules {
       return this.#fire({ ...subject, rank: LOST_RANK, dueMs: nowMs });
     // A stalled or down group keeps its shorter delay when it is also at risk of losing records.
     const waitMs = standsStill(summary, life) ? pendingMs.stalled : pendingMs[health];
-    // A worse health state has its own delay, which must not postpone the first alert.
+    // Each health state has its own pending period. The due time is capped, so that going from
+    // `behind` to a worse state does not postpone the group's first alert.
     const latestMs = this.sent.has(groupId) ? Infinity : subject.sinceMs + pendingMs.behind;
     return this.#fire({ ...subject, rank, dueMs: Math.min(since[health]! + waitMs, latestMs) });
   }

@@ -81,7 +81,8 @@ export async function planOffsetReset(
       current.get(nameOfPartition({ topic, partition })) ?? {};
     // A share group's stored start offset trails its last acknowledgement.
     const committed = stored === null || lag < 0 ? stored : Math.max(stored, endOffset - lag);
-    // While there is lag, any record from the start offset on may be unfinished.
+    // A group with lag shifts from its stored start offset, because any later record may be
+    // unacknowledged.
     const origin = lag === 0 && target.to === "shift" ? committed : stored;
     const before = { topic, partition, committed: origin, startOffset, endOffset };
     return { ...before, committed, offset: newOffset(target, before, times[index] ?? -1, notes) };

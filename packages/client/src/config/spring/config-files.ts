@@ -24,7 +24,7 @@ import {
 import { readDocuments } from "./spring-documents.ts";
 import { readYaml } from "./yaml-documents.ts";
 
-/** Bounds a cycle of imports whose paths differ each time, as with `../config/a.yml`. */
+/** Stops an import cycle in which the path grows, such as `a.yml` importing `../config/a.yml`. */
 const FILES_MAX = 100;
 const IMPORT = "spring.config.import";
 

@@ -1,6 +1,6 @@
-// `unevaluatedProperties` and `unevaluatedItems` apply to the members that neither their schema nor
-// its combinators and references declare. The comparison sees each of these parts on its own, so
-// the declarations are first copied into the schema that has the keyword.
+// `unevaluatedProperties` and `unevaluatedItems` also depend on what subschemas such as `allOf` and
+// `$ref` declare. The compatibility check compares subschemas separately, so their declarations are
+// first copied into the parent schema.
 import { groupBy } from "@naru/runtime";
 import type { Json, JsonObject } from "../exact-json.ts";
 import { itemsOf, membersOf } from "./structure-rules.ts";

@@ -63,7 +63,7 @@ function fence(step: GroupStep, old: ClassicMember): void {
   step.reply(old.awaitingSync, { errorCode, assignment: EMPTY_BYTES });
 }
 
-/** Replaces the member at the same position, and as leader if it was the leader. */
+/** Replaces a member, keeping the member order. The new member inherits the leader role. */
 function putInPlace(group: ClassicGroup, replacedId: string, member: ClassicMember): void {
   const { memberId, groupInstanceId } = member;
   group.members = new Map(

@@ -6,8 +6,8 @@ import { refreshGroupEpoch } from "./group-epoch.ts";
 import { PatternSearch, type ResolvedPattern, type TopicFilter } from "./pattern-search.ts";
 
 /**
- * Minimum interval between searches, so that members that join together share one. Kafka uses the
- * same value.
+ * Minimum interval between resolutions of a group's patterns, so that one resolution covers the
+ * members that join together. Kafka uses the same value.
  */
 const RESOLVE_INTERVAL_MS = 10_000;
 
