@@ -6,13 +6,13 @@ import type { Random } from "../random.ts";
 const { randomFillSync } = crypto;
 
 /** Random bytes are fetched in blocks, so that one call serves many numbers. */
-const BLOCK_BYTES = 4096;
+const BLOCK_LENGTH = 1024;
 const TWO_TO_32 = 2 ** 32;
 
 /** Cryptographically secure random numbers. */
 export class NodeRandom implements Random {
-  readonly #block = new DataView(new ArrayBuffer(BLOCK_BYTES));
-  #used = BLOCK_BYTES;
+  readonly #block = new Uint32Array(BLOCK_LENGTH);
+  #used = BLOCK_LENGTH;
 
   next(): number {
     // 53 bits, which is the precision of a double.
@@ -38,14 +38,14 @@ export class NodeRandom implements Random {
   }
 
   #uint32(): number {
-    if (this.#used === BLOCK_BYTES) {
+    if (this.#used === BLOCK_LENGTH) {
       randomFillSync(this.#block);
       this.#used = 0;
     }
-    const value = this.#block.getUint32(this.#used);
+    const value = this.#block[this.#used]!;
     // Erase used bytes, because they may be part of a secret.
-    this.#block.setUint32(this.#used, 0);
-    this.#used += 4;
+    this.#block[this.#used] = 0;
+    this.#used += 1;
     return value;
   }
 }
