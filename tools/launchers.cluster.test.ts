@@ -53,7 +53,7 @@ beforeEach(() => {
   for (const name of ["main.tsx", "main.css", "index.html", "icon.svg"]) {
     write(`packages/console/page/${name}`, "");
   }
-  write("package.json", '{ "type": "module" }');
+  write("package.json", '{ "name": "naru", "version": "0.0.0", "type": "module" }');
   write("packages/cli/src/main.ts", command);
   write("packages/cli/src/start-main.ts", startCommand("first"));
   write("packages/cli/src/lazy.ts", 'export const made: string = "first";\n');

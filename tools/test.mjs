@@ -56,8 +56,8 @@ async function runShard(kind, files, report) {
   words.push(`--import=${new URL("seed-properties.mjs", import.meta.url)}`);
   // Quick tests share a process, because one process per file takes twenty times as long.
   if (kind === "quick") words.push("--test-isolation=none", "--test-force-exit");
-  // Slow tests are CPU-bound, so they use all cores. By default, Node.js leaves one free.
-  if (kind === "slow") words.push(`--test-concurrency=${os.availableParallelism()}`);
+  // By default, Node.js leaves one core free, and so runs one file at a time on two cores.
+  else words.push(`--test-concurrency=${os.availableParallelism()}`);
   words.push("--test-reporter=spec", "--test-reporter-destination=stdout");
   const cache = path.join(root, "node_modules", ".cache", "naru", "compiled");
   const runner = spawn(process.execPath, [...words, ...files], {

@@ -38,13 +38,13 @@ test("check fails if a member starts before the committed offset", () => {
 
 test("check fails if a member skips records that no member has read", () => {
   const ledger = ledgerOf(...begun, ["b", "assigned"], ["b", "records", 4]);
-  assert.throws(() => ledger.check(), /b begins at 4, nobody has read beyond 3/);
+  assert.throws(() => ledger.check(), /b begins at 4, but no member has read beyond 3/);
 });
 
 test("check detects an offset gap within one event and between events", () => {
   assert.throws(() => ledgerOf(["a", "assigned"], ["a", "records", 0, 2]).check(), /without gaps/);
   const ledger = ledgerOf(...begun, ["a", "records", 4]);
-  assert.throws(() => ledger.check(), /a goes on at 4, after 2/);
+  assert.throws(() => ledger.check(), /a continues at 4, after 2/);
 });
 
 test("reports unread and duplicate records, and the current assignment", () => {
