@@ -2,7 +2,7 @@ import type { Report } from "./measure/report.ts";
 
 /** A benchmark that can be selected by name on the command line. */
 export interface Benchmark {
-  /** The name on the command line and in the results page. */
+  /** The name on the command line. */
   readonly name: string;
   readonly about: string;
   /** The default number of rounds, if it is not 3. */

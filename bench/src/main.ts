@@ -1,20 +1,25 @@
 /** Command-line entry point of the benchmarks. */
+import * as fs from "node:fs";
 import { parseArgs } from "node:util";
 import { removeAllFolders } from "@naru/harness/temp-directories";
 import { endAllProcesses } from "@naru/harness/processes";
 import { Report } from "./measure/report.ts";
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks/all.ts";
+import { saveResults } from "./results/save.ts";
 import { partNames, speedTable } from "./table/speed-table.ts";
 
 const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the main table
        npm run bench -- BENCHMARK... [options]                individual benchmarks
+       npm run bench -- --save                                the results page (under an hour)
 
   --quick          fewer rounds and sizes, for the table (ten minutes at most) and keyed benchmarks
   --only PARTS     a comma-separated list of: ${partNames.join(", ")}
   --without-kafka  omits Apache Kafka from the table
   --rounds N       default: 5 for the table and keyed benchmarks, 3 for the others
-  --save           overwrites the result in bench/RESULTS.md
+  --json FILE      writes the run's figures to a file, if the results page shows that benchmark
+  --save           measures everything in bench/RESULTS.md, and rewrites it and the README's table.
+                   It needs an idle machine and no uncommitted code, and resumes if interrupted
 
 Benchmarks:
 ${benchmarks.map(({ name, about }) => `  ${name.padEnd(18)} ${about}`).join("\n")}`;
@@ -28,19 +33,20 @@ function commandLine() {
       only: { type: "string" },
       "without-kafka": { type: "boolean", default: false },
       rounds: { type: "string" },
+      json: { type: "string" },
       save: { type: "boolean", default: false },
     },
   });
   const parts = values.only?.split(",") ?? partNames;
   checkNames(names, parts);
-  const isPartial = values.quick || values["without-kafka"] || parts !== partNames;
+  checkOutput(values, names);
   if (names.length > 0 && (values["without-kafka"] || parts !== partNames))
     throw new Error("--only and --without-kafka cannot be used with a benchmark name.");
   if (values.quick) checkQuickForms(names);
   if (!/^[1-9]\d*$/.test(values.rounds ?? "1"))
     throw new Error(`--rounds is '${values.rounds}', expected a positive integer.`);
   const rounds = values.rounds === undefined ? undefined : Number(values.rounds);
-  return { ...values, names, parts, rounds, isPartial };
+  return { ...values, names, parts, rounds };
 }
 
 function checkNames(names: readonly string[], parts: readonly string[]): void {
@@ -48,6 +54,11 @@ function checkNames(names: readonly string[], parts: readonly string[]): void {
     names.find((name) => !benchmarks.some((each) => each.name === name)) ??
     parts.find((part) => !partNames.includes(part));
   if (unknown !== undefined) throw new Error(`unknown benchmark or part '${unknown}'.`);
+}
+
+function checkOutput({ save, json }: { save: boolean; json?: string }, names: string[]): void {
+  if (save && process.argv.length > 3) throw new Error("--save takes no other arguments.");
+  if (json !== undefined && names.length > 1) throw new Error("--json needs a single benchmark.");
 }
 
 function checkQuickForms(names: readonly string[]): void {
@@ -66,16 +77,12 @@ async function measure(line: ReturnType<typeof commandLine>): Promise<void> {
   };
   const chosen = benchmarks.filter(({ name }) => names.includes(name));
   for (const benchmark of chosen.length > 0 ? chosen : [table]) {
-    // A partial run is saved in its own section, so that it does not replace the full result.
-    const report = new Report(benchmark.name + (line.isPartial ? "-partial" : ""), benchmark.about);
+    const report = new Report(benchmark.name, benchmark.about);
     await benchmark.run(report, {
       rounds: rounds ?? (isQuick ? 1 : (benchmark.rounds ?? 3)),
       isQuick,
     });
-    const args = process.argv
-      .slice(2)
-      .filter((arg) => arg === benchmark.name || !names.includes(arg));
-    if (line.save) console.log(`Saved to ${report.save(`npm run bench -- ${args.join(" ")}`)}`);
+    if (line.json !== undefined) fs.writeFileSync(line.json, JSON.stringify(report.data));
   }
 }
 
@@ -95,5 +102,6 @@ process.on("exit", () => {
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(1));
 const line = readOrExit();
 if (line.help) console.log(USAGE);
+else if (line.save) await saveResults();
 else await measure(line);
 process.exit(0);

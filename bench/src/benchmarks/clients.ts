@@ -1,8 +1,8 @@
 import { output } from "@naru/harness/processes";
-import bench from "../../package.json" with { type: "json" };
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { clientNames, type ClientFigures, type ClientName } from "../load/clients/client-load.ts";
+import { peerClientVersions } from "../load/clients/versions.ts";
 import { compiled } from "../load/compiled.ts";
 import { consumerPerfTest } from "../load/consumer-perf-test.ts";
 import { producerPerfTest } from "../load/producer-perf-test.ts";
@@ -67,12 +67,7 @@ export const clientsBenchmark: Benchmark = {
   async run(report, { rounds }) {
     const contestants = await present(report, [apacheKafka, naruInPageCache]);
     report.line("A CPU-second here is one of the client's process.");
-    const peers = Object.entries(bench.dependencies).filter(
-      ([name]) => name.includes("kafka") && !name.startsWith("@naru/"),
-    );
-    report.line(
-      `${peers.map((peer) => peer.join(" ")).join(", ")}. Java's tools run without a warm-up.`,
-    );
+    report.line(`${peerClientVersions}. Java's tools run without a warm-up.`);
     const running = await startAll(contestants, { "group.initial.rebalance.delay.ms": "0" });
     const program = await compiled("clients");
     const spreads = new Spreads();

@@ -20,6 +20,7 @@ export const consumerTestBenchmark: Benchmark = {
         for (const [index, ms] of timesMs.entries())
           spreads.of(columns[index === 0 ? 0 : 1]).add(ms);
       }
+      for (const column of columns) report.record(column, name, spreads.of(column));
       rows.push([name, ...columns.map((column) => spreads.of(column).toString())]);
     };
     await measure("startTestBroker, a new broker for each test", ["20"]);

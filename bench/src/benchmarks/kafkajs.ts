@@ -2,6 +2,7 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { repository, startNaru } from "@naru/harness/brokers/naru";
 import { output } from "@naru/harness/processes";
+import type { Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
 
@@ -15,7 +16,7 @@ const cases = [
   { kind: "1", name: "each send awaited", topic: "written", records: 4_000, fewer: 100 },
   {
     kind: "100",
-    name: "sends made a hundred at a time; times are of all hundred",
+    name: "100 concurrent sends",
     topic: "written",
     records: 15_000,
     fewer: 10_000,
@@ -42,12 +43,10 @@ export const kafkajsBenchmark: Benchmark = {
     });
     const confluent = process.env["CONFLUENT_KAFKA_JAVASCRIPT"];
     if (confluent === undefined)
-      report.line(
-        "Confluent's client is left out: CONFLUENT_KAFKA_JAVASCRIPT does not name its folder.",
-      );
+      report.line("Confluent's client is skipped, because CONFLUENT_KAFKA_JAVASCRIPT is not set.");
     else packages.push(["confluent", confluent]);
     report.line(
-      "CPU and memory here are those of the client's process. The broker is Naru, in the page cache.",
+      "CPU and memory are the client's. Latency covers all concurrent sends. Naru does not sync.",
     );
     const emptyKb = await output(process.execPath, [
       "-p",
@@ -84,16 +83,23 @@ export const kafkajsBenchmark: Benchmark = {
         }
       }
       report.line(`\n${title} (${records} records; confluent: ${fewer})`);
-      report.table([
-        ["", ...columns],
-        ...packages.map(([name]) => [
-          name,
-          ...columns.map((column) => spreads.of(name, column).toString()),
-        ]),
-      ]);
+      reportCase(report, { title, spreads, names: packages.map(([name]) => name) });
     }
   },
 };
+
+function reportCase(
+  report: Report,
+  { title, spreads, names }: { title: string; spreads: Spreads; names: readonly string[] },
+): void {
+  const rows = [["", ...columns]];
+  for (const name of names) {
+    rows.push([name, ...columns.map((column) => spreads.of(name, column).toString())]);
+    for (const column of columns)
+      report.record(`${title}: ${column}`, name, spreads.of(name, column));
+  }
+  report.table(rows);
+}
 
 async function fill(bootstrapServers: string): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });

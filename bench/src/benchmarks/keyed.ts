@@ -109,7 +109,7 @@ async function compare(report: Report, plan: Plan): Promise<void> {
     const isKafka = contestant === apacheKafka;
     const trialsMax = isKafka ? plan.kafkaWarmUpTrialsMax : NARU_WARM_UP_TRIALS;
     const isWarm = await warmUp(variant, { trialsMax, trialMs: plan.trialMs });
-    if (isKafka && !isWarm) report.line("Apache Kafka WAS STILL WARMING UP, so its rates are low.");
+    if (isKafka && !isWarm) report.warn("Apache Kafka's rate was still rising.");
     variants.push(variant);
     if (!isKafka) continue;
     const configs = { "flush.messages": "1" };
@@ -124,6 +124,7 @@ async function compare(report: Report, plan: Plan): Promise<void> {
       const cells = COLUMNS.map((column) => spreads.of(name, column).toString());
       const ratio = name === naruOnDisk.name ? "" : short(rateOf(naruOnDisk.name) / rateOf(name));
       rows.push([String(partitions), name, ...cells, ratio]);
+      report.record(`${partitions} partitions: records/s`, name, spreads.of(name, "records/s"));
     }
   }
   report.line(`Rounds: ${plan.rounds}, of ${plan.trialMs / 1_000} s each. ${LEGEND}`);

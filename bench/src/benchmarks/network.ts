@@ -44,6 +44,8 @@ export const networkBenchmark: Benchmark = {
       for (const name of clients.keys()) {
         const cells = COLUMNS.map((column) => spreads.of(name, column).toString());
         rows.push([`${roundTripMs} ms`, name, ...cells]);
+        for (const column of COLUMNS)
+          report.record(`${roundTripMs} ms: ${column}`, name, spreads.of(name, column));
       }
     }
     report.table(rows);

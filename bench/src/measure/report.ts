@@ -1,25 +1,33 @@
-import * as fs from "node:fs";
 import * as os from "node:os";
-import * as path from "node:path";
-import { withResult } from "./results-page.ts";
+import type { Spread, Summary } from "./spread.ts";
 
-const resultsPage = path.join(import.meta.dirname, "..", "..", "RESULTS.md");
+/** Summaries by measurement name, and then by contestant. */
+export type Figures = Record<string, Record<string, Summary>>;
 
-/** Prints the output of a benchmark, and keeps it for the results page. */
+/** What `--json` writes. */
+export interface ReportData {
+  readonly figures: Figures;
+  /** Reasons why the run is not a fair comparison. */
+  readonly warnings: string[];
+}
+
+/** Prints the output of a benchmark, and collects the figures that the results page can use. */
 export class Report {
-  readonly #name: string;
-  readonly #lines: string[] = [];
+  readonly data: ReportData = { figures: {}, warnings: [] };
 
   constructor(name: string, about: string) {
-    this.#name = name;
-    console.log(`${name}: values are medians (min-max). bench/README.md describes the method.`);
+    this.line(`${name}: values are medians (min-max). bench/README.md describes the method.`);
     this.line(about);
-    this.line(`${today()}, ${machine()}`);
+    this.line(`${machine()}, load before: ${os.loadavg()[0]!.toFixed(1)}`);
   }
 
   line(text = ""): void {
     console.log(text);
-    this.#lines.push(text);
+  }
+
+  warn(text: string): void {
+    this.line(`WARNING: ${text}`);
+    this.data.warnings.push(text);
   }
 
   /** Prints aligned columns. The first row is the header. */
@@ -31,22 +39,15 @@ export class Report {
     }
   }
 
-  /** Overwrites this benchmark's section of the results page, and returns the page's path. */
-  save(command: string): string {
-    const result = { name: this.#name, command, output: this.#lines.join("\n") };
-    fs.writeFileSync(resultsPage, withResult(fs.readFileSync(resultsPage, "utf8"), result));
-    return resultsPage;
+  /** Adds a figure to `data` without printing it. A spread without values is ignored. */
+  record(measurement: string, contestant: string, { summary }: Spread): void {
+    if (summary !== undefined) (this.data.figures[measurement] ??= {})[contestant] = summary;
   }
 }
 
-function today(): string {
-  return new Date().toISOString().slice(0, 10);
-}
-
-function machine(): string {
+export function machine(): string {
   const [cpu] = os.cpus();
   const gigabytes = Math.round(os.totalmem() / 2 ** 30);
-  const system = `${os.type()} ${os.release()}, Node ${process.version}`;
-  const load = `load before: ${os.loadavg()[0]!.toFixed(1)}`;
-  return `${os.cpus().length} x ${cpu?.model.trim()}, ${gigabytes} GB, ${system}, ${load}`;
+  const system = `${os.type()} ${os.release().split("-")[0]}, Node.js ${process.versions.node}`;
+  return `${os.cpus().length} cores (${cpu?.model.trim()}), ${gigabytes} GB, ${system}`;
 }

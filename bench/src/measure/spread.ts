@@ -1,3 +1,6 @@
+/** The median and range of one metric, rounded to three significant digits. */
+export type Summary = readonly [median: number, min: number, max: number];
+
 /** The values of one metric across all rounds. */
 export class Spread {
   readonly #values: number[] = [];
@@ -13,20 +16,30 @@ export class Spread {
     return sorted.length % 2 === 1 ? upper : (sorted[middle - 1]! + upper) / 2;
   }
 
-  /** Formats as `median (min-max)`, with three significant digits. */
-  toString(): string {
-    if (this.#values.length === 0) return "-";
-    const range = `${short(Math.min(...this.#values))}-${short(Math.max(...this.#values))}`;
-    return `${short(this.median)} (${range})`;
+  /** Undefined if there are no values. */
+  get summary(): Summary | undefined {
+    if (this.#values.length === 0) return undefined;
+    const values = this.#values;
+    return [rounded(this.median), rounded(Math.min(...values)), rounded(Math.max(...values))];
   }
+
+  /** Formats as `median (min-max)`. */
+  toString(): string {
+    if (this.summary === undefined) return "-";
+    const [median, min, max] = this.summary.map(short);
+    return `${median} (${min}-${max})`;
+  }
+}
+
+function rounded(value: number): number {
+  return Number(value.toPrecision(3));
 }
 
 /** Formats a number with three significant digits. */
 export function short(value: number): string {
   if (value === 0) return "0";
   const digits = Math.max(0, 2 - Math.floor(Math.log10(Math.abs(value))));
-  const rounded = Number(value.toPrecision(3));
-  return rounded.toLocaleString("en", {
+  return rounded(value).toLocaleString("en", {
     minimumFractionDigits: Math.min(digits, 3),
     maximumFractionDigits: Math.min(digits, 3),
   });

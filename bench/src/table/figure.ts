@@ -22,6 +22,18 @@ export class Figure {
     return ratios;
   }
 
+  /** Takes each contestant's values from the figure in which its median is highest. */
+  static highest(figures: readonly Figure[], names: readonly string[]): Figure {
+    const highest = new Figure();
+    for (const name of names) {
+      const [top] = figures
+        .filter((figure) => figure.#values.has(name))
+        .toSorted((a, b) => b.of(name).median - a.of(name).median);
+      if (top !== undefined) highest.#values.set(name, top.#values.get(name)!);
+    }
+    return highest;
+  }
+
   add(name: string, value: number): void {
     this.#values.set(name, [...(this.#values.get(name) ?? []), value]);
   }
@@ -31,6 +43,11 @@ export class Figure {
     const spread = new Spread();
     for (const value of names.flatMap((name) => this.#values.get(name) ?? [])) spread.add(value);
     return spread;
+  }
+
+  /** The contestants other than the two Naru brokers. */
+  get peers(): string[] {
+    return [...this.#values.keys()].filter((name) => name !== OURS && name !== OURS_AGAIN);
   }
 
   get ours(): Spread {

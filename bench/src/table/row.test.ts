@@ -14,7 +14,7 @@ test("a relative target applies to the ratio of Naru to Kafka, and an absolute t
   assert.deepEqual(judged([29, 31, 10], { atLeast: 3 }), ["3.00", ">= 3", "met", ""]);
   assert.deepEqual(judged([1, 1, 30], { atMost: 1 / 40 }), ["1/30", "<= 1/40", "MISSED", ""]);
   const memory = judged([72, 72, 360], { atMost: 70, isAbsolute: true });
-  assert.deepEqual(memory, ["0.200", "ours <= 70", "MISSED", ""]);
+  assert.deepEqual(memory, ["0.200", "Naru <= 70", "MISSED", ""]);
 });
 
 test("a difference from Kafka is reported as 'same' if it is within the noise between two Naru brokers", () => {

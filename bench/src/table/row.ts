@@ -22,7 +22,7 @@ export interface Row {
 
 export type Verdict = "met" | "MISSED" | "-";
 
-export const head = ["question", "ours", "Kafka's", "ratio", "aim", "", "", "before", "now/before"];
+export const head = ["", "Naru", "Kafka", "ratio", "target", "", "", "before", "now/before"];
 
 export function cellsOf(row: Row): string[] {
   const { label, figure, peer = KAFKA, aim, isLoadBound = false } = row;
@@ -57,7 +57,7 @@ function ratioText(figure: Figure, peer: string): string {
 
 function aimText(aim: Aim): string {
   const [sign, bound] = "atLeast" in aim ? [">=", aim.atLeast] : ["<=", aim.atMost];
-  if (aim.isAbsolute === true) return `ours ${sign} ${bound}`;
+  if (aim.isAbsolute === true) return `Naru ${sign} ${bound}`;
   return `${sign} ${bound < 0.1 ? fraction(bound) : Number(bound.toFixed(2))}`;
 }
 

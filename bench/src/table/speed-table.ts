@@ -1,12 +1,12 @@
 import * as path from "node:path";
-import bench from "../../package.json" with { type: "json" };
 import { apacheKafka } from "../brokers/apache-kafka.ts";
 import { limit } from "../brokers/limit.ts";
 import { bundle, naru } from "../brokers/naru.ts";
+import { peerClientVersions } from "../load/clients/versions.ts";
 import type { Report } from "../measure/report.ts";
 import { short } from "../measure/spread.ts";
 import { Testbed } from "./testbed.ts";
-import { BEFORE, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
+import { BEFORE, Figure, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
 import type { Measured } from "./load.ts";
 import { clientRows } from "./parts/client.ts";
 import { durableRows } from "./parts/durable.ts";
@@ -34,10 +34,10 @@ const loadedParts: Readonly<
 export const partNames = ["start", ...Object.keys(loadedParts)];
 
 const LEGEND = `
-"ours" is two equal brokers together. A ratio is ours by the peer's, and "same" within the
-difference of the two. "noisy": they differ by more than 20 %. "load-bound": the load needed a whole
-core. A raw load has 4 connections with 5 requests in flight on each, unless its row says otherwise;
-fetches have 2 with 1, commits 20 with 1.`;
+The Naru column combines two identical brokers. The ratio is Naru's value divided by the peer's, or
+"same" if they differ by less than those two brokers do. "noisy": the two differ by more than 20%.
+"load-bound": the load generator used a whole core. Unless its row says otherwise, a raw load
+produces on 4 connections with 5 requests in flight, and fetches on 2 or commits on 20 with one.`;
 
 export interface TableOptions {
   readonly isQuick: boolean;
@@ -56,7 +56,7 @@ export async function speedTable(report: Report, options: TableOptions): Promise
   if (parts.length > 0) {
     setting.progress("warming up");
     await using testbed = await Testbed.start(setting);
-    for (const name of testbed.brokers.keys()) report.line(await warmUp(testbed, name));
+    for (const name of testbed.brokers.keys()) await warmUp(report, testbed, name);
     for (const [, part] of parts) for await (const row of part(testbed, setting)) rows.push(row);
     loads = testbed.measured;
   }
@@ -64,10 +64,21 @@ export async function speedTable(report: Report, options: TableOptions): Promise
   report.line(`${LEGEND}\n`);
   const width = setting.before === undefined ? head.indexOf("before") : head.length;
   report.table([head, ...rows.map(cellsOf)].map((cells) => cells.slice(0, width)));
+  recordRows(report, rows);
   const count = (verdict: string): number =>
     rows.filter((row) => verdictOf(row) === verdict).length;
-  report.line(`\n${count("met")} aims are met, ${count("MISSED")} missed.\n`);
+  report.line(`\n${count("met")} targets are met, ${count("MISSED")} missed.\n`);
   if (loads.length > 0) report.table(loadTable(loads));
+}
+
+/** Records the rows' figures, except those that measure the load generator and not the broker. */
+function recordRows(report: Report, rows: readonly Row[]): void {
+  for (const { label, figure, isLoadBound } of rows) {
+    // An indented row is identified only by the row above it.
+    if (isLoadBound === true || label.startsWith(" ")) continue;
+    report.record(label, OURS, figure.ours);
+    for (const peer of figure.peers) report.record(label, peer, figure.of(peer));
+  }
 }
 
 async function settingOf(report: Report, options: TableOptions): Promise<Setting> {
@@ -85,8 +96,7 @@ async function settingOf(report: Report, options: TableOptions): Promise<Setting
     );
   for (const [name, { version }] of contestants) if (name !== OURS_AGAIN) report.line(version);
   report.line(limit.version);
-  const clients = Object.entries(bench.dependencies).filter(([name]) => !name.startsWith("@naru/"));
-  report.line(`clients: ${clients.map((client) => client.join(" ")).join(", ")}`);
+  report.line(`clients: ${peerClientVersions}`);
   const startMs = performance.now();
   return {
     contestants,
@@ -105,12 +115,13 @@ async function settingOf(report: Report, options: TableOptions): Promise<Setting
 function worstRows(loads: readonly Measured[]): Row[] {
   return (
     [
-      ["MB after a load, at most", "memoryMb", 200],
+      ["highest memory after a load, MB", "memoryMb", 200],
       ["longest event-loop iteration, ms", "longestIterationMs", 5],
     ] as const
   ).map(([label, key, atMost]) => {
-    const worst = loads.reduce((a, b) => (a[key].ours.median >= b[key].ours.median ? a : b));
-    return { label, figure: worst[key], aim: { atMost, isAbsolute: true } };
+    const figures = loads.map((load) => load[key]);
+    const figure = Figure.highest(figures, [OURS, OURS_AGAIN, BEFORE, KAFKA]);
+    return { label, figure, aim: { atMost, isAbsolute: true } };
   });
 }
 

@@ -1,6 +1,7 @@
 import { temporaryTopic } from "../load/topics.ts";
 import type { WarmTools } from "../load/warm-tools.ts";
 import { countCpu } from "../measure/process-usage.ts";
+import type { Report } from "../measure/report.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import type { Testbed } from "./testbed.ts";
 import { KAFKA } from "./figure.ts";
@@ -29,9 +30,9 @@ const rawLoads: readonly Load[] = [
 
 /**
  * Runs load until the broker's requests per CPU-second level off, since both V8 and the JVM compile
- * just in time. Returns a line for the report.
+ * just in time.
  */
-export async function warmUp(testbed: Testbed, name: string): Promise<string> {
+export async function warmUp(report: Report, testbed: Testbed, name: string): Promise<void> {
   const broker = testbed.brokers.get(name)!;
   const startMs = performance.now();
   const rates: number[] = [];
@@ -42,8 +43,8 @@ export async function warmUp(testbed: Testbed, name: string): Promise<string> {
   while (rates.length < passesMax && !isFlat()) rates.push(await pass(testbed, broker));
   const seconds = Math.round((performance.now() - startMs) / 1_000);
   const rise = (Math.max(...rates) / rates[0]!).toFixed(1);
-  const end = name !== KAFKA || isFlat() ? "" : ", AND STILL ROSE";
-  return `${name} was warmed up for ${seconds} s: its rate became ${rise} times the first${end}.`;
+  report.line(`${name} was warmed up for ${seconds} s, and its rate rose ${rise} times.`);
+  if (name === KAFKA && !isFlat()) report.warn("Apache Kafka's rate was still rising.");
 }
 
 /**

@@ -15,6 +15,8 @@ import { interleave, type Setting } from "../setting.ts";
 
 const PARTITIONS = 6;
 const JAVA = "Java";
+/** The perf tool's time includes connecting, so it needs a longer run than the other producers. */
+const JAVA_RECORDS = 1_500_000;
 const LIMIT_MS = 120_000;
 const peers = clientNames.filter((name) => name !== "naru");
 
@@ -22,22 +24,21 @@ interface Case {
   /** The CASE argument of `load/clients/run.ts`. */
   readonly kind: string;
   readonly records: number;
-  /** Lower record counts for slow clients, which would otherwise take minutes per round. */
+  /** Lower record counts for slow clients, which would otherwise take minutes. */
   readonly fewer?: Readonly<Record<string, number>>;
+  /** Whether one of Kafka's perf tools does comparable work. */
+  readonly hasJava?: boolean;
 }
 
-const slowly = { kafkajs: 3_000, platformatic: 3_000, "kafka-ts": 60_000 };
-const single: Case = { kind: "single", records: 150_000, fewer: slowly };
-const hundred: Case = {
-  kind: "hundred",
+// Clients get the same number of records, because a shorter run spends more of its time warming up.
+const single: Case = {
+  kind: "single",
   records: 400_000,
-  fewer: { kafkajs: 60_000, platformatic: 120_000, "kafka-ts": 150_000 },
+  fewer: { kafkajs: 30_000, platformatic: 30_000 },
+  hasJava: true,
 };
-const consume: Case = {
-  kind: "consume",
-  records: 2_000_000,
-  fewer: { kafkajs: 300_000, platformatic: 600_000, "kafka-ts": 300_000 },
-};
+const hundred: Case = { kind: "hundred", records: 600_000 };
+const consume: Case = { kind: "consume", records: 2_000_000, hasJava: true };
 
 /**
  * Compares Naru's client with the others, each in its own process, with acks=all and 100 B values.
@@ -50,20 +51,19 @@ export async function* clientRows(testbed: Testbed, setting: Setting): AsyncGene
     programs.set(BEFORE, await compiled("clients", [], setting.before));
   const race = (each: Case) => raceOf(each, { testbed, setting, programs });
   for (const [name, each] of [
-    ["produce by 1 a call", single],
-    ["produce by 100 a call", hundred],
+    ["produce, 1 record per send", single],
+    ["produce, 100 records per send", hundred],
     ["consume", consume],
   ] as const) {
     const { perSecond: figure, memoryMb } = await race(each);
     const peer = best(figure, (rate) => rate);
     yield { label: `client, ${name}: records/s`, figure, peer, aim: { atLeast: 1.5 } };
-    yield { label: "  the same", figure, peer: JAVA, aim: { atLeast: 1 } };
-    if (each !== consume) continue;
-    const aim = { atMost: 150, isAbsolute: true } as const;
-    yield { label: "  MB while reading 200 MB", figure: memoryMb, peer, aim };
+    if (each.hasJava) yield { label: "  the same", figure, peer: JAVA, aim: { atLeast: 1 } };
+    const memory = { label: `client, ${name}: peak MB`, figure: memoryMb, peer };
+    yield each === consume ? { ...memory, aim: { atMost: 150, isAbsolute: true } } : memory;
   }
   for (const [name, each] of [
-    ["a send awaited alone", { kind: "awaited", records: 1_000 }],
+    ["each send awaited", { kind: "awaited", records: 1_000 }],
     ["end to end at 200 records/s", { kind: "live", records: 300 }],
   ] as const) {
     const { p50: figure } = await race(each);
@@ -87,7 +87,7 @@ async function raceOf(
   const topic = testbed.newTopic();
   await withTopic(broker, { topic, partitions: PARTITIONS }, async () => {
     if (each === consume) await fill(broker, topic);
-    const hasJava = testbed.tools !== undefined && each.fewer !== undefined;
+    const hasJava = testbed.tools !== undefined && each.hasJava === true;
     const java = (): Promise<number> => javaRate(each, { testbed, broker, topic });
     if (hasJava) await java();
     for (const name of interleave(
@@ -106,7 +106,7 @@ async function raceOf(
       const figures = JSON.parse(text.trimEnd().split("\n").at(-1)!) as ClientFigures;
       found.perSecond.add(name, records / figures.seconds);
       found.memoryMb.add(name, figures.rssMb);
-      found.p50.add(name, figures.p50 ?? Number.NaN);
+      if (figures.p50 !== undefined) found.p50.add(name, figures.p50);
     }
   });
   return found;
@@ -125,6 +125,6 @@ async function javaRate(
 ): Promise<number> {
   const { run } = testbed.tools!;
   if (each === consume) return consumerPerfTest(broker, { topic, records: each.records }, run);
-  const load = { topic, records: hundred.records, recordBytes: 100, producer: { acks: "all" } };
+  const load = { topic, records: JAVA_RECORDS, recordBytes: 100, producer: { acks: "all" } };
   return (await producerPerfTest(broker, load, run)).recordsPerSecond;
 }

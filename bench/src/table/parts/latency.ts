@@ -16,7 +16,7 @@ export async function* latencyRows(testbed: Testbed): AsyncGenerator<Row> {
           endToEnd(broker, { topic, perSecond, acks, ms: share ** 2 * TRIAL_MS }),
       });
       yield { ...found.row("average ms", found.averageMs), aim };
-      yield { label: "  p99", figure: found.p99Ms, aim };
+      yield { ...found.row("p99 ms", found.p99Ms), aim };
     }
   }
 }

@@ -15,6 +15,7 @@ export async function* produceRows(testbed: Testbed): AsyncGenerator<Row> {
   const row = raw.row("MB/CPU-s", raw.mbPerCpuSecond);
   yield { ...row, aim: { atLeast: 3 } };
   yield { ...row, label: "  the same", peer: LIMIT, aim: { atLeast: 0.8 } };
+  yield raw.row("MB/s", raw.mbPerSecond);
   if (testbed.tools === undefined) return;
   const cases = toolSizes.flatMap((size) =>
     [1, 6].flatMap((partitions) =>
@@ -35,7 +36,7 @@ export async function* smallRequestRows(testbed: Testbed): AsyncGenerator<Row> {
     { depth: 1, atLeast: 0.8 },
     { depth: 5, atLeast: 0.7 },
   ]) {
-    const load = rawProduce(`one record a request, raw, ${depth} in flight`, {
+    const load = rawProduce(`one record per request, raw, ${depth} in flight`, {
       ...ONE_RECORD,
       depth,
     });
@@ -47,7 +48,7 @@ export async function* smallRequestRows(testbed: Testbed): AsyncGenerator<Row> {
   if (testbed.tools === undefined) return;
   const options = { partitions: 1, records: 15_000, recordBytes: 100 };
   const found = await testbed.measure(
-    toolProduce("one record a request, Kafka's tool", testbed.tools, {
+    toolProduce("one record per request, Kafka's tool", testbed.tools, {
       ...options,
       producer: { acks: "1", "batch.size": "0" },
     }),

@@ -64,8 +64,8 @@ export async function startRows(setting: Setting): Promise<Row[]> {
   const below = { atMost: 1 };
   const { later, earliest } = await inProcess(setting);
   return [
-    { label: `${first}: new folder`, figure: found.fresh, aim: { atMost: 1 / 40 } },
-    { label: `${first}: existing folder`, figure: found.existing, aim: { atMost: 1 / 40 } },
+    { label: `${first}: new directory`, figure: found.fresh, aim: { atMost: 1 / 40 } },
+    { label: `${first}: existing directory`, figure: found.existing, aim: { atMost: 1 / 40 } },
     { label: `${first}: after kill -9`, figure: found.killed, aim: { atMost: 1 / 100 } },
     { label: `${first}: 1,000 partitions`, figure: found.manyPartitions, aim: below },
     { label: "ms until it listens", figure: found.listens, peer: LIMIT, aim: { atMost: 2 } },

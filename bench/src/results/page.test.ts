@@ -1,0 +1,64 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { resultsPage } from "./page.ts";
+import type { Results } from "./results.ts";
+import { keyed, type Section, sections, startup } from "./sections.ts";
+
+/** Returns results in which every figure is 100, except in the first row of `changed`. */
+function resultsWith(changed: Section, figures: object): Results {
+  const runs: Record<string, Record<string, object>> = {};
+  for (const { run, rows, columns } of sections) {
+    const equal = Object.fromEntries(columns.map((each) => [each.contestant, [100, 100, 100]]));
+    for (const { measurement } of rows) (runs[run] ??= {})[measurement] = equal;
+  }
+  runs[changed.run]![changed.rows[0]!.measurement] = figures;
+  return { commit: "abc", date: "2026-01-01", machine: "2 cores", peers: "Kafka", runs } as Results;
+}
+
+function firstRow(section: Section, figures: object): string | undefined {
+  const lines = resultsPage(resultsWith(section, figures)).split("\n");
+  return lines.find((line) => line.includes(section.rows[0]!.label));
+}
+
+test("a lower time is a win, shown with its range and its factor", () => {
+  assert.equal(
+    firstRow(startup, { Naru: [200, 150, 250], Kafka: [6_000, 5_000, 7_000] }),
+    "| First start, ms | 200 (150–250) | 6,000 (5,000–7,000) | 30× better |",
+  );
+});
+
+test("a row is a loss, in bold, if the best peer is ahead", () => {
+  const figures = {
+    Naru: [200, 200, 200],
+    "Apache Kafka": [300, 300, 300],
+    "Apache Kafka, flush.messages=1": [100, 100, 100],
+  };
+  assert.match(firstRow(keyed, figures)!, /^\| \*\*1 partition.* \*\*1\.5× worse\*\* \|$/);
+});
+
+test("Naru with other settings does not count as a peer", () => {
+  const figures = {
+    Naru: [200, 200, 200],
+    "Naru, page cache": [900, 900, 900],
+    "Apache Kafka": [100, 100, 100],
+  };
+  assert.match(firstRow(keyed, figures)!, / 2\.0× better \|$/);
+});
+
+test("medians within 10% are similar, and overlapping ranges get an asterisk", () => {
+  const against = (kafka: number[]) => firstRow(startup, { Naru: [100, 90, 120], Kafka: kafka })!;
+  assert.match(against([109, 109, 109]), / similar \|$/);
+  assert.match(against([91, 91, 91]), / similar \|$/);
+  assert.match(against([150, 120, 160]), / 1\.5× better\\\* \|$/);
+  assert.match(against([150, 121, 160]), / 1\.5× better \|$/);
+});
+
+test("a row without Naru's figure, or without any peer's, is an error", () => {
+  for (const figures of [{ Naru: [1, 1, 1] }, { Kafka: [1, 1, 1] }])
+    assert.throws(() => firstRow(startup, figures), /'--only start' has no comparison for/);
+});
+
+test("no measurement appears twice on the page", () => {
+  const all = sections.flatMap(({ run, rows }) => rows.map((row) => `${run} ${row.measurement}`));
+  assert.deepEqual(all, [...new Set(all)]);
+});

@@ -1,0 +1,69 @@
+import { short, type Summary } from "../measure/spread.ts";
+import { type Chart, charts } from "./charts.ts";
+import { compare, type Comparison } from "./comparison.ts";
+import { cellsOf, type Results } from "./results.ts";
+import { type Section, sections } from "./sections.ts";
+
+/** Renders bench/RESULTS.md. */
+export function resultsPage(results: Results): string {
+  const { commit, date, machine, peers } = results;
+  return `# Benchmark results
+
+<!-- Written by \`npm run bench -- --save\`. The text is in src/results. -->
+
+All figures are from commit ${commit}, measured on ${date} on an otherwise idle machine:
+${machine}. The peers are ${peers}.
+
+Each cell is a median, with the range of the rounds in parentheses. The last column compares Naru
+with the best peer in the row, and **the rows where Naru loses are in bold**. "Similar" means within
+10%. An asterisk means that the ranges overlap, so the difference may be noise. MB is 2^20 bytes.
+[The method](README.md#reading-the-results) explains what carries over to other machines.
+
+${sections.map((section) => sectionText(results, section)).join("\n")}`;
+}
+
+function sectionText(results: Results, section: Section): string {
+  const rows = section.rows.map((row) => {
+    const cells = cellsOf(results, section, row);
+    const comparison = compare(row, cells);
+    const emphasis = comparison.verdict === "worse" ? "**" : "";
+    return [
+      emphasis + row.label + emphasis,
+      ...section.columns.map((column) =>
+        cellText(cells.find((cell) => cell.column === column)?.summary),
+      ),
+      emphasis + comparisonText(comparison) + emphasis,
+    ];
+  });
+  const header = ["", ...section.columns.map(({ heading }) => heading), "Naru is"];
+  const paragraphs = [
+    `## ${section.title}`,
+    `\`npm run bench -- ${section.run}\``,
+    section.description,
+    markdownTable([header, ...rows]),
+    ...charts.filter((chart) => chart.section === section).map(image),
+  ];
+  return `${paragraphs.join("\n\n")}\n`;
+}
+
+function cellText(summary: Summary | undefined): string {
+  if (summary === undefined) return "";
+  const [median, min, max] = summary.map(short);
+  return `${median} (${min}–${max})`;
+}
+
+function comparisonText({ advantage, verdict, overlaps }: Comparison): string {
+  if (verdict === "similar") return verdict;
+  const factor = Math.max(advantage, 1 / advantage);
+  return `${factor.toFixed(factor < 10 ? 1 : 0)}× ${verdict}${overlaps ? "\\*" : ""}`;
+}
+
+function image({ title, file }: Chart): string {
+  return `![${title}](${file})`;
+}
+
+/** The first row is the header. */
+export function markdownTable([header = [], ...rows]: readonly (readonly string[])[]): string {
+  const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
+  return [line(header), `|${"---|".repeat(header.length)}`, ...rows.map(line)].join("\n");
+}

@@ -1,0 +1,92 @@
+/** `npm run bench -- --save`: measures everything that the results page shows. */
+import { execFileSync } from "node:child_process";
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { repository } from "@naru/harness/brokers/naru";
+import { newFolder } from "@naru/harness/temp-directories";
+import { peerClientVersions } from "../load/clients/versions.ts";
+import { machineCpuSeconds } from "../measure/process-usage.ts";
+import { type Figures, machine, type ReportData } from "../measure/report.ts";
+import { writeResultFiles } from "./files.ts";
+import { cellsOf, readResults, type Results, RESULTS_FILE } from "./results.ts";
+import { sections } from "./sections.ts";
+
+/** Holds the finished runs until all are done, so that the page never mixes commits. */
+const PROGRESS_FILE = path.join(repository, ".cache/bench-results.json");
+const IDLE_CORES = 0.1;
+const IDLE_SECONDS = 3;
+const IDLE_ATTEMPTS = 20;
+
+export async function saveResults(): Promise<void> {
+  const results = resumedOrNew(cleanCommit());
+  for (const run of new Set(sections.map((section) => section.run))) {
+    if (run in results.runs) continue;
+    await untilIdle();
+    results.runs[run] = publishedFigures(results, run, measure(run));
+    if (cleanCommit() !== results.commit) throw new Error("The commit changed during the run.");
+    fs.mkdirSync(path.dirname(PROGRESS_FILE), { recursive: true });
+    fs.writeFileSync(PROGRESS_FILE, jsonOf(results));
+  }
+  fs.renameSync(PROGRESS_FILE, RESULTS_FILE);
+  writeResultFiles(results);
+}
+
+/** Returns the current commit. Throws if the measured code differs from it. */
+function cleanCommit(): string {
+  const git = (...args: string[]): string =>
+    execFileSync("git", args, { cwd: repository, encoding: "utf8" }).trim();
+  const changes = git("status", "--porcelain", "--", "bin", "packages", "harness", "bench/src");
+  if (changes !== "") throw new Error(`--save needs these changes to be committed:\n${changes}`);
+  return git("rev-parse", "--short=8", "HEAD");
+}
+
+function resumedOrNew(commit: string): Results {
+  const interrupted = fs.existsSync(PROGRESS_FILE) ? readResults(PROGRESS_FILE) : undefined;
+  if (interrupted?.commit === commit) return interrupted;
+  const date = new Date().toISOString().slice(0, 10);
+  const peers = `Apache Kafka ${kafkaVersion}, ${peerClientVersions}`;
+  return { commit, date, machine: machine(), peers, runs: {} };
+}
+
+async function untilIdle(): Promise<void> {
+  execFileSync("sync");
+  for (let attempt = 0; attempt < IDLE_ATTEMPTS; attempt += 1) {
+    const before = machineCpuSeconds();
+    await sleep(IDLE_SECONDS * 1_000);
+    if (machineCpuSeconds() - before < IDLE_CORES * IDLE_SECONDS) return;
+  }
+  throw new Error("--save needs an idle machine, but other processes are using the CPU.");
+}
+
+/** Runs the command that the page shows, in its own process. */
+function measure(run: string): Figures {
+  const file = path.join(newFolder("bench-figures"), "report.json");
+  const main = path.join(import.meta.dirname, "../main.ts");
+  const args = [...process.execArgv, main, ...run.split(" "), "--json", file];
+  execFileSync(process.execPath, args, { stdio: "inherit" });
+  const { figures, warnings } = JSON.parse(fs.readFileSync(file, "utf8")) as ReportData;
+  if (warnings.length > 0) throw new Error(`'${run}' must be repeated: ${warnings.join(" ")}`);
+  return figures;
+}
+
+/** Keeps only the figures that the page shows. Throws if a row is missing. */
+function publishedFigures(results: Results, run: string, figures: Figures): Figures {
+  const measured = { ...results, runs: { [run]: figures } };
+  const published: Figures = {};
+  for (const section of sections.filter((each) => each.run === run)) {
+    for (const row of section.rows) {
+      published[row.measurement] = Object.fromEntries(
+        cellsOf(measured, section, row).map(({ column, summary }) => [column.contestant, summary]),
+      );
+    }
+  }
+  return published;
+}
+
+/** Formats each summary on one line. */
+function jsonOf(results: Results): string {
+  const oneLine = (array: string): string => `[${(JSON.parse(array) as number[]).join(", ")}]`;
+  return `${JSON.stringify(results, null, 2).replaceAll(/\[[^\]"]*\]/g, oneLine)}\n`;
+}

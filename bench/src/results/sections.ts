@@ -1,0 +1,212 @@
+/** The contents of the results page: which measurements it shows, and what they mean. */
+
+/** One table of the page. */
+export interface Section {
+  readonly title: string;
+  /** The arguments of the `npm run bench` command that measures it. */
+  readonly run: string;
+  readonly description: string;
+  /** The first column is Naru with its defaults. */
+  readonly columns: readonly Column[];
+  readonly rows: readonly Row[];
+}
+
+export interface Column {
+  readonly heading: string;
+  /** The contestant's name in the benchmark's report. */
+  readonly contestant: string;
+  /** Whether the column is Naru with other settings, and so not a peer to compare with. */
+  readonly isVariant?: true;
+}
+
+export interface Row {
+  readonly label: string;
+  /** The measurement's name in the benchmark's report. */
+  readonly measurement: string;
+  readonly better: "higher" | "lower";
+}
+
+const higher = (label: string, measurement: string): Row => ({
+  label,
+  measurement,
+  better: "higher",
+});
+const lower = (label: string, measurement: string): Row => ({
+  label,
+  measurement,
+  better: "lower",
+});
+const column = (heading: string, contestant = heading): Column => ({ heading, contestant });
+
+const LOADS = "--only produce,small,durable,fetch,latency,client --rounds 7";
+const FIRST_RECORD = "ms from process start to first record";
+const KAFKA_SYNCING = "Kafka with `flush.messages=1`";
+
+export const startup: Section = {
+  title: "Startup and idle cost",
+  run: "--only start",
+  description:
+    "A start lasts from launching the process until a record is acknowledged. Kafka's first start includes `kafka-storage format`.",
+  columns: [column("Naru"), column("Apache Kafka", "Kafka")],
+  rows: [
+    lower("First start, ms", `${FIRST_RECORD}: new directory`),
+    lower("Restart, ms", `${FIRST_RECORD}: existing directory`),
+    lower("Restart after `kill -9`, ms", `${FIRST_RECORD}: after kill -9`),
+    lower("Restart with 1,000 partitions, ms", `${FIRST_RECORD}: 1,000 partitions`),
+    lower("Idle memory, MB", "idle: MB"),
+    lower("Idle CPU, % of a core", "idle: % of a core"),
+  ],
+};
+
+export const consumerTest: Section = {
+  title: "A consumer test",
+  run: "consumer-test --rounds 5",
+  description:
+    "The README's test with a KafkaJS consumer, including setup and teardown. " +
+    "Naru starts a new test broker for each test. Kafka is already running, with no initial rebalance delay. " +
+    "With its defaults, KafkaJS waits out a five-second fetch before it disconnects. The test broker shortens that wait.",
+  columns: [
+    column("Naru", "startTestBroker, a new broker for each test"),
+    column("Apache Kafka", "Apache Kafka, already running"),
+    column("Kafka with `maxWaitTimeInMs: 20`", "The same, with maxWaitTimeInMs: 20"),
+  ],
+  rows: [
+    lower("First test in a process, ms", "first test, ms"),
+    lower("Each later test, ms", "later tests, ms"),
+  ],
+};
+
+export const broker: Section = {
+  title: "One broker",
+  run: LOADS,
+  description:
+    "The load generator replays prepared requests, so it is not the bottleneck. Batches are 16 KiB. " +
+    "With `acks=all`, Naru syncs to disk before it responds. Kafka does so only with `flush.messages=1`.",
+  columns: [
+    column("Naru"),
+    column("Apache Kafka", "Kafka"),
+    column(KAFKA_SYNCING, "Kafka, flush.messages=1"),
+  ],
+  rows: [
+    higher(
+      "Produce 100 B records, `acks=1`, MB/s",
+      "produce, raw, batches of 16 KiB with records of 100 B: MB/s",
+    ),
+    higher(
+      "Produce 100 B records, `acks=1`, MB per CPU-second",
+      "produce, raw, batches of 16 KiB with records of 100 B: MB/CPU-s",
+    ),
+    higher(
+      "Produce unbatched, `acks=1`, requests per CPU-second",
+      "one record per request, raw, 5 in flight: requests/CPU-s",
+    ),
+    higher(
+      "Produce 1 KB records to 6 partitions, `acks=all`, MB/s",
+      "acks=all, raw, 1 KB, 6 partitions: MB/s",
+    ),
+    higher("Offset commits per second, 20 groups", "offset commits, raw, 20 groups: commits/s"),
+    higher("Fetch recent records, MB per CPU-second", "fetch, just written: MB/CPU-s"),
+    higher(
+      "Fetch from the page cache, MB per CPU-second",
+      "fetch from the page cache, 1 KB: MB/CPU-s",
+    ),
+    lower(
+      "Mean latency at 200 records/s, `acks=1`, ms",
+      "end to end, 200 records/s, acks=1: average ms",
+    ),
+    lower(
+      "Mean latency at 200 records/s, `acks=all`, ms",
+      "end to end, 200 records/s, acks=all: average ms",
+    ),
+    lower(
+      "p99 latency at 10,000 records/s, `acks=all`, ms",
+      "end to end, 10,000 records/s, acks=all: p99 ms",
+    ),
+    lower("Highest memory after a load, MB", "highest memory after a load, MB"),
+  ],
+};
+
+export const keyed: Section = {
+  title: "Keyed records",
+  run: "keyed",
+  description:
+    "200 callers each await one 1 KB record with a random key at a time, using Naru's producer with `acks=all` on one broker. " +
+    "The producer and the broker share the cores. Naru does not sync with `naru.acks.all.flush=page-cache`.",
+  columns: [
+    column("Naru"),
+    { ...column("Naru without sync", "Naru, page cache"), isVariant: true },
+    column("Apache Kafka"),
+    column(KAFKA_SYNCING, "Apache Kafka, flush.messages=1"),
+  ],
+  rows: [1, 6, 50, 200, 1_000].map((count) =>
+    higher(
+      `${count.toLocaleString("en")} partition${count === 1 ? "" : "s"}, records/s`,
+      `${count} partitions: records/s`,
+    ),
+  ),
+};
+
+const peerClients = [
+  column("KafkaJS", "kafkajs"),
+  column("kafka-ts"),
+  column("@platformatic/kafka", "platformatic"),
+];
+
+export const clients: Section = {
+  title: "Clients",
+  run: LOADS,
+  description:
+    "Each client runs in a new process against Apache Kafka, with `acks=all`, keyed 100 B values and 6 partitions. " +
+    "Single sends have 1,000 calls in flight, and KafkaJS and @platformatic/kafka send fewer records in that row because they are slow. " +
+    "Java is Kafka's perf tools in a warm JVM. Its producer uses no keys and does not await its sends.",
+  columns: [column("Naru"), ...peerClients, column("Java")],
+  rows: [
+    higher("1 record per send, records/s", "client, produce, 1 record per send: records/s"),
+    higher("100 records per send, records/s", "client, produce, 100 records per send: records/s"),
+    higher("Consume, records/s", "client, consume: records/s"),
+    lower("100 records per send, peak MB", "client, produce, 100 records per send: peak MB"),
+    lower("Consume, peak MB", "client, consume: peak MB"),
+    lower("One awaited send, median ms", "client, each send awaited: p50 ms"),
+    lower("Send to consumer, median ms", "client, end to end at 200 records/s: p50 ms"),
+  ],
+};
+
+const network: Section = {
+  title: "Clients over a network",
+  run: "network",
+  description:
+    "A proxy adds 20 ms of round-trip time between each client and a Naru broker. Clients use their defaults. " +
+    "They await 500 records of 1 KB at a time on one partition, and then consume 10,000 in a new group.",
+  columns: [column("Naru", "naru"), ...peerClients, column("Java", "java")],
+  rows: [
+    higher("Produce, records/s", "20 ms: produce, records/s"),
+    lower("Time to the first consumed record, ms", "20 ms: first record, ms"),
+    lower("Time to the last consumed record, ms", "20 ms: all 10,000 records, ms"),
+  ],
+};
+
+const dropIn: Section = {
+  title: "The KafkaJS drop-in",
+  run: "kafkajs --rounds 5",
+  description:
+    "The same program runs with both packages against a Naru broker that does not sync, with 100 B values and 6 partitions.",
+  columns: [column("@naru/kafkajs"), column("KafkaJS", "kafkajs")],
+  rows: [
+    higher("Each send awaited, records/s", "each send awaited: records/s"),
+    lower("Each send awaited, peak MB", "each send awaited: peak MB"),
+    higher("100 concurrent sends, records/s", "100 concurrent sends: records/s"),
+    lower("100 concurrent sends, peak MB", "100 concurrent sends: peak MB"),
+    higher("`eachMessage`, records/s", "eachMessage: records/s"),
+    lower("`eachMessage`, peak MB", "eachMessage: peak MB"),
+  ],
+};
+
+export const sections: readonly Section[] = [
+  startup,
+  consumerTest,
+  broker,
+  keyed,
+  clients,
+  network,
+  dropIn,
+];

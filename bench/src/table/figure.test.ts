@@ -1,0 +1,20 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Figure, KAFKA, LIMIT, OURS } from "./figure.ts";
+
+function figureOf(values: Record<string, number>): Figure {
+  const figure = new Figure();
+  for (const [name, value] of Object.entries(values)) figure.add(name, value);
+  return figure;
+}
+
+test("Figure.highest finds the peak of each named contestant, even under different loads", () => {
+  const loads = [
+    figureOf({ [OURS]: 200, [KAFKA]: 500 }),
+    figureOf({ [OURS]: 150, [KAFKA]: 600, [LIMIT]: 90 }),
+  ];
+  const highest = Figure.highest(loads, [OURS, KAFKA]);
+  assert.equal(highest.ours.median, 200);
+  assert.equal(highest.of(KAFKA).median, 600);
+  assert.deepEqual(highest.peers, [KAFKA]);
+});
