@@ -53,7 +53,8 @@ export class ShareFetchCall {
       maxRecords: request.maxRecords,
       maxBytes: Math.max(0, maxBytes),
       minBytes: Math.min(request.minBytes, maxBytes),
-      isEmpty: true,
+      // As in Kafka, and unlike with Fetch, a limit of 0 returns no records.
+      minOneBatch: request.maxBytes > 0,
     };
     if (request.maxRecords <= 0) {
       this.#isFinished = true;
@@ -153,7 +154,7 @@ export class ShareFetchCall {
     const budget = this.#budget;
     const bytes = bytesOf(delivery.records);
     this.#deliveredBytes += bytes;
-    budget.isEmpty = false;
+    budget.minOneBatch = false;
     budget.maxBytes -= bytes;
     for (const range of delivery.acquired) budget.maxRecords -= sizeOf(range);
     if (budget.maxRecords <= 0 || budget.maxBytes <= 0) this.finish();

@@ -19,8 +19,8 @@ export interface FetchBudget extends AcquireLimits {
   maxRecords: number;
   maxBytes: number;
   minBytes: number;
-  /** The first batch of a response may exceed `maxBytes`. */
-  isEmpty: boolean;
+  /** Whether the next batch may exceed `maxBytes`, as the first one of a response may. */
+  minOneBatch: boolean;
 }
 
 /** Acquired records, and the batches that contain them. */
@@ -137,14 +137,14 @@ export class FetchQueue {
       startOffset: offsets.firstOffset,
       maxOffset: this.#endOffset(),
       maxBytes: Math.min(budget.maxBytes, wantedBytes),
-      minOneBatch: budget.isEmpty,
+      minOneBatch: budget.minOneBatch,
     });
   }
 
   #offer(fetch: QueuedFetch, result: ReadResult, { firstOffset }: OffsetRange): void {
-    const { isEmpty, maxBytes } = fetch.budget;
+    const { minOneBatch, maxBytes } = fetch.budget;
     // During a disk read, the fetch may have ended or received records from another partition.
-    const isWanted = this.#fetches.has(fetch) && (isEmpty || result.bytes <= maxBytes);
+    const isWanted = this.#fetches.has(fetch) && (minOneBatch || result.bytes <= maxBytes);
     let delivery: Delivery | undefined;
     try {
       if (isWanted && result.bytes > 0) delivery = this.#acquire(fetch, result, firstOffset);

@@ -70,6 +70,12 @@ test("a fetch carries the member, the limits and the acquire mode (KIP-1206)", a
   }
 });
 
+test("fetchMaxBytes 0 is sent as 1, so that each fetch still returns a batch", async () => {
+  const { leader, fetch } = await startFetcher({ fetchMaxBytes: 0 });
+  await fetch({});
+  assert.equal(leader.fetches[0]!.maxBytes, 1);
+});
+
 test("a fetch times out after request.timeout.ms plus its maximum wait", async () => {
   const { cluster, fetcher, fetch } = await startFetcher({ fetchMaxWaitMs: 500 });
   await fetch({ fault: "silent" });

@@ -76,7 +76,8 @@ export class ShareSession {
       ...this.#nextHeader(),
       maxWaitMs,
       minBytes: settings.fetchMinBytes,
-      maxBytes: settings.fetchMaxBytes,
+      // A broker returns at least one batch, unless the limit is 0.
+      maxBytes: Math.max(1, settings.fetchMaxBytes),
       maxRecords,
       batchSize: maxRecords,
       shareAcquireMode: settings.shareAcquireMode === "record_limit" ? 1 : 0,
