@@ -212,3 +212,46 @@ for (const compressionType of ["none", "gzip"] as const) {
       assert.equal(records.map(({ key }) => String(key)).join(), "a,b,c");
     }));
 }
+
+test("earliest applies once it is acknowledged, even if other brokers have stale metadata", () =>
+  inCluster({ brokers: 3 }, async ({ cluster, kafka, raw }) => {
+    const consume = async (id: string): Promise<string> => {
+      await using consumer = kafka.shareConsumer({ groupId: id, topics: ["backlog"] });
+      return (await consumer.poll({ timeoutMs: 20_000 })).map(({ value }) => String(value)).join();
+    };
+    await kafka.admin().createTopic({ name: "backlog", replicasAssignments: [[2]] });
+    await kafka.producer().send({ topic: "backlog", value: "old" });
+    assert.equal(await consume("creates-the-internal-topics"), "");
+
+    // These groups are spread over all three coordinators, and only broker 1 sees their config.
+    const groupIds = ["a", "b", "c", "d", "e", "f"];
+    cluster.disconnect([2, 3], ["controller"]);
+    const configs = [{ name: "share.auto.offset.reset", configOperation: 0, value: "earliest" }];
+    const resources = groupIds.map((resourceName) => ({ resourceType: 32, resourceName, configs }));
+    const request = { resources, validateOnly: false };
+    assert.equal(await raw.errorsOf("IncrementalAlterConfigs", request), "NONE");
+    const consumed = Promise.all(groupIds.map(consume));
+    await cluster.runtime("test").clock.after(2_000);
+    await cluster.heal();
+    assert.deepEqual(await consumed, ["old", "old", "old", "old", "old", "old"]);
+  }));
+
+test("a share group starts at the latest offset while the controller is unreachable", () =>
+  inCluster({ brokers: 3 }, async ({ cluster, kafka }) => {
+    const producer = kafka.producer();
+    await producer.send({ topic, value: "old" });
+    await using first = kafka.shareConsumer({
+      groupId: "creates-the-internal-topics",
+      topics: [topic],
+    });
+    await first.poll({ timeoutMs: 5_000 });
+    cluster.disconnect([1, 2, 3], ["controller"]);
+    await using consumer = kafka.shareConsumer({ groupId, topics: [topic] });
+    const polled = consumer.poll({ timeoutMs: 120_000 });
+    await cluster.runtime("test").clock.after(1_000);
+    await producer.send({ topic, value: "new" });
+    assert.deepEqual(
+      (await polled).map(({ value }) => String(value)),
+      ["new"],
+    );
+  }));

@@ -48,6 +48,7 @@ function rig(groupVersion: number) {
     clock: new SimulatedClock(),
     logger: silentLogger,
     partitionCount: () => 1,
+    catchUp: nothing,
     config: nothing,
     consumerGroupConfig: nothing,
     shareGroupConfig: nothing,

@@ -34,6 +34,16 @@ test("ShareFetch returns only the batches that contain acquired records", async 
   assert.equal(await member.fetch({ maxBytes: 1 }), "40-49/1");
 });
 
+test("a share fetch with MaxBytes 0 acquires nothing, and waits for MaxWaitMs", async () => {
+  const rig = await shareRig();
+  await rig.append("jobs", batch());
+  const member = new Member(rig, "a");
+  const startMs = rig.clock.monotonicMs();
+  assert.equal(await member.fetch({ maxBytes: 0, maxWaitMs: 300 }), "");
+  assert.equal(rig.clock.monotonicMs() - startMs, 300);
+  assert.equal(await member.fetch(), "0-0/1");
+});
+
 test("waiting share fetches receive new records in order of arrival", async () => {
   const rig = await shareRig();
   const members = ["a", "b", "c"].map((id) => new Member(rig, id));
@@ -122,6 +132,25 @@ test("share.auto.offset.reset chooses the start offset, which is stored at once"
       await rig.append("jobs", batch({ timestamp: Math.floor(rig.clock.nowMs()) - ageMs }));
     assert.equal(await new Member(rig, "a").fetch(), startOffset < 2 ? `${startOffset}-1/1` : "");
     assert.equal(rig.stored.startOffset, startOffset);
+  }
+});
+
+test("a leader with a stale config catches up before it skips records, and keeps those produced meanwhile", async () => {
+  for (const [autoOffsetReset, expected] of [
+    ["earliest", "0-1/1"],
+    ["latest", "1-1/1"],
+  ] as const) {
+    const rig = await shareRig({ autoOffsetReset: "latest" });
+    rig.stored = { ...rig.stored, startOffset: -1 };
+    await rig.append("jobs", batch());
+    const caughtUp = Promise.withResolvers<void>();
+    rig.catchUp = () => caughtUp.promise;
+    const response = new Member(rig, "a").send({});
+    await rig.clock.advance(1);
+    await rig.append("jobs", batch());
+    rig.groupConfig = { ...rig.groupConfig, autoOffsetReset };
+    caughtUp.resolve();
+    assert.equal(summaryOf(await rig.clock.run(response)), expected);
   }
 });
 

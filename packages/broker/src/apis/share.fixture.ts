@@ -39,6 +39,8 @@ const WRITE_MS = 10;
 export type ShareRig = RecordRig &
   ShareBroker & {
     groupConfig: ShareGroupConfig;
+    /** Called when the broker waits for the newest metadata. */
+    catchUp: () => Promise<void>;
     /** What the coordinator returns. A write changes only its start offset. */
     stored: StoredShareState;
     coordinatorError: ShareStateFailure["error"] | undefined;
@@ -68,6 +70,7 @@ export async function shareRig(
     writes: [],
     warnings: [],
     produce: () => undefined,
+    catchUp: async () => {},
     shareGroupConfig: () => rig.groupConfig,
     sharePartitions: new SharePartitions({
       clock,
@@ -83,6 +86,7 @@ export async function shareRig(
         },
       }),
       configOf: () => rig.groupConfig,
+      catchUp: () => rig.catchUp(),
       logger: { ...silentLogger, warn, error: warn },
       persister: {
         initialize: async (_key, initial) => {

@@ -29,6 +29,12 @@ export interface ControllerChannel {
   ): Promise<Response>;
 
   /**
+   * Resolves once `image` has every change that was committed before the call, including those
+   * made through other brokers. It also resolves if the controller cannot be reached in time.
+   */
+  catchUp(): Promise<void>;
+
+  /**
    * Subscribes to committed metadata. The listener immediately receives the whole image, as a delta
    * from the empty image, and then every commit in order. Returns a function that unsubscribes.
    */

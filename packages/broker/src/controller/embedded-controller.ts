@@ -112,6 +112,9 @@ export class EmbeddedController implements ControllerChannel {
     return () => this.#listeners.delete(listener);
   }
 
+  /** There is nothing to wait for, because `image` is the controller's own. */
+  async catchUp(): Promise<void> {}
+
   /** Rejects new requests and waits for those in flight. The log's owner closes the log. */
   async close(): Promise<void> {
     this.#isClosed = true;

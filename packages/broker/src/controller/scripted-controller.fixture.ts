@@ -17,6 +17,7 @@ export function scriptedController(responses: ScriptedResponses): ControllerChan
       if (response === undefined) throw new Error(`The test's controller has no ${api.name}.`);
       return (await response(draft as never)) as Response;
     },
+    catchUp: async () => {},
     subscribe: () => () => undefined,
     image: emptyImage,
   };

@@ -91,6 +91,7 @@ export class BrokerServices implements ApiBroker {
       persister: options.shareState,
       deadLetters: options.deadLetters,
       sessionsMax: options.configs.broker.groupShareMaxShareSessions,
+      catchUp: () => options.controller.catchUp(),
       configOf: (groupId) => this.shareGroupConfig(groupId),
     });
     this.leaderThrottle = throttleOf("leader", options);

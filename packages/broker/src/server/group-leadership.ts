@@ -1,6 +1,7 @@
 import { randomUuid } from "@naru/protocol";
 import type { Logger, Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../config/broker-config.ts";
+import type { ControllerChannel } from "../controller/controller-channel.ts";
 import type { GroupConfig, MigrationPolicy } from "../coordinator/group/group-config.ts";
 import { GroupCoordinator } from "../coordinator/group/group-coordinator.ts";
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
@@ -22,6 +23,7 @@ export interface GroupLeadershipOptions {
   readonly replicas: Replicas;
   readonly publisher: MetadataPublisher;
   readonly configs: ClusterConfigs;
+  readonly controller: Pick<ControllerChannel, "catchUp">;
   readonly nodeId: number;
   readonly others: OtherBrokers;
   readonly shareState: ShareStatePersister;
@@ -45,6 +47,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     consumerGroupConfig: (groupId) => configs.consumerGroup(groupId),
     shareGroupConfig: (groupId) => configs.shareGroup(groupId),
     shareState: options.shareState,
+    catchUp: () => options.controller.catchUp(),
     latestOffsets: async (topicId, partitions) => {
       const topic = publisher.image.topics.byId(topicId);
       return topic === undefined ? new Map() : latestOffsets(options, topic, partitions);

@@ -20,6 +20,10 @@ export function publishedController(
       else if (controllerApiOf(call).isPublished) await publisher.whenInImage(offset);
       return response;
     },
+    catchUp: async () => {
+      await controller.catchUp();
+      await publisher.whenInImage(controller.image.offset);
+    },
     subscribe: (listener) => controller.subscribe(listener),
     get image() {
       return controller.image;

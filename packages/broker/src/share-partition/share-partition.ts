@@ -42,6 +42,7 @@ interface SharePartitionOptions {
   readonly groupId: string;
   readonly partition: Partition;
   config(): ShareGroupConfig;
+  catchUp(): Promise<void>;
   /** Whether the group has a share session on this broker. */
   isInUse(): boolean;
   onUnloaded(): void;
@@ -194,12 +195,10 @@ export class SharePartition implements PartitionWaiter {
   }
 
   async #reset(stored: LoadedState & { error: "NONE" }): Promise<LoadedState> {
-    const { clock } = this.#options;
-    const { autoOffsetReset } = this.#options.config();
-    const startOffset = await resetOffset(this.partition, autoOffsetReset, clock.nowMs()).catch(
-      (error: unknown) => this.unload({ error: this.partition.errorOf(error), message: null }),
+    const startOffset = await resetOffset(this.#options).catch((error: unknown) =>
+      this.unload({ error: this.partition.errorOf(error), message: null }),
     );
-    if (startOffset === undefined) return stored;
+    if (startOffset === undefined || this.#isUnloaded) return stored;
     // Store it now. With `latest`, the next load would otherwise skip the records produced since.
     const initial = { startOffset, stateBatches: [], deliveryCompleteCount: 0 };
     const written = await this.#persist(initial, stored.stateEpoch);
@@ -274,13 +273,13 @@ function clientError({ error, message }: ShareStateFailure): ApiError {
 }
 
 /** Returns the offset at which a group without a stored start offset begins. */
-async function resetOffset(
-  partition: Partition,
-  reset: ShareGroupConfig["autoOffsetReset"],
-  nowMs: number,
-): Promise<number> {
+async function resetOffset(options: SharePartitionOptions): Promise<number> {
+  const { partition, clock } = options;
+  const [latest, nowMs] = [partition.highWatermark, clock.nowMs()];
+  // Skipping records is permanent, so it must not depend on a stale config.
+  if (options.config().autoOffsetReset !== "earliest") await options.catchUp();
+  const reset = options.config().autoOffsetReset;
   if (reset === "earliest") return partition.log.logStartOffset;
-  const latest = partition.highWatermark;
   if (reset === "latest") return latest;
   const timestampMs = Math.max(0, nowMs - reset.durationMs);
   const found = await partition.lookUp((log) => log.offsetForTimestamp(timestampMs));

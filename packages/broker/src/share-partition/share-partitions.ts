@@ -17,6 +17,8 @@ interface SharePartitionsOptions {
   readonly deadLetters: DeadLetters;
   readonly sessionsMax: number;
   configOf(groupId: string): ShareGroupConfig;
+  /** Waits until `configOf` includes every acknowledged change. It never rejects. */
+  catchUp(): Promise<void>;
 }
 
 /**
@@ -59,6 +61,7 @@ export class SharePartitions {
       groupId,
       partition,
       config: () => this.#options.configOf(groupId),
+      catchUp: () => this.#options.catchUp(),
       isInUse: () => this.sessions.hasGroup(groupId),
       onExhausted: (count) => {
         this.exhaustedCount += count;

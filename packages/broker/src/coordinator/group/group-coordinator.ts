@@ -1,11 +1,9 @@
 import type { ErrorName } from "@naru/protocol";
-import { groupBy, type Clock, type Logger } from "@naru/runtime";
+import type { Clock, Logger } from "@naru/runtime";
 import { OFFSETS_TOPIC } from "../../metadata/internal-topics.ts";
 import type { EndMarker } from "../runtime/coordinator-log.ts";
 import type { Shard, ShardRequest } from "../runtime/shard.ts";
 import { Shards } from "../runtime/shards.ts";
-import { UNSET } from "../share/share-shard-state.ts";
-import type { ShareStatePersister, ShareStateResult } from "../share/share-state-persister.ts";
 import { topicsChanged } from "./consumer/group-epoch.ts";
 import { GroupMachine } from "./group-machine.ts";
 import type { GroupShardOptions, GroupShardState } from "./group-shard-state.ts";
@@ -13,7 +11,8 @@ import type { GroupRecord } from "./group-step.ts";
 import type { GroupTimer } from "./group-timer.ts";
 import { deleteOffsetsOfTopics } from "./offsets/delete-offsets.ts";
 import { completeOperation } from "./share/complete-operation.ts";
-import type { OperationPartition, StateOperation } from "./share/operation-effect.ts";
+import type { StateOperation } from "./share/operation-effect.ts";
+import { sendOperation, type OperationServices } from "./share/send-operation.ts";
 import { removeDeletedTopics } from "./share/state-operations.ts";
 
 /** A request to the shard of one group. */
@@ -25,15 +24,9 @@ export type GroupRequest<Response> = ShardRequest<
   StateOperation
 >;
 
-export interface GroupCoordinatorOptions extends GroupShardOptions {
+export interface GroupCoordinatorOptions extends GroupShardOptions, OperationServices {
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly shareState: Pick<ShareStatePersister, "initialize" | "delete">;
-  /** Returns the high watermark or the error of each partition. It never rejects. */
-  latestOffsets(
-    topicId: string,
-    partitions: readonly number[],
-  ): Promise<ReadonlyMap<number, number | ErrorName>>;
   /** Returns the partition count of `__consumer_offsets`, or undefined if it does not exist. */
   partitionCount(): number | undefined;
 }
@@ -84,39 +77,7 @@ async function perform(
   operation: StateOperation,
   shard: Shard<GroupShardState, GroupRecord, GroupTimer, StateOperation>,
 ): Promise<void> {
-  const { kind, groupId, stateEpoch } = operation;
-  const unresolved = operation.partitions.filter(({ startOffset }) => startOffset === "latest");
-  const latest = new Map(
-    Array.from(
-      groupBy(unresolved, ({ topicId }) => topicId),
-      ([topicId, all]) => [
-        topicId,
-        options.latestOffsets(
-          topicId,
-          all.map(({ partition }) => partition),
-        ),
-      ],
-    ),
-  );
-  const send = async ({
-    topicId,
-    partition,
-    startOffset,
-  }: Omit<OperationPartition, "topicName">): Promise<ShareStateResult> => {
-    const key = { groupId, topicId, partition };
-    if (kind !== "initialize") return options.shareState.delete(key);
-    const offset =
-      startOffset === "latest" ? (await latest.get(topicId)!).get(partition) : startOffset;
-    // If this broker lacks the Describe ACL, the partition leader picks the offset at the first
-    // fetch.
-    if (offset === "TOPIC_AUTHORIZATION_FAILED")
-      return send({ topicId, partition, startOffset: UNSET });
-    if (typeof offset !== "number")
-      return { error: "OFFSET_NOT_AVAILABLE", message: offset ?? null };
-    return options.shareState.initialize(key, { stateEpoch, startOffset: offset });
-  };
-  const calls = operation.partitions.map(async (each) => ({ ...each, ...(await send(each)) }));
-  const results = await Promise.all(calls);
+  const results = await sendOperation(options, operation);
   shard.run<void>({
     run: (context, to) => {
       completeOperation(context, operation, results);

@@ -39,6 +39,7 @@ export function auditedController(
         audit.forwarded({ principal, clientHost, apiName: call.api.name }, { response, changes });
       }
     },
+    catchUp: () => controller.catchUp(),
     subscribe: (listener) => controller.subscribe(listener),
     get image() {
       return controller.image;

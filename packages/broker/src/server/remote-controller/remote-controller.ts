@@ -70,9 +70,13 @@ export class RemoteController implements ControllerChannel {
       : this.#sendToLeader((connection) =>
           forward(connection, call, draft, { origin, timeoutMs }),
         ));
-    // Ignore errors here. The change is committed, even if this broker cannot fetch it now.
-    if (controllerApiOf(call).isPublished) await this.#untilApplied().catch(() => {});
+    // The change is committed, so it succeeds even if this broker cannot fetch it now.
+    if (controllerApiOf(call).isPublished) await this.catchUp();
     return response;
+  }
+
+  catchUp(): Promise<void> {
+    return this.#untilApplied().catch(() => {});
   }
 
   close(): void {

@@ -122,6 +122,18 @@ test("initialization is retried only for failed partitions, after a backoff and 
   assert.equal(rig.heartbeat("a"), "[0,1], next in 5000");
 });
 
+test("a new coordinator initializes with a higher state epoch, which fences a delayed request of the old one", async () => {
+  const rig = new Rig();
+  rig.heartbeat("a");
+  await rig.clock.advance(500);
+  const { stateEpoch } = rig.operations.shift()!;
+  rig.restart();
+  rig.heartbeat("a");
+  assert.ok(rig.operations[0]!.stateEpoch > stateEpoch);
+  rig.complete();
+  assert.equal(rig.heartbeat("a"), "[0,1], next in 5000");
+});
+
 test("a new coordinator repeats an unfinished initialization, but not a finished one", () => {
   const rig = new Rig();
   rig.heartbeat("a");

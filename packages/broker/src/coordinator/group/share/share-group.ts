@@ -48,6 +48,8 @@ export class ShareGroup {
   isMetadataStale = true;
   /** The share coordinator operation in flight. */
   operation: StateOperation | undefined;
+  /** Whether a previous coordinator may still have an initialization in flight. */
+  isInherited = false;
   /** Consecutive failures to initialize partitions. */
   failureCount = 0;
   isBackingOff = false;

@@ -89,8 +89,9 @@ export function completeJoins(context: GroupContext, group: ShareGroup): void {
 }
 
 /** Starts the sessions of a group that was loaded from the log. */
-export function resumeShareGroup(context: GroupContext, { groupId, members }: ShareGroup): void {
-  for (const memberId of members.keys()) armSession(context, groupId, memberId);
+export function resumeShareGroup(context: GroupContext, group: ShareGroup): void {
+  group.isInherited = true;
+  for (const memberId of group.members.keys()) armSession(context, group.groupId, memberId);
 }
 
 /** Handles an expired session, join wait or initialization backoff. */

@@ -17,6 +17,7 @@ import { existingTopics } from "../consumer/group-epoch.ts";
 import type { GroupContext } from "../group-step.ts";
 import type { SubscribedTopic } from "../topics-view.ts";
 import type { OperationPartition, PartitionResult, StateOperation } from "./operation-effect.ts";
+import { bumpGroupEpoch } from "./share-assignment.ts";
 import { stateTopicsRecord } from "./share-group-records.ts";
 import type { ShareGroup, StateTopic } from "./share-group.ts";
 
@@ -69,7 +70,10 @@ export function initializeNewPartitions(context: GroupContext, group: ShareGroup
       if (initialized.has(each.partition)) return [];
       return [{ ...each, startOffset: isDeleting || initializing.has(each.partition) ? reset : 0 }];
     });
-  if (partitions.length > 0) startOperation(context, group, { kind: "initialize", partitions });
+  if (partitions.length === 0) return;
+  if (group.isInherited) bumpGroupEpoch(context, group, "a new coordinator initializes partitions");
+  group.isInherited = false;
+  startOperation(context, group, { kind: "initialize", partitions });
 }
 
 /** Records the intent of an operation. Its requests are sent once that record is durable. */
