@@ -22,23 +22,6 @@ interface Row
   readonly skippedCount: number;
 }
 
-/** Failure counts of the flaky tests, from repeated manual runs on both brokers. */
-interface RepeatedRuns {
-  readonly method: string;
-  readonly findings: readonly string[];
-  readonly tests: readonly {
-    readonly suite: string;
-    readonly name: string;
-    readonly naru: FailureCount;
-    readonly apacheKafka: FailureCount;
-  }[];
-}
-
-interface FailureCount {
-  readonly failures: number;
-  readonly runs: number;
-}
-
 const BY_HAND = "its repository and were run manually because no package contains them";
 
 /** Renders the report card page from the committed results. */
@@ -90,7 +73,7 @@ ${table(
   ]),
 )}
 
-${[repeatedRuns(), ...rows.map(details)].join("\n")}
+${rows.map(details).join("\n")}
 KafkaJS's tests with \`@naru/kafkajs\` in KafkaJS's place are reported on
 [a separate page](kafkajs-suite.md).
 
@@ -160,29 +143,6 @@ function byReason(names: readonly string[], reasons: Row["reasons"] = {}) {
     Object.entries(reasons).find(([part]) => name.includes(part))?.[1] ??
     "The reason is not known yet.";
   return Map.groupBy(names, reasonOf);
-}
-
-function repeatedRuns(): string {
-  const result = readResult<RepeatedRuns>("repeated-runs");
-  if (result === undefined) return "";
-  const cell = ({ failures, runs }: FailureCount): string =>
-    runs === 0 ? "no complete run" : `${failures} of ${runs}`;
-  const counts = table(
-    ["suite", "test", "failed on Naru", "failed on Apache Kafka"],
-    result.tests.map((row) => [
-      row.suite,
-      `\`${row.name}\``,
-      cell(row.naru),
-      cell(row.apacheKafka),
-    ]),
-  );
-  return `### Flaky tests, repeated on both brokers
-
-Measured on ${result.date}. ${result.method}
-
-${counts}
-
-${result.findings.map((finding) => `- ${finding}\n`).join("")}`;
 }
 
 /** Renders a table that lists every case of one of Naru's own suites. */
