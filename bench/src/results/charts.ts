@@ -54,11 +54,12 @@ export function svgOf(chart: Chart, results: Results): string {
 function advantages(section: Section, results: Results): Plot.PlotOptions {
   const colors = { better: BLUE, worse: ORANGE, similar: GRAY };
   const bars = section.rows.map((row) => {
-    const { advantage, verdict } = compare(row, cellsOf(results, section, row));
-    return { label: plain(row.label), advantage, color: colors[verdict] };
+    const { advantage, verdict, overlaps } = compare(row, cellsOf(results, section, row));
+    const mark = overlaps && verdict !== "similar" ? " *" : "";
+    return { label: plain(row.label) + mark, advantage, color: colors[verdict] };
   });
   return {
-    marginLeft: 390,
+    marginLeft: 400,
     height: 340,
     x: {
       type: "log",

@@ -22,9 +22,11 @@ function rowsOf(results: Results): string[][] {
     `${naru} synced`,
     `${kafka} unsynced, ${syncing} synced`,
   ];
+  const [cores] = results.machine.split(" (");
+  const [kafkaVersion] = results.peers.split(", ");
   const [test, kafkaTest, tunedTest] = medians(consumerTest, "Each later test, ms");
   return [
-    ["Medians", "Naru", "Apache Kafka"],
+    [`Medians on ${cores}`, "Naru", `${kafkaVersion}`],
     ["Process start to first record, ms", ...medians(startup, "First start, ms")],
     [
       "The consumer test above, with KafkaJS's defaults, ms",

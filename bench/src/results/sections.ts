@@ -64,7 +64,8 @@ export const consumerTest: Section = {
   description:
     "The README's test with a KafkaJS consumer, including setup and teardown. " +
     "Naru starts a new test broker for each test. Kafka is already running, with no initial rebalance delay. " +
-    "With its defaults, KafkaJS waits out a five-second fetch before it disconnects. The test broker shortens that wait.",
+    "Before it disconnects, KafkaJS waits for a fetch of up to `maxWaitTimeInMs`, five seconds by default. " +
+    "The test broker shortens that wait.",
   columns: [
     column("Naru", "startTestBroker, a new broker for each test"),
     column("Apache Kafka", "Apache Kafka, already running"),
@@ -81,7 +82,8 @@ export const broker: Section = {
   run: LOADS,
   description:
     "The load generator replays prepared requests, so it is not the bottleneck. Batches are 16 KiB. " +
-    "With `acks=all`, Naru syncs to disk before it responds. Kafka does so only with `flush.messages=1`.",
+    "With `acks=all`, Naru syncs to disk before it responds. Kafka does so only with `flush.messages=1`. " +
+    "Latency is from the produce request to the fetch response. Unlike Kafka, Naru cannot use more than about one core.",
   columns: [
     column("Naru"),
     column("Apache Kafka", "Kafka"),
@@ -131,7 +133,7 @@ export const keyed: Section = {
   run: "keyed",
   description:
     "200 callers each await one 1 KB record with a random key at a time, using Naru's producer with `acks=all` on one broker. " +
-    "The producer and the broker share the cores. Naru does not sync with `naru.acks.all.flush=page-cache`.",
+    "The producer and the broker share the cores. Naru without sync sets `naru.acks.all.flush=page-cache`.",
   columns: [
     column("Naru"),
     { ...column("Naru without sync", "Naru, page cache"), isVariant: true },
