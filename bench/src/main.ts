@@ -7,6 +7,7 @@ import { Report } from "./measure/report.ts";
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks/all.ts";
 import { saveResults } from "./results/save.ts";
+import { sections } from "./results/sections.ts";
 import { partNames, speedTable } from "./table/speed-table.ts";
 
 const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the main table
@@ -17,7 +18,7 @@ const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the
   --only PARTS     a comma-separated list of: ${partNames.join(", ")}
   --without-kafka  omits Apache Kafka from the table
   --rounds N       default: 5 for the table and keyed benchmarks, 3 for the others
-  --json FILE      writes the run's figures to a file, if the results page shows that benchmark
+  --json FILE      writes the figures to a file. Only the benchmarks of the results page support it
   --save           measures everything in bench/RESULTS.md, and rewrites it and the README's table.
                    It needs an idle machine and no uncommitted code, and resumes if interrupted
 
@@ -58,7 +59,11 @@ function checkNames(names: readonly string[], parts: readonly string[]): void {
 
 function checkOutput({ save, json }: { save: boolean; json?: string }, names: string[]): void {
   if (save && process.argv.length > 3) throw new Error("--save takes no other arguments.");
-  if (json !== undefined && names.length > 1) throw new Error("--json needs a single benchmark.");
+  if (json === undefined) return;
+  if (names.length > 1) throw new Error("--json needs a single benchmark.");
+  const isPublished = (name: string): boolean =>
+    sections.some(({ run }) => run.split(" ")[0] === name);
+  if (!names.every(isPublished)) throw new Error(`${names[0]} does not support --json.`);
 }
 
 function checkQuickForms(names: readonly string[]): void {
