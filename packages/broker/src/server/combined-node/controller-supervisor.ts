@@ -13,6 +13,8 @@ export interface ControllerProcess {
 export interface SupervisorOptions {
   readonly clock: Clock;
   readonly logger: Logger;
+  /** Resolves when the controller may be launched again. The signal is aborted by `stop`. */
+  untilLaunchable?(signal: AbortSignal): Promise<void>;
   /** Throws if the controller must not start. */
   launch(): ControllerProcess;
   /** Called if the controller exits before `keepRunning`, or cannot be launched again. */
@@ -56,6 +58,7 @@ export class ControllerSupervisor {
       backoffMs = Math.min(Math.max(wasStable ? 0 : 2 * backoffMs, BACKOFF_MS_MIN), BACKOFF_MS_MAX);
       logger.error(`Restarting the controller in ${backoffMs / 1_000} s. ${exit}`);
       await clock.after(backoffMs, signal);
+      await this.#options.untilLaunchable?.(signal);
       signal.throwIfAborted();
     }
   }

@@ -15,6 +15,8 @@ export interface NodeContext {
   readonly security: NodeSecurity;
   /** The data directory. */
   readonly path: string;
+  /** The directory with the controller's log: `metadata.log.dir`, or else the data directory. */
+  readonly metadataPath: string;
   /** The address at which other nodes reach this node's controller. */
   readonly endpoint: VoterEndpoint;
   readonly controllers: ControllerAddress;

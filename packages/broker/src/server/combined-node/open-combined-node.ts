@@ -26,6 +26,7 @@ import {
   type DirectoryState,
 } from "./controller-directory.ts";
 import { controllerProperties, type ControllerProperties } from "./controller-properties.ts";
+import { untilSpaceForController } from "./controller-space.ts";
 import { ControllerSupervisor, type ControllerProcess } from "./controller-supervisor.ts";
 import type { NodeContext } from "./node-context.ts";
 
@@ -57,6 +58,7 @@ export async function openCombinedNode(
   const lock = await lockWithRetries(runtime, path);
   let supervisor: ControllerSupervisor | undefined;
   try {
+    await untilSpaceForController(context);
     const state = readDirectoryState(context);
     const identity = await identityOf(context, state);
     const properties = controllerProperties(settings, { ...context, ...identity });
@@ -64,6 +66,7 @@ export async function openCombinedNode(
     const controller = new ControllerSupervisor({
       clock: runtime.clock,
       logger,
+      untilLaunchable: (signal) => untilSpaceForController({ ...context, signal }),
       launch: () => {
         if (hasVoted) checkMetadataLog(runtime.disk, path);
         return launcher.launch(path, properties);
@@ -112,7 +115,8 @@ async function contextOf(options: JoinOptions, signal: AbortSignal): Promise<Nod
     path,
     security: toControllers,
   });
-  return { ...options, path, controllers, signal, endpoint: await endpointOf(options) };
+  const endpoint = await endpointOf(options);
+  return { ...options, path, metadataPath: path, controllers, signal, endpoint };
 }
 
 /** As in Kafka, the other nodes use the address in the voter list, if there is one. */
