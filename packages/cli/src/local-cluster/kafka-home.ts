@@ -1,6 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { diskSpace } from "@naru/broker/tools";
+import { nodeRuntime } from "@naru/runtime/node";
 import { JavaProcess } from "./java-process.ts";
+import { log4jConfig } from "./log4j-config.ts";
 
 const JAVA_MIN = 17;
 const GET_KAFKA =
@@ -71,7 +74,9 @@ export class KafkaHome {
   #run(propertiesFile: string, words: readonly string[], env = process.env): JavaProcess {
     const stem = propertiesFile.replace(/\.properties$/, "");
     const logging = `${stem}.log4j2.properties`;
-    writeIfChanged(logging, propertiesText(loggingTo(`${stem}.log`)));
+    const volume = diskSpace(nodeRuntime().disk, path.dirname(stem));
+    writeIfChanged(logging, propertiesText(log4jConfig(`${stem}.log`, volume?.totalBytes)));
+
     const system = ["-Djava.awt.headless=true", `-Dlog4j2.configurationFile=${logging}`];
     return new JavaProcess(this.#java, [...system, "-cp", this.#classPath, ...words], env);
   }
@@ -114,24 +119,4 @@ async function javaProblem(java: string): Promise<string | undefined> {
     `Java ${JAVA_MIN} or newer, which Apache Kafka requires. Install it, or set JAVA_HOME ` +
     "to its directory."
   );
-}
-
-/** Returns a Log4j configuration with rolling files. Errors also go to stdout, for `outputTail`. */
-function loggingTo(file: string): Record<string, string> {
-  return {
-    "appender.file.type": "RollingFile",
-    "appender.file.name": "file",
-    "appender.file.fileName": file,
-    "appender.file.filePattern": `${file}.%i`,
-    "appender.file.layout.type": "PatternLayout",
-    "appender.file.layout.pattern": "[%d] %p %m (%c)%n",
-    "appender.file.policy.type": "SizeBasedTriggeringPolicy",
-    "appender.file.policy.size": "10MB",
-    "appender.errors.type": "Console",
-    "appender.errors.name": "errors",
-    "rootLogger.level": "INFO",
-    "rootLogger.appenderRef.file.ref": "file",
-    "rootLogger.appenderRef.errors.ref": "errors",
-    "rootLogger.appenderRef.errors.level": "ERROR",
-  };
 }

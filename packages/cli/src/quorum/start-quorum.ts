@@ -1,5 +1,6 @@
 import { once } from "node:events";
-import { isLoopbackHost, readIdentity } from "@naru/broker/tools";
+import { isLoopbackHost, readIdentity, untilSpaceForController } from "@naru/broker/tools";
+import { silentLogger } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
@@ -96,6 +97,7 @@ async function run(context: QuorumContext, options: StartOptions): Promise<numbe
   try {
     if (present.length === 0) return 1;
     await warnOfUnenforcedAcls(context, folder.dataDirOf(present[0]!));
+    for (const each of present) await untilSpaceFor(context, each);
     io.err(`Starting Apache Kafka ${context.kafka.version}.`);
     controllers.start();
     if (!(await formQuorum(context, controllers))) return undefined;
@@ -112,6 +114,18 @@ async function run(context: QuorumContext, options: StartOptions): Promise<numbe
     if (services.stop.aborted) io.err("Stopping. Send a second signal to exit immediately.");
     await controllers.stop();
   }
+}
+
+function untilSpaceFor(
+  { services, folder, io }: QuorumContext,
+  controller: LocalController,
+): Promise<void> {
+  return untilSpaceForController({
+    runtime: services.runtime,
+    logger: { ...silentLogger, error: (line) => io.err(line) },
+    signal: services.stop,
+    metadataPath: folder.dataDirOf(controller),
+  });
 }
 
 function mayStart(

@@ -8,6 +8,7 @@ import {
 } from "@naru/runtime";
 import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
+import { probeDisk } from "../../log/disk-space.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
@@ -168,17 +169,8 @@ export class DataFolder {
 
   /** Resolves to whether a test file can be written and synced. */
   async isWritable(): Promise<boolean> {
-    const { disk } = this.#runtime;
-    const path = `${this.path}/${PROBE}`;
     try {
-      const file = disk.open(path, { mode: "any" });
-      try {
-        file.append([new Uint8Array(PROBE_BYTES)]);
-        await file.sync();
-      } finally {
-        file.close();
-        await disk.unlink(path);
-      }
+      await probeDisk(this.#runtime.disk, `${this.path}/${PROBE}`, PROBE_BYTES);
       return true;
     } catch {
       return false;
