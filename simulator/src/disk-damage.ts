@@ -92,3 +92,12 @@ function checkpointedBatches(disk: Disk, log: string): { path: string; position:
 function readFile(disk: Disk, path: string): Uint8Array {
   return disk.readWhole(path, Number.MAX_SAFE_INTEGER);
 }
+
+/** Resizes a foreign file so that `bytes` are free. The disk must have a capacity. */
+export function leaveFree(disk: Disk, bytes: number): void {
+  const file = disk.open("/foreign", { mode: "any" });
+
+  file.truncate(0);
+  file.append([new Uint8Array(Math.max(0, disk.space("/").usableBytes - bytes))]);
+  file.close();
+}

@@ -33,6 +33,8 @@ const PAUSE_MS_MAX = 6_000;
 const FAULT_MS_MAX = [1_000, 15_000, 15_000, 50_000];
 const RESTART_MS = 1_000;
 const JUMP_MS_MAX = 7_200_000;
+/** The size that a nearly full disk reports. The reserve is a tenth of it. */
+const VOLUME_BYTES = 100_000_000;
 const TOPIC_SEGMENT = /^\/data\/[a-z].*\.log$/;
 
 /** Longer than a broker's timeout for a sync. */
@@ -138,6 +140,14 @@ const faults: Faults = {
   "hanging disk": ({ cluster, node, undo }) => undo(cluster.disk(node).slowBy(HANG_MS)),
   "full disk": ({ cluster, node, undo }) =>
     undo(cluster.disk(node).failAt(({ kind }) => kind === "append", "ENOSPC")),
+  "disks at their reserve": ({ cluster, random, brokers, undo }) => {
+    for (const name of brokers.slice(random.integer(brokers.length))) {
+      const disk = cluster.disk(name);
+      const usableBytes = random.integer(VOLUME_BYTES / 10);
+      disk.space = () => ({ totalBytes: VOLUME_BYTES, usableBytes });
+      undo(() => Reflect.deleteProperty(disk, "space"));
+    }
+  },
   "clock jump": ({ cluster, random, node, undo }) => {
     const { clock } = cluster.machine(node);
     const byMs = random.integer(2 * JUMP_MS_MAX) - JUMP_MS_MAX;

@@ -16,6 +16,7 @@ interface Setup {
   readonly topic?: Readonly<Record<string, string>>;
   readonly replicas?: readonly number[];
   readonly hasElr?: boolean;
+  readonly diskCapacityBytes?: number;
   readonly seed?: number;
 }
 
@@ -26,10 +27,10 @@ export class OrdersRig {
   readonly lines: string[] = [];
   readonly acknowledged: string[] = [];
 
-  constructor({ config = {}, seed = 1 }: Setup) {
+  constructor({ config = {}, seed = 1, diskCapacityBytes }: Setup) {
     const at = (level: string) => (line: string) => void this.lines.push(`${level} ${line}`);
     const logger = { ...silentLogger, info: at("INFO"), warn: at("WARN"), error: at("ERROR") };
-    this.cluster = new SimulatedCluster(seed, { config, logger });
+    this.cluster = new SimulatedCluster(seed, { config, logger, diskCapacityBytes });
     this.kafka = this.cluster.kafka("app", { logger: silentLogger });
   }
 

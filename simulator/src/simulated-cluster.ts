@@ -49,6 +49,8 @@ const BROKER_CONFIG: Config = {
 interface WorldOptions {
   readonly config?: Config;
   readonly logger?: Logger;
+  /** By default, the disks are unlimited. */
+  readonly diskCapacityBytes?: number | undefined;
   /** By default, the latencies depend on the seed. */
   readonly latencies?: { readonly diskLatencyMsMax: number; readonly networkLatencyMsMax: number };
 }
@@ -71,7 +73,10 @@ export class SimulatedCluster {
   /** Unexpected node exits, which no injected fault explains. */
   readonly failures: string[] = [];
 
-  constructor(seed: number, { config = {}, logger = silentLogger, latencies }: WorldOptions = {}) {
+  constructor(
+    seed: number,
+    { config = {}, logger = silentLogger, latencies, diskCapacityBytes }: WorldOptions = {},
+  ) {
     // Even seeds have high latencies, so that more operations are in flight when a fault occurs.
     const isSlow = seed % 2 === 0;
     this.sim = simulatedRuntime({
@@ -80,6 +85,7 @@ export class SimulatedCluster {
       diskLatencyMsMax: isSlow ? 200 : 5,
       networkLatencyMsMax: isSlow ? 50 : 2,
       ...latencies,
+      ...(diskCapacityBytes === undefined ? {} : { diskCapacityBytes }),
     });
     this.#config = config;
     this.#logger = logger;

@@ -13,6 +13,8 @@ const SPARE_BYTES = 16_777_216;
  */
 export class HotTail {
   readonly pool = new BufferPool({ freeBytesMax: SPARE_BYTES });
+  /** The bytes of all logs that are appended, but not written to their files yet. */
+  stagedBytes = 0;
   readonly #budgetBytes: number;
   /** Oldest first. */
   readonly #chunks = new Set<TailChunk>();

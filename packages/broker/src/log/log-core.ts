@@ -3,6 +3,7 @@ import type { Logger, Runtime, Timer } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
 import { unlessDiskFull } from "./disk-full.ts";
+import type { DiskReserve } from "./disk-reserve.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import type { FileLimits } from "./file-limits.ts";
 import { Flusher } from "./flusher.ts";
@@ -34,6 +35,8 @@ export interface LogParts {
   readonly fileLimits: FileLimits;
   readonly syncQueue: SyncQueue;
   readonly journal: Journal | undefined;
+  readonly reserve: DiskReserve | undefined;
+  readonly isInternal: boolean;
   readonly producers: ProducerState;
   readonly snapshots: ProducerSnapshots;
   readonly epochs: LeaderEpochCache;

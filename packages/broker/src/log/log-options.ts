@@ -1,5 +1,6 @@
 import type { DiskError, Logger, Runtime, Workers } from "@naru/runtime";
 
+import type { DiskReserve } from "./disk-reserve.ts";
 import type { FileLimits } from "./file-limits.ts";
 import type { HotTail } from "./hot-tail.ts";
 import type { Journal } from "./journal/journal.ts";
@@ -42,6 +43,9 @@ export interface LogOptions {
   readonly syncQueue: SyncQueue;
   /** Without a journal, the log always syncs its own segments. */
   readonly journal?: Journal | undefined;
+  readonly reserve?: DiskReserve | undefined;
+  /** Whether the log belongs to an internal topic, which may use part of the reserve. */
+  readonly isInternal?: boolean;
   readonly turn: WriteTurn;
   readonly onSync?: SyncObserver | undefined;
   /** Maximum decompressed size of a batch. */

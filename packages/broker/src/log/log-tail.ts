@@ -45,7 +45,7 @@ export class LogTail {
   /** Copies a batch to the end of the tail. Returns its chunk and its position in that chunk. */
   stage(batch: Uint8Array, baseOffset: number): { chunk: TailChunk; position: number } {
     const chunk = this.#chunkFor(batch.length, baseOffset);
-    this.#stagedBytes += batch.length;
+    this.#countStaged(batch.length);
     return { chunk, position: chunk.add(batch, baseOffset) };
   }
 
@@ -74,7 +74,7 @@ export class LogTail {
       chunk.writtenBytes += taken;
       left -= taken;
     }
-    this.#stagedBytes -= bytes;
+    this.#countStaged(-bytes);
     this.#hot.makeRoom();
   }
 
@@ -94,7 +94,7 @@ export class LogTail {
   dropStaged(): void {
     for (const chunk of this.#chunks) chunk.dropUnwritten();
     while (this.#chunks.at(-1)?.usedBytes === 0) this.#hot.remove(this.#chunks.pop()!);
-    this.#stagedBytes = 0;
+    this.#countStaged(-this.#stagedBytes);
   }
 
   /** Drops everything, after a truncation. */
@@ -142,6 +142,11 @@ export class LogTail {
 
   release(chunks: readonly TailChunk[]): void {
     for (const chunk of chunks) this.#hot.release(chunk);
+  }
+
+  #countStaged(moreBytes: number): void {
+    this.#stagedBytes += moreBytes;
+    this.#hot.stagedBytes += moreBytes;
   }
 
   #chunkFor(bytes: number, baseOffset: number): TailChunk {

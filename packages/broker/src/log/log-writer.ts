@@ -3,12 +3,14 @@ import { RecordBatch } from "@naru/protocol";
 
 import { acceptedAppend, refusedAppend } from "./append-result.ts";
 import type { AppendResult, AppendError } from "./append-result.ts";
+import { areMarkers, checkFollowerOffsets } from "./append-rules/follower-batches.ts";
 import { validateOwnBatches } from "./append-rules/own-batches.ts";
 import { validateAppendJob } from "./append-rules/validate-append.job.ts";
 import { isSlowToValidate, validateAppend } from "./append-rules/validate-append.ts";
 import type { ValidAppend } from "./append-result.ts";
 import type { AppendContext } from "./append-rules/validate-append.ts";
 import { BackgroundWrite } from "./background-write.ts";
+import { RESERVE_REACHED } from "./disk-reserve.ts";
 import type { LogCore } from "./log-core.ts";
 import type { EpochEntry } from "./leader-epoch-cache.ts";
 import type { AppendClaim, ProducerVerdict } from "./append-rules/producer-rules.ts";
@@ -88,6 +90,11 @@ export class LogWriter implements StagedLog {
     const appendTimeMs = hasAppendTime ? context.nowMs : undefined;
     const answered = this.#checkProducers(valid.batches, options);
     if (answered !== undefined) return answered;
+
+    const kind = options.origin === "client" ? "produce" : "internal";
+    if (core.parts.reserve?.claim(kind, valid.batches.length) === false)
+      return this.#refuseAtReserve();
+
     const offsets = this.#stage(valid.batches, options, {
       leaderEpoch: options.leaderEpoch,
       appendTimeMs,
@@ -126,16 +133,12 @@ export class LogWriter implements StagedLog {
     const valid = validateOwnBatches(records);
     if (valid.error !== "NONE") return this.#refuse(valid);
     const bytes = valid.batches;
-    let expected = core.logEndOffset;
-    for (let position = 0; position < bytes.length;) {
-      const batch = RecordBatch.at(bytes, position);
-      if (batch.baseOffset < expected || batch.lastOffset < batch.baseOffset) {
-        const message = `the batch has offsets ${batch.baseOffset} to ${batch.lastOffset}, expected from ${expected} on`;
-        return this.#refuse({ error: "CORRUPT_MESSAGE", message });
-      }
-      expected = batch.nextOffset;
-      position = batch.endPosition;
-    }
+    const disorder = checkFollowerOffsets(bytes, core.logEndOffset);
+    if (disorder !== undefined) return this.#refuse(disorder);
+
+    const kind = core.parts.isInternal || areMarkers(bytes) ? "internal" : "replicate";
+    if (core.parts.reserve?.claim(kind, bytes.length) === false) return this.#refuseAtReserve();
+
     const offsets = this.#stage(bytes, options);
     if (offsets === undefined) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
     return acceptedAppend(offsets, {
@@ -255,6 +258,14 @@ export class LogWriter implements StagedLog {
 
   #refuse(refusal: Parameters<typeof refusedAppend>[0]): AppendResult {
     return refusedAppend(refusal, this.#core.logStartOffset);
+  }
+
+  #refuseAtReserve(): AppendResult {
+    this.#core.parts.onUnwritable(RESERVE_REACHED);
+    return this.#refuse({
+      error: "KAFKA_STORAGE_ERROR",
+      message: `The broker's ${RESERVE_REACHED}.`,
+    });
   }
 
   /**

@@ -21,7 +21,7 @@ export const TOPIC_ID = "f5XKxW2bQMq5MayxYx2wnw";
 
 export interface RigOptions extends Pick<
   LogOptions,
-  "acceptsGaps" | "checkpointLogStart" | "cutsCompactedAtGap" | "recoveryWorkers"
+  "acceptsGaps" | "checkpointLogStart" | "cutsCompactedAtGap" | "recoveryWorkers" | "reserve"
 > {
   readonly disk?: SimulatedDisk;
   readonly config?: Partial<LogConfig>;

@@ -47,6 +47,8 @@ export async function openCore(
     fileLimits,
     syncQueue: options.syncQueue,
     journal: options.journal,
+    reserve: options.reserve,
+    isInternal: options.isInternal ?? false,
     tail: new LogTail(tail),
     producers: new ProducerState(),
     snapshots: new ProducerSnapshots({ disk, folder, warn }),

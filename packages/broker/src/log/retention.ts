@@ -58,9 +58,12 @@ function surplusCount(core: LogCore): number {
 
 function belowStartCount(core: LogCore): number {
   const { segments, logEndOffset, logStartOffset } = core;
+  const { reserve, startMarker } = core.parts;
+  const needsSpace = reserve?.isNear === true || startMarker.offset !== undefined;
+
   return countWhile(core, (segment, index) => {
-    // As in Kafka, keep the active segment, unless a full disk prevented the log start checkpoint.
-    const isKept = segment === segments.active && core.parts.startMarker.offset === undefined;
+    // As in Kafka, keep the active segment, unless its space is needed.
+    const isKept = segment === segments.active && !needsSpace;
     return !isKept && segments.endOffset(index, logEndOffset) <= logStartOffset;
   });
 }

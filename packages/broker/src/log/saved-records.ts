@@ -10,8 +10,9 @@
  *   damaged       a segment of a damaged log; does not count toward the size limit
  */
 import { batchesIn } from "@naru/protocol";
-import type { DiskFile, Runtime } from "@naru/runtime";
+import type { Runtime } from "@naru/runtime";
 
+import type { DiskReserve } from "./disk-reserve.ts";
 import { offsetFileName } from "./file-names.ts";
 import type { Log } from "./log.ts";
 import { removeFiles } from "./segment-removal.ts";
@@ -22,6 +23,8 @@ const NAME_LENGTH_MAX = 200;
 const FILE_NAME = /^\d{20}\.(.+)\.(\d+)\.(uncommitted|committed|damaged)\.log$/;
 
 type Kind = "uncommitted" | "committed" | "damaged";
+
+type Append = (chunks: readonly Uint8Array[]) => void;
 
 interface SavedFile {
   readonly path: string;
@@ -37,6 +40,7 @@ export interface SavedRecordsOptions {
   readonly path: string;
   readonly bytesMax: number;
   readonly retentionMs: number;
+  readonly reserve?: DiskReserve | undefined;
 }
 
 /** The saved records of one data directory. A `logName` is `<topic>-<partition>`. */
@@ -77,8 +81,8 @@ export class SavedRecords {
     await this.#evictUncommitted(bytesMax);
     const kind = startOffset < log.highWatermark ? "committed" : "uncommitted";
     const path = this.#newPath(logName, startOffset, kind);
-    const endOffset = await this.#write(path, (file) =>
-      copyBatches(log, file, { startOffset, bytesMax }),
+    const endOffset = await this.#write(path, (append) =>
+      copyBatches(log, append, { startOffset, bytesMax }),
     );
     if (endOffset > startOffset) return { path, endOffset };
     await this.#options.runtime.disk.unlink(path);
@@ -96,10 +100,10 @@ export class SavedRecords {
   async copySegment(logName: string, segment: { path: string; baseOffset: number }): Promise<void> {
     const source = this.#options.runtime.disk.open(segment.path, { mode: "existing" });
     const chunk = new Uint8Array(CHUNK_BYTES);
-    await this.#write(this.#newPath(logName, segment.baseOffset, "damaged"), async (file) => {
-      for (let read = 1; read > 0 && file.bytes < source.bytes;) {
-        read = await source.readCold(chunk, file.bytes);
-        file.append([chunk.subarray(0, read)]);
+    await this.#write(this.#newPath(logName, segment.baseOffset, "damaged"), async (append) => {
+      for (let at = 0, read = 1; read > 0 && at < source.bytes; at += read) {
+        read = await source.readCold(chunk, at);
+        append([chunk.subarray(0, read)]);
       }
     }).finally(() => source.close());
   }
@@ -128,11 +132,17 @@ export class SavedRecords {
     }
   }
 
-  async #write<Result>(path: string, fill: (file: DiskFile) => Promise<Result>): Promise<Result> {
+  async #write<Result>(path: string, fill: (append: Append) => Promise<Result>): Promise<Result> {
     const { disk } = this.#options.runtime;
     const file = disk.open(path, { mode: "new" });
+    const append = (chunks: readonly Uint8Array[]): void => {
+      for (const { length } of chunks)
+        this.#options.reserve?.claimOrThrow("internal", path, length);
+      file.append(chunks);
+    };
+
     try {
-      const result = await fill(file);
+      const result = await fill(append);
       await file.sync();
       await disk.syncFolder(this.#options.path);
       return result;
@@ -173,16 +183,17 @@ export class SavedRecords {
 /** Returns the offset after the last batch that was copied. */
 async function copyBatches(
   log: Log,
-  file: DiskFile,
+  append: Append,
   { startOffset, bytesMax }: { startOffset: number; bytesMax: number },
 ): Promise<number> {
   const maxOffset = log.logEndOffset;
-  for (let offset = startOffset; ;) {
-    const maxBytes = Math.min(CHUNK_BYTES, bytesMax - file.bytes);
+  for (let offset = startOffset, leftBytes = bytesMax; ;) {
+    const maxBytes = Math.min(CHUNK_BYTES, leftBytes);
     const read = await log.read({ startOffset: offset, maxOffset, maxBytes, minOneBatch: true });
     try {
-      if (read.bytes === 0 || file.bytes + read.bytes > bytesMax) return offset;
-      file.append(read.chunks);
+      if (read.bytes === 0 || read.bytes > leftBytes) return offset;
+      append(read.chunks);
+      leftBytes -= read.bytes;
       for (const batch of batchesIn(read.chunks.at(-1)!)) offset = batch.nextOffset;
     } finally {
       read.release();

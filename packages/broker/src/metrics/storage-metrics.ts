@@ -1,5 +1,7 @@
-import { isDiskError, type Clock, type Disk, type DiskSpace, type Runtime } from "@naru/runtime";
+import type { Clock, Disk, Runtime } from "@naru/runtime";
 import type { LogCleaner } from "../log/cleaner/log-cleaner.ts";
+import type { DiskReserve } from "../log/disk-reserve.ts";
+import { diskSpace } from "../log/disk-space.ts";
 import type { Journal } from "../log/journal/journal.ts";
 import { Latency, latencyFamilies } from "./latency.ts";
 import { families, type Family } from "./prometheus-text.ts";
@@ -11,6 +13,7 @@ const OFFLINE_MS = 60_000;
 export class StorageMetrics {
   journal: Journal | undefined;
   cleaner: LogCleaner | undefined;
+  reserve: DiskReserve | undefined;
   readonly #clock: Clock;
   readonly #disk: Disk;
   readonly #path: string;
@@ -41,10 +44,14 @@ export class StorageMetrics {
   }
 
   *families(): Iterable<Family> {
-    const space = this.#space();
+    const space = diskSpace(this.#disk, this.#path);
     yield* families("naru_", {
       disk_free_bytes: ["Usable space on the data directory's volume.", () => space?.usableBytes],
       disk_size_bytes: ["Size of the data directory's volume.", () => space?.totalBytes],
+      disk_reserve_bytes: [
+        "Free space below which Produce requests are rejected.",
+        () => this.reserve?.bytes,
+      ],
       journal_used_bytes: ["Journal space awaiting a checkpoint.", () => this.journal?.usedBytes],
       journal_max_bytes: ["Maximum size of the journal.", () => this.journal?.bytesMax],
     });
@@ -75,16 +82,5 @@ export class StorageMetrics {
         () => cleaner.uncleanableCount,
       ],
     });
-  }
-
-  /** Returns the volume's space, or undefined in memory mode or if the directory is missing. */
-  #space(): DiskSpace | undefined {
-    try {
-      const space = this.#disk.space(this.#path);
-      return space.totalBytes > 0 ? space : undefined;
-    } catch (error) {
-      if (isDiskError(error)) return undefined;
-      throw error;
-    }
   }
 }

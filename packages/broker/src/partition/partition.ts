@@ -248,17 +248,20 @@ export class Partition {
 
   /**
    * Appends batches fetched from the leader, and adopts its high watermark and log start offset.
+   * A full disk does not prevent the latter, because retention and DeleteRecords depend on both.
    * Resolves when the records are synced, or with flush = "page-cache", written.
    */
   async appendAsFollower(records: Uint8Array, leader: LeaderOffsets): Promise<ErrorName> {
+    let outcome: ErrorName = "NONE";
     if (records.length > 0) {
-      const outcome = await new Promise<ErrorName>((resolve) => {
+      outcome = await new Promise<ErrorName>((resolve) => {
         const { error } = this.log.appendAsFollower(records, { onWritten: resolve });
         if (error !== "NONE") resolve(error);
         else if (this.#flush === "disk") this.log.expectSync();
       });
-      if (outcome !== "NONE") return outcome;
-      if (this.counters !== undefined) this.counters.replicationBytesIn += records.length;
+      if (outcome !== "NONE" && outcome !== "KAFKA_STORAGE_ERROR") return outcome;
+      if (outcome === "NONE" && this.counters !== undefined)
+        this.counters.replicationBytesIn += records.length;
       if (!this.meetsFlushPolicy) await this.log.sync();
     }
     const before = this.highWatermark;
@@ -269,7 +272,7 @@ export class Partition {
       // The next fetch reports this offset, and the leader then responds to DeleteRecords.
       await this.log.syncLogStartOffset();
     }
-    return "NONE";
+    return outcome;
   }
 
   /**

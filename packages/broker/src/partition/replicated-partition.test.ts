@@ -355,13 +355,13 @@ describe("a follower", () => {
     assert.deepEqual([log.logStartOffset, checkpointCount], [2, 1]);
   });
 
-  test("neither counts the bytes nor adopts the high watermark of a fetch response that it cannot append", async () => {
+  test("adopts the high watermark, but does not count the bytes, of a fetch response that it cannot append", async () => {
     const counters = new TopicCounters();
     const { rig, append, log } = await follower({ partition: { counters } });
     await append(leaderBatches(0, 2));
     assert.equal(await append(leaderBatches(1, 1), 2), "CORRUPT_MESSAGE");
     rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
     assert.equal(await append(leaderBatches(2, 1), 2), "KAFKA_STORAGE_ERROR");
-    assert.deepEqual([log.highWatermark, counters.replicationBytesIn], [0, 2 * batch().length]);
+    assert.deepEqual([log.highWatermark, counters.replicationBytesIn], [2, 2 * batch().length]);
   });
 });

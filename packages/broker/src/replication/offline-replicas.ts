@@ -2,6 +2,7 @@ import { codeOf, errorByCode } from "@naru/protocol";
 import { isErrorNamed, messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
+import { RESERVE_REACHED } from "../log/disk-reserve.ts";
 import { isActive } from "../metadata/brokers-image.ts";
 import { changedPartitions, type MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
@@ -29,7 +30,7 @@ export interface OfflineReplicasOptions {
     readonly minInsyncReplicas: number;
     readonly uncleanLeaderElectionEnable: boolean;
   };
-  /** Resolves to whether a test write to the data directory succeeds. */
+  /** Resolves to whether the disk reserve is free and a test write succeeds. */
   readonly probeDisk: () => Promise<boolean>;
 }
 
@@ -37,6 +38,8 @@ export interface OfflineReplicasOptions {
 interface Watched extends ReplicaId {
   /** The partition epoch in which this broker's replica resigned. */
   resignedEpoch?: number | undefined;
+  /** Whether it resigned at the disk reserve, where it can still serve reads and copy markers. */
+  isAtReserve?: boolean;
   /** The last logged warning, kept to avoid repeating it. */
   problem?: string;
 }
@@ -72,10 +75,14 @@ export class OfflineReplicas {
   /** Leaves the ISR and gives up leadership, if enough other replicas remain in sync. */
   resign(replica: ReplicaId, reason: string): void {
     const partition = this.#imageOf(replica);
-    if (partition === undefined || !this.#isDispensable(replica, partition)) return;
+    const isAtReserve = reason === RESERVE_REACHED;
+    if (partition === undefined || !this.#isDispensable({ ...replica, isAtReserve }, partition))
+      return;
+
     const watched = this.#watch(replica);
     if (watched.resignedEpoch === partition.partitionEpoch) return;
     watched.resignedEpoch = partition.partitionEpoch;
+    watched.isAtReserve = isAtReserve;
     this.#isDiskWritable = false;
     this.#warn(
       watched,
@@ -92,11 +99,15 @@ export class OfflineReplicas {
     this.#timer?.cancel();
   }
 
-  #isDispensable({ topic }: ReplicaId, { leader, isr }: PartitionImage): boolean {
+  #isDispensable({ topic, isAtReserve }: Watched, { leader, isr }: PartitionImage): boolean {
     const { identity, topicConfig } = this.#options;
     const { brokerId } = identity();
     if (this.#isClosed || !isr.includes(brokerId)) return false;
-    return isr.length > (leader === brokerId ? 1 : topicConfig(topic).minInsyncReplicas);
+
+    // Below min.insync.replicas, the high watermark stops and no transaction can end. That is
+    // better only than a leader that cannot write at all.
+    const mustHandOver = leader === brokerId && isAtReserve !== true;
+    return isr.length > (mustHandOver ? 1 : topicConfig(topic).minInsyncReplicas);
   }
 
   #watch(replica: ReplicaId): Watched {
@@ -171,10 +182,12 @@ export class OfflineReplicas {
     const own = this.#options.replicas.byId(watched.topicId, watched.partition);
     // The log is not open yet, or the replica has not applied this metadata.
     if (own?.leaderEpoch !== partition.leaderEpoch) return "wait";
+
+    const isNeeded = partition.isr.length < this.#options.topicConfig(own.topic).minInsyncReplicas;
     const step = offlineStep(partition, {
       brokerId: this.#options.identity().brokerId,
       hasResigned: watched.resignedEpoch !== undefined,
-      isDiskWritable: this.#isDiskWritable,
+      isDiskWritable: this.#isDiskWritable || (isNeeded && watched.isAtReserve === true),
     });
     if (step !== "compare") return step;
     try {

@@ -9,6 +9,8 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 
 /** Maximum interval between checks of `flush.ms`. With Kafka's default, it is never checked. */
 const MAINTAIN_MS_MAX = 1_000;
+/** Interval of the retention check while free space is near the disk reserve. */
+const URGENT_RETENTION_MS = 1_000;
 const WARNING_INTERVAL_MS = 3_600_000;
 
 export interface HousekeepingOptions {
@@ -75,6 +77,10 @@ export class Housekeeping {
         await logs.saved.expire(options.catchingUp());
       },
       Math.min(config().logInitialTaskDelayMs, config().logRetentionCheckIntervalMs),
+    );
+    every(
+      () => URGENT_RETENTION_MS,
+      () => (logs.reserve?.isNear === true ? logs.retain() : undefined),
     );
     every(
       () => Math.max(1, config().logCleanerBackoffMs),

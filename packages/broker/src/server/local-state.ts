@@ -1,7 +1,9 @@
 import { componentLogger, type Logger, type Runtime } from "@naru/runtime";
 import { heapLimitBytes } from "@naru/runtime/node";
+import { isCombinedNode } from "../config/combined-node.ts";
 import { hasRemoteController } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import { DiskReserve } from "../log/disk-reserve.ts";
 import { HotTail } from "../log/hot-tail.ts";
 import { ProducerLimit } from "../log/producer-limit.ts";
 import { SavedRecords } from "../log/saved-records.ts";
@@ -72,7 +74,7 @@ export function localStateOf(options: LocalStateOptions): LocalState {
       directoryId: folder.directoryId,
       image: () => publisher.image,
       topicConfig: (name) => configs.topic(name),
-      probeDisk: () => folder.isWritable(),
+      probeDisk: async () => logs.reserve?.isReached !== true && (await folder.isWritable()),
     },
   });
   const metadataLogger = componentLogger(logger, "metadata");
@@ -111,11 +113,24 @@ function logsOf(
   const { folder } = data;
   const countsSynced = config.naruAcksAllFlush === "disk";
   const backgroundBytesMin = isInMemory ? Infinity : config.naruBackgroundWriteMinBytes;
+
+  const tail = new HotTail(config.naruHotTailBytes);
+  const reserve = new DiskReserve({
+    disk: runtime.disk,
+    logger: componentLogger(logger, "log"),
+    path: folder.path,
+    tail,
+    configuredBytes: config.naruDiskReserveBytes,
+    isCombinedNode: isCombinedNode(config),
+  });
+  if (metrics !== undefined) metrics.storage.reserve = reserve;
+
   return new Logs({
     runtime,
     logger: componentLogger(logger, "log"),
     folder,
-    tail: new HotTail(config.naruHotTailBytes),
+    tail,
+    reserve,
     turn: new WriteTurn(runtime.clock, { backgroundBytesMin }),
     decompressedBatchBytesMax: config.naruDecompressedBatchMaxBytes,
     recoveryThreads: configs.broker.numRecoveryThreadsPerDataDir,
@@ -132,6 +147,7 @@ function logsOf(
       path: folder.path,
       bytesMax: config.naruSavedRecordsMaxBytes,
       retentionMs: config.naruSavedRecordsRetentionMs,
+      reserve,
     }),
     onSync: metrics?.storage.onSync,
     onDiskFailure: onFailure,

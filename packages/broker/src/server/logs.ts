@@ -1,5 +1,6 @@
 import { isDiskError } from "@naru/runtime";
 import type { Disk, Logger, Runtime, Timer, Workers } from "@naru/runtime";
+import type { DiskReserve } from "../log/disk-reserve.ts";
 import type { HotTail } from "../log/hot-tail.ts";
 import { JOURNAL_BYTES_MIN, Journal } from "../log/journal/journal.ts";
 import { JOURNAL_FILE } from "../log/journal/journal-format.ts";
@@ -15,6 +16,7 @@ import type { SavedRecords } from "../log/saved-records.ts";
 import { segmentsIn } from "../log/segment-files.ts";
 import { markFolderDeleted } from "../log/segment-removal.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
+import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
 import { DescriptorBudget } from "../network/descriptor-budget.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
@@ -39,6 +41,7 @@ export interface LogsOptions {
   /** `naru.journal.bytes`, or 0 for no journal. An existing one is replayed in any case. */
   readonly journalBytes: number;
   readonly producerLimit?: ProducerLimit;
+  readonly reserve?: DiskReserve | undefined;
   readonly saved: SavedRecords;
   readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: unknown): void;
@@ -55,6 +58,8 @@ const LOADS_WITHOUT_YIELDING = 64;
 const DELETIONS_AT_ONCE = 200;
 /** Maximum concurrent log closes. Each needs six syncs, which the file system can batch. */
 const CLOSES_AT_ONCE = 16;
+/** One block each for the directory, `partition.metadata` and the leader epoch checkpoint. */
+const NEW_LOG_BYTES = 3 * 4_096;
 
 /** The logs of a data directory, and their checkpoints. */
 export class Logs {
@@ -106,6 +111,10 @@ export class Logs {
   /** Whether a full disk has prevented the recovery of a log. The next start must repeat it. */
   get hasUnrecovered(): boolean {
     return this.#checks.size > 0 && this.#options.folder.cleanShutdown === undefined;
+  }
+
+  get reserve(): DiskReserve | undefined {
+    return this.#options.reserve;
   }
 
   get saved(): SavedRecords {
@@ -291,8 +300,9 @@ export class Logs {
     return removed;
   }
 
-  /** Syncs logs when `flush.ms` has passed, and segments that were rolled. */
+  /** Measures the free space, and syncs rolled segments and logs whose `flush.ms` has passed. */
   maintain(): void {
+    this.reserve?.refresh();
     for (const { log } of this.#open.values()) log.maintain();
   }
 
@@ -356,9 +366,14 @@ export class Logs {
     const replica = { topic, partition, topicId };
     const name = nameOf(replica);
     const path = `${folder.path}/${name}`;
-    if (runtime.disk.stat(path) === undefined) await this.checkpoints.removeStale();
-    // Loading a clean log waits for no I/O, so thousands in a row would block health checks.
-    else if (this.#open.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
+    if (runtime.disk.stat(path) === undefined) {
+      this.reserve?.claimOrThrow("internal", path, NEW_LOG_BYTES);
+      await this.checkpoints.removeStale();
+    } else if (this.#open.size >= LOADS_WITHOUT_YIELDING) {
+      // Loading a clean log waits for no I/O, so thousands in a row would block health checks.
+      await runtime.clock.after(0);
+    }
+
     const log = await Log.open({
       ...replica,
       ...how,
@@ -375,6 +390,8 @@ export class Logs {
       syncParent: this.#syncFolder,
       syncQueue: this.#syncQueue,
       journal: this.#journal,
+      reserve: this.reserve,
+      isInternal: isInternalTopic(topic),
       onSync: this.#options.onSync,
       turn,
       decompressedBatchBytesMax,

@@ -122,6 +122,17 @@ export const naruConfigs = {
       "Maximum size of the write-ahead journal, which makes the writes to many partitions durable " +
       "with one sync. Below 65536 there is no journal, and each partition is synced separately.",
   },
+  "naru.disk.reserve.bytes": {
+    type: "long",
+    default: null,
+    valid: { kind: "range", min: 0 },
+    importance: "high",
+    state: "has-effect",
+    doc:
+      "Free disk space below which Produce requests fail with a retriable error. Half of it is kept for " +
+      "the cluster metadata. If unset, it is a tenth of the volume, up to 64 MiB, or between 8 and " +
+      "256 MiB on a combined node. 0 disables the reserve.",
+  },
   "naru.saved.records.max.bytes": {
     type: "long",
     default: "1073741824",

@@ -222,7 +222,10 @@ class CleaningPass {
       const read = bytes.length;
       const filtered = await this.#filter(bytes, plans, map);
       this.#checkInterrupted(filtered.fault);
-      if (filtered.bytes.length > 0) cleaned.write([filtered.bytes]);
+      if (filtered.bytes.length > 0) {
+        this.#core.parts.reserve?.claimOrThrow("internal", cleaned.path, filtered.bytes.length);
+        cleaned.write([filtered.bytes]);
+      }
       this.#recordsBefore += filtered.recordsRead;
       this.#recordsAfter += filtered.recordsKept;
       await throttle.passed(read + filtered.bytes.length, signal);

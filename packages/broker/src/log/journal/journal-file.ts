@@ -1,4 +1,5 @@
 import { isDiskError, type Disk, type DiskFile } from "@naru/runtime";
+import type { DiskReserve } from "../disk-reserve.ts";
 import { parentOf } from "../file-names.ts";
 import {
   BLOCK_BYTES,
@@ -19,26 +20,32 @@ export interface JournalPosition {
   readonly sequence: number;
 }
 
+interface JournalFileOptions {
+  readonly path: string;
+  readonly journalId: number;
+  readonly bytesMax: number;
+  readonly reserve?: DiskReserve | undefined;
+}
+
 /** The journal's file: a ring of frames between `first` and `end`. */
 export class JournalFile {
   readonly journalId: number;
   readonly #file: DiskFile;
   readonly #bytesMax: number;
+  readonly #options: JournalFileOptions;
   #first: JournalPosition = { position: BLOCK_BYTES, sequence: 1 };
   #end = this.#first;
   #recordedBytes = 0;
 
-  private constructor(file: DiskFile, options: { journalId: number; bytesMax: number }) {
+  private constructor(file: DiskFile, options: JournalFileOptions) {
     this.#file = file;
+    this.#options = options;
     this.journalId = options.journalId;
     this.#bytesMax = options.bytesMax - (options.bytesMax % BLOCK_BYTES);
   }
 
   /** Creates an empty journal, durably. Resolves to undefined if the disk is full. */
-  static async create(
-    disk: Disk,
-    options: { path: string; journalId: number; bytesMax: number },
-  ): Promise<JournalFile | undefined> {
+  static async create(disk: Disk, options: JournalFileOptions): Promise<JournalFile | undefined> {
     let file: DiskFile | undefined;
     try {
       file = disk.open(options.path, { mode: "any" });
@@ -138,6 +145,10 @@ export class JournalFile {
     const { bytes } = this.#file;
     if (bytes >= bytesMin) return;
     const wanted = Math.min(Math.ceil(bytesMin / GROWTH_BYTES) * GROWTH_BYTES, this.#bytesMax);
+
+    const { reserve, path } = this.#options;
+    reserve?.claimOrThrow("produce", path, wanted - bytes);
+
     try {
       this.#file.append([new Uint8Array(wanted - bytes)]);
     } catch (error) {

@@ -18,6 +18,7 @@
  *   after any failure, nothing is committed or freed, and the file stays for the next start
  */
 import { DiskError, isDiskError, type Runtime } from "@naru/runtime";
+import type { DiskReserve } from "../disk-reserve.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { Semaphore } from "../semaphore.ts";
 import type { WriteTurn } from "../write-turn.ts";
@@ -72,6 +73,7 @@ export interface JournalOptions {
   readonly folder: string;
   /** `naru.journal.bytes` */
   readonly bytesMax: number;
+  readonly reserve?: DiskReserve | undefined;
   readonly turn: WriteTurn;
   readonly onSync?: SyncObserver | undefined;
   onDiskFailure(error: DiskError): void;
@@ -260,12 +262,17 @@ export class Journal {
   };
 
   async #create(): Promise<void> {
-    const { runtime, bytesMax } = this.#options;
+    const { runtime, bytesMax, reserve } = this.#options;
     const { clock, disk, random } = runtime;
     const journalId = Buffer.from(random.bytes(new Uint8Array(6))).readUIntBE(0, 6) + 1;
     this.#createAfterMs = Infinity;
     try {
-      this.#file = await JournalFile.create(disk, { path: this.#path, journalId, bytesMax });
+      this.#file = await JournalFile.create(disk, {
+        path: this.#path,
+        journalId,
+        bytesMax,
+        reserve,
+      });
       if (this.#file === undefined) this.#createAfterMs = clock.monotonicMs() + CREATE_RETRY_MS;
       if (this.#state === "stopped") this.#file?.close();
     } catch (error) {

@@ -1,0 +1,136 @@
+/**
+ * The free space that a broker keeps on its volume. Writers stop one after the other:
+ *
+ *   free space below   rejected
+ *   the reserve        produced records, and growth of the journal
+ *   3/4 of it          records from a leader. They stop later, so that followers on equal volumes
+ *                      can copy all that their leader has accepted, and stay in the ISR
+ *   1/2 of it          internal topics, transaction markers, new logs, compaction, saved records
+ *
+ * The last half is left for the metadata log, the controller, checkpoints and recovery.
+ *
+ * An append costs a subtraction. The volume is measured every second, and whenever a sixteenth of
+ * the reserve has been claimed, because other processes may write to it too.
+ *
+ * Not protected: another process can fill the volume, and one that reports no size has no reserve.
+ */
+import { DiskError, type Disk, type Logger } from "@naru/runtime";
+
+import { diskSpace } from "./disk-space.ts";
+import type { HotTail } from "./hot-tail.ts";
+
+const MIB = 1_048_576;
+const MEASUREMENTS_PER_RESERVE = 16;
+
+/** The fraction of the reserve that must be free for each kind of write. */
+const freeFractions = { produce: 1, replicate: 3 / 4, internal: 1 / 2 } as const;
+
+export type WriteKind = keyof typeof freeFractions;
+
+/** The reason that is reported for a rejected write. */
+export const RESERVE_REACHED = "free disk space is below the reserve (naru.disk.reserve.bytes)";
+
+export interface DiskReserveOptions {
+  readonly disk: Disk;
+  readonly logger: Logger;
+  /** The data directory. */
+  readonly path: string;
+  readonly tail: Pick<HotTail, "stagedBytes">;
+  /** `naru.disk.reserve.bytes`, or null for a tenth of the volume within fixed limits. */
+  readonly configuredBytes: number | null;
+  /** Apache Kafka's controller needs more space, because its log grows even while it is idle. */
+  readonly isCombinedNode: boolean;
+}
+
+/** Decides which writes the free space of a data directory allows. */
+export class DiskReserve {
+  readonly #options: DiskReserveOptions;
+  #bytes = 0;
+  /** The last measurement, minus all later claims. Infinite if there is no reserve. */
+  #freeBytes = Infinity;
+  #measureBelowBytes = 0;
+  #wasReached = false;
+
+  constructor(options: DiskReserveOptions) {
+    this.#options = options;
+    this.refresh();
+  }
+
+  /** The size of the reserve, or 0 if there is none. */
+  get bytes(): number {
+    return this.#bytes;
+  }
+
+  /** Whether produced records are rejected. */
+  get isReached(): boolean {
+    return this.#freeBytes < this.#bytes;
+  }
+
+  /** Whether less than twice the reserve is free, as on the followers of a full leader. */
+  get isNear(): boolean {
+    return this.#freeBytes < 2 * this.#bytes;
+  }
+
+  /** Returns whether a write may proceed, and if so, deducts it from the free space. */
+  claim(kind: WriteKind, bytes: number): boolean {
+    if (this.#freeBytes < this.#measureBelowBytes) this.#measure();
+    if (!this.#allows(kind, bytes)) return false;
+
+    this.#freeBytes -= bytes;
+    return true;
+  }
+
+  /** Like `claim`, but throws the error of a full disk. */
+  claimOrThrow(kind: WriteKind, path: string, bytes: number): void {
+    if (this.claim(kind, bytes)) return;
+
+    const message = `${path}: ${bytes} bytes were not written, to keep the disk reserve free (naru.disk.reserve.bytes).`;
+    throw new DiskError(message, { code: "ENOSPC", path });
+  }
+
+  /** Measures the volume, and logs when the reserve is reached or free again. */
+  refresh(): void {
+    const { logger, path } = this.#options;
+
+    this.#measure();
+    if (this.isReached === this.#wasReached) return;
+    this.#wasReached = this.isReached;
+
+    if (this.isReached) {
+      logger.error(
+        `${path}: ${this.#freeBytes} bytes are free, and the reserve is ${this.#bytes} bytes (naru.disk.reserve.bytes). ` +
+          "Produce requests fail with KAFKA_STORAGE_ERROR. Free disk space; no restart is needed.",
+      );
+    } else logger.info(`${path}: disk space is available again; accepting writes.`);
+  }
+
+  /** A write may cross its own limit. Otherwise small batches would overtake a rejected one. */
+  #allows(kind: WriteKind, bytes: number): boolean {
+    return (
+      this.#freeBytes >= this.#bytes * freeFractions[kind] &&
+      this.#freeBytes - bytes >= this.#bytes * freeFractions.internal
+    );
+  }
+
+  #measure(): void {
+    const { disk, path, tail, configuredBytes } = this.#options;
+    const space = configuredBytes === 0 ? undefined : diskSpace(disk, path);
+
+    if (space === undefined) {
+      this.#bytes = 0;
+      this.#freeBytes = Infinity;
+      return;
+    }
+
+    this.#bytes = configuredBytes ?? this.#defaultBytes(space.totalBytes);
+    this.#freeBytes = Math.max(0, space.usableBytes - tail.stagedBytes);
+    this.#measureBelowBytes = this.#freeBytes - this.#bytes / MEASUREMENTS_PER_RESERVE;
+  }
+
+  #defaultBytes(volumeBytes: number): number {
+    const [bytesMin, bytesMax] = this.#options.isCombinedNode
+      ? [8 * MIB, 256 * MIB]
+      : [0, 64 * MIB];
+    return Math.min(Math.max(Math.floor(volumeBytes / 10), bytesMin), bytesMax);
+  }
+}
