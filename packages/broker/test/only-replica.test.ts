@@ -49,6 +49,46 @@ for (const [name, damage, left, message] of damages) {
   }
 }
 
+for (const [name, damage, left, message] of damages.slice(1)) {
+  test(`committed records after ${name} above the recovery point are served`, () =>
+    inWorld(async (world) => {
+      await fillSegments(world, orders);
+      await world.sim.clock.after(5_000);
+      const second = await afterKill(world, (disk) => {
+        setRecoveryPoint(disk, 3);
+        return damage(disk);
+      });
+
+      assert.match(losses(second).join(), message);
+      assert.equal((await valuesOf(await afterKill(second), orders)).join(""), left);
+    }));
+
+  test(`the segment after ${name} above all checkpoints is reported, and never deleted`, () =>
+    inWorld(
+      async (world) => {
+        await fillSegments(world, orders);
+        const bytes = world.machine.disk.readWhole(segment(6), 1_000);
+        const second = await afterKill(world, (disk) => {
+          setRecoveryPoint(disk, 3);
+          return damage(disk);
+        });
+        await world.sim.clock.after(60_000);
+
+        const { disk } = second.machine;
+        const kept = disk.list("/data").find((file) => file.name.endsWith(".detached.log"));
+        assert.deepEqual(disk.readWhole(`/data/${kept?.name}`, 1_000), bytes);
+        assert.match(second.lines.join(), /orders-0: the log has a gap.*Set aside 1 segment/);
+        assert.equal((await valuesOf(second, orders)).join(""), left.replace("678", ""));
+      },
+      {
+        config: {
+          "naru.saved.records.retention.ms": 0,
+          "replica.high.watermark.checkpoint.interval.ms": 60_000,
+        },
+      },
+    ));
+}
+
 test("a last segment that ends inside a durable batch does not prevent startup", () =>
   inWorld(async (world) => {
     await fillSegments(world, orders);

@@ -118,7 +118,7 @@ test("corruption below the recovery point fails the open instead of truncating t
   // Above the recovery point, the same corruption is treated as the result of a crash.
   const rig = await LogRig.open({ disk, recoveryPoint: 2 });
   assert.equal(rig.log.logEndOffset, 2);
-  assert.ok(rig.log.recovery.segmentsRemoved > 0);
+  assert.ok(rig.log.recovery.segmentsSetAside > 0);
   assert.ok(bytes.length > 300);
 });
 

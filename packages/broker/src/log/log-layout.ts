@@ -49,6 +49,7 @@ export class LogLayout {
       const { endOffset: startOffset, isWhole } = segment.readEndOffset();
       const endOffset = all[index + 1]!.baseOffset;
       const gap = { segmentOffset: segment.baseOffset, startOffset, endOffset };
+      if (endOffset <= this.#core.logStartOffset) return [];
       if (!isWhole) return gap;
       if (startOffset >= endOffset) return [];
       const { timestamp, offset } = segment.largest;

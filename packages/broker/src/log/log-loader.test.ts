@@ -54,7 +54,7 @@ for (const [options, segmentsVerified, batchCount] of [
       bytesVerified: batchCount * BATCH_BYTES,
       bytesTruncated: 0,
       truncatedFrom: undefined,
-      segmentsRemoved: 0,
+      segmentsSetAside: 0,
       indexesRebuilt: 0,
       leftovers: [],
       elapsedMs: 0,
@@ -175,14 +175,18 @@ describe("a log without its segment of offsets 3 to 5", () => {
     [{ recoveryPoint: 3, config, cutsCompactedAtGap: true }, [0], "012"],
     [{ recoveryPoint: 3, config }, [0, 6, 9], "0126789"],
     [{ recoveryPoint: 5, acceptsGaps: true }, [0, 6, 9], "0126789"],
+    [{ recoveryPoint: 3, highWatermark: 6 }, [0], "012"],
+    [{ recoveryPoint: 3, highWatermark: 5, acceptsGaps: true }, [0], "012"],
+    [{ recoveryPoint: 3, highWatermark: 6, acceptsGaps: true }, [0, 6, 9], "0123456789"],
+    [{ recoveryPoint: 3, logStartOffset: 6 }, [0, 6, 9], "0123456789"],
     [{ recoveryPoint: 6 }, [0, 6, 9], "0123456789"],
   ] as const) {
     test(`keeps segments ${segments.join()} with ${JSON.stringify(options)}`, async () => {
       const rig = await open(options);
-      const { truncatedFrom, segmentsRemoved } = rig.log.recovery;
+      const { truncatedFrom, segmentsSetAside } = rig.log.recovery;
       assert.deepEqual([offsetsOf(rig.disk, ".log"), producersOf(rig)], [segments, producers]);
       const expected = segments.length === 1 ? [3, 2, 2] : [undefined, 0, 9];
-      assert.deepEqual([truncatedFrom, segmentsRemoved, rig.log.latestEpoch], expected);
+      assert.deepEqual([truncatedFrom, segmentsSetAside, rig.log.latestEpoch], expected);
       assert.deepEqual(offsetsOf(rig.disk, ".deleted"), []);
     });
   }

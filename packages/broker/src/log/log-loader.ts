@@ -5,6 +5,7 @@
  * - After an unclean shutdown, every batch from the recovery point's segment onward is verified,
  *   and the log is truncated at the first invalid one. Batches above the recovery point are
  *   rewritten and synced, because they may be readable only from the page cache.
+ * - Segments after a truncation are set aside, unless they hold the only copy of committed records.
  * - In both cases, producer state is rebuilt from the newest valid snapshot and the later batches.
  */
 import type { Workers } from "@naru/runtime";
@@ -14,6 +15,7 @@ import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
 import { LOG_SUFFIX, SEGMENT_SUFFIXES, offsetFileName, parseOffsetFileName } from "./file-names.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
 import { tidyLeftovers } from "./leftovers.ts";
+import type { LogOptions } from "./log-options.ts";
 import type { ProducerSnapshots } from "./producer-snapshots.ts";
 import type { ProducerState } from "./producer-state.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
@@ -22,7 +24,7 @@ import type { Replayed } from "./segment-recovery.ts";
 import { Segment } from "./segment.ts";
 import type { SegmentContext, SegmentFiles } from "./segment.ts";
 
-export interface LoadOptions {
+export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAside"> {
   readonly context: SegmentContext;
   readonly pool: BufferPool;
   readonly recoveryWorkers?: Workers | undefined;
@@ -61,7 +63,7 @@ class LogLoader {
   #bytesTruncated = 0;
   #truncatedFrom: number | undefined;
   #segmentsVerified = 0;
-  #segmentsRemoved = 0;
+  #segmentsSetAside = 0;
   #indexesRebuilt = 0;
 
   constructor(options: LoadOptions) {
@@ -85,7 +87,11 @@ class LogLoader {
 
     if (this.#segmentsVerified > 0 || this.#indexesRebuilt > 0) await this.#makeDurable(segments);
     segments.at(-1)!.reopen();
-    epochs.truncateFromEnd(logEndOffset);
+
+    // A log whose records were all deleted keeps its last epoch. Without it, the leader could not
+    // detect that the log ends after records that were never committed.
+    const wasEmptied = logStartOffset > 0 && logStartOffset === logEndOffset;
+    epochs.truncateFromEnd(wasEmptied ? logEndOffset + 1 : logEndOffset);
     epochs.truncateFromStart(logStartOffset);
     await this.#dropStraySnapshots(segments, logEndOffset);
     const recovery: RecoveryReport = {
@@ -94,7 +100,7 @@ class LogLoader {
       bytesVerified: this.#bytesVerified,
       bytesTruncated: this.#bytesTruncated,
       truncatedFrom: this.#truncatedFrom,
-      segmentsRemoved: this.#segmentsRemoved,
+      segmentsSetAside: this.#segmentsSetAside,
       indexesRebuilt: this.#indexesRebuilt,
       leftovers,
       elapsedMs: context.clock.monotonicMs() - startedMs,
@@ -181,17 +187,32 @@ class LogLoader {
       // There may be thousands of segments. `#makeDurable` reopens each one to sync it.
       segment.closeFiles();
       if (verified.bytesTruncated === 0) continue;
-      if (endOffset >= recoveryPoint) return await this.#endAt(endOffset, index + 1);
+      if (endOffset >= recoveryPoint && !this.#continuesAt(nextBaseOffset)) {
+        return await this.#endAt(endOffset, index + 1);
+      }
       this.#truncatedFrom = endOffset;
     }
     return endOffset;
   }
 
-  /** Removes the segments from `index` on, and returns `endOffset`. */
+  /** Sets aside the segments from `index` on, and returns `endOffset`. */
   async #endAt(endOffset: number, index: number): Promise<number> {
-    this.#truncatedFrom = endOffset;
+    const later = this.#found.slice(index).filter(({ files }) => files.logBytes > 0);
+    if (later.length > 0) await this.#options.setAside?.(later.map(({ segment }) => segment));
     await this.#removeFrom(index);
+
+    this.#truncatedFrom = endOffset;
+    this.#segmentsSetAside = later.length;
     return endOffset;
+  }
+
+  /**
+   * Returns whether the log continues at `baseOffset` even if earlier records are missing: they
+   * were deleted anyway, or they were committed and no other replica can supply them.
+   */
+  #continuesAt(baseOffset: number): boolean {
+    const { acceptsGaps = false, highWatermark = 0, logStartOffset } = this.#options;
+    return baseOffset <= logStartOffset || (acceptsGaps && baseOffset <= highWatermark);
   }
 
   /**
@@ -200,7 +221,7 @@ class LogLoader {
    */
   async #skipProducersTo(offset: number): Promise<void> {
     const { producers, snapshots, cleanShutdown, recoveryPoint } = this.#options;
-    if (!cleanShutdown && offset > recoveryPoint) return;
+    if (!cleanShutdown && offset > recoveryPoint && !this.#continuesAt(offset)) return;
     const snapshot = await snapshots.loadNewest(offset);
     if (snapshot?.offset === offset) producers.reset(offset, snapshot.entries);
   }
@@ -208,12 +229,14 @@ class LogLoader {
   /**
    * Returns whether a crash left a gap between two segments, by keeping the later one and cutting
    * the earlier one at a batch boundary. Kafka keeps such a gap, but Naru truncates the log before
-   * it. Compaction also creates gaps, but only below the recovery point.
+   * it, because producers may still retry the missing batches, which must precede the later ones.
+   * Compaction also creates gaps, but only below the recovery point.
    */
   #isHole(endOffset: number, nextBaseOffset: number): boolean {
     const { context, cleanShutdown, recoveryPoint, cutsCompactedAtGap = false } = this.#options;
     if (cleanShutdown || (context.config().cleanupCompact && !cutsCompactedAtGap)) return false;
     if (endOffset >= nextBaseOffset || nextBaseOffset <= recoveryPoint) return false;
+    if (this.#continuesAt(nextBaseOffset)) return false;
     if (endOffset >= recoveryPoint) return true;
     if (this.#options.acceptsGaps === true) return false;
     throw missing(context.folder, { endOffset, recoveryPoint });
@@ -252,7 +275,6 @@ class LogLoader {
       await disk.syncFolder(folder);
       segment.close();
       for (const path of paths) await disk.unlink(path);
-      this.#segmentsRemoved += 1;
     }
   }
 

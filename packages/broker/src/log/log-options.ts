@@ -6,6 +6,7 @@ import type { HotTail } from "./hot-tail.ts";
 import type { Journal } from "./journal/journal.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { ProducerLimit } from "./producer-limit.ts";
+import type { Segment } from "./segment.ts";
 import type { SyncQueue } from "./sync-queue.ts";
 import type { WriteTurn } from "./write-turn.ts";
 import type { SyncObserver } from "./sync-observer.ts";
@@ -29,6 +30,10 @@ export interface LogOptions {
   readonly cutsCompactedAtGap?: boolean;
   /** Whether recovery keeps the segments after a missing or shortened one, instead of failing. */
   readonly acceptsGaps?: boolean;
+  /** With `acceptsGaps`, a gap that ends at or below this checkpointed offset is kept too. */
+  readonly highWatermark?: number;
+  /** Moves the segments after a truncation out of the log. Without it, recovery deletes them. */
+  readonly setAside?: (segments: readonly Pick<Segment, "path" | "baseOffset">[]) => Promise<void>;
   /** From `log-start-offset-checkpoint`; 0 when not known. */
   readonly logStartOffset: number;
   /** From `cleaner-offset-checkpoint`; undefined for a log that was never cleaned. */

@@ -21,7 +21,12 @@ export const TOPIC_ID = "f5XKxW2bQMq5MayxYx2wnw";
 
 export interface RigOptions extends Pick<
   LogOptions,
-  "acceptsGaps" | "checkpointLogStart" | "cutsCompactedAtGap" | "recoveryWorkers" | "reserve"
+  | "acceptsGaps"
+  | "checkpointLogStart"
+  | "cutsCompactedAtGap"
+  | "recoveryWorkers"
+  | "reserve"
+  | "highWatermark"
 > {
   readonly disk?: SimulatedDisk;
   readonly config?: Partial<LogConfig>;

@@ -10,7 +10,7 @@ const untouched: RecoveryReport = {
   bytesVerified: 1000,
   bytesTruncated: 0,
   truncatedFrom: undefined,
-  segmentsRemoved: 0,
+  segmentsSetAside: 0,
   indexesRebuilt: 0,
   leftovers: [],
   elapsedMs: 1,

@@ -7,8 +7,8 @@ export interface RecoveryReport {
   readonly bytesTruncated: number;
   /** The first truncated offset, or undefined if nothing was truncated. */
   readonly truncatedFrom: number | undefined;
-  /** The number of segments after the corruption, which were deleted. */
-  readonly segmentsRemoved: number;
+  /** The number of non-empty segments after `truncatedFrom`, which were moved out of the log. */
+  readonly segmentsSetAside: number;
   readonly indexesRebuilt: number;
   /**
    * Names of the `.deleted`, `.cleaned` and `.swap` files and orphaned indexes that were cleaned
@@ -27,8 +27,10 @@ export function describeRecovery(name: string, report: RecoveryReport): string |
   if (report.bytesTruncated > 0) {
     parts.push(`${report.bytesTruncated} bytes truncated from offset ${report.truncatedFrom}`);
   }
-  if (report.segmentsRemoved > 0) {
-    parts.push(`${report.segmentsRemoved} segment(s) after offset ${report.truncatedFrom} removed`);
+  if (report.segmentsSetAside > 0) {
+    parts.push(
+      `${report.segmentsSetAside} segment(s) after offset ${report.truncatedFrom} set aside`,
+    );
   }
   if (report.indexesRebuilt > 0)
     parts.push(`indexes of ${report.indexesRebuilt} segment(s) rebuilt`);
@@ -37,18 +39,26 @@ export function describeRecovery(name: string, report: RecoveryReport): string |
   return `${name}: opened after ${report.wasClean ? "a clean" : "an unclean"} stop: ${parts.join("; ")}.`;
 }
 
-/** Formats one log message that summarizes all logs after an unclean shutdown. */
-export function describeRecoveries(reports: readonly RecoveryReport[]): string {
+/**
+ * Formats one log message that summarizes all logs after an unclean shutdown. `savedCount` is the
+ * number of segments that were set aside, including those of damaged logs.
+ */
+export function describeRecoveries(reports: readonly RecoveryReport[], savedCount = 0): string {
   const sum = (valueOf: (report: RecoveryReport) => number): number =>
     reports.reduce((total, report) => total + valueOf(report), 0);
   const cut = reports.filter(({ bytesTruncated }) => bytesTruncated > 0).length;
-  const found =
-    cut === 0
-      ? "No data was truncated."
-      : `Truncated ${sum((report) => report.bytesTruncated)} bytes of incomplete batches from ` +
-        `the end of ${cut} log(s).`;
+
+  const found: string[] = [];
+  if (cut > 0) {
+    found.push(
+      `Truncated ${sum((report) => report.bytesTruncated)} bytes of incomplete batches from ` +
+        `the end of ${cut} log(s).`,
+    );
+  }
+  if (savedCount > 0) found.push(`Set aside ${savedCount} segment(s) in the data directory.`);
+
   return (
     `Recovered from an unclean shutdown: checked ${reports.length} log(s) and verified ` +
-    `${sum((report) => report.bytesVerified)} bytes. ${found}`
+    `${sum((report) => report.bytesVerified)} bytes. ${found.join(" ") || "No data was truncated."}`
   );
 }

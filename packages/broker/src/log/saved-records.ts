@@ -8,6 +8,7 @@
  *   uncommitted   truncated above the high watermark; deleted early when space is needed
  *   committed     truncated below the high watermark
  *   damaged       a segment of a damaged log; does not count toward the size limit
+ *   detached      a segment after a gap in the only replica; never counted or deleted
  */
 import { batchesIn } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
@@ -20,9 +21,10 @@ import { removeFiles } from "./segment-removal.ts";
 const CHUNK_BYTES = 1_048_576;
 /** Leaves room for the rest of a file name, which may have 255 characters. */
 const NAME_LENGTH_MAX = 200;
+/** Matches the files that may be deleted. */
 const FILE_NAME = /^\d{20}\.(.+)\.(\d+)\.(uncommitted|committed|damaged)\.log$/;
 
-type Kind = "uncommitted" | "committed" | "damaged";
+type Kind = "uncommitted" | "committed" | "damaged" | "detached";
 
 type Append = (chunks: readonly Uint8Array[]) => void;
 
@@ -90,9 +92,13 @@ export class SavedRecords {
   }
 
   /** Moves a segment's file out of its log. */
-  async moveSegment(logName: string, segment: { path: string; baseOffset: number }): Promise<void> {
+  async moveSegment(
+    logName: string,
+    segment: { path: string; baseOffset: number },
+    kind: "damaged" | "detached" = "damaged",
+  ): Promise<void> {
     const { runtime, path } = this.#options;
-    runtime.disk.rename(segment.path, this.#newPath(logName, segment.baseOffset, "damaged"));
+    runtime.disk.rename(segment.path, this.#newPath(logName, segment.baseOffset, kind));
     await runtime.disk.syncFolder(path);
   }
 

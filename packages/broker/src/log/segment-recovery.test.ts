@@ -39,9 +39,9 @@ for (const [bytes, problem, nextOffset] of [
 ] as const) {
   test(`a batch that ${problem} is truncated, unless it was durable`, async () => {
     const { log, disk } = await recover([bytes], { nextOffset, recoveryPoint: 1 });
-    const { bytesVerified, bytesTruncated, truncatedFrom, segmentsRemoved } = log.recovery;
+    const { bytesVerified, bytesTruncated, truncatedFrom, segmentsSetAside } = log.recovery;
     assert.deepEqual([bytesVerified, bytesTruncated], [100, bytes.length]);
-    assert.deepEqual([truncatedFrom, segmentsRemoved, disk.stat(pathOf(0))?.bytes], [1, 1, 100]);
+    assert.deepEqual([truncatedFrom, segmentsSetAside, disk.stat(pathOf(0))?.bytes], [1, 0, 100]);
     await assert.rejects(recover([bytes], { nextOffset, recoveryPoint: 2 }), {
       message: new RegExp(`at byte 100 ${problem}.* up to offset 1, but was durable up to 2,`),
       path: pathOf(0),

@@ -214,8 +214,8 @@ function corruption(
       path: segment.path,
       segmentOffset: segment.baseOffset,
       hint:
-        "This is the only replica. Restore the file from a backup. To discard the records from " +
-        "that offset onward, lower the partition's offset in recovery-point-offset-checkpoint " +
+        "This is the only replica. Restore the file from a backup. To discard the rest of " +
+        "this segment, lower the partition's offset in recovery-point-offset-checkpoint " +
         "and remove .kafka_cleanshutdown.",
     },
   );

@@ -8,8 +8,8 @@
  *   ends               at or above the checkpointed recovery point and high watermark, and at or
  *                      above its last entry in the journal, whose replay raises the recovery point
  *
- * A power loss violates none of these. No checkpoint is written here, so a crash during the check
- * leaves the evidence for the next start.
+ * A power loss violates none of these, except that it can leave a gap just after a segment roll. No
+ * checkpoint is lowered here, so a crash during the check leaves the evidence for the next start.
  *
  * Not detected: loss above the last checkpoint, corruption in segments that are not read, and a
  * middle segment of a compacted log that is missing together with its indexes.
@@ -209,6 +209,14 @@ function isOnlyCopy({ folder }: DamageCheck, { image }: AssignedReplica): boolea
  * Only logs the gaps of a sole replica. They are permanent, and would make every restart unclean.
  */
 function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
+  const { segmentsSetAside, truncatedFrom } = log.recovery;
+  if (segmentsSetAside > 0) {
+    check.logger.error(
+      `${nameOf(replica)}: the log has a gap at offset ${truncatedFrom}, which a power loss can cause, and was truncated there. ` +
+        `The ${segmentsSetAside} later segment(s) are not served. They are kept as *.detached.log in ${check.folder.path}.`,
+    );
+  }
+
   const gaps = log.layout
     .findGaps()
     .filter(({ startOffset, endOffset }) => endOffset > Math.max(startOffset, log.logStartOffset))
@@ -229,12 +237,15 @@ async function openIntactPart(
   try {
     const log = await logs.open(replica, config, { isReplicated: true });
     offset = log.layout.findGaps()[0]?.segmentOffset;
-    if (offset === undefined) return { log };
+    if (offset === undefined) return log.recovery.segmentsSetAside > 0 ? truncated(log) : { log };
   } catch (error) {
     if (isErrorNamed(error, "CorruptLogError")) offset = (error as CorruptLogError).segmentOffset;
     if (offset === undefined) throw error;
   }
-  const log = await logs.openCut(replica, config, offset);
+  return truncated(await logs.openCut(replica, config, offset));
+}
+
+function truncated(log: Log): { log: Log; corruption: string } {
   const corruption =
     `records from offset ${log.logEndOffset} onward are corrupt or missing. The log was ` +
     "truncated there, and the removed segments are saved as *.damaged.log in the data " +

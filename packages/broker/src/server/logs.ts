@@ -15,6 +15,7 @@ import { describeRecoveries } from "../log/recovery-report.ts";
 import type { SavedRecords } from "../log/saved-records.ts";
 import { segmentsIn } from "../log/segment-files.ts";
 import { markFolderDeleted } from "../log/segment-removal.ts";
+import type { Segment } from "../log/segment.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
@@ -80,6 +81,7 @@ export class Logs {
   readonly #checks = new Map<string, (log: Log) => string | undefined>();
   /** Set only while logs are being recovered after an unclean shutdown. */
   #recoveryWorkers: Workers | undefined;
+  #setAsideCount = 0;
 
   constructor(options: LogsOptions) {
     this.#options = options;
@@ -194,7 +196,7 @@ export class Logs {
     const { folder } = this.#options;
     if (folder.isNew || folder.cleanShutdown !== undefined) return undefined;
     const reports = Array.from(this.#open.values(), ({ log }) => log.recovery);
-    return describeRecoveries(reports);
+    return describeRecoveries(reports, this.#setAsideCount);
   }
 
   /** Warns if opening these logs brings the process near its file descriptor limit. */
@@ -236,6 +238,7 @@ export class Logs {
       if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
       return saved.moveSegment(name, damaged);
     });
+    this.#setAsideCount += segments.length - segments.indexOf(damaged);
     return this.#load(replica, { config, recoveryPoint: damaged.baseOffset, cleanShutdown: false });
   }
 
@@ -350,6 +353,23 @@ export class Logs {
     await runtime.disk.removeFolder(renamed);
   }
 
+  /** Saves the segments that follow a gap. */
+  async #setAside(
+    replica: ReplicaId,
+    segments: readonly Pick<Segment, "path" | "baseOffset">[],
+    kind: "damaged" | "detached",
+  ): Promise<void> {
+    // The log must still count as damaged if the broker stops before it has registered.
+    if (kind === "damaged") {
+      await this.checkpoints.raiseRecoveryPoints(new Map([[replica, segments[0]!.baseOffset]]));
+    }
+
+    for (const segment of segments.toReversed()) {
+      await this.saved.moveSegment(nameOf(replica), segment, kind);
+    }
+    this.#setAsideCount += segments.length;
+  }
+
   async #close(name: string): Promise<void> {
     await this.#open.get(name)?.log.close({ clean: false });
     this.#open.delete(name);
@@ -374,12 +394,16 @@ export class Logs {
       await runtime.clock.after(0);
     }
 
+    const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
     const log = await Log.open({
       ...replica,
       ...how,
       runtime,
       logger,
       folder: path,
+      highWatermark,
+      setAside: (segments) =>
+        this.#setAside(replica, segments, how.acceptsGaps === true ? "detached" : "damaged"),
       logStartOffset: this.checkpoints.offsetOf("logStart", name) ?? 0,
       cleanedOffset: this.checkpoints.offsetOf("cleanedOffset", name),
       // Worker threads cannot access an in-memory disk.
@@ -408,7 +432,6 @@ export class Logs {
         "Restart the broker so that it registers an unclean shutdown and repairs the log.";
       throw new CorruptLogError(`${name}: ${damage}`, { path, hint });
     }
-    const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
     log.updateHighWatermark(Math.min(highWatermark, log.logEndOffset));
     this.#open.set(name, { ...replica, log });
     return log;

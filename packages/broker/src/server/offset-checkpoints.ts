@@ -172,7 +172,9 @@ export class OffsetCheckpoints {
       const offset = Math.max(endOffset, offsets.get(name)?.offset ?? 0);
       offsets.set(name, { topic, partition, offset });
     }
-    await this.writeIfSpace(["recoveryPoint"]);
+
+    // The entries of open logs are not updated, because they may be the evidence of damage.
+    await unlessDiskFull(() => this.#inOrder(() => this.#writeFile("recoveryPoint")));
   }
 
   /** Lowers a log's entries to `offset`, and caps them there while `work` truncates the log. */
@@ -220,7 +222,7 @@ export class OffsetCheckpoints {
   }
 
   async #writeNow(checkpoint: Checkpoint): Promise<void> {
-    const { disk, logs } = this.#options;
+    const { logs } = this.#options;
     // Entries of logs that are not open yet stay in the file.
     const offsets = this.#offsets.get(checkpoint)!;
     for (const [name, { topic, partition, log }] of logs) {
@@ -229,6 +231,13 @@ export class OffsetCheckpoints {
       else if (offset !== offsets.get(name)?.offset)
         offsets.set(name, { topic, partition, offset });
     }
+
+    await this.#writeFile(checkpoint);
+  }
+
+  async #writeFile(checkpoint: Checkpoint): Promise<void> {
+    const { disk } = this.#options;
+    const offsets = this.#offsets.get(checkpoint)!;
     const path = this.#pathOf(checkpoint);
     // As in Kafka, the cleaner checkpoint is not created until a log has been compacted.
     if (checkpoint === "cleanedOffset" && offsets.size === 0 && disk.stat(path) === undefined)
