@@ -27,10 +27,18 @@ test("free-space lists the topics, and deletes records only after a confirmation
   assert.match((await rig.line(`${COMMAND} --topic orders --yes`)).err, /has no records/);
 });
 
+test("free-space reads a combined node's metadata copy, and warns about other replicas", async () => {
+  const rig = await filled("ab");
+  rig.sim.disk.rename("/broker-1/__cluster_metadata-0", "/broker-1/__cluster_metadata-1");
+
+  const { out, err } = await rig.line(`${COMMAND} --topic orders`, "yes\n");
+  assert.match(err, /The other replicas also delete these records/);
+  assert.match(out, /orders-0 now starts at offset 2/);
+});
+
 test("free-space rejects unsafe topics and invalid options", async () => {
   const rig = await filled("ab");
   for (const [flags, message] of [
-    ["--topic orders", /is replicated/],
     ["--topic prices", /is compacted/],
     ["--topic order", /does not exist/],
     ["--topic orders --bytes much", /expected a size/],

@@ -56,6 +56,12 @@ async function deleteOldest(
 ): Promise<number> {
   if (deletions.length === 0) throw new Error(`Topic ${topic} has no records in this directory.`);
   for (const line of table(deletionColumns, deletions)) io.out(line);
+  if (deletions.some(({ isReplicated }) => isReplicated)) {
+    io.err(
+      `Topic ${topic} is replicated. The other replicas also delete these records when this broker becomes their leader.`,
+    );
+  }
+
   if (!yes && !(await isConfirmed("Permanently delete these records?", io))) {
     io.err("No records were deleted.");
     return 1;

@@ -1,12 +1,15 @@
-import type { Disk, DiskLock, Runtime } from "@naru/runtime";
+import { silentLogger, type Disk, type DiskLock, type Runtime } from "@naru/runtime";
 import { isInternalTopic } from "../../apis/find-leader.ts";
 import { DELETED_SUFFIX } from "../../log/file-names.ts";
 import { segmentsIn } from "../../log/segment-files.ts";
 import { trimStoppedLog } from "../../log/trim-stopped-log.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
+import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import type { TopicImage } from "../../metadata/topics-image.ts";
 import { readIdentity, readImage } from "../metadata-log/controller-folder.ts";
+import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 import { DataFolderError } from "./data-folder-error.ts";
-import { partitionFoldersIn } from "./partition-folders.ts";
+import { METADATA_COPY_FOLDER, partitionFoldersIn } from "./partition-folders.ts";
 
 /** The size of a topic's files in one data directory. */
 export interface TopicSize {
@@ -21,6 +24,8 @@ export interface Deletion {
   /** The base offset of the first segment that is kept, or undefined if none is. */
   readonly beforeOffset: number | undefined;
   readonly bytes: number;
+  /** Whether the topic has other replicas. They adopt the new start offset if this one leads. */
+  readonly isReplicated: boolean;
 }
 
 /** Frees space in the data directory of a stopped broker. No method needs a free block. */
@@ -72,7 +77,9 @@ export class StoppedLogs {
 
   /** Selects the oldest segments of a topic, until they total `bytesMin` or none is left. */
   async plan(topic: string, bytesMin: number): Promise<Deletion[]> {
-    await this.#checkDeletable(topic);
+    const { partitions } = await this.#deletableTopic(topic);
+    const isReplicated = [...partitions.values()].some(({ replicas }) => replicas.length > 1);
+
     const logs = this.#logs()
       .filter((log) => log.topic === topic)
       .map(({ name }) => ({
@@ -91,7 +98,12 @@ export class StoppedLogs {
     }
     return logs
       .filter(({ bytes }) => bytes > 0)
-      .map(({ name, kept, bytes }) => ({ name, beforeOffset: kept[0]?.baseOffset, bytes }));
+      .map(({ name, kept, bytes }) => ({
+        name,
+        beforeOffset: kept[0]?.baseOffset,
+        bytes,
+        isReplicated,
+      }));
   }
 
   /** Deletes the segments, and returns the offset at which the log now starts. */
@@ -107,8 +119,16 @@ export class StoppedLogs {
     return partitionFoldersIn(this.#disk, this.#path).filter(({ kind }) => kind === "log");
   }
 
-  async #checkDeletable(name: string): Promise<void> {
-    const { topics, configs } = await readImage(this.#runtime, this.#path);
+  /** Prefers the broker's copy, because a combined node's controller may have its log elsewhere. */
+  async #readImage(): Promise<MetadataImage> {
+    const copy = `${this.#path}/${METADATA_COPY_FOLDER}`;
+    if (this.#disk.stat(copy) === undefined) return await readImage(this.#runtime, this.#path);
+
+    return (await readStoredMetadata(this.#disk, copy, silentLogger, { isReadOnly: true })).image;
+  }
+
+  async #deletableTopic(name: string): Promise<TopicImage> {
+    const { topics, configs } = await this.#readImage();
     const topic = topics.byName(name);
     if (topic === undefined) {
       throw new Error(`Topic ${name} does not exist. Omit --topic to list the topics.`);
@@ -120,11 +140,7 @@ export class StoppedLogs {
           "Choose another topic, or enlarge the volume.",
       );
     }
-    if ([...topic.partitions.values()].some(({ replicas }) => replicas.length > 1)) {
-      throw new Error(
-        `Topic ${name} is replicated, and its replicas must not diverge. Choose another topic, ` +
-          "or remove the directory of a partition that has another in-sync replica.",
-      );
-    }
+
+    return topic;
   }
 }
