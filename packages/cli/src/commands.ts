@@ -120,6 +120,10 @@ export const commands: readonly Command[] = [
     async () => (await import("./broker/list-brokers.ts")).listBrokers,
   ),
   command(
+    broker.safeToStopDeclaration,
+    async () => (await import("./broker/safe-to-stop.ts")).safeToStop,
+  ),
+  command(
     broker.drainDeclaration,
     async () => (await import("./broker/drain-broker.ts")).drainBroker,
   ),

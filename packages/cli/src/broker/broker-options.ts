@@ -6,9 +6,23 @@ const id = { name: "id", doc: "Node ID of the broker." } as const;
 export const listDeclaration = {
   words: "broker list",
   summary: "List brokers with their rack, state, size, and leader and replica counts.",
+  details:
+    "For combined nodes, VOTER is the state of the node's controller: leader, follower, lagging " +
+    "or offline. Voters that are out of sync are also reported on standard error.",
   arguments: [],
   options: [json, ...clusterOptions],
   examples: [{ line: "naru broker list", doc: "List all brokers, including offline ones." }],
+} as const satisfies CommandDeclaration;
+
+export const safeToStopDeclaration = {
+  words: "broker safe-to-stop",
+  summary: "Check that the cluster stays available without a node.",
+  details:
+    "Exits with 0 if a majority of the voters and min.insync.replicas of each of the node's " +
+    "partitions would remain in sync. Exits with 1 otherwise, and if that cannot be determined.",
+  arguments: [{ name: "id", doc: "Node ID of the broker, controller or combined node." }],
+  options: [...clusterOptions],
+  examples: [{ line: "naru broker safe-to-stop 3", doc: "Check node 3 before restarting it." }],
 } as const satisfies CommandDeclaration;
 
 export const drainDeclaration = {
@@ -46,7 +60,9 @@ export const rebalanceDeclaration = {
 export const removeDeclaration = {
   words: "broker remove",
   summary: "Unregister a broker from the cluster.",
-  details: "Fails if the broker is running or still has replicas.",
+  details:
+    "Also removes a combined node from the voters. Fails if the node is running or still has " +
+    "replicas, or unless a majority of the other voters is in sync.",
   arguments: [id],
   options: [...clusterOptions],
   examples: [
@@ -55,6 +71,7 @@ export const removeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export type ListOptions = OptionsOf<typeof listDeclaration>;
+export type SafeToStopOptions = OptionsOf<typeof safeToStopDeclaration>;
 export type DrainOptions = OptionsOf<typeof drainDeclaration>;
 export type RebalanceOptions = OptionsOf<typeof rebalanceDeclaration>;
 export type RemoveOptions = OptionsOf<typeof removeDeclaration>;

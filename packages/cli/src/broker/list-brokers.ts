@@ -1,10 +1,20 @@
-import { readLayout, type PlacedBroker } from "@naru/client/tools";
+import {
+  readLayout,
+  type ClusterLayout,
+  type PlacedBroker,
+  type PublicAdmin,
+} from "@naru/client/tools";
+import type { Clock } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
 import { inUnits } from "../progress.ts";
 import { withKafka, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import type { ListOptions } from "./broker-options.ts";
+import { voterHealth, voterWarnings, type VoterHealth } from "./voter-health.ts";
+
+/** Maximum wait for a DescribeQuorum that is still in flight when all other requests are done. */
+const QUORUM_GRACE_MS = 100;
 
 interface Row {
   readonly nodeId: number;
@@ -15,6 +25,8 @@ interface Row {
   readonly inSync: number;
   readonly bytes: number | null;
   readonly state: "running" | "cordoned" | "unreachable" | "down";
+  /** Null if the node is not a voter, or if the quorum was not described. */
+  readonly voter: VoterHealth["state"] | null;
 }
 
 const columns: readonly Column<Row>[] = [
@@ -27,6 +39,7 @@ const columns: readonly Column<Row>[] = [
   { title: "BYTES", isNumber: true, cell: ({ bytes }) => (bytes === null ? "-" : inUnits(bytes)) },
   { title: "STATE", cell: ({ state }) => state },
 ];
+const voterColumn: Column<Row> = { title: "VOTER", cell: ({ voter }) => voter ?? "-" };
 
 /** Runs `broker list`. Returns 0 even if some brokers are down. */
 export async function listBrokers(
@@ -34,9 +47,10 @@ export async function listBrokers(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const { brokers, partitions } = await withKafka(services, options, (kafka) =>
-    readLayout(kafka.admin()),
+  const { brokers, partitions, voters } = await withKafka(services, options, (kafka) =>
+    readCluster(kafka.admin(), services.runtime.clock),
   );
+
   const rows = brokers.map((broker): Row => {
     const { nodeId, sizes } = broker;
     return {
@@ -48,10 +62,28 @@ export async function listBrokers(
       inSync: partitions.filter(({ isr }) => isr.includes(nodeId)).length,
       bytes: sizes === undefined ? null : [...sizes.values()].reduce((sum, each) => sum + each, 0),
       state: stateOf(broker),
+      voter: voters.find((voter) => voter.nodeId === nodeId)?.state ?? null,
     };
   });
-  for (const line of options.json ? [JSON.stringify(rows)] : table(columns, rows)) io.out(line);
+
+  const hasCombinedNodes = voters.length > 1 && rows.some(({ voter }) => voter !== null);
+  const shown = hasCombinedNodes ? [...columns, voterColumn] : columns;
+  for (const line of options.json ? [JSON.stringify(rows)] : table(shown, rows)) io.out(line);
+  for (const warning of voterWarnings(voters)) io.err(warning);
   return 0;
+}
+
+/** Returns no voters if the quorum cannot be described, as on many hosted clusters. */
+async function readCluster(
+  admin: PublicAdmin,
+  clock: Clock,
+): Promise<ClusterLayout & { readonly voters: readonly VoterHealth[] }> {
+  const late = new AbortController();
+  const voters = admin.describeMetadataQuorum({ signal: late.signal }).then(voterHealth, () => []);
+  const layout = await readLayout(admin);
+
+  const timer = clock.schedule(QUORUM_GRACE_MS, () => late.abort());
+  return { ...layout, voters: await voters.finally(() => timer.cancel()) };
 }
 
 function stateOf({ isFenced, isCordoned, sizes }: PlacedBroker): Row["state"] {

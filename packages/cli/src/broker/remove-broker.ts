@@ -1,33 +1,126 @@
-import { readLayout, type ClusterLayout } from "@naru/client/tools";
+import type { QuorumInfo } from "@naru/client";
+import { readLayout, type ClusterLayout, type PublicAdmin } from "@naru/client/tools";
+import { isProtocolError, ZERO_UUID } from "@naru/protocol";
 import type { Io } from "../io.ts";
 import { partitionsText } from "../reassignment/moves.ts";
 import { nodeIdOf } from "../name-of.ts";
+import { unregisterController } from "../quorum/unregister-controller.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { RemoveOptions } from "./broker-options.ts";
+import { confirmedVoterHealth, isInSync, voterWarnings, type VoterHealth } from "./voter-health.ts";
 
-/** Runs `broker remove`. Returns 0 if the broker was unregistered. */
+/** Errors of clusters that never describe their quorum to this user. */
+const UNDESCRIBED: readonly string[] = ["UNSUPPORTED_VERSION", "CLUSTER_AUTHORIZATION_FAILED"];
+
+interface Removal {
+  readonly admin: PublicAdmin;
+  readonly services: Services;
+  readonly io: Io;
+  readonly id: number;
+}
+
+/** Runs `broker remove`. Returns 0 if the broker was unregistered or its voter was removed. */
 export function removeBroker(options: RemoveOptions, services: Services, io: Io): Promise<number> {
   const id = nodeIdOf(options.id);
+
   return withKafka(services, options, async (kafka) => {
-    const problem = removalProblem(await readLayout(kafka.admin()), id);
-    if (problem !== undefined) {
-      io.err(problem);
-      return 1;
-    }
-    await kafka.admin().unregisterBroker(id);
-    io.out(`Removed broker ${id}.`);
-    return 0;
+    const problem = await removeNode({ admin: kafka.admin(), services, io, id });
+    if (problem === undefined) return 0;
+
+    io.err(problem);
+    return 1;
   });
 }
 
-function removalProblem({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
-  const broker = brokers.find(({ nodeId }) => nodeId === id);
-  if (broker === undefined) return noBroker(id);
+/** Returns the reason if it fails. The broker goes last, so that the command can be repeated. */
+async function removeNode(removal: Removal): Promise<string | undefined> {
+  const { admin, io, id } = removal;
+  const layout = await readLayout(admin);
+  const quorum = await combinedQuorum(removal, layout);
+  const voter = quorum?.voters.find(({ replicaId }) => replicaId === id);
+  const isRegistered = layout.brokers.some(({ nodeId }) => nodeId === id);
+
+  let problem = isRegistered || voter !== undefined ? brokerProblem(layout, id) : noBroker(id);
+  if (problem !== undefined) return problem;
+
+  if (voter?.replicaDirectoryId === ZERO_UUID) {
+    if (!isRegistered) return staticVoterText(id);
+    io.err(staticVoterText(id));
+  } else if (quorum !== undefined) problem = await removeController(removal, quorum);
+  if (problem !== undefined || !isRegistered) return problem;
+
+  await admin.unregisterBroker(id);
+  io.out(`Removed broker ${id}.`);
+  return undefined;
+}
+
+/** Describes a quorum of combined nodes. Dedicated controllers are left to `quorum remove`. */
+async function combinedQuorum(
+  { admin, io, id }: Removal,
+  { brokers }: ClusterLayout,
+): Promise<QuorumInfo | undefined> {
+  try {
+    const quorum = await admin.describeMetadataQuorum();
+    const voterIds = quorum.voters.map(({ replicaId }) => replicaId);
+    return brokers.some(({ nodeId }) => voterIds.includes(nodeId)) ? quorum : undefined;
+  } catch (error) {
+    if (!isProtocolError(error) || !UNDESCRIBED.includes(error.code)) throw error;
+
+    io.err(
+      `Cannot describe the metadata quorum (${error.code}). If node ${id} is a voter, also run 'naru quorum remove ${id}'.`,
+    );
+    return undefined;
+  }
+}
+
+async function removeController(removal: Removal, quorum: QuorumInfo): Promise<string | undefined> {
+  const { admin, services, io, id } = removal;
+  const isVoter = quorum.voters.some(({ replicaId }) => replicaId === id);
+  const voters = isVoter ? await confirmedVoterHealth(admin, services.runtime.clock, quorum) : [];
+  const voter = voters.find(({ nodeId }) => nodeId === id);
+
+  if (voter !== undefined) {
+    const others = voters.filter((each) => each !== voter);
+    const problem = voterProblem(voter, others);
+    if (problem !== undefined) return problem;
+
+    await admin.removeRaftVoter({ voterId: id, voterDirectoryId: voter.directoryId });
+    const names = others.map(({ nodeId }) => nodeId).join(", ");
+    io.out(`Removed voter ${id} from the metadata quorum. The voters are ${names}.`);
+  }
+
+  await unregisterController(admin, id, io);
+  return undefined;
+}
+
+function brokerProblem({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
   const held = partitions.filter(({ replicas }) => replicas.includes(id)).length;
   if (held > 0) {
     return `Broker ${id} has replicas of ${partitionsText(held)}. Move them with 'naru broker drain ${id}'.`;
   }
-  return broker.isFenced ? undefined : `Broker ${id} is running. Stop it first.`;
+
+  const isRunning = brokers.some(({ nodeId, isFenced }) => nodeId === id && !isFenced);
+  return isRunning ? `Broker ${id} is running. Stop it first.` : undefined;
+}
+
+function voterProblem(voter: VoterHealth, others: readonly VoterHealth[]): string | undefined {
+  if (voter.state !== "offline")
+    return `The controller of node ${voter.nodeId} is running. Stop the node first.`;
+
+  // Kafka allows this removal, but the quorum could then neither elect a leader nor undo it.
+  if (others.filter(isInSync).length * 2 > others.length) return undefined;
+  return [
+    `Cannot remove voter ${voter.nodeId} until a majority of the other voters is in sync.`,
+    ...voterWarnings(others),
+  ].join(" ");
+}
+
+function staticVoterText(id: number): string {
+  return (
+    `Node ${id} remains a voter, because the quorum has static voters (kraft.version 0). While ` +
+    "the node is stopped, it counts as a failed voter. To remove the voter, start the node, run " +
+    "'naru feature upgrade kraft.version=1', stop the node, and repeat this command."
+  );
 }
 
 export function noBroker(id: number): string {

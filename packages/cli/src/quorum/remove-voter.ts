@@ -1,6 +1,4 @@
 import { METADATA_VERSION_UNREGISTER_CONTROLLER } from "@naru/broker/tools";
-import type { PublicAdmin } from "@naru/client/tools";
-import { isProtocolError } from "@naru/protocol";
 import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
 import { nodeIdOf } from "../name-of.ts";
@@ -8,6 +6,7 @@ import { controllerSettings } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
 import { quorumMembers } from "./quorum-members.ts";
 import type { RemoveOptions } from "./quorum-options.ts";
+import { unregisterController } from "./unregister-controller.ts";
 import { withLeader } from "./with-leader.ts";
 
 /** Kafka's default controller.quorum.fetch.timeout.ms. A live voter fetches every 500 ms. */
@@ -29,7 +28,7 @@ export async function removeVoter(
     const canUnregister =
       (await metadataVersionOf(admin)) >= METADATA_VERSION_UNREGISTER_CONTROLLER;
     if (voter === undefined) {
-      if (canUnregister && (await unregister(admin, voterId, io))) return 0;
+      if (canUnregister && (await unregisterController(admin, voterId, io))) return 0;
       io.err(`Node ${voterId} is not a voter. The voters are ${names}.`);
       return 1;
     }
@@ -49,23 +48,11 @@ export async function removeVoter(
     // A running controller would register again immediately.
     if (isRunning(voter)) {
       io.out(`Stop controller ${voterId}, and then run this command again to unregister it.`);
-    } else await unregister(admin, voterId, io);
+    } else await unregisterController(admin, voterId, io);
     return 0;
   });
 }
 
 function isRunning({ silentMs }: { readonly silentMs: number | null }): boolean {
   return silentMs !== null && silentMs <= SILENT_MS_MAX;
-}
-
-/** Removes the registration, which could block feature upgrades. Returns false if there is none. */
-async function unregister(admin: PublicAdmin, controllerId: number, io: Io): Promise<boolean> {
-  try {
-    await admin.unregisterController(controllerId);
-  } catch (error) {
-    if (isProtocolError(error) && error.code === "CONTROLLER_ID_NOT_REGISTERED") return false;
-    throw error;
-  }
-  io.out(`Unregistered controller ${controllerId}.`);
-  return true;
 }
