@@ -1,8 +1,11 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import type { Writable } from "node:stream";
+import { setTimeout } from "node:timers/promises";
 
 /** Maximum number of trailing output characters kept for error messages. */
 const OUTPUT_CHARS_MAX = 16_384;
+const STOP_GRACE_MS = 30_000;
+const KILL_WAIT_MS = 5_000;
 /**
  * A shell wrapper that ties the command's lifetime to this process. A background subshell waits for
  * a line on descriptor 3. If this process exits without writing one, even after kill -9, the
@@ -61,14 +64,33 @@ export class JavaProcess {
     return `${name} exited (${how}). See its log at ${logFile}.\n${this.outputTail}`.trimEnd();
   }
 
-  /** Requests a clean shutdown with SIGTERM, and resolves when the process has exited. */
-  async stop(): Promise<void> {
-    this.#child.kill("SIGTERM");
-    await this.ended;
+  /** Like `ended`, but kills the process and rejects if it runs for longer than `limitMs`. */
+  async endedWithin(limitMs: number, name: string): Promise<number | string> {
+    if (await this.#exitsWithin(limitMs)) return this.ended;
+
+    await this.kill();
+    throw new Error(
+      `${name} did not finish within ${limitMs / 1_000} s.\n${this.outputTail}`.trimEnd(),
+    );
   }
 
+  /** Requests a clean shutdown with SIGTERM, and kills the process after `graceMs`. */
+  async stop(graceMs: number = STOP_GRACE_MS): Promise<void> {
+    this.#child.kill("SIGTERM");
+    if (!(await this.#exitsWithin(graceMs))) await this.kill();
+  }
+
+  /** Sends SIGKILL. A process that is blocked on a disk may outlive the call, but not `ended`. */
   async kill(): Promise<void> {
     this.#child.kill("SIGKILL");
-    await this.ended;
+    if (await this.#exitsWithin(KILL_WAIT_MS)) return;
+
+    // Neither the child nor a process that inherited its pipes may keep this process alive.
+    for (const stream of this.#child.stdio) stream?.destroy();
+    this.#child.unref();
+  }
+
+  #exitsWithin(limitMs: number): Promise<boolean> {
+    return Promise.race([this.ended.then(() => true), setTimeout(limitMs, false, { ref: false })]);
   }
 }
