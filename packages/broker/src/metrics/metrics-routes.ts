@@ -9,12 +9,18 @@ export function metricsRoutes(
   host: string,
 ): (request: TextRequest) => TextResponse {
   return ({ path, query, hostName }) => {
+    // With DNS rebinding, a web page could read topic names and paths from a loopback address.
+    const isForeign = isLoopbackHost(host) && !isLoopbackHost(hostName.replaceAll(/[[\]]/g, ""));
+
     if (path === "/healthz") return line(200, "alive");
-    if (path === "/readyz")
-      return line(metrics.readiness === "ready" ? 200 : 503, metrics.readiness);
+    if (path === "/readyz") {
+      const { readiness, readinessDetail } = metrics;
+      const detail = isForeign || readinessDetail === undefined ? "" : `\n${readinessDetail}`;
+      return line(readiness === "ready" ? 200 : 503, readiness + detail);
+    }
     if (path !== "/metrics") return line(404, "Not found. Use /metrics, /healthz or /readyz.");
-    // With DNS rebinding, a web page could otherwise read topic names from a loopback address.
-    if (isLoopbackHost(host) && !isLoopbackHost(hostName.replaceAll(/[[\]]/g, "")))
+
+    if (isForeign)
       return line(
         403,
         "The Host header must be a loopback address. For remote access, set naru.metrics.host.",

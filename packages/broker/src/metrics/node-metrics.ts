@@ -1,4 +1,5 @@
 import type { Clock, Runtime, Timer } from "@naru/runtime";
+import { CertificateMetrics } from "./certificate-metrics.ts";
 import { ListenerMetrics } from "./listener-metrics.ts";
 import { ProcessMetrics } from "./process-metrics.ts";
 import { families, type Family } from "./prometheus-text.ts";
@@ -25,6 +26,7 @@ export class NodeMetrics {
   readonly storage: StorageMetrics;
   readonly topics = new TopicMetrics();
   readonly listeners = new ListenerMetrics();
+  readonly certificates = new CertificateMetrics();
   /** Components add their metrics here as they start. */
   readonly sources: { families(): Iterable<Family> }[];
   /** Returns whether the cluster metadata lists this broker as fenced or unregistered. */
@@ -37,6 +39,7 @@ export class NodeMetrics {
   readonly #process: ProcessMetrics;
   readonly #isBroker: boolean;
   #state: NodeState = "starting";
+  #goal: string | undefined;
   #timer: Timer | undefined;
 
   constructor(runtime: Runtime, node: { readonly dataDir: string; readonly isBroker: boolean }) {
@@ -44,12 +47,24 @@ export class NodeMetrics {
     this.storage = new StorageMetrics(runtime, node.dataDir);
     this.#process = new ProcessMetrics(runtime);
     this.#isBroker = node.isBroker;
-    this.sources = [this.#process, this.storage, this.listeners, this.requests];
+    this.sources = [this.#process, this.storage, this.listeners, this.certificates, this.requests];
     this.#rotate(runtime.clock);
   }
 
   enter(state: NodeState): void {
     this.#state = state;
+    this.#goal = undefined;
+  }
+
+  /** Sets or clears the end of the sentence "Waiting for". A new state also clears it. */
+  waitFor(goal: string | undefined): void {
+    this.#goal = goal;
+  }
+
+  /** Explains `readiness` while the startup waits for another process. */
+  get readinessDetail(): string | undefined {
+    if (this.#state === "running" || this.#goal === undefined) return undefined;
+    return `Waiting for ${this.#goal}`;
   }
 
   /** "ready", or the reason why the node is not ready. */

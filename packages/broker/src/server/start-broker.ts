@@ -36,7 +36,7 @@ import { logConfigOf } from "./log-settings.ts";
 import { nameOf } from "./logs.ts";
 import { misplacedReplicas } from "./misplaced-replicas.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
-import { joinCluster } from "./remote-controller/join-cluster.ts";
+import { openBrokerOnlyNode } from "./open-broker-only-node.ts";
 import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
 import { ProducerIds } from "./producer-ids.ts";
 import { publishedController } from "./published-controller.ts";
@@ -244,6 +244,7 @@ class BrokerStart {
     const advertised = await advertisedListeners(listeners, server.endpoints, runtime.network);
     await this.#recoverAndRegister(data, state, { lifecycle, advertised, incarnationId });
     await this.#serveLogs(data, state);
+    this.#waitForController("unfence this broker");
     await Promise.all([
       lifecycle.unfence().then(() => lifecycle.untilListed()),
       // Prefetch producer ids, so that new producers can start during a controller outage.
@@ -317,7 +318,7 @@ class BrokerStart {
     };
     const data = await (isCombinedNode(config)
       ? openCombinedNode(options, this.#controllerLauncher)
-      : (isRemote ? joinCluster : openData)(options));
+      : (isRemote ? openBrokerOnlyNode : openData)(options));
     this.#undo.push(() => data.folder.release());
     this.#undo.push(() => data.close());
     this.#logger.info(describeStart(data.folder));
@@ -357,9 +358,11 @@ class BrokerStart {
     const own = { incarnationId, isSynced: config.naruAcksAllFlush === "disk" };
     if (isInCluster && !last.isUnknown) await writeIncarnation(disk, folder, own, last);
     const isClean = last.isSynced && damaged.length === 0;
+    this.#waitForController("register this broker");
     await lifecycle.register(advertised, isClean ? last.registered?.epoch : -1);
     this.#undo.push(() => lifecycle.stop());
     await lifecycle.untilInMetadata();
+    this.#metrics?.waitFor(undefined);
     const offline = [...new Set([...damaged, ...unchecked])].filter(isReplicated);
     const names = new Set(offline.map(nameOf));
     const moved = misplacedReplicas(controller.image, folder.nodeId);
@@ -473,6 +476,11 @@ class BrokerStart {
       ...this.#settings,
       layers: services.configLayers(),
     });
+  }
+
+  #waitForController(action: string): void {
+    if (hasRemoteController(this.#settings.config))
+      this.#metrics?.waitFor(`the controller to ${action}.`);
   }
 
   #fail(error: unknown): void {

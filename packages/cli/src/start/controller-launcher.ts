@@ -52,7 +52,10 @@ export class KafkaControllerLauncher implements ControllerLauncher {
     const env = { ...process.env, ...variables };
     const java = this.#kafka.start(file, { heap: CONTROLLER_HEAP, env });
     this.#description = `The controller is Apache Kafka ${this.#kafka.version}, in process ${java.pid}. It logs to ${logFile}.`;
-    return { exited: java.describeExit("The controller", logFile), stop: () => java.stop() };
+    return {
+      exited: java.describeExit("The controller", logFile),
+      stop: (graceMs) => java.stop(graceMs),
+    };
   }
 }
 

@@ -28,6 +28,7 @@ import {
 import { controllerProperties, type ControllerProperties } from "./controller-properties.ts";
 import { untilSpaceForController } from "./controller-space.ts";
 import { ControllerSupervisor, type ControllerProcess } from "./controller-supervisor.ts";
+import { watchController } from "./controller-watchdog.ts";
 import type { NodeContext } from "./node-context.ts";
 
 /** The controller of a node that was killed needs a moment to exit. */
@@ -74,6 +75,7 @@ export async function openCombinedNode(
       onFailure: (error) => (hasVoted ? options.onFailure(error) : failed.abort(error)),
     });
     supervisor = controller;
+    watchController(context, controller);
     await becomeVoter(context, identity);
     if (!state.hasBrokerData) await untilAllVote(context);
     hasVoted = true;

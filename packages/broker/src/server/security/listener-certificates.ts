@@ -1,5 +1,6 @@
 import {
   messageOf,
+  silentLogger,
   type Logger,
   type Runtime,
   type TlsServer,
@@ -66,6 +67,12 @@ export class ListenerCertificates implements ListenerTls {
     if (user === "")
       throw new Error(`no rule of ssl.principal.mapping.rules names a user for '${name}'`);
     return user;
+  }
+
+  /** Loads the stores of a configuration into an independent instance. Throws if that fails. */
+  fork(config: BrokerConfig): ListenerCertificates {
+    const options = { ...this.#options, logger: silentLogger, servers: new Map() };
+    return new ListenerCertificates(options, config);
   }
 
   /** Reloads the stores, and applies them if they are valid. Open connections are unaffected. */

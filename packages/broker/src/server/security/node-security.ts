@@ -89,6 +89,7 @@ export class NodeSecurity implements ServerSecurity {
         options.metrics?.listeners.authenticated(login);
       },
     });
+    options.metrics?.certificates.processes.set("naru", this.listeners.certificates);
   }
 
   get hasAuditFile(): boolean {

@@ -2,6 +2,7 @@ import { ConfigError, type ConfigProblem } from "@naru/config";
 import type { SecurityOptions } from "@naru/connection";
 import { messageOf, type Runtime, type TlsServer } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
+import { isCombinedNode } from "../../config/combined-node.ts";
 import { hasRemoteController } from "../../config/config-checks.ts";
 import type { BrokerConfigLayers } from "../../config/config-layers.ts";
 import { clientAuthOf, listenerOverrides } from "../../config/listener-config.ts";
@@ -39,7 +40,7 @@ export class SecuredListeners {
   constructor(options: SecuredListenersOptions) {
     this.#options = options;
     const { config, listeners } = options.settings;
-    const problems: ConfigProblem[] = [];
+    const problems: ConfigProblem[] = scramBetweenControllers(options.settings);
     const attempt = <Result>(name: string, step: () => Result): Result | undefined => {
       try {
         return step();
@@ -68,6 +69,11 @@ export class SecuredListeners {
     if (problems.length > 0) throw new ConfigError(problems);
   }
 
+  /** The certificates of the TLS listeners, by listener name. */
+  get certificates(): ReadonlyMap<string, ListenerCertificates> {
+    return this.#certificates;
+  }
+
   get hasTls(): boolean {
     return this.#certificates.size > 0;
   }
@@ -81,6 +87,11 @@ export class SecuredListeners {
 
   of(name: string): ListenerSecurity | undefined {
     return this.#listeners.get(name);
+  }
+
+  /** Returns a listener's configuration without dynamic values. */
+  staticConfigOf(name: string): BrokerConfig {
+    return this.#configOf(this.#options.settings.layers, name);
   }
 
   /** Reloads all stores, and applies those that have changed and are valid. */
@@ -167,6 +178,21 @@ export class SecuredListeners {
     stores();
     return () => ({ tls: { ...stores(), checksServerName }, sasl });
   }
+}
+
+/** SCRAM works from a broker to a controller, and for tools, but not from voter to voter. */
+function scramBetweenControllers({ config, listeners }: ParsedBrokerConfig): ConfigProblem[] {
+  const key = "sasl.mechanism.controller.protocol";
+  const mechanism = config.saslMechanismControllerProtocol;
+  const protocol = listeners.protocols.get(config.controllerListenerNames[0]?.toUpperCase() ?? "");
+  const usesScram = protocol?.startsWith("SASL") === true && mechanism.startsWith("SCRAM");
+  if (!usesScram || !isCombinedNode(config)) return [];
+
+  const problem =
+    `${key}: controllers cannot authenticate to each other with ${mechanism}, because they load ` +
+    "SCRAM credentials only after they have elected a leader. Use client certificates (SSL), " +
+    "PLAIN or OAUTHBEARER on the controller listener.";
+  return [{ key, problem }];
 }
 
 const unsecured: SecurityOptions = { tls: undefined, sasl: undefined };
