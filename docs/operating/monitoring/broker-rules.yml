@@ -27,6 +27,34 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No controller has accepted a heartbeat from {{ $labels.instance }} for {{ $value | humanizeDuration }}."
+      - alert: NaruVoterOutOfSync
+        expr: max by (job, voter) (naru_quorum_voter_in_sync) == 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Voter {{ $labels.voter }} is offline or lagging. Start its node, or remove the voter if the node was decommissioned."
+      - alert: NaruQuorumAtRisk
+        expr: max by (job) ((sum without (voter) (naru_quorum_voter_in_sync) < naru_quorum_voters) <= naru_quorum_voters / 2 + 1)
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Only {{ $value }} voters are in sync. One more failure or restart stops the metadata quorum."
+      - alert: NaruControllerRestarted
+        expr: increase(naru_controller_restarts_total{reason!="certificate"}[15m]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} restarted its controller ({{ $labels.reason }}). See naru-controller.log."
+      - alert: NaruCertificateExpiring
+        expr: (naru_certificate_expiry_timestamp_seconds - time() > 0) < 14 * 86400
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The certificate that {{ $labels.process }} uses for {{ $labels.listener }} on {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
+      - alert: NaruCertificateExpired
+        expr: naru_certificate_expiry_timestamp_seconds <= time()
+        labels: { severity: critical }
+        annotations:
+          summary: "The certificate that {{ $labels.process }} uses for {{ $labels.listener }} on {{ $labels.instance }} has expired. New connections fail."
       - alert: NaruBrokerFenced
         expr: (max by (job) (kafka_controller_kafkacontroller_fencedbrokercount) or max by (job) (naru_cluster_fenced_brokers)) > 0
         for: 1m

@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import * as fs from "node:fs";
 import { Kafka } from "@naru/client";
 import { MixedNodes } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand, startNaru } from "@naru/harness/brokers/naru";
@@ -9,11 +8,12 @@ import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output, run, RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { silentLogger } from "@naru/runtime";
-import type { Suite } from "../../runner/suite.ts";
-import { brokerDashboardQueries, monitoringFolder } from "./dashboard-queries.ts";
+import type { Suite, SuiteContext } from "../../runner/suite.ts";
+import { query, shippedRules, writeRules } from "./alert-rules.ts";
+import { brokerDashboardQueries } from "./dashboard-queries.ts";
 import { servePrometheus, WAIT_MS } from "./metrics-backends.ts";
+import { checkQuorumMaintenance, QUORUM_QUERY } from "./quorum-maintenance.ts";
 
-const shippedRules = `${monitoringFolder}/broker-rules.yml`;
 const SINGLE = "naru-single";
 const QUORUM = "naru-quorum";
 /** Strimzi's names that break Prometheus's naming conventions. */
@@ -29,77 +29,82 @@ export const brokerAlerts: Suite = {
     "the dashboard and the alert rules, for a single node, Naru's controller and a Kafka quorum",
   targets: ["naru"],
   needs: [apacheKafka, command("prometheus"), command("promtool")],
-  limitMs: 500_000,
-  checkLimitMs: 200_000,
-  async run({ check, folder }) {
-    const [controllerPort, ...ports] = await Promise.all(Array.from({ length: 5 }, freePort));
-    await using running = new AsyncDisposableStack();
-    const others = await startOtherLayouts(running);
-    const flags = [
-      `--port=${controllerPort}`,
-      `--metrics-port=${ports[0]}`,
-      `--data-dir=${folder}/100`,
-    ];
-    const controller = new RunningProcess(naruCommand, ["start", "--role=controller", ...flags]);
-    running.defer(() => controller.signal("SIGKILL"));
-    const start = async (id: number) =>
-      running.use(
-        await startNaru({
-          folder: `${folder}/${id}`,
-          settings: {
-            "node.id": String(id),
-            "process.roles": "broker",
-            "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
-            "naru.metrics.port": String(ports[id]),
-          },
-        }),
-      );
-    const [first, , third] = await Promise.all([start(1), start(2), start(3)]);
-    const targets = ports.map((port) => `127.0.0.1:${port}`);
-    await using prometheus = await servePrometheus(folder, {
-      global: { scrape_interval: "1s", evaluation_interval: "1s" },
-      rule_files: [writeRules(folder, 0)],
-      scrape_configs: Object.entries({ naru: targets, ...others.targets }).map(([job, ofJob]) => ({
-        job_name: job,
-        static_configs: [{ targets: ofJob }],
-      })),
-    });
-    await produce(first.bootstrap, 3);
-    await produce(others.single.bootstrap, 1);
-    await produce(others.quorum.bootstrap, 2);
-
-    await check("promtool accepts the rules and parses the metrics", () =>
-      checkWithPromtool(targets),
-    );
-    await check("every panel of the dashboard has data, and no alert fires", async () => {
-      for (const [job, nodeCount] of [
-        ["naru", 4],
-        [SINGLE, 1],
-        [QUORUM, 2],
-      ] as const)
-        await checkHealthy(prometheus, job, nodeCount);
-    });
-    await check("alerts fire for a killed broker, and clear after its restart", async () => {
-      await Promise.all([third.kill(), others.quorum.end(2, "SIGKILL")]);
-      const alerts = ["NaruBrokerFenced", "NaruNodeDown", "NaruUnderReplicatedPartitions"];
-      await untilFiring(prometheus, alerts);
-      await untilFiring(prometheus, [...alerts, "NaruOfflinePartitions"], QUORUM);
-      await Promise.all([start(3), others.quorum.start(2)]);
-      for (const job of ["naru", QUORUM]) await untilFiring(prometheus, [], job);
-    });
-    await check("the disk alert fires below its threshold, and clears above it", async () => {
-      for (const threshold of [1, 0]) {
-        writeRules(folder, threshold);
-        prometheus.process.signal("SIGHUP");
-        await untilFiring(prometheus, threshold === 1 ? ["NaruDiskSpaceLow"] : []);
-      }
-    });
-    await check("a lost controller, and a quorum without a majority, fire alerts", async () => {
-      controller.signal("SIGKILL");
-      await checkControllerOutage(prometheus, others.quorum);
-    });
+  limitMs: 1_500_000,
+  checkLimitMs: 400_000,
+  async run(context) {
+    await checkBrokerAlerts(context);
+    await checkQuorumMaintenance(context);
   },
 };
+
+async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void> {
+  const [controllerPort, ...ports] = await Promise.all(Array.from({ length: 5 }, freePort));
+  await using running = new AsyncDisposableStack();
+  const others = await startOtherLayouts(running);
+  const flags = [
+    `--port=${controllerPort}`,
+    `--metrics-port=${ports[0]}`,
+    `--data-dir=${folder}/100`,
+  ];
+  const controller = new RunningProcess(naruCommand, ["start", "--role=controller", ...flags]);
+  running.defer(() => controller.signal("SIGKILL"));
+  const start = async (id: number) =>
+    running.use(
+      await startNaru({
+        folder: `${folder}/${id}`,
+        settings: {
+          "node.id": String(id),
+          "process.roles": "broker",
+          "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
+          "naru.metrics.port": String(ports[id]),
+        },
+      }),
+    );
+  const [first, , third] = await Promise.all([start(1), start(2), start(3)]);
+  const targets = ports.map((port) => `127.0.0.1:${port}`);
+  await using prometheus = await servePrometheus(folder, {
+    global: { scrape_interval: "1s", evaluation_interval: "1s" },
+    rule_files: [writeRules(folder, 0)],
+    scrape_configs: Object.entries({ naru: targets, ...others.targets }).map(([job, ofJob]) => ({
+      job_name: job,
+      static_configs: [{ targets: ofJob }],
+    })),
+  });
+  await produce(first.bootstrap, 3);
+  await produce(others.single.bootstrap, 1);
+  await produce(others.quorum.bootstrap, 2);
+
+  await check("promtool accepts the rules and parses the metrics", () =>
+    checkWithPromtool(targets),
+  );
+  await check("every panel of the dashboard has data, and no alert fires", async () => {
+    for (const [job, nodeCount] of [
+      ["naru", 4],
+      [SINGLE, 1],
+      [QUORUM, 2],
+    ] as const)
+      await checkHealthy(prometheus, job, nodeCount);
+  });
+  await check("alerts fire for a killed broker, and clear after its restart", async () => {
+    await Promise.all([third.kill(), others.quorum.end(2, "SIGKILL")]);
+    const alerts = ["NaruBrokerFenced", "NaruNodeDown", "NaruUnderReplicatedPartitions"];
+    await untilFiring(prometheus, alerts);
+    await untilFiring(prometheus, [...alerts, "NaruOfflinePartitions"], QUORUM);
+    await Promise.all([start(3), others.quorum.start(2)]);
+    for (const job of ["naru", QUORUM]) await untilFiring(prometheus, [], job);
+  });
+  await check("the disk alert fires below its threshold, and clears above it", async () => {
+    for (const threshold of [1, 0]) {
+      writeRules(folder, threshold);
+      prometheus.process.signal("SIGHUP");
+      await untilFiring(prometheus, threshold === 1 ? ["NaruDiskSpaceLow"] : []);
+    }
+  });
+  await check("a lost controller, and a quorum without a majority, fire alerts", async () => {
+    controller.signal("SIGKILL");
+    await checkControllerOutage(prometheus, others.quorum);
+  });
+}
 
 /** Starts a single node, and two brokers under Apache Kafka controllers that are not scraped. */
 async function startOtherLayouts(running: AsyncDisposableStack) {
@@ -117,9 +122,12 @@ async function startOtherLayouts(running: AsyncDisposableStack) {
 }
 
 async function checkHealthy(prometheus: Served, job: string, nodeCount: number): Promise<void> {
-  const queries = brokerDashboardQueries({ job, __rate_interval: "1m" });
+  const queries = brokerDashboardQueries({ job, __rate_interval: "1m" }).filter(
+    (each) => !QUORUM_QUERY.test(each),
+  );
   const activeControllers = queries.find((each) => each.includes("activecontrollercount"));
   const counts = [`sum(up{job="${job}"}) == ${nodeCount}`, `(${activeControllers}) == 1`];
+  if (job === QUORUM) counts.push(`sum(naru_quorum_voter_in_sync{job="${job}"}) == 4`);
   // Quantiles disappear a minute after the last write.
   for (const each of [...counts, ...queries])
     await until(
@@ -142,16 +150,6 @@ async function checkControllerOutage(prometheus: Served, quorum: MixedNodes): Pr
   assert.equal((await query(prometheus, 'naru_ready{job="naru"} == 1')).length, 3);
 }
 
-/**
- * Writes the alert rules with `for` durations of up to a minute cut to 1 s. Alerts that a busy
- * machine could trigger have longer durations, which are unchanged.
- */
-function writeRules(folder: string, freeDiskThreshold: number): string {
-  const rules = fs.readFileSync(shippedRules, "utf8").replaceAll(/for: (1m|30s)/g, "for: 1s");
-  fs.writeFileSync(`${folder}/rules.yml`, rules.replace("< 0.15", `< ${freeDiskThreshold}`));
-  return `${folder}/rules.yml`;
-}
-
 async function produce(bootstrapServers: string, replicationFactor: number): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
   const topic = { name: "orders", numPartitions: 3, replicationFactor };
@@ -167,11 +165,6 @@ async function checkWithPromtool(targets: readonly string[]): Promise<void> {
     const { stderr } = await run("promtool", ["check", "metrics"], { input });
     assert.deepEqual(stderr.match(/^\S+/gm) ?? [], at === 0 ? [] : unconventionalNames, stderr);
   }
-}
-
-async function query({ url }: Served, expression: string): Promise<unknown[]> {
-  const response = await fetch(`${url}/api/v1/query?query=${encodeURIComponent(expression)}`);
-  return ((await response.json()) as { data: { result: unknown[] } }).data.result;
 }
 
 async function untilFiring(
