@@ -91,11 +91,11 @@ groups:
         annotations:
           summary: "An unclean leader election may have lost acknowledged records."
       - alert: NaruDiskSpaceLow
-        expr: naru_disk_free_bytes / naru_disk_size_bytes < 0.15
+        expr: (naru_disk_free_bytes - naru_disk_reserve_bytes or naru_disk_free_bytes) / naru_disk_size_bytes < 0.15
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk free."
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left before it rejects writes."
       - alert: NaruDiskUnwritable
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: { severity: critical }

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import * as fs from "node:fs";
 import { Kafka } from "@naru/client";
 import { MixedNodes } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand, startNaru } from "@naru/harness/brokers/naru";
@@ -40,7 +41,7 @@ export const brokerAlerts: Suite = {
 async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void> {
   const [controllerPort, ...ports] = await Promise.all(Array.from({ length: 5 }, freePort));
   await using running = new AsyncDisposableStack();
-  const others = await startOtherLayouts(running);
+  const others = await startOtherLayouts(running, folder);
   const flags = [
     `--port=${controllerPort}`,
     `--metrics-port=${ports[0]}`,
@@ -93,13 +94,9 @@ async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void>
     await Promise.all([start(3), others.quorum.start(2)]);
     for (const job of ["naru", QUORUM]) await untilFiring(prometheus, [], job);
   });
-  await check("the disk alert fires below its threshold, and clears above it", async () => {
-    for (const threshold of [1, 0]) {
-      writeRules(folder, threshold);
-      prometheus.process.signal("SIGHUP");
-      await untilFiring(prometheus, threshold === 1 ? ["NaruDiskSpaceLow"] : []);
-    }
-  });
+  await check("the disk alert fires before the reserve rejects writes, and clears", () =>
+    checkDiskAlert(prometheus, folder, others.single.bootstrap),
+  );
   await check("a lost controller, and a quorum without a majority, fire alerts", async () => {
     controller.signal("SIGKILL");
     await checkControllerOutage(prometheus, others.quorum);
@@ -107,11 +104,16 @@ async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void>
 }
 
 /** Starts a single node, and two brokers under Apache Kafka controllers that are not scraped. */
-async function startOtherLayouts(running: AsyncDisposableStack) {
+async function startOtherLayouts(running: AsyncDisposableStack, folder: string) {
   const quorum = running.use(await MixedNodes.create({ controllers: 2, brokers: 2 }));
   const ports = await Promise.all(Array.from({ length: 3 }, freePort));
+  const { bavail, bsize } = fs.statfsSync(folder);
+  const reserve = { "naru.disk.reserve.bytes": String((bavail * bsize) / 2) };
   const single = running.use(
-    await startNaru({ settings: { "naru.metrics.port": String(ports[0]) } }),
+    await startNaru({
+      folder: `${folder}/single`,
+      settings: { ...reserve, "naru.metrics.port": String(ports[0]) },
+    }),
   );
   for (const id of quorum.brokerIds)
     quorum.configure(id, { set: { "naru.metrics.port": ports[id]! } });
@@ -136,6 +138,25 @@ async function checkHealthy(prometheus: Served, job: string, nodeCount: number):
       async () => (await query(prometheus, `last_over_time((${each})[5m:1s])`))[0],
     );
   await untilFiring(prometheus, [], job);
+}
+
+/** The single node reserves half of the free space, so it alone crosses the first threshold. */
+async function checkDiskAlert(prometheus: Served, folder: string, single: string): Promise<void> {
+  const setThreshold = (fraction: number): void => {
+    writeRules(folder, fraction);
+    prometheus.process.signal("SIGHUP");
+  };
+
+  const { bavail, blocks } = fs.statfsSync(folder);
+  setThreshold((0.75 * bavail) / blocks);
+  await untilFiring(prometheus, ["NaruDiskSpaceLow"], SINGLE);
+  await using kafka = new Kafka({ bootstrapServers: single, logger: silentLogger });
+  await kafka.producer().send({ topic: "orders", value: "accepted" });
+
+  for (const threshold of [1, 0]) {
+    setThreshold(threshold);
+    await untilFiring(prometheus, threshold === 1 ? ["NaruDiskSpaceLow"] : []);
+  }
 }
 
 async function checkControllerOutage(prometheus: Served, quorum: MixedNodes): Promise<void> {

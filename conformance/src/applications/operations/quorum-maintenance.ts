@@ -21,7 +21,9 @@ export async function checkQuorumMaintenance({ check, isLong, note }: SuiteConte
   if (!isLong) return note("--all adds: expired certificates, and resizing a quorum");
 
   await check("an expired certificate fires an alert, and its replacement is loaded", oneExpires);
-  await check("a quorum whose certificates have all expired is kept until a restart", allExpire);
+  await check("a quorum whose certificates have all expired is kept until a restart", () =>
+    allExpire({ note }),
+  );
   await check("three nodes grow to five and shrink, and a leftover voter fires alerts", resizes);
 }
 
@@ -75,7 +77,7 @@ async function oneExpires(): Promise<void> {
   await eventually("a node that is safe to stop", () => cluster.run("broker safe-to-stop 1"));
 }
 
-async function allExpire(): Promise<void> {
+async function allExpire({ note }: Pick<SuiteContext, "note">): Promise<void> {
   await using running = new AsyncDisposableStack();
   const cluster = await WatchedMachines.start(running, SHORT_LIFETIME_MS);
   const nodes = [...cluster.machines.nodes.values()];
@@ -85,6 +87,11 @@ async function allExpire(): Promise<void> {
   await eventually("a pending restart", () => {
     for (const { stderr } of nodes) assert.match(stderr, /needs a restart|Restarting the/);
   });
+  const restarted = nodes.filter(({ stderr }) => stderr.includes("Restarting the"));
+  // An election needs new connections, so a busy machine can end the quorum by itself.
+  if (restarted.length > 1)
+    assert.match(restarted[0]!.stderr, /No controller leads[^]*Restarting the/);
+  note(`${restarted.length} controllers were restarted automatically`);
 
   await Promise.all(nodes.map(interrupt));
   await Promise.all(NODE_IDS.map((id) => cluster.machines.start(id, cluster.command(id))));

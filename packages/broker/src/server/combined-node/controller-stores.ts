@@ -19,11 +19,6 @@ export class ControllerStores {
     context.metrics?.certificates.processes.set("kafka", this.#loaded);
   }
 
-  /** Whether the last read found valid stores that differ from the loaded ones. */
-  get haveChanged(): boolean {
-    return this.#replacements.length > 0;
-  }
-
   /** Records the stores of a controller that has just been launched. */
   launched(): void {
     const { settings, security } = this.#context;
@@ -49,11 +44,13 @@ export class ControllerStores {
   areReplaced(): boolean {
     const previous = this.#replacements;
     const nowMs = this.#context.runtime.clock.monotonicMs();
-    if (!this.haveChanged && nowMs - this.#readMs < READ_INTERVAL_MS) return false;
+    if (previous.length === 0 && nowMs - this.#readMs < READ_INTERVAL_MS) return false;
 
     this.#readMs = nowMs;
     this.#replacements = this.#readReplacements();
-    return this.haveChanged && this.#replacements.every((each) => previous.includes(each));
+    return (
+      this.#replacements.length > 0 && this.#replacements.every((each) => previous.includes(each))
+    );
   }
 
   #readReplacements(): TlsServer[] {

@@ -4,7 +4,7 @@ import { QuorumMonitor } from "../quorum-monitor.ts";
 import { isSilent, logPosition, reachableVoters } from "./controller-probes.ts";
 import { untilSpaceForController } from "./controller-space.ts";
 import { ControllerStores } from "./controller-stores.ts";
-import type { ControllerSupervisor } from "./controller-supervisor.ts";
+import type { ControllerProcess, ControllerSupervisor } from "./controller-supervisor.ts";
 import type { NodeContext } from "./node-context.ts";
 import { restartStep, type ControllerHealth, type RestartStep } from "./restart-rules.ts";
 
@@ -64,24 +64,45 @@ class ControllerWatchdog {
   }
 
   async #check(): Promise<void> {
-    const { runtime, settings, signal } = this.#context;
+    const { runtime, signal } = this.#context;
     const sinceMs = runtime.clock.monotonicMs();
     await runtime.clock.after(CHECK_INTERVAL_MS, signal);
     const { running } = this.#supervisor;
     if (running === undefined) return;
 
-    // A working controller must not be stopped if it could not be launched again.
-    if (this.#stores.haveChanged) await untilSpaceForController(this.#context);
+    let step = await this.#decide(running, sinceMs);
+    if (step.action === "restart" && step.reason === "certificate") {
+      // A working controller must not be stopped if it could not be launched again.
+      await this.#untilSpaceOrExit(running);
+      step = await this.#decide(running, runtime.clock.monotonicMs());
+    }
+
+    await this.#act(step);
+  }
+
+  async #decide(running: ControllerProcess, sinceMs: number): Promise<RestartStep> {
+    const { settings, signal } = this.#context;
     const activity = await this.#observe(sinceMs);
     const replacement = await this.#observeReplacement();
 
     signal.throwIfAborted();
-    if (running !== this.#supervisor.running) return;
+    if (running !== this.#supervisor.running) return { action: "none" };
     this.#activity = activity;
 
     const { nodeId } = settings.config;
     const recentHangCount = this.#recentHangCount;
-    await this.#act(restartStep({ ...activity, ...replacement, nodeId, recentHangCount }));
+    return restartStep({ ...activity, ...replacement, nodeId, recentHangCount });
+  }
+
+  /** After an exit, the supervisor waits for space, and uses the same probe file. */
+  async #untilSpaceOrExit({ exited }: ControllerProcess): Promise<void> {
+    const exit = new AbortController();
+    void exited.then(() => exit.abort());
+    const signal = AbortSignal.any([this.#context.signal, exit.signal]);
+
+    await untilSpaceForController({ ...this.#context, signal }).catch((error: unknown) => {
+      if (!signal.aborted) throw error;
+    });
   }
 
   async #observe(sinceMs: number): Promise<Activity> {

@@ -59,7 +59,9 @@ export async function openCombinedNode(
   const lock = await lockWithRetries(runtime, path);
   let supervisor: ControllerSupervisor | undefined;
   try {
+    context.metrics?.waitFor(`free disk space in ${context.metadataPath}.`);
     await untilSpaceForController(context);
+    context.metrics?.waitFor(undefined);
     const state = readDirectoryState(context);
     const identity = await identityOf(context, state);
     const properties = controllerProperties(settings, { ...context, ...identity });
