@@ -102,6 +102,7 @@ test("a broker with a damaged metadata log or an empty disk refetches the metada
     cluster.replaceDisk("b2");
     await cluster.startAll();
     await cluster.inSync(kafka, ["orders"]);
+    assert.equal(disk.list("/data").filter(({ name }) => name.endsWith("-stray")).length, 1);
     await cluster.stop("b3");
     assert.equal((await kafka.admin().describeTopic("orders")).partitions[0]?.leader, 2);
     assert.equal((await readAll(kafka, "orders")).length, 1);

@@ -28,6 +28,7 @@ const definitions = [
 
 /** Files in the config directory that derive other values from keys, which counts as a read. */
 const resolvers = [
+  `${CONFIG}/combined-node.ts`,
   `${CONFIG}/config-layers.ts`,
   `${CONFIG}/config-providers.ts`,
   `${CONFIG}/group-config.ts`,
@@ -37,7 +38,6 @@ const resolvers = [
 
 /** Keys whose only effect is validation: unsupported values are rejected. */
 const checkedOnly = [
-  "metadata.log.dir",
   "process.roles",
   "controller.quorum.voters",
   "controller.quorum.bootstrap.servers",

@@ -103,12 +103,17 @@ async function rejoinsAfterWipe(machines: ThreeMachines, kafka: Kafka): Promise<
   await kill(machines.nodes.get(1)!);
   const dataDir = machines.file(1, "naru-data");
   fs.renameSync(`${dataDir}/__cluster_metadata-0`, machines.file(1, "lost"));
-  assert.match(await machines.on(1).refused(machines.command(1)), /cannot vote safely/);
+  await machines.start(1);
+  await untilHealthy(kafka);
+  const [rejoined] = await directoryIds();
+  assert.notEqual(rejoined, old);
+
+  await interrupt(machines.nodes.get(1)!);
   fs.rmSync(dataDir, { recursive: true });
   await machines.start(1);
   await untilHealthy(kafka);
   const [replaced, ...kept] = await directoryIds();
-  assert.notEqual(replaced, old);
+  assert.notEqual(replaced, rejoined);
   assert.deepEqual(kept, others);
 }
 

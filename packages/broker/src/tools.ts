@@ -31,6 +31,14 @@ export {
   readNodes,
   writeIdentity,
 } from "./server/metadata-log/controller-folder.ts";
+export { LOST_MAJORITY } from "./server/data-folder/data-folder-error.ts";
+export { rebuildQuorum } from "./server/quorum-rebuild/quorum-rebuild.ts";
+export {
+  planRebuild,
+  type NewQuorum,
+  type RebuildPlan,
+} from "./server/quorum-rebuild/rebuild-plan.ts";
+export type { SurvivingCopy } from "./server/quorum-rebuild/surviving-copies.ts";
 export type { Voter } from "./server/data-folder/format-folder.ts";
 export { brokerConfigs } from "./config/broker-configs.ts";
 export { groupConfigs } from "./config/group-configs.ts";

@@ -4,10 +4,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
+import { replaceFile } from "../src/log/checkpoint-file.ts";
 import type { ControllerProperties } from "../src/server/combined-node/controller-properties.ts";
 import { readBootstrapRecords } from "../src/server/data-folder/bootstrap-checkpoint.ts";
 import { formatFolder } from "../src/server/data-folder/format-folder.ts";
 import { readIdentity } from "../src/server/metadata-log/controller-folder.ts";
+import { votersAt } from "../src/server/metadata-log/logs.fixture.ts";
+import { findLastVoters, rewriteVoters } from "../src/server/metadata-log/rewrite-voters.ts";
 import { readStoredMetadata } from "../src/server/metadata-log/stored-metadata.ts";
 import { startBroker } from "../src/server/start-broker.ts";
 import type { HookedBrokerOptions } from "../src/server/test-hooks.ts";
@@ -188,15 +191,115 @@ scenario(
 );
 
 scenario(
-  "a node that has partitions but has lost its metadata log fails to start, as it cannot vote safely",
+  "a node that has lost its controller's log neither votes nor lets others create a cluster",
   async (nodes) => {
     await (await nodes.startAlone(1)).close();
     nodes.machine(1).disk.makeFolder("/data/orders-0");
     await nodes.machine(1).disk.removeFolder(METADATA);
-    assert.match(String(await nodes.start(1)), /cannot vote safely/);
+    for (const id of [1, 2, 3]) void nodes.start(id);
+    await nodes.wait();
+    assert.match(nodes.warnings.join("\n"), /cannot vote safely.*naru quorum rebuild/);
     assert.equal(nodes.launched.size, 0);
   },
 );
+
+scenario(
+  "a node stops if the majority has another cluster ID, and can still run alone",
+  async (nodes) => {
+    const stray = await nodes.startAlone(1);
+    await stray.close();
+    for (const id of [2, 3]) await nodes.startAlone(id, { "naru.cluster.id": CLUSTER_ID });
+    const error = String(await nodes.start(1));
+    assert.match(
+      error,
+      new RegExp(`${stray.clusterId}, but .* ${CLUSTER_ID}.*Keep this directory`),
+    );
+    assert.equal(nodes.launched.size, 0);
+    assert.equal((await nodes.startAlone(1)).clusterId, stray.clusterId);
+  },
+);
+
+scenario("one node of another cluster does not stop a node", async (nodes) => {
+  await (await nodes.startAlone(1)).close();
+  await nodes.startAlone(2);
+  void nodes.start(1);
+  await nodes.sim.clock.after(10_000);
+  assert.deepEqual([...nodes.launched.keys()], [1]);
+});
+
+scenario("an empty node does not choose between two clusters", async (nodes) => {
+  const [one, other] = [await nodes.startAlone(1), await nodes.startAlone(2)];
+  void nodes.start(3);
+  await nodes.wait();
+  assert.match(
+    nodes.warnings.at(-1)!,
+    new RegExp(`none has a majority.*${one.clusterId}.*${other.clusterId}`),
+  );
+  assert.equal(readIdentity(nodes.machine(3), "/data"), undefined);
+});
+
+scenario(
+  "a node that ran alone does not join another quorum with the same cluster ID",
+  async (nodes) => {
+    const config = { "naru.cluster.id": CLUSTER_ID };
+    await (await nodes.startAlone(1, config)).close();
+    await nodes.startAlone(2, config);
+    assert.match(String(await nodes.start(1, config)), /separate quorum with the same cluster ID/);
+    assert.equal(nodes.launched.size, 0);
+  },
+);
+
+for (const [list, last, hosts] of [
+  ["changed", "old1:9093,old2:9093,old3:9093", ["old1", "n2", "n3"]],
+  ["unchanged", ADDRESSES, ["old1", "old2", "old3"]],
+] as const) {
+  scenario(
+    `if the list is ${list}, the controller finds the voters at ${hosts.join(", ")}`,
+    async (nodes) => {
+      await (await nodes.startAlone(1)).close();
+      const { disk } = nodes.machine(1);
+      await rewriteVoters(disk, findLastVoters(disk, METADATA)!, votersAt("old"));
+      await replaceFile(
+        disk,
+        "/data/naru-controller.properties",
+        Buffer.from(`controller.quorum.bootstrap.servers=${last}\n`),
+      );
+      void nodes.start(1);
+      await nodes.sim.clock.after(10_000);
+      assert.equal(nodes.launched.size, 1);
+      assert.deepEqual(
+        findLastVoters(disk, METADATA)!.voters.map(({ endpoints }) => endpoints[0]!.host),
+        hosts,
+      );
+    },
+  );
+}
+
+scenario("a new cluster keeps its controller's log in metadata.log.dir", async (nodes) => {
+  for (const id of [1, 2, 3]) void nodes.start(id, { "metadata.log.dir": "/metadata/" });
+  await nodes.sim.clock.after(10_000);
+  const { disk } = nodes.machine(1);
+  assert.equal(nodes.launched.get(1)!.values["log.dirs"], "/metadata");
+  assert.equal(findLastVoters(disk, "/metadata/__cluster_metadata-0")?.voters.length, 1);
+  assert.equal(disk.stat(METADATA), undefined);
+  assert.throws(() => disk.lock("/metadata/.lock"), /locked/);
+});
+
+scenario("a new metadata.log.dir does not make a used node count as empty", async (nodes) => {
+  await (await nodes.startAlone(1)).close();
+  for (const id of [1, 2, 3]) void nodes.start(id, { "metadata.log.dir": "/metadata" });
+  await nodes.wait();
+  assert.equal(nodes.launched.size, 0);
+  assert.match(nodes.warnings.join("\n"), /metadata\.log\.dir on one node at a time/);
+});
+
+scenario("metadata.log.dir must not overlap the data directory", async (nodes) => {
+  for (const path of ["/data/metadata", "/"])
+    assert.match(
+      String(await nodes.start(1, { "metadata.log.dir": path })),
+      /neither contains nor is inside/,
+    );
+});
 
 scenario(
   "a directory of another cluster is rejected before the controller starts",

@@ -12,6 +12,7 @@ import { consoleDeclaration, monitorDeclaration } from "./monitor/monitor-option
 import * as lab from "./lab/lab-options.ts";
 import { produceDeclaration } from "./produce/produce-options.ts";
 import * as quorum from "./quorum/quorum-options.ts";
+import { rebuildDeclaration } from "./quorum/rebuild-options.ts";
 import * as schema from "./schema-registry/schema-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
 import * as streams from "./streams/streams-options.ts";
@@ -147,6 +148,7 @@ export const commands: readonly Command[] = [
     quorum.removeDeclaration,
     async () => (await import("./quorum/remove-voter.ts")).removeVoter,
   ),
+  command(rebuildDeclaration, async () => (await import("./quorum/rebuild-quorum.ts")).rebuild),
   command(
     streams.describeDeclaration,
     async () => (await import("./streams/describe-topology.ts")).describeTopology,

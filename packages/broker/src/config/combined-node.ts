@@ -26,6 +26,46 @@ export function controllerAddresses(config: QuorumConfig): readonly string[] {
   return voters.length > 0 ? voters : config.controllerQuorumBootstrapServers;
 }
 
+/** Returns the `host:port` of a node in `controller.quorum.voters`. */
+export function voterAddress(config: QuorumConfig, nodeId: number): string | undefined {
+  const prefix = `${nodeId}@`;
+  return config.controllerQuorumVoters
+    .find((each) => each.startsWith(prefix))
+    ?.slice(prefix.length);
+}
+
+/** Returns `metadata.log.dir` without a trailing slash, unless it is the data directory. */
+export function separateMetadataPath({
+  metadataLogDir,
+  logDirs,
+}: BrokerConfig): string | undefined {
+  if (metadataLogDir === null || normalized(metadataLogDir) === normalized(logDirs[0] ?? ""))
+    return undefined;
+  return metadataLogDir.replace(/(?<=.)\/+$/, "");
+}
+
+/** Returns the reason why `metadata.log.dir` is invalid, if it is. */
+export function metadataPathError(config: BrokerConfig): string | undefined {
+  const [dataDir = ""] = config.logDirs;
+  const path = separateMetadataPath(config);
+  if (path === undefined) return undefined;
+
+  if (!isCombinedNode(config)) {
+    return (
+      `metadata.log.dir: found ${path}, expected the data directory, ${dataDir}. Only a node with several voters ` +
+      "supports a separate directory. Remove the setting, and move __cluster_metadata-0 into the data directory if it exists."
+    );
+  }
+
+  const [outer, inner] = [normalized(path), normalized(dataDir)].toSorted();
+  if (!inner!.startsWith(outer!)) return undefined;
+  return `metadata.log.dir: found '${path}', expected a directory that neither contains nor is inside ${dataDir}.`;
+}
+
+function normalized(path: string): string {
+  return `${path}/`.replaceAll(/\/(\.?\/)+/g, "/").replace(/^\.\//, "");
+}
+
 /** Returns whether the node is a broker and one of several voters, which Apache Kafka runs. */
 export function isCombinedNode(config: QuorumConfig): boolean {
   const hasBothRoles = ["broker", "controller"].every((role) => config.processRoles.includes(role));

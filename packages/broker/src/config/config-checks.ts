@@ -2,7 +2,7 @@ import { camelCase } from "@naru/config";
 import type { BrokerConfig } from "./broker-config.ts";
 import { parseConnectionOverrides } from "./broker-config.ts";
 import type { BrokerConfigKey } from "./broker-configs.ts";
-import { isCombinedNode } from "./combined-node.ts";
+import { isCombinedNode, metadataPathError } from "./combined-node.ts";
 import { boundKeys, boundedGroupKeys } from "./group-config.ts";
 import { parseInitialUsers } from "./initial-users.ts";
 import { isLoopbackHost } from "./listeners.ts";
@@ -143,7 +143,7 @@ const startupChecks: readonly ConfigCheck[] = [
         ? undefined
         : `naru.cluster.id: found '${id}', expected an ID such as 'naru kafka-storage random-uuid' prints.`,
   },
-  { keys: ["metadata.log.dir"], problemOf: separateMetadataLog },
+  { keys: ["metadata.log.dir"], problemOf: metadataPathError },
   { keys: ["cordoned.log.dirs"], problemOf: cordonedDirsError },
   { keys: ["listeners", "controller.listener.names"], problemOf: missingControllerListener },
   { keys: ["controller.quorum.voters"], problemOf: votersError },
@@ -177,18 +177,6 @@ export function cordonedDirsError({ cordonedLogDirs, logDirs }: BrokerConfig): s
   return (
     "requirement failed: All entries in cordoned.log.dirs must be present in log.dirs or log.dir. " +
     `Missing entries : ${missing.join(", ")}`
-  );
-}
-
-function separateMetadataLog({ metadataLogDir, logDirs }: BrokerConfig): string | undefined {
-  const normalized = (path: string): string =>
-    `${path}/`.replaceAll(/\/(\.?\/)+/g, "/").replace(/^\.\//, "");
-  const [dataDir = ""] = logDirs;
-  if (metadataLogDir === null || normalized(metadataLogDir) === normalized(dataDir))
-    return undefined;
-  return (
-    `metadata.log.dir: found ${metadataLogDir}, expected the data directory, ${dataDir}. A separate directory ` +
-    "is not supported. Remove the setting, and move __cluster_metadata-0 into the data directory if it exists."
   );
 }
 

@@ -11,7 +11,7 @@ import type { Partition } from "../partition/partition.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import { assignDirectory, type ReplicaId } from "./assign-directory.ts";
 import { requestLogEnd, type BrokerRequests } from "./log-ends.ts";
-import { afterComparison, offlineStep, type OfflineStep } from "./offline-rules.ts";
+import { afterComparison, isRebuilt, offlineStep, type OfflineStep } from "./offline-rules.ts";
 
 const REVIEW_MS = 1_000;
 const UNCLEAN = 1;
@@ -206,7 +206,9 @@ export class OfflineReplicas {
     const { brokers } = image();
     if (!isActive(brokers, brokerId)) return "wait";
     const absent = partition.replicas.filter((id) => brokers.has(id) && !isActive(brokers, id));
-    if (absent.length > 0 && !topicConfig(own.topic).uncleanLeaderElectionEnable) {
+    const mayIgnoreAbsent =
+      topicConfig(own.topic).uncleanLeaderElectionEnable && !isRebuilt(partition);
+    if (absent.length > 0 && !mayIgnoreAbsent) {
       throw new Error(`Start broker ${absent.join(" and ")}, which may have more records.`);
     }
     const offset = own.log.logEndOffset;
@@ -235,6 +237,11 @@ export class OfflineReplicas {
   }
 
   #warnLeaderless(watched: Watched, partition: PartitionImage, reason: string): void {
+    if (isRebuilt(partition)) {
+      const problem =
+        "no leader since the quorum was rebuilt, because the logs cannot be compared yet.";
+      return this.#warn(watched, `${problem} ${reason}`);
+    }
     this.#warn(
       watched,
       `no leader, because the replica on broker ${lostReplicas(partition).join(" and ")} is offline ` +

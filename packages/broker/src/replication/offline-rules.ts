@@ -52,6 +52,15 @@ export function offlineStep(partition: PartitionImage, own: OwnReplica): Offline
   return isStuck ? "compare" : "wait";
 }
 
+/**
+ * Returns whether a partition has had no leader since its quorum was rebuilt. A controller always
+ * remembers the last leader. The running replicas may all be on new disks, so the comparison waits
+ * for the others even if unclean elections are enabled.
+ */
+export function isRebuilt({ isr, elr, lastKnownElr }: PartitionImage): boolean {
+  return [...isr, ...elr, ...lastKnownElr].length === 0;
+}
+
 /** Returns the next step, given the log ends of the replicas in the order of their assignment. */
 export function afterComparison(
   partition: PartitionImage,

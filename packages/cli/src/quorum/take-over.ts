@@ -16,6 +16,7 @@ import {
   BOOTSTRAP_CHECKPOINT,
   handOverQuorum,
   isLoopbackHost,
+  LOST_MAJORITY,
   METADATA_FOLDER,
   readIdentity,
   readNodes,
@@ -139,7 +140,7 @@ async function copyOldMetadata(
           "kraft.version=1"
       : `${old.path}: found the voters ${ids}, ${expected}. --from requires a ` +
           "single-controller cluster. To add a controller to an existing quorum, run: naru " +
-          "quorum start --join HOST:PORT",
+          `quorum start --join HOST:PORT\n${LOST_MAJORITY}`,
   );
 }
 

@@ -43,9 +43,7 @@ export function voterEntries(
   machineName = hostname(),
 ): ConfigEntry[] {
   if (voters === undefined) return [];
-  const all = parseVoters("--voters", voters);
-  if (all.length < 2)
-    throw new Error(`--voters: found '${voters}', expected three hosts, such as a,b,c.`);
+  const all = votersOfFlag(voters);
   const hasId = given.some(({ key }) => key === "node.id" || key === "broker.id");
   const nodeId = hasId ? nodeIdIn(given) : idOfMachine(all, host.length > 0 ? host : [machineName]);
   return Object.entries({
@@ -53,6 +51,16 @@ export function voterEntries(
     "node.id": String(nodeId),
     "controller.quorum.voters": all.map((each) => `${each.id}@${addressText(each)}`).join(),
   }).map(([key, value]) => ({ key, value, source: "--voters" }));
+}
+
+/** Parses the value of --voters. */
+export function votersOfFlag(text: string): Voter[] {
+  const all = parseVoters("--voters", text);
+  if (all.length < 2)
+    throw new Error(`--voters: found '${text}', expected three hosts, such as a,b,c.`);
+  if (new Set(all.map(({ id }) => id)).size < all.length)
+    throw new Error(`--voters: found '${text}', expected distinct IDs.`);
+  return all;
 }
 
 function idOfMachine(voters: readonly Voter[], names: readonly string[]): number {

@@ -7,7 +7,7 @@ export const metadataConfigs = {
     default: null,
     importance: "high",
     state: "has-effect",
-    doc: "Directory of the cluster metadata log. It must be the data directory (`log.dirs`).",
+    doc: "Directory of the cluster metadata log. Defaults to the data directory (`log.dirs`). Only a combined node supports another one.",
   },
   "metadata.log.max.record.bytes.between.snapshots": {
     type: "long",

@@ -1,9 +1,11 @@
 import { messageOf } from "@naru/runtime";
 import { controllerAddresses } from "../../config/combined-node.ts";
+import { isRebuiltCluster } from "../quorum-rebuild/rebuilt-cluster-id.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
 import type { FoundLeader } from "../remote-controller/find-quorum.ts";
 import { admissionStep, isStatic } from "./admission-rules.ts";
-import { checkSameCluster, findLeader, UPGRADE_QUORUM } from "./bootstrap.ts";
+import { findLeader, UPGRADE_QUORUM } from "./bootstrap.ts";
+import { checkIdentity } from "./cluster-identity.ts";
 import type { ControllerIdentity } from "./controller-directory.ts";
 import { probePeer } from "./empty-node-listener.ts";
 import { poll, type NodeContext } from "./node-context.ts";
@@ -19,9 +21,8 @@ export async function becomeVoter(context: NodeContext, own: ControllerIdentity)
   });
   let caughtUpOffset: number | undefined;
   const quorum = await poll(context, `controller ${nodeId} to join the quorum`, async () => {
-    const leader = await findLeader(context);
+    const leader = await findUndisputedLeader(context, own.clusterId);
     if (typeof leader === "string") return leader;
-    checkSameCluster(context, { own: own.clusterId, leader });
     caughtUpOffset ??= leader.highWatermark;
     const step = admissionStep({ ...own, nodeId, caughtUpOffset }, leader);
     if (step.action === "done") return leader;
@@ -39,22 +40,30 @@ export async function becomeVoter(context: NodeContext, own: ControllerIdentity)
     );
 }
 
+async function findUndisputedLeader(
+  context: NodeContext,
+  clusterId: string,
+): Promise<FoundLeader | string> {
+  return (await checkIdentity(context, clusterId)) ?? findLeader(context, clusterId);
+}
+
 async function add(
   context: NodeContext,
   own: ControllerIdentity,
   leader: FoundLeader,
 ): Promise<void> {
   // Done before adding the second voter, so that a crash cannot leave a larger cluster
-  // unconfigured.
-  if (leader.voters.length === 1) await configureReplication(context);
+  // unconfigured. A rebuilt cluster keeps its settings.
+  if (leader.voters.length === 1 && !isRebuiltCluster(own.clusterId))
+    await configureReplication(context);
   await addVoter(context, own);
 }
 
 /** Resolves when the quorum has as many voters as the configuration lists. */
-export async function untilAllVote(context: NodeContext): Promise<void> {
+export async function untilAllVote(context: NodeContext, clusterId: string): Promise<void> {
   const addresses = controllerAddresses(context.settings.config);
   await poll(context, `all of ${addresses.join(", ")} to become voters`, async () => {
-    const leader = await findLeader(context);
+    const leader = await findUndisputedLeader(context, clusterId);
     if (typeof leader === "string" || leader.voters.length >= addresses.length) return leader;
     return `The voters are ${leader.voterIds.join(", ")}. Start the other nodes, or correct the list.`;
   });

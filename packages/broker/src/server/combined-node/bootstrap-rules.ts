@@ -11,7 +11,15 @@
 /** The response of a node's controller listener. */
 export type PeerReport = { readonly address: string } & (
   | { readonly state: "empty"; readonly nodeId: number }
-  | { readonly state: "formatted" }
+  | {
+      readonly state: "formatted";
+      /**
+       * Undefined if the controller has no metadata loaded, and rejects the expected cluster ID.
+       */
+      readonly clusterId: string | undefined;
+      /** -1 if it is unknown. */
+      readonly leaderId: number;
+    }
   | { readonly state: "unreachable"; readonly problem: string }
 );
 

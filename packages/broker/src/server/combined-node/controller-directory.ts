@@ -4,6 +4,9 @@
  *   meta.properties         one node ID and one directory ID for both processes
  *   __cluster_metadata-0/   the controller's Raft log, which Naru changes only before it starts
  *   __cluster_metadata-1/   the broker's copy of the committed metadata, which Kafka ignores
+ *
+ * With `metadata.log.dir`, the controller's log is in that directory, with its own meta.properties
+ * and directory ID. The broker's copy stays, so that each volume has the metadata.
  */
 import { randomUuid } from "@naru/protocol";
 import type { Disk } from "@naru/runtime";
@@ -15,9 +18,15 @@ import { readMeta } from "../data-folder/data-folder.ts";
 import { bootstrapRecords, formatFolder } from "../data-folder/format-folder.ts";
 import { readKnownControllers } from "../data-folder/known-controllers.ts";
 import type { MetaProperties } from "../data-folder/meta-properties.ts";
-import { METADATA_FOLDER, partitionFoldersIn } from "../data-folder/partition-folders.ts";
+import {
+  METADATA_COPY_FOLDER,
+  METADATA_FOLDER,
+  partitionFoldersIn,
+} from "../data-folder/partition-folders.ts";
+import { setAside } from "../data-folder/set-aside.ts";
 import { handOverQuorum, writeIdentity } from "../metadata-log/controller-folder.ts";
 import { readQuorumState } from "../metadata-log/quorum-state.ts";
+import { findLastVoters } from "../metadata-log/rewrite-voters.ts";
 import { parseSnapshotName } from "../metadata-log/snapshot-file.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 import type { NodeContext } from "./node-context.ts";
@@ -35,30 +44,70 @@ export interface DirectoryState {
   /** A directory that was formatted but never used counts as empty. */
   readonly isEmpty: boolean;
   readonly hasBrokerData: boolean;
+  /** The node belongs to a cluster, but its controller has no log and must not use its vote. */
+  readonly hasLostLog: boolean;
 }
 
-/** Inspects the locked data directory. Throws if it has a broker's data but no controller's log. */
+/** Inspects the locked directories. Throws if they belong to different clusters. */
 export function readDirectoryState(context: NodeContext): DirectoryState {
-  const { runtime, path, settings } = context;
+  const { runtime, path, metadataPath, settings } = context;
   const { disk } = runtime;
-  const meta = readMeta({ ...context, nodeId: settings.config.nodeId });
+  const [ofBroker, ofController] = [path, metadataPath].map((each) =>
+    readMeta({ ...context, path: each, nodeId: settings.config.nodeId }),
+  );
+  if (ofBroker && ofController && ofBroker.clusterId !== ofController.clusterId) {
+    throw new DataFolderError(
+      "WRONG_OWNER",
+      `${path} belongs to cluster ${ofBroker.clusterId}, but ${metadataPath} to cluster ` +
+        `${ofController.clusterId}. Check metadata.log.dir. 'naru quorum rebuild' needs it as --metadata-dir.`,
+    );
+  }
+
+  const folder = `${metadataPath}/${METADATA_FOLDER}`;
+  const hasLog = hasRecords(disk, folder);
   const hasBrokerData =
     partitionFoldersIn(disk, path).length > 0 || readKnownControllers(disk, path).length > 0;
-  if (hasBrokerData) checkMetadataLog(disk, path);
-  const folder = `${path}/${METADATA_FOLDER}`;
-  const hasRun = hasRecords(disk, folder) || readQuorumState(disk, folder) !== undefined;
-  return { meta, isEmpty: meta === undefined || !hasRun, hasBrokerData };
+  const hasMetadata = [METADATA_FOLDER, METADATA_COPY_FOLDER].some((name) =>
+    hasRecords(disk, `${path}/${name}`),
+  );
+
+  return {
+    meta: ofController ?? ofBroker,
+    isEmpty: !hasLog && readQuorumState(disk, folder) === undefined,
+    hasBrokerData,
+    hasLostLog: !hasLog && (hasBrokerData || hasMetadata),
+  };
 }
 
 /** Throws if the controller's log is missing, because it would still vote as if it had the log. */
-export function checkMetadataLog(disk: Disk, path: string): void {
-  if (hasRecords(disk, `${path}/${METADATA_FOLDER}`)) return;
+export function checkMetadataLog(disk: Disk, metadataPath: string): void {
+  if (hasRecords(disk, `${metadataPath}/${METADATA_FOLDER}`)) return;
   throw new DataFolderError(
     "DAMAGED",
-    `${path}/${METADATA_FOLDER} is missing or empty, so this node cannot vote safely. Move the ` +
-      "data directory away and start with an empty one. The node then copies the metadata and " +
-      "its replicas from the other nodes.",
+    `${metadataPath}/${METADATA_FOLDER} is missing or empty, so this node cannot vote safely. ` +
+      "Start the node again. It then copies the log from the other voters.",
   );
+}
+
+/** Returns whether the directory is that of a single node, which has never had other voters. */
+export function hasOnlyRunAlone({ runtime, settings, path, metadataPath }: NodeContext): boolean {
+  const { disk } = runtime;
+  if (disk.stat(`${path}/${METADATA_COPY_FOLDER}`) !== undefined) return false;
+
+  const voters = findLastVoters(disk, `${metadataPath}/${METADATA_FOLDER}`)?.voters ?? [];
+  return voters.length === 1 && voters[0]!.voterId === settings.config.nodeId;
+}
+
+/**
+ * Sets aside the log that a controller used before `metadata.log.dir`, because Kafka rejects it.
+ */
+export async function retirePreviousLog(context: NodeContext): Promise<void> {
+  const { runtime, logger, path, metadataPath } = context;
+  const previous = `${path}/${METADATA_FOLDER}`;
+  if (path === metadataPath || runtime.disk.stat(previous) === undefined) return;
+
+  const stray = await setAside(runtime, previous);
+  logger.warn(`The controller now uses ${metadataPath}. Renamed its previous log to ${stray}.`);
 }
 
 function hasRecords(disk: Disk, folder: string): boolean {
@@ -71,7 +120,7 @@ function hasRecords(disk: Disk, folder: string): boolean {
 
 /** Formats the directory as the only voter of a new cluster. */
 export async function formatAsFirstVoter(
-  { runtime, path, settings, endpoint }: NodeContext,
+  { runtime, metadataPath: path, settings, endpoint }: NodeContext,
   formatted: MetaProperties | undefined,
 ): Promise<ControllerIdentity> {
   const { nodeId, naruClusterId } = settings.config;
@@ -89,7 +138,7 @@ export async function formatAsFirstVoter(
 
 /** Formats the directory with a new directory ID and no voters, so that it cannot vote yet. */
 export async function formatAsObserver(
-  { runtime, path, settings }: NodeContext,
+  { runtime, metadataPath: path, settings }: NodeContext,
   cluster: Omit<ControllerIdentity, "directoryId">,
 ): Promise<ControllerIdentity> {
   const folder = `${path}/${METADATA_FOLDER}`;
@@ -104,7 +153,7 @@ export async function prepareUsedDirectory(
   context: NodeContext,
   meta: MetaProperties,
 ): Promise<ControllerIdentity> {
-  const { runtime, logger, path, endpoint } = context;
+  const { runtime, logger, metadataPath: path, endpoint } = context;
   const { clusterId, nodeId, directoryId = randomUuid(runtime.random) } = meta;
   if (meta.directoryId === undefined) await writeIdentity(runtime, path, { ...meta, directoryId });
   const identity = { clusterId, directoryId, isStatic: false };

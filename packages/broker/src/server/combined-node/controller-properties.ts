@@ -1,4 +1,5 @@
-import { ConfigError } from "@naru/config";
+import { ConfigError, parseProperties } from "@naru/config";
+import { TextDecoder, type Disk } from "@naru/runtime";
 import { brokerConfigTable } from "../../config/broker-configs.ts";
 import {
   controllerAddresses,
@@ -7,8 +8,13 @@ import {
 } from "../../config/combined-node.ts";
 import { listenerConfigBase } from "../../config/config-layers.ts";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
+import { readIfExists } from "../../log/checkpoint-file.ts";
 import type { VoterEndpoint } from "../data-folder/format-folder.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
+
+/** The file beside the metadata log to which each launch writes the controller's configuration. */
+const PROPERTIES_FILE = "naru-controller.properties";
+const FILE_BYTES_MAX = 16_777_216;
 
 /** Kafka rejects these keys on a controller, or they are replaced below. */
 const replacedKeys = [
@@ -24,7 +30,7 @@ export interface ControllerProperties {
 }
 
 export interface ControllerPlacement {
-  readonly path: string;
+  readonly metadataPath: string;
   readonly endpoint: VoterEndpoint;
   readonly isStatic: boolean;
 }
@@ -32,7 +38,7 @@ export interface ControllerPlacement {
 /** Derives the configuration of a combined node's controller from that of the node. */
 export function controllerProperties(
   settings: ParsedBrokerConfig,
-  { path, endpoint, isStatic }: ControllerPlacement,
+  { metadataPath, endpoint, isStatic }: ControllerPlacement,
 ): ControllerProperties {
   const { config, layers, listeners } = settings;
   const { factor, minIsr } = defaultReplication(config);
@@ -44,7 +50,7 @@ export function controllerProperties(
     "min.insync.replicas": String(minIsr),
     ...Object.fromEntries(shared.filter((entry) => !isSecret(entry))),
     "process.roles": "controller",
-    "log.dirs": path,
+    "log.dirs": metadataPath,
     "controller.listener.names": config.controllerListenerNames.join().toUpperCase(),
     listeners: listeners.controllerListeners
       .map((each) => `${each.listenerName}://${serverOf(each)}`)
@@ -55,6 +61,18 @@ export function controllerProperties(
       : { "controller.quorum.bootstrap.servers": controllerAddresses(config).join() }),
   };
   return { values, secrets: Object.fromEntries(shared.filter(isSecret)) };
+}
+
+/** Returns a setting of the controller that was last launched in a directory. */
+export function lastControllerProperty(
+  disk: Disk,
+  metadataPath: string,
+  key: string,
+): string | undefined {
+  const bytes = readIfExists(disk, `${metadataPath}/${PROPERTIES_FILE}`, FILE_BYTES_MAX);
+  // The file is not synced, so a power loss can leave zeros in it.
+  if (bytes === undefined || bytes.includes(0)) return undefined;
+  return parseProperties(new TextDecoder().decode(bytes)).find((each) => each.key === key)?.value;
 }
 
 function isShared(key: string, { config }: ParsedBrokerConfig): boolean {

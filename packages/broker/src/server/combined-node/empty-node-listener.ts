@@ -3,7 +3,7 @@
  * SASL settings. An empty node responds to DescribeCluster with BROKER_NOT_AVAILABLE, the message
  * "unformatted" and its node ID as the controller ID. It supports no Raft request.
  */
-import { openConnection } from "@naru/connection";
+import { openConnection, type BrokerConnection } from "@naru/connection";
 import { codeOf } from "@naru/protocol";
 import {
   decodeDescribeClusterRequest,
@@ -22,6 +22,7 @@ import { SocketServer } from "../../network/socket-server.ts";
 import { listenerAddressOf, networkLimitsOf } from "../network-settings.ts";
 import { addressOf } from "../remote-controller/controller-address.ts";
 import { describeControllers } from "../remote-controller/find-quorum.ts";
+import { rejectsClusterId } from "../remote-controller/metadata-requests.ts";
 import type { PeerReport } from "./bootstrap-rules.ts";
 import type { NodeContext } from "./node-context.ts";
 
@@ -47,7 +48,11 @@ export function listenAsEmptyNode(context: NodeContext): Promise<SocketServer> {
 }
 
 /** Requests the state of the node whose controller listener is at this address. */
-export async function probePeer(context: NodeContext, address: string): Promise<PeerReport> {
+export async function probePeer(
+  context: NodeContext,
+  address: string,
+  expectedClusterId?: string,
+): Promise<PeerReport> {
   const { runtime, security, controllers, signal } = context;
   const { timeoutMs } = controllers;
   const timeouts = { connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
@@ -59,13 +64,31 @@ export async function probePeer(context: NodeContext, address: string): Promise<
       ...security.listeners.toControllers(),
     };
     const connection = await openConnection(addressOf(address), options, signal);
-    const response = await describeControllers(connection).finally(() => connection.close());
-    return response.errorMessage === UNFORMATTED
-      ? { address, state: "empty", nodeId: response.controllerId }
-      : { address, state: "formatted" };
+    return await reportOf(connection, address, expectedClusterId).finally(() => connection.close());
   } catch (error) {
     return { address, state: "unreachable", problem: messageOf(error) };
   }
+}
+
+async function reportOf(
+  connection: BrokerConnection,
+  address: string,
+  expectedClusterId: string | undefined,
+): Promise<PeerReport> {
+  const { errorCode, errorMessage, clusterId, controllerId } =
+    await describeControllers(connection);
+  if (errorMessage === UNFORMATTED) return { address, state: "empty", nodeId: controllerId };
+  if (errorCode === 0) return { address, state: "formatted", clusterId, leaderId: controllerId };
+
+  // Kafka rejects DescribeCluster until its quorum has had a leader.
+  const isOther =
+    expectedClusterId === undefined || (await rejectsClusterId(connection, expectedClusterId));
+  return {
+    address,
+    state: "formatted",
+    clusterId: isOther ? undefined : expectedClusterId,
+    leaderId: -1,
+  };
 }
 
 function reportEmptyApi(nodeId: number): Api<DescribeClusterRequest, DescribeClusterResponseDraft> {

@@ -8,32 +8,21 @@
  * locked. Kafka cannot see Naru's lock.
  */
 import { ConfigError } from "@naru/config";
-import { isDiskError, type DiskLock, type Runtime } from "@naru/runtime";
-import { checkClusterId } from "../check-cluster-id.ts";
-import { lockFolder } from "../data-folder/data-folder.ts";
+import { separateMetadataPath, voterAddress } from "../../config/combined-node.ts";
 import type { VoterEndpoint } from "../data-folder/format-folder.ts";
 import { listenerAddressOf } from "../network-settings.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import { addressOf, ControllerAddress } from "../remote-controller/controller-address.ts";
 import { joinCluster, type JoinOptions } from "../remote-controller/join-cluster.ts";
 import { becomeVoter, untilAllVote } from "./admission.ts";
-import { bootstrap } from "./bootstrap.ts";
-import {
-  checkMetadataLog,
-  prepareUsedDirectory,
-  readDirectoryState,
-  type ControllerIdentity,
-  type DirectoryState,
-} from "./controller-directory.ts";
+import { watchIdentity } from "./cluster-identity.ts";
+import { checkMetadataLog, readDirectoryState, retirePreviousLog } from "./controller-directory.ts";
 import { controllerProperties, type ControllerProperties } from "./controller-properties.ts";
 import { untilSpaceForController } from "./controller-space.ts";
 import { ControllerSupervisor, type ControllerProcess } from "./controller-supervisor.ts";
 import { watchController } from "./controller-watchdog.ts";
 import type { NodeContext } from "./node-context.ts";
-
-/** The controller of a node that was killed needs a moment to exit. */
-const LOCK_ATTEMPTS = 10;
-const LOCK_BACKOFF_MS = 200;
+import { lockDirectories, prepareController } from "./prepare-controller.ts";
 
 /** Runs Apache Kafka's controller. `naru start` passes one to `startBroker`. */
 export interface ControllerLauncher {
@@ -55,35 +44,42 @@ export async function openCombinedNode(
   }
   const failed = new AbortController();
   const context = await contextOf(options, AbortSignal.any([launcher.signal, failed.signal]));
-  const { runtime, logger, settings, path } = context;
-  const lock = await lockWithRetries(runtime, path);
+  const { runtime, logger, settings, metadataPath } = context;
+  const lock = await lockDirectories(context);
   let supervisor: ControllerSupervisor | undefined;
   try {
     context.metrics?.waitFor(`free disk space in ${context.metadataPath}.`);
     await untilSpaceForController(context);
     context.metrics?.waitFor(undefined);
     const state = readDirectoryState(context);
-    const identity = await identityOf(context, state);
+    const identity = await prepareController(context, state);
+    const { clusterId } = identity;
     const properties = controllerProperties(settings, { ...context, ...identity });
+
     let hasVoted = false;
     const controller = new ControllerSupervisor({
       clock: runtime.clock,
       logger,
       untilLaunchable: (signal) => untilSpaceForController({ ...context, signal }),
       launch: () => {
-        if (hasVoted) checkMetadataLog(runtime.disk, path);
-        return launcher.launch(path, properties);
+        if (hasVoted) checkMetadataLog(runtime.disk, metadataPath);
+        return launcher.launch(metadataPath, properties);
       },
       onFailure: (error) => (hasVoted ? options.onFailure(error) : failed.abort(error)),
     });
     supervisor = controller;
     watchController(context, controller);
+
     await becomeVoter(context, identity);
-    if (!state.hasBrokerData) await untilAllVote(context);
+    if (!state.hasBrokerData) await untilAllVote(context, clusterId);
+    await retirePreviousLog(context);
     hasVoted = true;
     controller.keepRunning();
-    const data = await joinCluster(options, { lock, isNew: !state.hasBrokerData });
+
+    const data = await joinCluster(options, { lock, clusterId, isNew: !state.hasBrokerData });
+    const stopWatching = watchIdentity(context, clusterId, (error) => options.onFailure(error));
     const close = async (): Promise<void> => {
+      stopWatching();
       try {
         await data.close();
       } finally {
@@ -96,15 +92,6 @@ export async function openCombinedNode(
     lock.release();
     throw error;
   }
-}
-
-function identityOf(
-  context: NodeContext,
-  { meta, isEmpty }: DirectoryState,
-): Promise<ControllerIdentity> {
-  if (meta === undefined) return bootstrap(context, meta);
-  checkClusterId(context.settings.config, { owner: context.path, clusterId: meta.clusterId });
-  return isEmpty ? bootstrap(context, meta) : prepareUsedDirectory(context, meta);
 }
 
 async function contextOf(options: JoinOptions, signal: AbortSignal): Promise<NodeContext> {
@@ -120,25 +107,14 @@ async function contextOf(options: JoinOptions, signal: AbortSignal): Promise<Nod
     security: toControllers,
   });
   const endpoint = await endpointOf(options);
-  return { ...options, path, metadataPath: path, controllers, signal, endpoint };
+  const metadataPath = separateMetadataPath(config) ?? path;
+  return { ...options, path, metadataPath, controllers, signal, endpoint };
 }
 
 /** As in Kafka, the other nodes use the address in the voter list, if there is one. */
 async function endpointOf({ runtime, settings }: JoinOptions): Promise<VoterEndpoint> {
-  const { nodeId, controllerQuorumVoters } = settings.config;
   const { name, host, port } = listenerAddressOf(settings.listeners.advertisedController!);
-  const own = controllerQuorumVoters.find((voter) => voter.startsWith(`${nodeId}@`));
-  if (own !== undefined) return { name, ...addressOf(own.slice(own.indexOf("@") + 1)) };
+  const own = voterAddress(settings.config, settings.config.nodeId);
+  if (own !== undefined) return { name, ...addressOf(own) };
   return { name, host: host === "" ? await runtime.network.canonicalHostName() : host, port };
-}
-
-async function lockWithRetries({ disk, clock }: Runtime, path: string): Promise<DiskLock> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await lockFolder(disk, path);
-    } catch (error) {
-      if (!isDiskError(error) || error.code !== "LOCKED" || attempt === LOCK_ATTEMPTS) throw error;
-      await clock.after(LOCK_BACKOFF_MS);
-    }
-  }
 }

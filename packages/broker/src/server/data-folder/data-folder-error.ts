@@ -19,11 +19,19 @@ export type DataFolderErrorCode =
   | "TOO_NEW"
   | "DAMAGED";
 
+/** Advice for a quorum of Apache Kafka's controllers that has lost committed metadata. */
+export const REBUILD_QUORUM =
+  "Stop all nodes, keep their directories as they are, and run 'naru quorum rebuild'.";
+
+/** Advice for a quorum that may never elect a leader again. */
+export const LOST_MAJORITY =
+  "If most voters have permanently lost their metadata, stop all nodes and run 'naru quorum rebuild'.";
+
 /** Advice for a controller that lost its metadata. Restoring a backup would reuse leader epochs. */
 export const RESTORE_CONTROLLER =
   "If the controller's directory was lost or damaged, keep the brokers' directories as they are, stop the " +
   "controller, and restore it into an empty directory: naru start --role controller --data-dir NEW " +
-  "--restore-from DIR (once for each broker's directory).";
+  "--restore-from DIR (once for each broker's directory). For Apache Kafka's controllers, use 'naru quorum rebuild' instead.";
 
 /** Advice for a Kafka 3.x KRaft directory. Kafka 3.x cannot set the required metadata.version. */
 export const UPGRADE_FROM_KAFKA_3 =

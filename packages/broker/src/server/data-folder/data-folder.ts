@@ -25,6 +25,8 @@ import {
   topicIdOf,
 } from "./partition-folders.ts";
 import { snapshotName } from "../metadata-log/snapshot-file.ts";
+import { checkRebuildComplete } from "../quorum-rebuild/rebuild-marker.ts";
+import { straySuffix } from "./set-aside.ts";
 
 export interface DataFolderOptions {
   readonly runtime: Runtime;
@@ -146,8 +148,7 @@ export class DataFolder {
 
   /** Returns the `-stray` path to which Kafka renames a log that is not in the metadata. */
   strayPath(partition: FoundPartition): string {
-    const id = Buffer.from(this.#runtime.random.bytes(new Uint8Array(16))).toString("hex");
-    const suffix = `-${partition.partition}.${id}-stray`;
+    const suffix = `-${partition.partition}${straySuffix(this.#runtime)}`;
     // File systems limit a name to 255 characters.
     return `${this.path}/${partition.topic.slice(0, 255 - suffix.length)}${suffix}`;
   }
@@ -213,6 +214,7 @@ export function readMeta(options: DataFolderOptions): MetaProperties | undefined
     checkSafeToFormat(options);
     return undefined;
   }
+  checkRebuildComplete(runtime.disk, path);
   const meta = readMetaProperties(runtime.disk, path);
   if (meta.nodeId !== nodeId) {
     throw new DataFolderError(
@@ -268,7 +270,7 @@ function checkSafeToFormat({ runtime, path }: DataFolderOptions): void {
       `expected a Kafka data directory or an empty directory. ${advice}` +
       (readKnownControllers(disk, path).length === 0
         ? ""
-        : " This directory belonged to a broker in a cluster. That broker can start with an empty directory and copy its replicas again."),
+        : " This directory belonged to a broker in a cluster. Keep it. With another directory, that broker copies its replicas again."),
   );
 }
 

@@ -9,7 +9,7 @@ import { replaceFile } from "../../log/checkpoint-file.ts";
 import { claimFolder } from "../../log/partition-metadata.ts";
 import { featuresOfNewFolders, type FeatureLevel } from "../../metadata/feature-levels.ts";
 import { draftRecord } from "../../metadata/metadata-record.ts";
-import type { SnapshotDraft } from "../metadata-log/snapshot-file.ts";
+import type { Quorum, SnapshotDraft } from "../metadata-log/snapshot-file.ts";
 import { encodeSnapshot, snapshotName } from "../metadata-log/snapshot-file.ts";
 import { META_PROPERTIES, formatMetaProperties } from "./meta-properties.ts";
 import { METADATA_FOLDER } from "./partition-folders.ts";
@@ -96,7 +96,14 @@ function writeBootstrap(
   });
 }
 
-function writeSnapshot(disk: Disk, file: string, draft: SnapshotDraft): Promise<void> {
+/** Returns the quorum records of kraft.version 1 for these voters. */
+export function dynamicQuorum(voters: readonly Voter[]): Quorum {
+  const kRaftVersionFeature = { minSupportedVersion: 0, maxSupportedVersion: 1 };
+  return { kraftVersion: 1, voters: voters.map((voter) => ({ ...voter, kRaftVersionFeature })) };
+}
+
+/** Writes a snapshot atomically. */
+export function writeSnapshot(disk: Disk, file: string, draft: SnapshotDraft): Promise<void> {
   return replaceFile(disk, file, Buffer.concat([...encodeSnapshot(draft)]));
 }
 
@@ -110,15 +117,12 @@ async function formatMetadata(
   const timestampMs = runtime.clock.nowMs();
   const metadata = `${path}/${METADATA_FOLDER}`;
   disk.makeFolder(metadata);
-  const kRaftVersionFeature = { minSupportedVersion: 0, maxSupportedVersion: 1 };
-  const voters = first.map((voter) => ({ ...voter, kRaftVersionFeature }));
-  const quorum = { kraftVersion: 1, voters };
   const origin = snapshotName({ endOffset: 0, epoch: 0 });
   await writeSnapshot(disk, `${metadata}/${origin}`, {
     epoch: 0,
     timestampMs,
     lastContainedLogTimestamp: timestampMs,
-    quorum,
+    quorum: dynamicQuorum(first),
     records: [],
   });
   await claimFolder(disk, metadata, ONE_UUID);

@@ -5,7 +5,7 @@
  */
 import { isDiskError, TextDecoder, type Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
+import { DataFolderError, LOST_MAJORITY, RESTORE_CONTROLLER } from "./data-folder-error.ts";
 import { BOOTSTRAP_CHECKPOINT } from "./format-folder.ts";
 import { METADATA_COPY_FOLDER, METADATA_FOLDER, partitionFoldersIn } from "./partition-folders.ts";
 
@@ -49,7 +49,8 @@ export function checkOwnsMetadata(
     throw new DataFolderError(
       "WRONG_OWNER",
       `${path} belongs to one of several combined nodes, so it cannot start as a standalone ` +
-        `cluster. Start it with --voters or controller.quorum.voters. The voters are at ${known}.`,
+        `cluster. Start it with --voters or controller.quorum.voters. The voters are at ${known}. ` +
+        LOST_MAJORITY,
     );
   }
   const found =

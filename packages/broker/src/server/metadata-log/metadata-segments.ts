@@ -4,6 +4,9 @@ import { offsetFileName } from "../../log/file-names.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import { readMetadataBatch } from "./metadata-batch.ts";
 
+/** The largest segment that `metadata.log.segment.bytes`, an int, allows. */
+export const SEGMENT_BYTES_MAX = 0x7fff_ffff;
+
 /** A segment of the metadata log, named after its base offset. */
 export interface MetadataSegment {
   readonly baseOffset: number;
@@ -24,6 +27,17 @@ export interface LogEnd {
   readonly offset: number;
   readonly epoch: number;
   readonly timestampMs: number;
+}
+
+/** Returns the end of a log whose last batch is this one. */
+export function endOf({ nextOffset, epoch, timestampMs }: MetadataBatch): LogEnd {
+  return { offset: nextOffset, epoch, timestampMs };
+}
+
+/** Compares two log ends, ignoring the timestamp if it is 0, as it is after a snapshot. */
+export function isSameEnd(found: LogEnd, { offset, epoch, timestampMs }: LogEnd): boolean {
+  const isSameTime = timestampMs === 0 || found.timestampMs === timestampMs;
+  return found.offset === offset && found.epoch === epoch && isSameTime;
 }
 
 /**
@@ -72,7 +86,7 @@ export function readSegment(
       return end;
     }
     onBatch(batch);
-    end = { offset: batch.nextOffset, epoch: batch.epoch, timestampMs: batch.timestampMs };
+    end = endOf(batch);
     at += batch.bytes;
   }
 }

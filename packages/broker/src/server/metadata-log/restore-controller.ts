@@ -7,7 +7,7 @@ import {
   formatSettings,
   readSettings,
 } from "../data-folder/controller-settings-file.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { DataFolderError, LOST_MAJORITY } from "../data-folder/data-folder-error.ts";
 import {
   formatMetaProperties,
   META_PROPERTIES,
@@ -15,10 +15,9 @@ import {
   type MetaProperties,
 } from "../data-folder/meta-properties.ts";
 import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { SEGMENT_BYTES_MAX } from "./metadata-segments.ts";
 import { readStoredMetadata, type StoredMetadata } from "./stored-metadata.ts";
 
-/** The largest segment that `metadata.log.segment.bytes`, an int, allows. */
-const FILE_BYTES_MAX = 0x7fff_ffff;
 const COPIED_FILES = /\.log$|\.checkpoint$|^partition\.metadata$/;
 
 export interface RestoreOptions extends Pick<ControllerReplacement, "own" | "allowNoAuthorizer"> {
@@ -109,7 +108,11 @@ async function candidateOf(
   const meta = readMetaProperties(disk, source);
   disk.makeFolder(folder);
   for (const { name } of disk.list(copy).filter((entry) => COPIED_FILES.test(entry.name))) {
-    await replaceFile(disk, `${folder}/${name}`, disk.readWhole(`${copy}/${name}`, FILE_BYTES_MAX));
+    await replaceFile(
+      disk,
+      `${folder}/${name}`,
+      disk.readWhole(`${copy}/${name}`, SEGMENT_BYTES_MAX),
+    );
   }
   return { ...(await readStoredMetadata(disk, folder, logger)), source, folder, meta };
 }
@@ -129,7 +132,8 @@ function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProp
     const found = `${best.source}: found a quorum of Apache Kafka's controllers, expected one voter`;
     throw new DataFolderError(
       "WRONG_OWNER",
-      `${found}. To replace one of those controllers, add a new controller to the quorum.`,
+      `${found}. To replace one of those controllers, add a new controller to the quorum. ` +
+        LOST_MAJORITY,
     );
   }
   return { clusterId, nodeId: voter.voterId, directoryId: voter.voterDirectoryId };

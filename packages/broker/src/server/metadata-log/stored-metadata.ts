@@ -21,7 +21,7 @@ import {
 } from "../data-folder/data-folder-error.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
-import { readSegment, removeSegment } from "./metadata-segments.ts";
+import { endOf, readSegment, removeSegment } from "./metadata-segments.ts";
 import type { FoundQuorum } from "./stored-quorum.ts";
 import { noQuorum, quorumAfter } from "./stored-quorum.ts";
 import type { SnapshotId } from "./snapshot-file.ts";
@@ -43,6 +43,12 @@ export interface StoredMetadata {
   readonly bytesSinceSnapshot: number;
 }
 
+interface ReadOptions {
+  readonly isReadOnly?: boolean;
+  /** Called with each batch of the log, including those that a snapshot covers. */
+  readonly onBatch?: (batch: MetadataBatch) => void;
+}
+
 /** Maximum snapshot size. The whole file is read into memory, in addition to the image. */
 const SNAPSHOT_BYTES_MAX = 1_073_741_824;
 
@@ -56,7 +62,7 @@ export async function readStoredMetadata(
   disk: Disk,
   folder: string,
   logger: Logger,
-  { isReadOnly = false } = {},
+  { isReadOnly = false, onBatch }: ReadOptions = {},
 ): Promise<StoredMetadata> {
   const entries = disk.list(folder);
   if (!isReadOnly) await removeLeftovers(disk, folder, entries);
@@ -73,7 +79,10 @@ export async function readStoredMetadata(
     try {
       const isLast = segment === segments.at(-1);
       const options = { file, segment, isLast, isReadOnly, logger };
-      end = readSegment(options, end, (batch) => reader.batch(batch));
+      end = readSegment(options, end, (batch) => {
+        reader.batch(batch);
+        onBatch?.(batch);
+      });
     } finally {
       file.close();
     }
@@ -172,11 +181,7 @@ class StoredMetadataReader {
       this.#replayBootstrapBefore(batch);
       this.#replayBatch(batch, batch.nextOffset - 1);
     }
-    this.end = {
-      offset: batch.nextOffset,
-      epoch: batch.epoch,
-      timestampMs: batch.timestampMs,
-    };
+    this.end = endOf(batch);
   }
 
   /** Throws if the metadata version or any record is unsupported, listing all such records. */

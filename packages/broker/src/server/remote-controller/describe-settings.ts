@@ -10,6 +10,7 @@ import {
 } from "../../config/controller-settings.ts";
 import { configSources } from "../../config/describe-configs.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
+import { isApacheKafka } from "./find-quorum.ts";
 
 export const describeConfigsCall = apiCall(
   apis.DescribeConfigs,
@@ -22,9 +23,9 @@ export async function describeSettings(
   connection: BrokerConnection,
   nodeId: number,
 ): Promise<ControllerSettings | undefined> {
-  const { versions } = connection;
-  // Skip Apache Kafka's controllers, recognized by the Vote API, because they hide super.users.
-  if (versions.has(apis.Vote.key) || !versions.has(apis.DescribeConfigs.key)) return undefined;
+  // Skip Apache Kafka's controllers, because they hide super.users.
+  if (isApacheKafka(connection) || !connection.versions.has(apis.DescribeConfigs.key))
+    return undefined;
   const resource = {
     resourceType: configResourceTypes.BROKER,
     resourceName: String(nodeId),

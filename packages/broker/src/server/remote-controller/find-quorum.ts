@@ -42,8 +42,12 @@ export interface FoundLeader extends QuorumDescription {
 /**
  * Makes one attempt to find the quorum's leader. A follower's leader hint is kept for the next
  * attempt. Rejects with a DataFolderError if the cluster's feature levels are unsupported.
+ * With `ownClusterId`, a controller of another cluster counts as a failed attempt.
  */
-export async function findQuorum(address: ControllerAddress): Promise<FoundLeader> {
+export async function findQuorum(
+  address: ControllerAddress,
+  ownClusterId?: string,
+): Promise<FoundLeader> {
   const connection = await address.connect();
   const server = serverOf(connection.address);
   try {
@@ -70,6 +74,9 @@ export async function findQuorum(address: ControllerAddress): Promise<FoundLeade
       const error = errorByCode(errorCode);
       throw new ProtocolError(error, `${server}: ${errorMessage ?? error}`);
     }
+    if (clusterId !== (ownClusterId ?? clusterId))
+      throw new Error(`${server} belongs to cluster ${clusterId}, not to ${ownClusterId}.`);
+
     const leader = brokers.find(({ brokerId }) => brokerId === controllerId);
     if (leader !== undefined) address.found(leader);
     const quorum = await describeQuorum(connection);
@@ -77,13 +84,18 @@ export async function findQuorum(address: ControllerAddress): Promise<FoundLeade
     if (!address.config.naruAllowStreamsVersion) checkStreamsVersion(levels, server);
     address.found(connection.address);
     await address.learn(quorum.nodes.map(({ listeners }) => listeners));
-    return { ...quorum, clusterId, server, isApacheKafka: connection.versions.has(apis.Vote.key) };
+    return { ...quorum, clusterId, server, isApacheKafka: isApacheKafka(connection) };
   } catch (error) {
     address.lost(connection.address);
     throw error;
   } finally {
     connection.close();
   }
+}
+
+/** Returns whether a controller is Apache Kafka's. Naru's does not support the Vote API. */
+export function isApacheKafka({ versions }: BrokerConnection): boolean {
+  return versions.has(apis.Vote.key);
 }
 
 /** Sends DescribeCluster to a controller listener. */

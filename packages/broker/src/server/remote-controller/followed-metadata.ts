@@ -1,22 +1,15 @@
-import { apiCall, type BrokerConnection } from "@naru/connection";
-import { apis, errorByCode, ONE_UUID, ProtocolError, ZERO_UUID } from "@naru/protocol";
-import {
-  decodeFetchResponse,
-  encodeFetchRequest,
-  type FetchResponse,
-  type FetchResponsePartitionData as PartitionData,
+import type { BrokerConnection } from "@naru/connection";
+import { errorByCode } from "@naru/protocol";
+import type {
+  FetchResponse,
+  FetchResponsePartitionData as PartitionData,
 } from "@naru/protocol/messages/fetch";
-import {
-  decodeFetchSnapshotResponse,
-  encodeFetchSnapshotRequest,
-} from "@naru/protocol/messages/fetch-snapshot";
 import {
   decodeMetadataRecord,
   type MetadataRecord,
 } from "@naru/protocol/messages/metadata-records";
 import { deferred, isDiskError, type Deferred, type Logger, type Runtime } from "@naru/runtime";
 import type { SnapshotId } from "../../apis/controller/api-controller.ts";
-import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { UncleanElections } from "../../metadata/elections.ts";
 import {
   deltaBetween,
@@ -27,28 +20,21 @@ import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
 import { recordSettings } from "../data-folder/controller-settings-file.ts";
 import type { DataFolder } from "../data-folder/data-folder.ts";
-import { RESTORE_CONTROLLER } from "../data-folder/data-folder-error.ts";
+import {
+  DataFolderError,
+  REBUILD_QUORUM,
+  RESTORE_CONTROLLER,
+} from "../data-folder/data-folder-error.ts";
 import { readMetadataBatch, type MetadataBatch } from "../metadata-log/metadata-batch.ts";
-import type { LogEnd } from "../metadata-log/metadata-segments.ts";
+import { endOf, isSameEnd, type LogEnd } from "../metadata-log/metadata-segments.ts";
 import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/stored-quorum.ts";
 import { readSnapshot } from "../metadata-log/snapshot-file.ts";
-import type { ControllerAddress } from "./controller-address.ts";
+import { serverOf, type ControllerAddress } from "./controller-address.ts";
 import { describeSettings } from "./describe-settings.ts";
+import { isApacheKafka } from "./find-quorum.ts";
 import type { CopiedBatch, MetadataCopy } from "./metadata-copy.ts";
+import { fetchError, fetchMetadata, fetchSnapshot, type Observer } from "./metadata-requests.ts";
 
-const fetchCall = apiCall(
-  { ...apis.Fetch, minVersion: 17 },
-  encodeFetchRequest,
-  decodeFetchResponse,
-);
-const snapshotCall = apiCall(
-  apis.FetchSnapshot,
-  encodeFetchSnapshotRequest,
-  decodeFetchSnapshotResponse,
-);
-/** The fetch wait and size that Kafka uses for quorum observers. */
-const WAIT_MS = 500;
-const BYTES_MAX = 8_388_608;
 const BEGINNING: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
 
 type RecordWatcher = (
@@ -67,7 +53,9 @@ export interface FollowedMetadataOptions {
   readonly logger: Logger;
   readonly copy: MetadataCopy;
   readonly clusterId: string;
-  /** Called if the metadata is unreadable. The broker must then stop. */
+  /**
+   * Called if the metadata is unreadable, or the quorum has lost some. The broker must then stop.
+   */
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -76,8 +64,8 @@ export interface FollowedMetadataOptions {
  * batches are applied, after they have been added to the local copy.
  *
  * The first fetch on a connection requests the last applied batch again. A controller that lacks
- * this batch was restored from an old backup. The broker does not follow it, because it would reuse
- * leader epochs, and one offset could then have two different records.
+ * this batch has lost its log or was restored from a backup. The broker does not follow it, because
+ * it would reuse leader epochs, and one offset could then have two different records.
  */
 export class FollowedMetadata {
   /** Includes the elections that happened while this broker was down. */
@@ -167,7 +155,7 @@ export class FollowedMetadata {
         await this.#follow(await address.connect(signal));
       } catch (error) {
         if (signal.aborted) return;
-        if (error instanceof CorruptLog || isDiskError(error)) {
+        if (error instanceof CorruptLog || error instanceof DataFolderError || isDiskError(error)) {
           this.#stop.abort(error);
           onFailure(error);
           return this.close();
@@ -210,45 +198,34 @@ export class FollowedMetadata {
     this.#check = undefined;
   }
 
-  async #fetch(connection: BrokerConnection): Promise<void> {
-    const { replicaId, clusterId, address } = this.#options;
-    // Without its directory id the leader would list this broker as a second observer.
-    const directoryId = replicaId < 0 ? undefined : this.#folder?.directoryId;
-    const { offset, epoch } = this.#uncommitted.at(-1)?.end ?? this.#applied;
-    const request = {
+  get #observer(): Observer {
+    const { clusterId, replicaId, address } = this.#options;
+    return {
       clusterId,
-      replicaState: { replicaId: directoryId === undefined ? -1 : replicaId, replicaEpoch: -1 },
-      maxWaitMs: WAIT_MS,
-      minBytes: 0,
-      maxBytes: BYTES_MAX,
-      sessionEpoch: -1,
-      topics: [
-        {
-          topicId: ONE_UUID,
-          partitions: [
-            {
-              partition: 0,
-              currentLeaderEpoch: this.#leaderEpoch,
-              fetchOffset: this.#isChecked ? offset : Math.max(0, offset - 1),
-              lastFetchedEpoch: epoch,
-              logStartOffset: -1,
-              partitionMaxBytes: 0,
-              replicaDirectoryId: directoryId ?? ZERO_UUID,
-              highWatermark: this.#applied.offset,
-            },
-          ],
-        },
-      ],
+      replicaId,
+      directoryId: replicaId < 0 ? undefined : this.#folder?.directoryId,
+      currentLeaderEpoch: this.#leaderEpoch,
+      highWatermark: this.#applied.offset,
+      timeoutMs: address.timeoutMs,
     };
-    const response = await connection.request(fetchCall, request, {
-      timeoutMs: WAIT_MS + address.timeoutMs,
+  }
+
+  async #fetch(connection: BrokerConnection): Promise<void> {
+    const { clusterId, address } = this.#options;
+    const { offset, epoch } = this.#uncommitted.at(-1)?.end ?? this.#applied;
+    const response = await fetchMetadata(connection, this.#observer, {
+      fetchOffset: this.#isChecked ? offset : Math.max(0, offset - 1),
+      lastFetchedEpoch: epoch,
     });
+
     if (errorByCode(response.errorCode) === "INCONSISTENT_CLUSTER_ID") {
+      const advice = address.hasSeveral ? "" : ` ${RESTORE_CONTROLLER}`;
       throw this.#notFollowed(
-        `The controller belongs to a different cluster than this broker (${clusterId}).`,
+        `The controller at ${serverOf(connection.address)} belongs to a different cluster than ` +
+          `this broker (${clusterId}).${advice}`,
       );
     }
-    if (response.errorCode !== 0) throw refused(response.errorCode);
+    if (response.errorCode !== 0) throw fetchError(response.errorCode);
     const before = this.#quorum.voters;
     await this.#handleResponse(response, connection);
     const { voters } = this.#quorum;
@@ -258,13 +235,17 @@ export class FollowedMetadata {
 
   async #handleResponse(response: FetchResponse, connection: BrokerConnection): Promise<void> {
     const partitionData = response.responses[0]?.partitions[0];
-    if (partitionData === undefined) throw refused(-1);
+    if (partitionData === undefined) throw fetchError(-1);
     if (partitionData.errorCode !== 0) return this.#redirect(partitionData, response);
     const { divergingEpoch, snapshotId, records } = partitionData;
-    if (divergingEpoch.epoch >= 0) return this.#diverged();
+    if (divergingEpoch.epoch >= 0) return this.#diverged(connection);
+    if (snapshotId.endOffset >= 0 && (await this.#divergesBefore(snapshotId, connection)))
+      return this.#diverged(connection);
+
     if (snapshotId.endOffset > this.#applied.offset)
       await this.#loadSnapshot(snapshotId, connection);
-    else if (records !== null && !this.#append(records)) return this.#diverged();
+    else if (records !== null && !this.#append(records)) return this.#diverged(connection);
+
     this.#isChecked = true;
     this.#hasLoggedOutdated = false;
     this.#check?.resolve();
@@ -276,12 +257,20 @@ export class FollowedMetadata {
 
   #redirect({ errorCode, currentLeader }: PartitionData, { nodeEndpoints }: FetchResponse): void {
     const { leaderId, leaderEpoch } = currentLeader;
-    if (leaderEpoch >= 0 && leaderEpoch < this.#applied.epoch && this.#hasOneVoter)
-      throw this.#outdated();
+    if (leaderEpoch >= 0 && leaderEpoch < this.#applied.epoch) {
+      if (this.#hasOneVoter) throw this.#outdated();
+      // One of several voters may only have missed an election.
+      throw new Error(
+        `The controller is in epoch ${leaderEpoch}, but this broker has applied ${this.#lastApplied}. ` +
+          `If this persists, the quorum has lost committed metadata. ${REBUILD_QUORUM}`,
+      );
+    }
+
     const leader = nodeEndpoints.find(({ nodeId }) => nodeId === leaderId);
     if (leader !== undefined) this.#options.address.found(leader);
     const isNewEpoch = leaderEpoch > this.#leaderEpoch;
-    if (!isNewEpoch || errorByCode(errorCode) !== "FENCED_LEADER_EPOCH") throw refused(errorCode);
+    if (!isNewEpoch || errorByCode(errorCode) !== "FENCED_LEADER_EPOCH")
+      throw fetchError(errorCode);
     // Retry the same controller immediately with its current epoch.
     this.#leaderEpoch = leaderEpoch;
   }
@@ -299,7 +288,7 @@ export class FollowedMetadata {
       // A response may end inside a batch.
       if (batch === "end" || batch === "truncated") return true;
       if (typeof batch === "string") throw new CorruptLog(`the controller has sent ${batch}.`);
-      const end = { offset: batch.nextOffset, epoch: batch.epoch, timestampMs: batch.timestampMs };
+      const end = endOf(batch);
       if (batch.baseOffset >= this.#applied.offset) {
         this.#uncommitted.push({ batch, end, bytes: bytes.subarray(at, at + batch.bytes) });
       } else if (!isSameEnd(end, this.#applied)) return false;
@@ -342,57 +331,64 @@ export class FollowedMetadata {
     }
   }
 
-  /** Handles a controller whose log does not contain the last fetched batch. */
-  async #diverged(): Promise<void> {
+  /**
+   * Resolves to whether the leader's log contradicts the last applied batch. Kafka offers a
+   * snapshot for any epoch before its oldest snapshot, without comparing the logs, even if it still
+   * could.
+   */
+  async #divergesBefore(snapshot: SnapshotId, connection: BrokerConnection): Promise<boolean> {
+    const { offset } = this.#applied;
+    if (snapshot.endOffset < offset) return true;
+    if (offset === 0) return false;
+
+    const position = { fetchOffset: offset - 1, lastFetchedEpoch: snapshot.epoch };
+    const { responses } = await fetchMetadata(connection, this.#observer, position);
+    const partitionData = responses[0]?.partitions[0];
+    if (partitionData?.errorCode !== 0) throw fetchError(partitionData?.errorCode ?? -1);
+
+    const batch = readMetadataBatch(partitionData.records ?? new Uint8Array(), 0);
+    return typeof batch !== "string" && !isSameEnd(endOf(batch), this.#applied);
+  }
+
+  /** Handles a leader whose log does not contain the last fetched batch. */
+  async #diverged(connection: BrokerConnection): Promise<void> {
+    const { copy } = this.#options;
     if (this.#uncommitted.splice(0).length > 0) return;
-    if (this.#hasOneVoter || this.#listeners.size > 0) throw this.#outdated();
-    // A copy left by an Apache Kafka broker may end with batches that were never committed.
-    await this.#options.copy.restart("empty");
+    // Naru's controller can be restored while its brokers keep running.
+    if (!isApacheKafka(connection)) throw this.#outdated();
+
+    if (this.#hasOneVoter || !copy.mayHaveUncommitted) {
+      throw new DataFolderError(
+        "DAMAGED",
+        `The quorum has lost committed metadata: its leader lacks ${this.#lastApplied} of ` +
+          `${copy.folder}. The broker stops, and keeps that copy and all partitions. ${REBUILD_QUORUM}`,
+      );
+    }
+
+    copy.abandon();
     this.#replay = new MetadataReplay(emptyImage);
     this.#applied = BEGINNING;
   }
 
+  get #lastApplied(): string {
+    return `offset ${this.#applied.offset - 1}, epoch ${this.#applied.epoch}`;
+  }
+
   #outdated(): Error {
-    const { offset, epoch } = this.#applied;
     return this.#notFollowed(
-      `The controller lacks metadata that this broker has applied (offset ${offset - 1}, ` +
-        `epoch ${epoch}), so its data directory is outdated. This broker will not follow it.`,
+      `The controller lacks metadata that this broker has applied (${this.#lastApplied}), so its ` +
+        `data directory is outdated. This broker will not follow it. ${RESTORE_CONTROLLER}`,
     );
   }
 
-  #notFollowed(reason: string): Error {
-    const message = `${reason} ${RESTORE_CONTROLLER}`;
+  #notFollowed(message: string): Error {
     if (!this.#hasLoggedOutdated) this.#options.logger.error(message);
     this.#hasLoggedOutdated = true;
     return new Error(message);
   }
 
   async #loadSnapshot(id: SnapshotId, connection: BrokerConnection): Promise<void> {
-    const parts: Uint8Array[] = [];
-    let position = 0;
-    for (let size = 1; position < size;) {
-      const response = await connection.request(snapshotCall, {
-        clusterId: this.#options.clusterId,
-        replicaId: this.#options.replicaId,
-        maxBytes: BYTES_MAX,
-        topics: [
-          {
-            name: CLUSTER_METADATA_TOPIC,
-            partitions: [
-              { partition: 0, currentLeaderEpoch: this.#leaderEpoch, snapshotId: id, position },
-            ],
-          },
-        ],
-      });
-      const part = response.topics[0]?.partitions[0];
-      if (part === undefined || part.errorCode !== 0) throw refused(part?.errorCode ?? -1);
-      // Copied, because the response buffer is reused.
-      parts.push(new Uint8Array(part.unalignedRecords));
-      position += part.unalignedRecords.length;
-      size = part.size;
-      if (part.unalignedRecords.length === 0) break;
-    }
-    const bytes = Buffer.concat(parts);
+    const bytes = await fetchSnapshot(connection, this.#observer, id);
     const batches = readSnapshot(bytes);
     if (typeof batches === "string") throw new CorruptLog(`the controller's snapshot: ${batches}.`);
     const replay = new MetadataReplay(emptyImage);
@@ -420,18 +416,7 @@ export class FollowedMetadata {
   }
 }
 
-/** Compares two log ends, ignoring the timestamp if it is 0, as it is after a snapshot. */
-function isSameEnd(found: LogEnd, { offset, epoch, timestampMs }: LogEnd): boolean {
-  const isSameTime = timestampMs === 0 || found.timestampMs === timestampMs;
-  return found.offset === offset && found.epoch === epoch && isSameTime;
-}
-
 /** Thrown for unreadable metadata, which fetching again would not fix. */
 class CorruptLog extends Error {
   override readonly name = "CorruptLog";
-}
-
-function refused(errorCode: number): ProtocolError {
-  const error = errorByCode(errorCode);
-  return new ProtocolError(error, `The controller rejected a metadata fetch with ${error}.`);
 }

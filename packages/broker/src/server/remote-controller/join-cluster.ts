@@ -6,6 +6,7 @@ import type { MetaProperties } from "../data-folder/meta-properties.ts";
 import { METADATA_COPY_FOLDER, METADATA_FOLDER } from "../data-folder/partition-folders.ts";
 import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
+import { removeRebuildMarker } from "../quorum-rebuild/rebuild-marker.ts";
 import type { NodeSecurity } from "../security/node-security.ts";
 import { auditedController } from "./audited-controller.ts";
 import {
@@ -37,7 +38,10 @@ export interface JoinOptions {
  *
  * A combined node passes `shared`, the directory that its controller also uses.
  */
-export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Promise<OpenedData> {
+export async function joinCluster(
+  options: JoinOptions,
+  shared?: HeldFolder & { readonly clusterId: string },
+): Promise<OpenedData> {
   const { runtime, logger, settings, security } = options;
   const { config } = settings;
   const { nodeId } = config;
@@ -51,7 +55,7 @@ export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Pr
     config.initialBrokerRegistrationTimeoutMs,
   );
   const { clusterId, highWatermark, voterIds, server } = await withRetries(() =>
-    findQuorum(address),
+    findQuorum(address, shared?.clusterId),
   );
   checkClusterId(config, { owner: "the controller", clusterId });
   const node = { runtime, logger, nodeId, clusterId };
@@ -86,6 +90,7 @@ export async function joinCluster(options: JoinOptions, shared?: HeldFolder): Pr
     folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve, held: shared });
     await address.keep();
     await metadata.persistIn(folder);
+    await removeRebuildMarker(runtime.disk, path);
     await security.start(metadata, { disk: runtime.disk, path });
   } catch (error) {
     await metadata.close();

@@ -5,6 +5,8 @@
  * Only committed batches are added, so the copy is never truncated. Batches are buffered in memory
  * until the data directory is open. They are also buffered while the disk is full, because the
  * broker must still be able to apply a topic deletion.
+ *
+ * A copy that cannot be continued is renamed to `-stray`, because it may be the last one.
  */
 import { ONE_UUID } from "@naru/protocol";
 import { DiskError, groupBy, isDiskError, isErrorNamed, messageOf } from "@naru/runtime";
@@ -12,9 +14,11 @@ import { replaceFile } from "../../log/checkpoint-file.ts";
 import { claimFolder } from "../../log/partition-metadata.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import type { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { setAside } from "../data-folder/set-aside.ts";
 import { MetadataFiles } from "../metadata-log/metadata-files.ts";
 import type { LogEnd } from "../metadata-log/metadata-segments.ts";
 import type { SnapshotsOptions } from "../metadata-log/metadata-snapshots.ts";
+import { QUORUM_STATE } from "../metadata-log/quorum-state.ts";
 import { snapshotName, type Quorum, type SnapshotId } from "../metadata-log/snapshot-file.ts";
 import {
   noStoredMetadata,
@@ -44,13 +48,23 @@ export class MetadataCopy {
   #waiting: CopiedBatch[] = [];
   #writing: Promise<void> = Promise.resolve();
   #isOpen = false;
+  #isAbandoned = false;
 
   constructor(options: SnapshotsOptions) {
     this.#options = options;
     this.#files = new MetadataFiles(options, noStoredMetadata());
   }
 
-  /** Reads the copy. A corrupt copy is discarded and fetched again. */
+  get folder(): string {
+    return this.#options.folder;
+  }
+
+  /** Whether Apache Kafka wrote the copy last. Kafka stores batches before they are committed. */
+  get mayHaveUncommitted(): boolean {
+    return this.#options.runtime.disk.stat(`${this.folder}/${QUORUM_STATE}`) !== undefined;
+  }
+
+  /** Reads the copy. A corrupt copy is abandoned and fetched again. */
   async read(): Promise<StoredMetadata> {
     const { runtime, logger, folder } = this.#options;
     if (runtime.disk.stat(folder) === undefined) return noStoredMetadata();
@@ -62,11 +76,14 @@ export class MetadataCopy {
     return stored.end.offset === 0 ? noStoredMetadata() : stored;
   }
 
-  /** Enables writing, and writes the buffered batches. */
+  /** Enables writing, and writes the buffered batches. Call it once the copy is verified. */
   async open({ wasClean }: { readonly wasClean: boolean }): Promise<void> {
     if (!wasClean) await this.#enqueue(() => this.#files.recover());
     this.#isOpen = true;
     await this.append([]);
+
+    if (this.mayHaveUncommitted && this.#restart === undefined)
+      await this.#options.runtime.disk.unlink(`${this.folder}/${QUORUM_STATE}`);
   }
 
   /** Resolves when the batches are synced, or buffered if they cannot be written yet. */
@@ -77,8 +94,15 @@ export class MetadataCopy {
     });
   }
 
-  /** Resets the copy to a snapshot from the controller, or to an empty log. */
-  restart(from: CopiedSnapshot | "empty"): Promise<void> {
+  /** Starts an empty copy. The old files are set aside before the first write. */
+  abandon(): void {
+    this.#isAbandoned = true;
+    this.#restart = "empty";
+    this.#waiting = [];
+  }
+
+  /** Resets the copy to a newer snapshot from the controller. */
+  restart(from: CopiedSnapshot): Promise<void> {
     return this.#enqueue(async () => {
       this.#restart = from;
       this.#waiting = [];
@@ -108,7 +132,7 @@ export class MetadataCopy {
     const { logger, folder } = this.#options;
     logger.warn(`${folder} is damaged. Copying it from the controller again.`);
     logger.info(messageOf(error));
-    this.#restart = "empty";
+    this.abandon();
     return noStoredMetadata();
   }
 
@@ -140,7 +164,13 @@ export class MetadataCopy {
     const { runtime, logger, folder } = this.#options;
     const { disk } = runtime;
     this.#files.close();
-    if (disk.stat(folder) !== undefined) await disk.removeFolder(folder);
+    if (disk.stat(folder) !== undefined) {
+      if (this.#isAbandoned)
+        logger.warn(`Renamed ${folder} to ${await setAside(runtime, folder)}.`);
+      else await disk.removeFolder(folder);
+    }
+    this.#isAbandoned = false;
+
     disk.makeFolder(folder);
     await disk.syncFolder(folder.slice(0, folder.lastIndexOf("/")));
     await claimFolder(disk, folder, ONE_UUID);

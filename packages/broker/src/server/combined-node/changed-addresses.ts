@@ -1,0 +1,78 @@
+import { controllerAddresses, voterAddress } from "../../config/combined-node.ts";
+import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import type { Voter } from "../data-folder/format-folder.ts";
+import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { findLastVoters, rewriteVoters } from "../metadata-log/rewrite-voters.ts";
+import { addressOf, serverOf } from "../remote-controller/controller-address.ts";
+import { lastControllerProperty } from "./controller-properties.ts";
+import { probePeer } from "./empty-node-listener.ts";
+import type { NodeContext } from "./node-context.ts";
+
+/**
+ * Gives the controller the other voters' addresses, if the list has changed since its last start.
+ * An unchanged list may be older than the log. Kafka updates the controller's own address through
+ * Raft.
+ */
+export async function applyChangedAddresses(
+  context: NodeContext,
+  clusterId: string,
+): Promise<void> {
+  const { runtime, logger, settings, metadataPath, endpoint } = context;
+  const { config } = settings;
+  const { disk } = runtime;
+  const last = lastControllerProperty(disk, metadataPath, "controller.quorum.bootstrap.servers");
+  if (last === controllerAddresses(config).join()) return;
+
+  const stored = findLastVoters(disk, `${metadataPath}/${METADATA_FOLDER}`);
+  if (stored === undefined || stored.voters.length === 1) return;
+  await checkOwnMove(context, clusterId, stored.voters);
+
+  const moves: string[] = [];
+  const voters = stored.voters.map((voter) => {
+    const [from, to] = [storedAddress(context, voter), voterAddress(config, voter.voterId)];
+    if (voter.voterId === config.nodeId || !from || !to || from === to) return voter;
+    moves.push(`voter ${voter.voterId} from ${from} to ${to}`);
+    const endpoints = voter.endpoints.map((each) =>
+      each.name === endpoint.name ? { ...each, ...addressOf(to) } : each,
+    );
+    return { ...voter, endpoints };
+  });
+  if (moves.length === 0) return;
+
+  await rewriteVoters(disk, stored, voters);
+  logger.warn(`Changed the address of ${moves.join(", and of ")}.`);
+}
+
+/** Throws if this node has a new address, but its cluster still responds at the old one. */
+async function checkOwnMove(
+  context: NodeContext,
+  clusterId: string,
+  voters: readonly Voter[],
+): Promise<void> {
+  const { config } = context.settings;
+  const own = voters.find(({ voterId }) => voterId === config.nodeId);
+  const old = own && storedAddress(context, own);
+  const current = [serverOf(context.endpoint), ...controllerAddresses(config)];
+  if (old === undefined || current.includes(old)) return;
+
+  const report = await probePeer(context, old, clusterId);
+  if (report.state === "formatted" && report.clusterId === clusterId) {
+    throw new DataFolderError(
+      "WRONG_OWNER",
+      `A controller of cluster ${clusterId} still runs at ${old}, the previous address of this node. ` +
+        "Two copies of one voter would corrupt the quorum. To move the node, stop the original. To run " +
+        "a copy as a separate cluster, use 'naru quorum rebuild'.",
+    );
+  }
+
+  if (config.controllerQuorumVoters.length > 0) return;
+  context.logger.warn(
+    `This controller has moved from ${old}. If other voters have moved too, start each node once with ` +
+      "controller.quorum.voters, because controller.quorum.bootstrap.servers does not map node IDs to addresses.",
+  );
+}
+
+function storedAddress({ endpoint }: NodeContext, { endpoints }: Voter): string | undefined {
+  const stored = endpoints.find(({ name }) => name === endpoint.name);
+  return stored && serverOf(stored);
+}

@@ -1,0 +1,71 @@
+/**
+ * Derives the metadata of a rebuilt quorum from a copy that may be stale.
+ *
+ * The copied leaders and ISRs say nothing about which disks have survived. Every replica therefore
+ * starts offline and ineligible, so that the brokers compare their logs and the most complete one
+ * leads (replication/offline-rules.ts).
+ *
+ * The lost quorum may have issued epochs and producer IDs that the copy lacks, so every counter
+ * skips ahead. It also advances with the clock, so that two rebuilds from one backup use different
+ * values.
+ */
+import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import { LOST_DIRECTORY, NO_LEADER, type PartitionImage } from "../../metadata/partition-image.ts";
+import { SortedMap } from "../../metadata/sorted-map.ts";
+
+/** The number of elections or producer ID blocks that a copy may have missed. */
+const MISSED_MAX = 1_000_000;
+/**
+ * Producer IDs are allocated in blocks of this size. Offsets, which are broker epochs, use it too.
+ */
+const BLOCK = 1_000;
+/** 2026-01-01. Epochs have 31 bits, so the clock counts from here and stops at half their range. */
+const CLOCK_START_MS = 1_767_225_600_000;
+const CLOCK_SECONDS_MAX = 2 ** 30;
+
+export interface RebuiltImageOptions {
+  /** Brokers that will not return. Their partitions elect a leader without them. */
+  readonly removedIds: readonly number[];
+  readonly nowMs: number;
+}
+
+/** Returns the first image of the new quorum. Topics, configs, users, ACLs and quotas are kept. */
+export function rebuiltImage(
+  copy: MetadataImage,
+  { removedIds, nowMs }: RebuiltImageOptions,
+): MetadataImage {
+  const seconds = Math.min(Math.floor((nowMs - CLOCK_START_MS) / 1_000), CLOCK_SECONDS_MAX);
+  const skipAhead = (value: number, step = 1): number =>
+    Math.max(value + MISSED_MAX * step, seconds * step);
+
+  let { brokers, topics } = copy;
+  for (const [id, broker] of copy.brokers) {
+    const fenced = { ...broker, fenced: true, inControlledShutdown: false };
+    brokers = removedIds.includes(id) ? brokers.delete(id) : brokers.set(id, fenced);
+  }
+
+  for (const { id, partitions } of copy.topics.all()) {
+    for (const [index, partition] of partitions) {
+      topics = topics.withPartition(id, index, {
+        ...withoutEligibleReplicas(partition),
+        leaderEpoch: skipAhead(partition.leaderEpoch),
+        partitionEpoch: skipAhead(partition.partitionEpoch),
+      });
+    }
+  }
+
+  return {
+    ...copy,
+    brokers,
+    topics,
+    offset: skipAhead(copy.offset, BLOCK),
+    epoch: skipAhead(copy.epoch),
+    nextProducerId: skipAhead(copy.nextProducerId, BLOCK),
+    kept: { ...copy.kept, controllers: SortedMap.empty() },
+  };
+}
+
+function withoutEligibleReplicas(partition: PartitionImage): PartitionImage {
+  const directories = partition.replicas.map(() => LOST_DIRECTORY);
+  return { ...partition, directories, leader: NO_LEADER, isr: [], elr: [], lastKnownElr: [] };
+}
