@@ -44,6 +44,7 @@ import { manyKills } from "./cluster/many-kills.suite.ts";
 import { mixedCluster } from "./cluster/mixed-cluster.suite.ts";
 import { mixedKills } from "./cluster/mixed-kills.suite.ts";
 import { onThreeBrokers } from "./cluster/on-three-brokers.ts";
+import { quorumRebuild } from "./cluster/quorum-rebuild.suite.ts";
 import { replacingBrokers } from "./cluster/replacing-brokers.suite.ts";
 import { sideBySide } from "./cluster/side-by-side.suite.ts";
 import { startBrokers } from "./cluster/start-brokers.suite.ts";
@@ -163,6 +164,7 @@ export const suites: readonly Suite[] = [
   combinedNodes,
   combinedVolumes,
   anyQuorum,
+  quorumRebuild,
   newerKafka,
   sideBySide,
   replacingBrokers,

@@ -31,8 +31,9 @@ export const combinedVolumes: Suite = {
       await cluster.checkRecords();
     });
     if (!isLong)
-      return note("--all adds: a lost disk in a static quorum, and a single static voter");
+      return note("--all adds: lost disks in a static quorum, and a single static voter");
     await check("a single static voter grows to three dynamic ones", growsFromStaticVoter);
+    await check("a static quorum is rebuilt from one directory, which Kafka then opens", rebuilds);
   },
 };
 
@@ -52,6 +53,22 @@ async function replacesLostDisk(cluster: KafkaVolumes): Promise<void> {
   await wipe(2);
   await machines.start(2, START);
   await untilHealthy(kafka);
+}
+
+async function rebuilds(): Promise<void> {
+  await using cluster = await KafkaVolumes.create(NODE_IDS);
+  const { machines, kafka } = cluster;
+  await untilHealthy(kafka);
+  await Promise.all(Array.from(machines.nodes.values(), kill));
+  for (const id of [1, 3]) fs.rmSync(machines.file(id, "data"), { recursive: true });
+
+  const voters = NODE_IDS.map((id) => machines.controller(id)).join();
+  await machines.on(2).run(`quorum rebuild --voters ${voters} --data-dir data --yes`);
+  await Promise.all(NODE_IDS.map((id) => machines.start(id, START)));
+  await untilHealthy(kafka);
+
+  await cluster.replace(2, "java");
+  await cluster.checkRecords();
 }
 
 async function growsFromStaticVoter(): Promise<void> {
