@@ -39,6 +39,7 @@ import { clusterKills } from "./cluster/cluster-kills.suite.ts";
 import { combinedNodes } from "./cluster/combined-nodes.suite.ts";
 import { combinedVolumes } from "./cluster/combined-volumes.suite.ts";
 import { damagedReplica } from "./cluster/damaged-replica.suite.ts";
+import { fullVolumes } from "./cluster/full-volumes.suite.ts";
 import { intoTheQuorum } from "./cluster/into-the-quorum.suite.ts";
 import { manyKills } from "./cluster/many-kills.suite.ts";
 import { mixedCluster } from "./cluster/mixed-cluster.suite.ts";
@@ -163,6 +164,7 @@ export const suites: readonly Suite[] = [
   intoTheQuorum,
   combinedNodes,
   combinedVolumes,
+  fullVolumes,
   anyQuorum,
   quorumRebuild,
   newerKafka,
