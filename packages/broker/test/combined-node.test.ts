@@ -12,6 +12,7 @@ import { readIdentity } from "../src/server/metadata-log/controller-folder.ts";
 import { votersAt } from "../src/server/metadata-log/logs.fixture.ts";
 import { findLastVoters, rewriteVoters } from "../src/server/metadata-log/rewrite-voters.ts";
 import { readStoredMetadata } from "../src/server/metadata-log/stored-metadata.ts";
+import { rebuildQuorum } from "../src/server/quorum-rebuild/quorum-rebuild.ts";
 import { startBroker } from "../src/server/start-broker.ts";
 import type { HookedBrokerOptions } from "../src/server/test-hooks.ts";
 
@@ -327,3 +328,26 @@ scenario(
 scenario("startBroker rejects several voters, and points to 'naru start'", async (nodes) => {
   await assert.rejects(nodes.startAlone(1, withoutIds), /only 'naru start' runs/);
 });
+
+scenario(
+  "a rebuilt quorum needs the old authorizer, unless the rebuild waives it",
+  async (nodes) => {
+    await (await nodes.startAlone(1)).close();
+    const machine = nodes.machine(1);
+    await replaceFile(
+      machine.disk,
+      "/data/naru-controller.properties",
+      Buffer.from("authorizer.class.name=a.B\n"),
+    );
+    const voters = [1, 2, 3].map((id) => ({ id, host: `n${id}`, port: 9093 }));
+    const request = { path: "/data", metadataPath: "/data", voters, from: [], join: undefined };
+
+    await rebuildQuorum(machine, { ...request, allowNoAuthorizer: false }, async () => true);
+    assert.match(String(await nodes.start(1)), /would not enforce ACLs.*--allow-no-authorizer/);
+
+    await rebuildQuorum(machine, { ...request, allowNoAuthorizer: true }, async () => true);
+    void nodes.start(1);
+    await nodes.sim.clock.after(10_000);
+    assert.equal(nodes.launched.size, 1);
+  },
+);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { readIdentity, readImage, writeIdentity } from "@naru/broker/tools";
+import { handOverQuorum, readIdentity, readImage, writeIdentity } from "@naru/broker/tools";
 import { CommandRig } from "../command.fixture.ts";
 
 const COMMAND = "quorum rebuild --voters a,b,c --data-dir /broker-1";
@@ -65,4 +65,15 @@ test("quorum rebuild rejects invalid arguments", async () => {
     assert.equal(code, 1);
   }
   assert.equal(rig.sim.disk.stat("/none"), undefined);
+});
+
+test("quorum rebuild unregisters a voter that is not in the new list, but not a broker", async () => {
+  const rig = await stopped();
+  const line = "quorum rebuild --voters 1@a,3@c --data-dir /broker-1";
+  assert.match((await rig.line(`${line} --dry-run`)).out, /must start.*: 2\n/);
+
+  const voter = { voterId: 2, voterDirectoryId: "AAAAAAAAAAAAAAAAAAABAQ", endpoints: [] };
+  await rig.sim.run(handOverQuorum(rig.sim, "/broker-1", voter));
+  assert.match((await rig.line(`${line} --yes`)).out, /will be unregistered: 2\n/);
+  assert.deepEqual([...(await readImage(rig.sim, "/broker-1")).brokers.keys()], [1]);
 });
