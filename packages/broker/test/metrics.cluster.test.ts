@@ -51,6 +51,7 @@ test("traffic, errors and syncs are counted, and totals outlive a deleted topic"
   await client.produce({ topic: "unknown", partition: 0 }, batch);
   await client.fetchAll(orders);
   await assertMetrics(broker, {
+    naru_disk_reserve_bytes: 67_108_864,
     [`${TOPIC}messagesin_total{topic="orders"}`]: 3,
     [`${TOPIC}bytesin_total{topic="orders"}`]: batch.length,
     [`${TOPIC}bytesout_total{topic="orders"}`]: batch.length,
