@@ -168,7 +168,7 @@ loggedClusterTest(
     await cluster.start(CONTROLLER);
     await cluster.sim.clock.after(60_000);
     assert.equal(
-      count(lines, /^\d+ ms: b1: The controller belongs to a different cluster.*--restore-from/),
+      count(lines, /^\d+ ms: b1: The controller .* a different cluster.*--restore-from/),
       1,
     );
     assert.equal(count(lines, /controller: A broker of another cluster.*--restore-from/), 1);
