@@ -6,6 +6,8 @@ import { JavaProcess } from "./java-process.ts";
 import { log4jConfig } from "./log4j-config.ts";
 
 const JAVA_MIN = 17;
+const VERSION_LIMIT_MS = 30_000;
+const FORMAT_LIMIT_MS = 300_000;
 const GET_KAFKA =
   "Download Apache Kafka 4 from https://kafka.apache.org/downloads, unpack it, and set " +
   "--kafka-home or KAFKA_HOME to its directory.";
@@ -48,7 +50,7 @@ export class KafkaHome {
       "kafka.tools.StorageTool",
       ...format,
     ]);
-    if ((await tool.ended) === 0) return;
+    if ((await tool.endedWithin(FORMAT_LIMIT_MS, "kafka-storage format")) === 0) return;
     throw new Error(
       `Apache Kafka failed to format the log directory configured in ${propertiesFile}:\n${tool.outputTail}`,
     );
@@ -111,7 +113,7 @@ function libsIn(home: string): { readonly folder: string; readonly version: stri
 
 async function javaProblem(java: string): Promise<string | undefined> {
   const asked = new JavaProcess(java, ["-version"]);
-  await asked.ended;
+  await asked.endedWithin(VERSION_LIMIT_MS, `${java} -version`);
   const version = /version "(?:1\.)?(\d+)/.exec(asked.outputTail)?.[1];
   if (Number(version) >= JAVA_MIN) return undefined;
   return (
