@@ -14,7 +14,7 @@ import type { ListOptions } from "./broker-options.ts";
 import { voterHealth, voterWarnings, type VoterHealth } from "./voter-health.ts";
 
 /** Maximum wait for a DescribeQuorum that is still in flight when all other requests are done. */
-const QUORUM_GRACE_MS = 100;
+const QUORUM_GRACE_MS = 1_000;
 
 interface Row {
   readonly nodeId: number;
@@ -48,7 +48,7 @@ export async function listBrokers(
   io: Io,
 ): Promise<number> {
   const { brokers, partitions, voters } = await withKafka(services, options, (kafka) =>
-    readCluster(kafka.admin(), services.runtime.clock),
+    readCluster(kafka.admin(), services.runtime.clock, io),
   );
 
   const rows = brokers.map((broker): Row => {
@@ -77,12 +77,16 @@ export async function listBrokers(
 async function readCluster(
   admin: PublicAdmin,
   clock: Clock,
+  io: Io,
 ): Promise<ClusterLayout & { readonly voters: readonly VoterHealth[] }> {
   const late = new AbortController();
   const voters = admin.describeMetadataQuorum({ signal: late.signal }).then(voterHealth, () => []);
   const layout = await readLayout(admin);
 
-  const timer = clock.schedule(QUORUM_GRACE_MS, () => late.abort());
+  const timer = clock.schedule(QUORUM_GRACE_MS, () => {
+    io.err("The metadata quorum did not respond in time, so the state of its voters is unknown.");
+    late.abort();
+  });
   return { ...layout, voters: await voters.finally(() => timer.cancel()) };
 }
 

@@ -76,7 +76,7 @@ test("a quorum that cannot be described does not stop list or remove, but is not
   await exits(rig, "broker remove 3", 0, /Removed broker 3[^]*If node 3 is a voter/);
 });
 
-test("broker list does not wait for a quorum that does not respond", async (t) => {
+test("broker list reports a quorum that does not respond within a second", async (t) => {
   const rig = await CommandRig.startCluster("a");
   const { clock } = rig.sim;
   t.mock.method(
@@ -86,8 +86,8 @@ test("broker list does not wait for a quorum that does not respond", async (t) =
   );
 
   const startMs = clock.monotonicMs();
-  await exits(rig, "broker list", 0, /running\n/);
-  assert.ok(clock.monotonicMs() - startMs < 200);
+  await exits(rig, "broker list", 0, /running\n.*voters is unknown/);
+  assert.ok(clock.monotonicMs() - startMs < 1_100);
 });
 
 for (const [third, id, code, text] of [
