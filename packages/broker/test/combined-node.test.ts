@@ -86,7 +86,8 @@ class Nodes {
 function scenario(name: string, script: (nodes: Nodes) => Promise<void>): void {
   test(name, () => {
     const nodes = new Nodes();
-    return nodes.sim.run(() => script(nodes));
+    const hang = nodes.sim.clock.after(300_000).then(() => assert.fail(nodes.warnings.at(-1)));
+    return nodes.sim.run(() => Promise.race([script(nodes), hang]));
   });
 }
 

@@ -30,6 +30,8 @@ export const brokerAlerts: Suite = {
     "the dashboard and the alert rules, for a single node, Naru's controller and a Kafka quorum",
   targets: ["naru"],
   needs: [apacheKafka, command("prometheus"), command("promtool")],
+  // Its commands must observe a hung controller in the 30 s before the restart.
+  runsAlone: true,
   limitMs: 1_500_000,
   checkLimitMs: 400_000,
   async run(context) {
