@@ -3,7 +3,8 @@
  * command can complete it after an interruption. No node starts while it is incomplete. The file is
  * removed when the node has joined the new quorum. Apache Kafka ignores it.
  */
-import { messageOf, TextDecoder, type Disk } from "@naru/runtime";
+import { decodeText } from "@naru/config";
+import { messageOf, type Disk } from "@naru/runtime";
 import { readIfExists, replaceFile } from "../../log/checkpoint-file.ts";
 import { DataFolderError } from "../data-folder/data-folder-error.ts";
 
@@ -30,7 +31,7 @@ export function readRebuildMarker(disk: Disk, path: string): RebuildMarker | und
   const file = `${path}/${FILE_NAME}`;
   const bytes = readIfExists(disk, file, FILE_BYTES_MAX);
   try {
-    return bytes && (JSON.parse(new TextDecoder().decode(bytes)) as RebuildMarker);
+    return bytes && (JSON.parse(decodeText(bytes, file)) as RebuildMarker);
   } catch (cause) {
     throw new DataFolderError("DAMAGED", `${file} is damaged: ${messageOf(cause)}`, { cause });
   }
