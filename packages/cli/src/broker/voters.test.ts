@@ -7,6 +7,14 @@ import { PublicAdmin } from "@naru/client/tools";
 import { ProtocolError, ZERO_UUID } from "@naru/protocol";
 import { CommandRig } from "../command.fixture.ts";
 
+/** Mocking an inherited method would leave a copy of it on the subclass. */
+function ownerOf(method: string): PublicAdmin {
+  const { prototype } = PublicAdmin;
+  return Object.hasOwn(prototype, method)
+    ? prototype
+    : (Object.getPrototypeOf(prototype) as PublicAdmin);
+}
+
 /** A voter that has "stopped" sent its last fetch at the first DescribeQuorum. */
 type Voters = Record<number, "running" | "lagging" | "stopped" | "absent">;
 
@@ -15,27 +23,31 @@ async function clusterWith(t: TestContext, voters: Voters, directoryId = "d"): P
   const rig = await CommandRig.startCluster("abc");
   let stopped: number | undefined;
 
-  t.mock.method(PublicAdmin.prototype, "describeMetadataQuorum", async (): Promise<QuorumInfo> => {
-    const running = rig.sim.clock.nowMs();
-    stopped ??= running;
-    const times = { running, stopped, absent: undefined };
-    const states = Object.entries(voters).map(([id, state]) => ({
-      replicaId: Number(id),
-      replicaDirectoryId: directoryId,
-      logEndOffset: 9,
-      lastFetchTimestamp: { ...times, lagging: running }[state],
-      lastCaughtUpTimestamp: { ...times, lagging: running - 6_000 }[state],
-    }));
-    return {
-      leaderId: 1,
-      leaderEpoch: 1,
-      highWatermark: 9,
-      voters: states,
-      observers: [],
-      nodes: [],
-    };
-  });
-  t.mock.method(PublicAdmin.prototype, "removeRaftVoter", async ({ voterId }: RaftVoter) => {
+  t.mock.method(
+    ownerOf("describeMetadataQuorum"),
+    "describeMetadataQuorum",
+    async (): Promise<QuorumInfo> => {
+      const running = rig.sim.clock.nowMs();
+      stopped ??= running;
+      const times = { running, stopped, absent: undefined };
+      const states = Object.entries(voters).map(([id, state]) => ({
+        replicaId: Number(id),
+        replicaDirectoryId: directoryId,
+        logEndOffset: 9,
+        lastFetchTimestamp: { ...times, lagging: running }[state],
+        lastCaughtUpTimestamp: { ...times, lagging: running - 6_000 }[state],
+      }));
+      return {
+        leaderId: 1,
+        leaderEpoch: 1,
+        highWatermark: 9,
+        voters: states,
+        observers: [],
+        nodes: [],
+      };
+    },
+  );
+  t.mock.method(ownerOf("removeRaftVoter"), "removeRaftVoter", async ({ voterId }: RaftVoter) => {
     Reflect.deleteProperty(voters, voterId);
   });
 
@@ -66,7 +78,7 @@ test("broker list shows each voter's state, and reports a voter that has no brok
 
 test("a quorum that cannot be described does not stop list or remove, but is not safe", async (t) => {
   const rig = await CommandRig.startCluster("abc");
-  t.mock.method(PublicAdmin.prototype, "describeMetadataQuorum", () =>
+  t.mock.method(ownerOf("describeMetadataQuorum"), "describeMetadataQuorum", () =>
     Promise.reject(new ProtocolError("UNSUPPORTED_VERSION", "Not supported.")),
   );
   await stop(rig, 3);
@@ -80,7 +92,7 @@ test("broker list reports a quorum that does not respond within a second", async
   const rig = await CommandRig.startCluster("a");
   const { clock } = rig.sim;
   t.mock.method(
-    PublicAdmin.prototype,
+    ownerOf("describeMetadataQuorum"),
     "describeMetadataQuorum",
     (options: { signal: AbortSignal }) => clock.after(60_000, options.signal),
   );
@@ -133,7 +145,7 @@ for (const [method, text] of [
     await rig.line("topic create orders --replication-factor 3");
     await exits(rig, "broker safe-to-stop 1", 0, /is safe/);
 
-    t.mock.method(PublicAdmin.prototype, method, async () => []);
+    t.mock.method(ownerOf(method), method, async () => []);
     await exits(rig, "broker safe-to-stop 1", 1, text);
   });
 }
@@ -143,7 +155,7 @@ test("broker remove removes the voter first, and completes when it is repeated",
   const rig = await clusterWith(t, voters);
   await stop(rig, 3);
   const interrupted = (): Promise<void> => Promise.reject(new Error("interrupted"));
-  t.mock.method(PublicAdmin.prototype, "unregisterBroker", interrupted, { times: 1 });
+  t.mock.method(ownerOf("unregisterBroker"), "unregisterBroker", interrupted, { times: 1 });
 
   await exits(rig, "broker remove 3", 1, /The voters are 1, 2/);
   assert.equal(voters[3], undefined);
