@@ -213,7 +213,7 @@ function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
   if (segmentsSetAside > 0) {
     check.logger.error(
       `${nameOf(replica)}: the log has a gap at offset ${truncatedFrom}, which a power loss can cause, and was truncated there. ` +
-        `The ${segmentsSetAside} later segment(s) are not served. They are kept as *.detached.log in ${check.folder.path}.`,
+        `The ${segmentsSetAside} later segment(s) are not part of the log. They are kept as *.detached.log in ${check.folder.path}.`,
     );
   }
 

@@ -1,3 +1,4 @@
+import fs from "node:fs";
 import path from "node:path";
 
 import type { Broker, BrokerOptions } from "@naru/broker";
@@ -32,7 +33,8 @@ export class SecureStart {
   readonly listeners: ReturnType<typeof listenerNames>;
   readonly firstUser: BrokerOptions["firstUser"];
   readonly #voters: Voters | undefined;
-  #hasMadeAdmin = false;
+  /** Whether a new secure directory meets old data, whose users have other passwords. */
+  #mayLackAdmin: boolean;
 
   /** Loads the secure directory, and creates it on the first start. */
   static async prepare(
@@ -83,8 +85,13 @@ export class SecureStart {
     ];
     this.#voters = voters;
     this.#listAllHosts();
+
+    // In a new cluster, any node may create the user first, from its copy of the secure directory.
+    const dataDirs = options.dataDir === undefined ? listOf(given, "log.dirs") : [options.dataDir];
+    const hasData = dataDirs.some((dir) => fs.existsSync(path.join(dir, "meta.properties")));
+    this.#mayLackAdmin = folder.isNew && hasData;
     const password = (): string => {
-      this.#hasMadeAdmin = true;
+      this.#mayLackAdmin = false;
       return folder.adminPassword(advertisedAddress(this.entries, this.listeners.clients));
     };
     this.firstUser = { name: ADMIN, password, resets: options.resetPassword };
@@ -127,7 +134,7 @@ export class SecureStart {
     const data = broker.dataDir === undefined ? "in memory" : shown(broker.dataDir);
     io.out(`Naru ${version} listens on ${address} with TLS; clients log in.`);
     io.out(`Data: ${data}. Keys, configuration and client settings: ${shown(this.folder.path)}.`);
-    if (this.folder.isNew && !this.#hasMadeAdmin) {
+    if (this.#mayLackAdmin) {
       io.out(
         `User ${ADMIN} was not created because the data directory already contains users. ` +
           "To create it, start with --reset-password.",

@@ -4,8 +4,8 @@
  * The cluster with more than half of the listed nodes wins. Without such a majority, a cluster may
  * start only while no node disagrees, which lets a single node grow.
  *
- * The majority does not always have the right data: two empty nodes can form a new cluster while
- * the only node with data is down. A node of the minority therefore keeps all its files.
+ * The majority does not always have the right data: an empty node can join a stray one while the
+ * only node with data is down. A node of the minority therefore keeps all its files.
  */
 import type { PeerReport } from "./bootstrap-rules.ts";
 
