@@ -1,0 +1,31 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import type { Measurement } from "./compare.ts";
+
+const DIRECTORY = path.join(import.meta.dirname, "baselines");
+
+/** Returns a program's recorded measurements by release. */
+export function baselinesOf(programName: string): Map<string, Measurement> {
+  const baselines = new Map<string, Measurement>();
+  for (const file of fs.readdirSync(DIRECTORY).toSorted()) {
+    const measurement = read(path.join(DIRECTORY, file))[programName];
+    if (measurement !== undefined) baselines.set(path.basename(file, ".json"), measurement);
+  }
+  return baselines;
+}
+
+/** Stores a release's measurement of one program, and keeps those of other programs. */
+export function writeBaseline(
+  release: string,
+  { name }: { name: string },
+  measurement: Measurement,
+): void {
+  const file = path.join(DIRECTORY, `${release}.json`);
+  const measurements = { ...read(file), [name]: measurement };
+  fs.writeFileSync(file, `${JSON.stringify(measurements, undefined, 2)}\n`);
+}
+
+function read(file: string): Record<string, Measurement> {
+  if (!fs.existsSync(file)) return {};
+  return JSON.parse(fs.readFileSync(file, "utf8")) as Record<string, Measurement>;
+}

@@ -1,0 +1,54 @@
+/** The costs that are compared. Lower is better. */
+export const COUNT_NAMES = [
+  "handlerCalls",
+  "requests",
+  "fetchedPerByte",
+  "reconnects",
+  "elapsedMs",
+] as const;
+/** Maximum ratio of a count to its best baseline. */
+const RATIO_MAX = 1.25;
+
+/** The costs of one program. */
+export type Counts = Readonly<Record<(typeof COUNT_NAMES)[number], number>>;
+
+/** The result and the costs of one program on one release. */
+export interface Measurement extends Counts {
+  /** Why the result was incorrect. Absent for a correct result. */
+  readonly failure?: string;
+  /** A breakdown for diagnosis, which is not compared. */
+  readonly requestsByApi?: string;
+}
+
+/** Higher limits for some counts. Each `reason` names the guarantee that needs the cost. */
+export type Allowances = {
+  readonly [Name in keyof Counts]?: { readonly max: number; readonly reason: string };
+};
+
+/** Returns a message for an incorrect result, each excessive count and each unneeded allowance. */
+export function compare(
+  current: Measurement,
+  recorded: readonly Measurement[],
+  allowances: Allowances = {},
+): string[] {
+  if (current.failure !== undefined) return [`The result is incorrect: ${current.failure}`];
+
+  const baselines = recorded.filter(({ failure }) => failure === undefined);
+  if (baselines.length === 0) {
+    return ["No release has a correct run. Record one with `npm run counts -- --record COMMIT`."];
+  }
+
+  return COUNT_NAMES.flatMap((name) => {
+    const best = Math.min(...baselines.map((baseline) => baseline[name]));
+    const isRegression = current[name] > RATIO_MAX * best;
+    const allowance = allowances[name];
+    const found = `${name} is ${current[name]}`;
+
+    if (allowance === undefined) {
+      return isRegression ? [`${found}, over ${RATIO_MAX} times the baseline of ${best}.`] : [];
+    }
+    if (!isRegression) return [`${found}, which needs no allowance. Remove the allowance.`];
+    if (current[name] <= allowance.max) return [];
+    return [`${found}, over the allowance of ${allowance.max}. ${allowance.reason}`];
+  });
+}
