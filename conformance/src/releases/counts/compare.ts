@@ -8,6 +8,8 @@ export const COUNT_NAMES = [
 ] as const;
 /** Maximum ratio of a count to its best baseline. */
 const RATIO_MAX = 1.25;
+/** An allowance is unneeded up to this ratio. The gap keeps borderline counts from flapping. */
+const UNNEEDED_RATIO_MAX = 1.15;
 
 /** The costs of one program. */
 export type Counts = Readonly<Record<(typeof COUNT_NAMES)[number], number>>;
@@ -40,14 +42,16 @@ export function compare(
 
   return COUNT_NAMES.flatMap((name) => {
     const best = Math.min(...baselines.map((baseline) => baseline[name]));
-    const isRegression = current[name] > RATIO_MAX * best;
     const allowance = allowances[name];
     const found = `${name} is ${current[name]}`;
 
     if (allowance === undefined) {
-      return isRegression ? [`${found}, over ${RATIO_MAX} times the baseline of ${best}.`] : [];
+      if (current[name] <= RATIO_MAX * best) return [];
+      return [`${found}, over ${RATIO_MAX} times the baseline of ${best}.`];
     }
-    if (!isRegression) return [`${found}, which needs no allowance. Remove the allowance.`];
+    if (current[name] <= UNNEEDED_RATIO_MAX * best) {
+      return [`${found}, which needs no allowance. Remove the allowance.`];
+    }
     if (current[name] <= allowance.max) return [];
     return [`${found}, over the allowance of ${allowance.max}. ${allowance.reason}`];
   });

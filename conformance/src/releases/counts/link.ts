@@ -1,5 +1,8 @@
 import type { Clock, Connection, Network, Receiver } from "@naru/runtime";
 
+/** A connection that the client closes after this long without a response counts as timed out. */
+const TIMEOUT_MS_MIN = 10_000;
+
 /** The network path between an application and the broker. */
 export interface Link {
   readonly roundTripMs: number;
@@ -12,7 +15,7 @@ export interface Traffic {
   /** The API key of each request. */
   readonly apiKeys: number[];
   receivedBytes: number;
-  /** Connections that a client opened in place of a closed one. */
+  /** Connections that a client opened after the broker or a timeout had closed one. */
   reconnects: number;
 }
 
@@ -22,30 +25,32 @@ export function networkOver(
   { clock, network }: { clock: Clock; network: Network },
   traffic: Traffic,
 ): Network {
-  let closedCount = 0;
+  let lostCount = 0;
 
   const connect: Network["connect"] = async (address, receiver) => {
     const [uplink, downlink] = [new Direction(link, clock), new Direction(link, clock)];
     let isDestroyed = false;
+    let receivedAtMs = clock.monotonicMs();
 
     await clock.after(link.roundTripMs, address.signal);
     const connection = await network.connect(address, {
       receiveInto: () => undefined,
       received(view) {
         const bytes = Buffer.from(view);
+        receivedAtMs = clock.monotonicMs();
         traffic.receivedBytes += bytes.length;
         downlink.send(bytes.length, () => isDestroyed || deliver(bytes, receiver));
       },
       drained: () => uplink.isIdle && receiver.drained(),
       closed(error) {
-        closedCount += 1;
+        if (!isDestroyed || clock.monotonicMs() - receivedAtMs >= TIMEOUT_MS_MIN) lostCount += 1;
         if (isDestroyed) receiver.closed(error);
         else downlink.send(0, () => receiver.closed(error));
       },
     });
 
-    if (closedCount > 0) {
-      closedCount -= 1;
+    if (lostCount > 0) {
+      lostCount -= 1;
       traffic.reconnects += 1;
     }
 

@@ -8,7 +8,7 @@ import { INPUT, OUTPUT, idOf, numbered, type NumberedRecord } from "./records.ts
 
 const PORT = 9092;
 /** The broker's address on the simulated network. */
-export const BOOTSTRAP_SERVERS: string = `localhost:${PORT}`;
+export const BOOTSTRAP_SERVERS: string = `127.0.0.1:${PORT}`;
 const LOCAL_NETWORK: Link = { roundTripMs: 2, bytesPerSecond: 125_000_000 };
 const BROKER_DOWNTIME_MS = 2_000;
 const BROKER_CONFIG = {

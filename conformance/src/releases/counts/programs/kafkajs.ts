@@ -32,7 +32,7 @@ export const kafkajs: readonly Program[] = [
   {
     name: "kafkajs-each-batch-48-partitions",
     partitionCount: 48,
-    recordCount: 24_000,
+    recordCount: 12_000,
     backlog: JAVA_BATCHES,
     run: (testbed) =>
       consume(testbed, {

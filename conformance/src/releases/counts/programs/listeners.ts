@@ -1,5 +1,6 @@
 import { DEFAULT_BATCHES, JAVA_BATCHES, type Program } from "../program.ts";
 import { INPUT, OUTPUT } from "../records.ts";
+import type { Testbed } from "../testbed.ts";
 import { GROUP, flakyHandler, runProcess, runRollingRestarts } from "./listener-process.ts";
 
 /** Listeners in consumer groups. */
@@ -15,11 +16,14 @@ export const listeners: readonly Program[] = [
         reason: "The memory limit (maxBufferedBytes) cannot hold a full batch of every partition.",
       },
     },
-    run: (testbed) =>
-      runProcess(testbed, (app) => {
-        const options = { ...GROUP, batch: true, concurrency: 4 } as const;
-        app.listen(INPUT, options, (values) => testbed.handle(values, 500));
-      }),
+    run: runBatchListener,
+  },
+  {
+    name: "listener-batch-12-partitions",
+    partitionCount: 12,
+    recordCount: 6_000,
+    backlog: JAVA_BATCHES,
+    run: runBatchListener,
   },
   {
     name: "listener-record-backlog",
@@ -47,11 +51,14 @@ export const listeners: readonly Program[] = [
     partitionCount: 3,
     recordCount: 4_000,
     backlog: DEFAULT_BATCHES,
-    run: (testbed) =>
-      runProcess(testbed, (app) => {
-        const options = { ...GROUP, ordering: "key", concurrency: 32 } as const;
-        app.listen(INPUT, options, (value) => testbed.handle([value], 50));
-      }),
+    run: runKeyOrderedListener,
+  },
+  {
+    name: "listener-key-ordered-200-partitions",
+    partitionCount: 200,
+    recordCount: 8_000,
+    backlog: JAVA_BATCHES,
+    run: runKeyOrderedListener,
   },
   {
     name: "listener-retry-topics",
@@ -80,3 +87,17 @@ export const listeners: readonly Program[] = [
       }),
   },
 ];
+
+function runBatchListener(testbed: Testbed): Promise<void> {
+  return runProcess(testbed, (app) => {
+    const options = { ...GROUP, batch: true, concurrency: 4 } as const;
+    app.listen(INPUT, options, (values) => testbed.handle(values, 500));
+  });
+}
+
+function runKeyOrderedListener(testbed: Testbed): Promise<void> {
+  return runProcess(testbed, (app) => {
+    const options = { ...GROUP, ordering: "key", concurrency: 32 } as const;
+    app.listen(INPUT, options, (value) => testbed.handle([value], 50));
+  });
+}

@@ -20,6 +20,14 @@ export const producers: readonly Program[] = [
     run: sendBurst,
   },
   {
+    name: "producer-slow-link-6-partitions",
+    partitionCount: 6,
+    recordCount: 2_000,
+    hasOutput: true,
+    link: { bytesPerSecond: 25_000 },
+    run: sendBurst,
+  },
+  {
     name: "producer-moderate-link",
     partitionCount: 6,
     recordCount: 5_000,

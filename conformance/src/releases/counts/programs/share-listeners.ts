@@ -1,5 +1,5 @@
 import { DEFAULT_BATCHES, JAVA_BATCHES, type Program } from "../program.ts";
-import { INPUT } from "../records.ts";
+import { INPUT, idOf } from "../records.ts";
 import {
   GROUP,
   flakyHandler,
@@ -21,6 +21,17 @@ export const shareListeners: readonly Program[] = [
     run: (testbed) =>
       runProcess(testbed, (app) => {
         app.listen(INPUT, SHARE_GROUP, (job) => testbed.handle([job], 20));
+      }),
+  },
+  {
+    name: "share-batch",
+    partitionCount: 3,
+    recordCount: 4_000,
+    backlog: DEFAULT_BATCHES,
+    mayReorder: true,
+    run: (testbed) =>
+      runProcess(testbed, (app) => {
+        app.listen(INPUT, { ...SHARE_GROUP, batch: true }, (jobs) => testbed.handle(jobs, 200));
       }),
   },
   {
@@ -60,7 +71,9 @@ export const shareListeners: readonly Program[] = [
     mayReorder: true,
     run: (testbed) =>
       runRollingRestarts(testbed, (app) => {
-        app.listen(INPUT, { ...SHARE_GROUP, concurrency: 4 }, (job) => testbed.handle([job], 500));
+        app.listen(INPUT, { ...SHARE_GROUP, concurrency: 4 }, (job) =>
+          testbed.handle([job], durationMsOf(job)),
+        );
       }),
   },
   {
@@ -73,16 +86,20 @@ export const shareListeners: readonly Program[] = [
     async run(testbed) {
       await startProcess(testbed, (app) => {
         app.listen(INPUT, { ...SHARE_GROUP, concurrency: 8 }, (job) =>
-          testbed.handle([job], 1_000),
+          testbed.handle([job], durationMsOf(job)),
         );
       });
 
       for (const fraction of [0.3, 0.6]) {
         await testbed.handled(fraction);
-        await testbed.sleep(500);
         await testbed.restartBroker();
       }
       await testbed.handled();
     },
   },
 ];
+
+/** Spreads handler times. With equal times, the seed would decide which jobs share a fetch. */
+function durationMsOf(job: string): number {
+  return 500 + ((idOf(job) * 309) % 500);
+}

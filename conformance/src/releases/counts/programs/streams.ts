@@ -48,7 +48,7 @@ export const streams: readonly Program[] = [
   },
 ];
 
-function source(testbed: Testbed, builder: StreamsBuilder): KStream<string, string> {
+function source(testbed: Testbed, builder: StreamsBuilder): KStream<string | null, string | null> {
   const { serdes, topic } = testbed.naru.client;
   return builder
     .stream(topic(INPUT, { key: serdes.string, value: serdes.string }))
