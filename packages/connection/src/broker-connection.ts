@@ -128,6 +128,8 @@ export class BrokerConnection implements Receiver {
   #error: Error | undefined;
   /** The versions that the broker supports. Empty until the ApiVersions response arrives. */
   versions: BrokerVersions = new Map();
+  /** The shortest response time so far, which approximates the network's round-trip time. */
+  fastestResponseMs: number = Number.POSITIVE_INFINITY;
 
   private constructor(address: BrokerAddress, options: ConnectionOptions) {
     this.address = address;
@@ -210,16 +212,17 @@ export class BrokerConnection implements Receiver {
     else this.#held.push(chunks);
     const response = new Promise<Response>((resolve, reject) => {
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs;
+      const { clock } = this.#options.runtime;
+      const sentMs = clock.monotonicMs();
       this.#waiting.set(correlationId, {
         name: call.api.name,
         sent: this.#sentRequest(call.api, version, correlationId, options),
         headerVersion: responseHeaderVersion(call.api, version),
-        timer: this.#options.runtime.clock.schedule(timeoutMs, () =>
-          this.#onTimeout(correlationId, timeoutMs),
-        ),
+        timer: clock.schedule(timeoutMs, () => this.#onTimeout(correlationId, timeoutMs)),
         onSent: options.isUnanswered === true ? () => resolve(undefined as Response) : undefined,
         allocate: options.allocate,
         onResponse: (reader) => {
+          this.fastestResponseMs = Math.min(this.fastestResponseMs, clock.monotonicMs() - sentMs);
           const answer = call.decode(reader, version);
           this.#recordThrottle(answer);
           resolve(answer);

@@ -9,6 +9,16 @@ import { startLeaders } from "./scripted-leaders.fixture.ts";
 const values = (count: number, bytes = 1_000): string[] =>
   Array.from({ length: count }, (_, index) => String(index).padEnd(bytes));
 
+const records = (count: number) => values(count).map((value) => ({ topic: "t", value }));
+
+/** Sends enough for batches to grow, and leaves the backlog open. */
+async function warmUp(options: ProducerOptions = {}) {
+  const started = await send(values(1_200), options);
+  started.leaders.written.set(0, []);
+  started.leaders.requests.length = 0;
+  return started;
+}
+
 async function send(all: string[], options: ProducerOptions = {}, leaderIds = [1]) {
   const [cluster, leaders] = await startLeaders(leaderIds);
   const producer = new Producer(cluster.client(), options);
@@ -27,29 +37,71 @@ const cases: [string, ProducerOptions, number][] = [
   ["with acks=0", { acks: 0 }, 16_384],
 ];
 for (const [name, options, limit] of cases) {
-  test(`${name}, the largest batch is just under ${limit} bytes`, async () => {
-    const { batches, producer } = await send(values(1_000), options);
+  test(`${name}, the largest batch is at most ${limit} bytes`, async () => {
+    const { batches, producer } = await send(values(3_000), options);
     const largest = Math.max(...batches.map(({ bytes }) => bytes));
-    assert.ok(largest <= limit && largest > limit - 1_020, `${largest}`);
+    assert.ok(largest <= limit && largest > Math.max(16_000, limit - 16_384), `${largest}`);
     assert.equal(batches[0]!.closedBy, "full");
     const metrics = producer.metrics();
     assert.equal(metrics["buffer-available-bytes"], metrics["buffer-total-bytes"]);
   });
 }
 
-test("a batch stops growing at 500 records, unless it is still below the default batch.size", async () => {
-  assert.equal((await send(values(2_000, 100))).batches[0]!.records, 500);
-  assert.ok((await send(values(2_000, 1))).batches[0]!.bytes > 16_000);
+test("a batch stops growing once it has 500 records", async () => {
+  const counts = (await send(values(15_000, 100))).batches.map((each) => each.records);
+  assert.equal(Math.max(...counts), Math.ceil(500 / counts[0]!) * counts[0]!);
 });
 
-test("grown batches count toward bufferMemory", async () => {
+test("a short burst grows only if the broker is far away", async () => {
+  const largest = async (networkLatencyMsMax: number): Promise<number> => {
+    const [cluster, leaders] = await startLeaders([1], { networkLatencyMsMax });
+    await cluster.run(new Producer(cluster.client()).send(records(500)));
+    return Math.max(...leaders.requests.flat().map((batch) => batch.values.length));
+  };
+  assert.equal(await largest(2), 16);
+  assert.ok((await largest(60)) > 100);
+});
+
+test("merged records keep their offsets, and flush and the report cover them", async () => {
+  const [cluster, leaders] = await startLeaders([1], { networkLatencyMsMax: 60 });
+  const producer = new Producer(cluster.client());
+  const all = values(100, 5_000);
+  const sent = producer.send(all.map((value) => ({ topic: "t", value })));
+  await cluster.run(producer.flush());
+
+  assert.deepEqual(leaders.written.get(0), all);
+  assert.deepEqual(
+    Array.from(await sent, ({ offset }) => offset),
+    [...all.keys()],
+  );
+  const { lastBatches } = producer.report("t")!;
+  assert.ok(lastBatches.length < 15);
+  assert.deepEqual(
+    lastBatches.flatMap((each) => each.firstRecords),
+    all.map((_, at) => at + 1),
+  );
+});
+
+for (const fault of ["lost", "NOT_ENOUGH_REPLICAS"] as const) {
+  test(`a batch is retried unchanged after "${fault}", although others wait behind it`, async () => {
+    const { cluster, leaders, producer } = await warmUp();
+    leaders.errors.push(fault);
+    const first = producer.send(records(3));
+    await cluster.run(cluster.sim.clock.after(20));
+    await cluster.run(Promise.all([first, producer.send(records(100))]));
+
+    assert.deepEqual(leaders.requests[1], leaders.requests[0]);
+    assert.deepEqual(leaders.written.get(0), [...values(3), ...values(100)]);
+  });
+}
+
+test("queued batches count toward bufferMemory", async () => {
   const [cluster, leaders] = await startLeaders();
   const producer = new Producer(cluster.client(), { bufferMemory: 1_000_000 });
   await cluster.run(producer.send({ topic: "t", value: "first" }));
   // The signal cancels only the records that did not fit into the buffer.
   const controller = new AbortController();
-  const records = values(5_000).map((value) => ({ topic: "t", value }));
-  const sent = producer.send(records, { signal: controller.signal });
+  const sent = producer.send(records(5_000), { signal: controller.signal });
   controller.abort();
   await assert.rejects(cluster.run(sent), { name: "PartialFailureError" });
   const count = leaders.written.get(0)!.length;
@@ -59,19 +111,19 @@ test("grown batches count toward bufferMemory", async () => {
 for (const options of [{}, { acks: 1 }, { acks: 1, retries: 0 }] as ProducerOptions[]) {
   test(`records stay in order when a grown batch exceeds max.message.bytes: ${JSON.stringify(options)}`, async () => {
     const [cluster, leaders] = await startLeaders();
-    leaders.batchBytesMax = 40_000;
+    leaders.batchBytesMax = 70_000;
     leaders.delayMs = 10;
     const producer = new Producer(cluster.client(), options);
     await cluster.run(producer.send({ topic: "t", value: "first" }));
     // The last batch is small enough to be accepted on its first attempt.
-    const all = values(530);
-    const records = all.map((value) => ({ topic: "t", value }));
-    await cluster.run(producer.send(records));
+    const all = values(1_660);
+    await cluster.run(producer.send(records(all.length)));
+    assert.ok(leaders.values.length > all.length + 1, "a batch was rejected");
     assert.deepEqual(leaders.written.get(0), ["first", ...all]);
-    assert.equal(producer.report("t")!.records, 531);
+    assert.equal(producer.report("t")!.records, all.length + 1);
 
     leaders.requests.length = 0;
-    await cluster.run(producer.send(records));
+    await cluster.run(producer.send(records(all.length)));
     assert.deepEqual(leaders.values, all, "no batch is rejected again");
     assert.ok(leaders.requests[0]![0]!.values.length > 30, "batches still grow");
   });

@@ -3,7 +3,7 @@ const GROWN_BYTES_MAX = 262_144;
 /** The buffer must hold five in-flight batches, plus those that are being filled. */
 const BATCHES_PER_BUFFER = 8;
 
-/** A share consumer may acquire whole batches. This is its default `max.poll.records`. */
+/** Growth stops here. A share consumer may acquire whole batches, and polls 500 by default. */
 export const GROWN_RECORD_COUNT_MAX = 500;
 
 interface GrowthSettings {

@@ -1,7 +1,7 @@
 import { RecordBatchBuilder } from "@naru/protocol";
 
 const SPARE_BUILDER_COUNT_MAX = 256;
-const SPARE_GROWN_BUILDER_COUNT_MAX = 16;
+const SPARE_LARGE_BYTES_MAX = 8 * 1_048_576;
 
 interface BatchMemoryOptions {
   readonly bufferMemory: number;
@@ -17,7 +17,8 @@ export class BatchMemory {
   readonly #options: BatchMemoryOptions;
   readonly #spare: RecordBatchBuilder[] = [];
   /** Pooled separately: a small batch in a large buffer would use more than it has reserved. */
-  readonly #spareGrown: RecordBatchBuilder[] = [];
+  readonly #spareLarge: RecordBatchBuilder[] = [];
+  #spareLargeBytes = 0;
   #usedBytes = 0;
 
   constructor(options: BatchMemoryOptions) {
@@ -43,9 +44,12 @@ export class BatchMemory {
     return this.#spare.pop() ?? new RecordBatchBuilder(this.#options.batchSize);
   }
 
-  /** Returns a pooled builder of a grown batch, if there is one. */
-  takeGrown(): RecordBatchBuilder | undefined {
-    return this.#spareGrown.pop();
+  /** Returns a builder for a grown batch or a large record, with little unused capacity. */
+  takeLarge(bytes: number): RecordBatchBuilder {
+    const at = this.#spareLarge.findLastIndex(
+      ({ capacityBytes }) => capacityBytes >= bytes && capacityBytes <= 2 * bytes,
+    );
+    return at === -1 ? new RecordBatchBuilder(bytes) : this.#removeLarge(at);
   }
 
   /** Pools a builder whose bytes are no longer read, unless it is oversized or the pool is full. */
@@ -54,7 +58,15 @@ export class BatchMemory {
     if (builder.capacityBytes <= 2 * batchSize) {
       if (this.#spare.length < SPARE_BUILDER_COUNT_MAX) this.#spare.push(builder);
     } else if (builder.capacityBytes <= 2 * grownBatchSize) {
-      if (this.#spareGrown.length < SPARE_GROWN_BUILDER_COUNT_MAX) this.#spareGrown.push(builder);
+      this.#spareLarge.push(builder);
+      this.#spareLargeBytes += builder.capacityBytes;
+      while (this.#spareLargeBytes > SPARE_LARGE_BYTES_MAX) this.#removeLarge(0);
     }
+  }
+
+  #removeLarge(at: number): RecordBatchBuilder {
+    const builder = this.#spareLarge.splice(at, 1)[0]!;
+    this.#spareLargeBytes -= builder.capacityBytes;
+    return builder;
   }
 }

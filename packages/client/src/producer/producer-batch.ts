@@ -57,8 +57,6 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   readonly sequences: PartitionSequences;
   /** Shared by the partitions of a topic. */
   readonly growth: BatchGrowth;
-  /** Whether the newest batch has grown beyond `batch.size`, so that the next one probably will. */
-  isGrowing: boolean;
   /** Number of batches that await a response. */
   inFlightCount: number;
   /** The grown batch in flight that is larger than any that the topic has accepted. */
@@ -97,15 +95,17 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   next: ProducerBatch | undefined;
   /** Whether it is the result of a split. It may have to be split again. */
   isHalf = false;
-  /** Whether it accepted records beyond `batch.size`, or was split from such a batch. */
+  /** Whether other batches were merged into it, or it was split from such a batch. */
   hasGrown = false;
+  /** The batch that has taken over its records. */
+  mergedInto: ProducerBatch | undefined;
   /**
    * Whether a request with this batch got no response. A socket may still be reading its buffer.
    */
   isUnanswered = false;
   #isSettled = false;
   #settled: { readonly promise: Promise<void>; readonly resolve: () => void } | undefined;
-  readonly #builder: RecordBatchBuilder;
+  #builder: RecordBatchBuilder;
   /**
    * Emptied when the batch is settled. Otherwise, a batch in V8's old generation would keep every
    * call's promise alive.
@@ -145,6 +145,11 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     this.#settled ??= withResolver();
     if (this.#isSettled) this.#settled.resolve();
     return this.#settled.promise;
+  }
+
+  /** Whether none of its records was ever sent. */
+  get isNew(): boolean {
+    return this.sentTo === -1 && !this.isHalf;
   }
 
   get count(): number {
@@ -230,6 +235,24 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     }
     this.#calls.length = 0;
     this.#settled?.resolve();
+  }
+
+  /** Takes over the records and reservations of later batches, and moves to an empty builder. */
+  merge(others: readonly ProducerBatch[], builder: RecordBatchBuilder): void {
+    builder.appendRecordsOf(this.#builder);
+    this.#builder = builder;
+    this.hasGrown = true;
+
+    for (const other of others) {
+      builder.appendRecordsOf(other.#builder);
+      for (const call of other.#calls) this.#calls.push(call);
+      for (const index of other.#indexes) this.#indexes.push(index);
+      this.reservedBytes += other.reservedBytes;
+
+      other.#calls.length = 0;
+      other.mergedInto = this;
+      if (other.#settled !== undefined) void this.settled().then(other.#settled.resolve);
+    }
   }
 
   /** Splits a batch that the broker rejected into two batches. */

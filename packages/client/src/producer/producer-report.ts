@@ -96,8 +96,12 @@ export class TopicReportBuilder {
   }
 
   #takeTrackedRecords(batch: ProducerBatch): readonly number[] {
-    const numbers = this.#trackedRecords.get(batch) ?? NO_RECORDS;
-    this.#trackedRecords.delete(batch);
+    const numbers: number[] = [];
+    for (const [part, tracked] of this.#trackedRecords) {
+      if ((part.mergedInto ?? part) !== batch) continue;
+      numbers.push(...tracked);
+      this.#trackedRecords.delete(part);
+    }
     return numbers;
   }
 

@@ -85,8 +85,7 @@ export class ProducerTopic implements PartitionerTopic {
   }
 
   queuedCount(partition: number): number | undefined {
-    const queue = this.#queues[partition];
-    return queue === undefined ? undefined : this.#options.accumulator.queuedCount(queue);
+    return this.#queues[partition]?.batches.length;
   }
 
   isStalled(partition: number): boolean {

@@ -15,7 +15,7 @@ import {
 export interface AccumulatorOptions {
   /** Estimated compressed size at which a batch is ready to be sent. */
   readonly batchSize: number;
-  /** Uncompressed size up to which a ready batch accepts more records. 0 disables growth. */
+  /** Uncompressed size up to which queued batches are merged. 0 disables growth. */
   readonly grownBatchSize: number;
   readonly bufferMemory: number;
   readonly compressionType: CompressionType;
@@ -73,7 +73,6 @@ export class RecordAccumulator {
       batches: [],
       sequences,
       growth,
-      isGrowing: false,
       inFlightCount: 0,
       probe: undefined,
       previous: undefined,
@@ -88,23 +87,11 @@ export class RecordAccumulator {
     return this.flushCount > 0 || this.isBufferExhausted;
   }
 
-  /**
-   * Whether this record would begin a new batch in the partition. A grown batch counts as several
-   * batches of `batch.size`, so that partitioners spread records as they do without growth.
-   */
+  /** Whether this record would begin a new batch in the partition. */
   beginsBatch({ batches }: PartitionQueue, record: OutgoingRecord): boolean {
     const last = batches.at(-1);
     if (last === undefined || last.closedBy !== undefined) return true;
-    return last.builder.sizeBytesWith(record) > this.#weightOf(last) * this.#limitBytes();
-  }
-
-  /** Returns the length of a partition's queue, in batches of `batch.size`. */
-  queuedCount({ batches }: PartitionQueue): number {
-    const last = batches.at(-1);
-    // An estimate that takes constant time: all batches but the last have a similar size.
-    return last === undefined
-      ? 0
-      : (batches.length - 1) * this.#weightOf(batches[0]!) + this.#weightOf(last);
+    return last.builder.sizeBytesWith(record) > this.#limitBytes();
   }
 
   /**
@@ -118,17 +105,10 @@ export class RecordAccumulator {
   ): ProducerBatch | undefined {
     const last = queue.batches.at(-1);
     if (last !== undefined && last.closedBy === undefined) {
-      if (last.tryAppend(record, this.#limitBytes()) || this.#tryGrow(last, record)) return last;
+      if (last.tryAppend(record, this.#limitBytes())) return last;
       last.closedBy = "full";
     }
-    const grown = queue.isGrowing ? this.#memory.takeGrown() : undefined;
-    const builder = (grown ?? this.#memory.take()).begin(this.#options.batch);
-    const reservedBytes = Math.max(
-      this.#limitBytes(),
-      builder.sizeBytesWith(record),
-      grown?.capacityBytes ?? 0,
-    );
-    queue.isGrowing = false;
+    const { builder, reservedBytes } = this.#builderFor(queue, record);
     if (!this.#memory.reserve(reservedBytes)) {
       this.#memory.recycle(builder);
       return undefined;
@@ -141,21 +121,47 @@ export class RecordAccumulator {
     return this.#enqueue(batch);
   }
 
-  /** Appends a record beyond `batch.size`. The reservation doubles, like the builder's buffer. */
-  #tryGrow(batch: ProducerBatch, record: OutgoingRecord): boolean {
-    const { bytesMax } = batch.queue.growth;
-    if (batch.sizeBytes >= bytesMax || batch.count >= GROWN_RECORD_COUNT_MAX) return false;
-    if (!batch.tryAppend(record, Math.min(batch.reservedBytes, bytesMax))) {
-      const neededBytes = batch.builder.sizeBytesWith(record);
-      const reservedBytes = Math.max(neededBytes, 2 * batch.reservedBytes);
-      if (neededBytes > bytesMax) return false;
-      if (!this.#memory.reserve(reservedBytes - batch.reservedBytes)) return false;
-      batch.reservedBytes = reservedBytes;
-      batch.tryAppend(record, reservedBytes);
+  /** Returns an empty builder for a batch that starts with this record, and its memory. */
+  #builderFor(
+    { batches }: PartitionQueue,
+    record: OutgoingRecord,
+  ): { builder: RecordBatchBuilder; reservedBytes: number } {
+    const { batch, batchSize, grownBatchSize } = this.#options;
+    const builder = this.#memory.take().begin(batch);
+    const firstBytes = builder.sizeBytesWith(record);
+    const reservedBytes = Math.max(this.#limitBytes(), firstBytes);
+    const expectedBytes = batches.length > 0 ? reservedBytes : firstBytes;
+    if (grownBatchSize === 0 || expectedBytes <= 2 * batchSize) return { builder, reservedBytes };
+
+    this.#memory.recycle(builder);
+    const large = this.#memory.takeLarge(reservedBytes).begin(batch);
+    return { builder: large, reservedBytes: large.capacityBytes };
+  }
+
+  /**
+   * Merges the following batches into the partition's first, up to an estimated size on the wire.
+   * A batch that was sent before is never changed, because the broker may have written it.
+   */
+  grow({ batches, growth }: PartitionQueue, wireBytesMax: number): void {
+    const first = batches[0]!;
+    if (!first.isNew) return;
+
+    const bytesMax = Math.min(growth.bytesMax, wireBytesMax / this.#ratio.estimate);
+    let { sizeBytes, count } = first;
+    let end = 1;
+    for (; batches[end]?.isNew === true && count < GROWN_RECORD_COUNT_MAX; end += 1) {
+      const { builder } = batches[end]!;
+      if (sizeBytes + builder.rebasedBytesMax > bytesMax) break;
+      sizeBytes += builder.rebasedBytesMax;
+      count += builder.count;
     }
-    batch.hasGrown = true;
-    batch.queue.isGrowing = true;
-    return true;
+    if (end === 1) return;
+
+    const others = batches.splice(1, end - 1);
+    const builders = [first, ...others].map(({ builder }) => builder);
+    first.merge(others, this.#memory.takeLarge(sizeBytes).begin(this.#options.batch));
+    for (const other of others) this.#incomplete.delete(other);
+    for (const builder of builders) this.#memory.recycle(builder);
   }
 
   /**
@@ -266,11 +272,6 @@ export class RecordAccumulator {
       if (queue.batches.length === 0) this.waiting.delete(queue);
     }
     return expired;
-  }
-
-  /** Returns how many batches of `batch.size` this batch replaces. */
-  #weightOf(batch: ProducerBatch): number {
-    return batch.hasGrown ? Math.ceil(batch.builder.sizeBytes / this.#limitBytes()) : 1;
   }
 
   /** Returns the uncompressed size at which a batch is expected to compress to `batch.size`. */

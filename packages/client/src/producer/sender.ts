@@ -5,6 +5,7 @@ import { toError, type Clock, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import { BatchOutcomes } from "./batch-outcomes.ts";
+import { GrowthBudget } from "./growth-budget.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
 import { olderProduceCall, produceCall, produceRequest } from "./produce-request.ts";
@@ -46,6 +47,7 @@ export class Sender {
   readonly #errorReporter: ErrorReporter;
   readonly #inFlight = new Map<number, number>();
   readonly #connecting = new Set<number>();
+  readonly #budgets = new WeakMap<BrokerConnection, GrowthBudget>();
   #isWoken = false;
   #isStopped = false;
   #hasSentUnanswered = false;
@@ -217,7 +219,9 @@ export class Sender {
     if (connection === undefined) return;
     let ready = queues.filter((queue) => this.#canSend(queue, now.identity));
     while (ready.length > 0 && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection) {
-      void this.#send(leaderId, connection, this.#drain(ready, now.identity));
+      const hasBacklog = ready.some(({ batches }) => batches.length > 1);
+      const budgetBytes = hasBacklog ? this.#budgetOf(connection).forBacklog(now.nowMs) : 0;
+      void this.#send(leaderId, connection, this.#drain(ready, now.identity, budgetBytes));
       ready = ready.filter(
         (queue) =>
           queue.batches.length > 0 &&
@@ -260,17 +264,23 @@ export class Sender {
 
   /**
    * Takes one batch per partition, up to `max.request.size`. A single larger batch is sent alone.
+   * Batches grow until the request has `budgetBytes`.
    */
-  #drain(queues: readonly PartitionQueue[], identity: ProducerIdentity | "none"): ProducerBatch[] {
+  #drain(
+    queues: readonly PartitionQueue[],
+    identity: ProducerIdentity | "none",
+    budgetBytes: number,
+  ): ProducerBatch[] {
     const { accumulator, settings } = this.#options;
     const batches: ProducerBatch[] = [];
     let bytes = 0;
     for (const queue of queues) {
       const first = queue.batches[0]!;
       if (batches.length > 0 && first.terms !== batches[0]!.terms) continue;
+      accumulator.grow(queue, Math.min(budgetBytes, settings.maxRequestSize) - bytes);
       bytes += accumulator.requestBytes(first);
       if (batches.length > 0 && bytes > settings.maxRequestSize) break;
-      first.closedBy ??= first.hasGrown ? "full" : this.#closingReason();
+      first.closedBy ??= this.#closingReason();
       if (first.attempts === 0 && !first.isHalf) this.#options.onFirstSend(first);
       accumulator.take(queue);
       if (identity !== "none" && first.identity === undefined) {
@@ -311,6 +321,8 @@ export class Sender {
       const call = identity.addsPartitions ? olderProduceCall : produceCall;
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
       this.#errorReporter.recovered();
+      const bytes = batches.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+      this.#budgetOf(connection).responded(bytes, this.#clock.monotonicMs() - sentMs);
       if (isUnanswered) this.#outcomes.unanswered(batches);
       else this.#outcomes.answered(batches, request, response);
     } catch (error) {
@@ -319,6 +331,15 @@ export class Sender {
     this.#options.counts.responded(this.#clock.monotonicMs() - sentMs);
     this.#inFlight.set(leaderId, this.#inFlightTo(leaderId) - 1);
     this.wake();
+  }
+
+  #budgetOf(connection: BrokerConnection): GrowthBudget {
+    let budget = this.#budgets.get(connection);
+    if (budget === undefined) {
+      budget = new GrowthBudget(connection, this.#options.settings.requestTimeoutMs);
+      this.#budgets.set(connection, budget);
+    }
+    return budget;
   }
 
   #inFlightTo(leaderId: number): number {

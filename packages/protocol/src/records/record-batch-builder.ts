@@ -6,7 +6,7 @@ import * as header from "./batch-header.ts";
 import { putInt16, putInt32, putInt64, putInt64Wide } from "./big-endian.ts";
 import { payloadBytes, payloadLength, putPayload } from "./payload.ts";
 import type { TimestampType } from "./record-batch.ts";
-import { putVarint, putVarlong, varintBytes, varlongBytes } from "./varint.ts";
+import { putVarint, putVarlong, VarintCursor, varintBytes, varlongBytes } from "./varint.ts";
 
 /** A header of a record: a name and a value. */
 export interface RecordHeader {
@@ -55,6 +55,8 @@ export interface BatchOptions {
 }
 
 const INITIAL_BYTES = 16_384;
+/** In another batch, a record's length, timestamp delta and offset delta may need more bytes. */
+const REBASE_BYTES_MAX = 1 + 7 + 4;
 
 /**
  * Builds record batches in a reusable buffer. Call `begin`, `append` for each record, and `build`.
@@ -174,6 +176,46 @@ export class RecordBatchBuilder {
     this.#nextOffset = this.#baseOffset + offsetDelta + 1;
     if (record.timestamp > this.#maxTimestamp) this.#maxTimestamp = record.timestamp;
     return true;
+  }
+
+  /** An upper bound of the bytes that this builder's records add in `appendRecordsOf`. */
+  get rebasedBytesMax(): number {
+    return this.#at - header.BATCH_HEADER_BYTES + this.#count * REBASE_BYTES_MAX;
+  }
+
+  /** Adds the records of another builder at the next offsets, without decoding their payloads. */
+  appendRecordsOf(other: RecordBatchBuilder): void {
+    if (this.#count === 0 && this.#options.deleteHorizonMs === undefined) {
+      this.#baseTimestamp = other.#baseTimestamp;
+    }
+
+    // Moving each record within one buffer needs no view per record.
+    this.#reserve(other.rebasedBytesMax);
+    const bytes = this.#bytes;
+    const source = new VarintCursor(bytes, this.#at + other.#count * REBASE_BYTES_MAX);
+    bytes.set(other.recordsBytes, source.position);
+
+    const shiftMs = other.#baseTimestamp - this.#baseTimestamp;
+    for (let index = 0; index < other.#count; index += 1) {
+      const end = source.varint() + source.position;
+      source.skip(1);
+      const timestampDelta = source.varlong() + shiftMs;
+      const offsetDelta = this.#nextOffset - this.#baseOffset + index;
+      source.varint();
+
+      const restBytes = end - source.position;
+      const bodyBytes = 1 + varlongBytes(timestampDelta) + varintBytes(offsetDelta) + restBytes;
+      let at = putVarint(bytes, this.#at, bodyBytes);
+      bytes[at] = 0;
+      at = putVarint(bytes, putVarlong(bytes, at + 1, timestampDelta), offsetDelta);
+      bytes.copyWithin(at, source.position, end);
+      this.#at = at + restBytes;
+      source.position = end;
+    }
+
+    this.#count += other.#count;
+    this.#nextOffset += other.#count;
+    this.#maxTimestamp = Math.max(this.#maxTimestamp, other.#maxTimestamp);
   }
 
   /** The uncompressed records, as a view of the builder's buffer. */

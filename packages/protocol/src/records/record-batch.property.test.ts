@@ -63,6 +63,23 @@ for (const type of types) {
   });
 }
 
+test("merging builders gives the same bytes as appending their records one by one", () => {
+  fc.assert(
+    fc.property(fc.array(records, { minLength: 1, maxLength: 30, size: "max" }), (parts) => {
+      const merged = new RecordBatchBuilder(64).begin();
+      for (const part of parts) {
+        const builder = new RecordBatchBuilder(64).begin();
+        for (const record of part) builder.append(record);
+        const bytesMax = merged.sizeBytes + builder.rebasedBytesMax;
+        merged.appendRecordsOf(builder);
+        assert.ok(merged.sizeBytes <= bytesMax);
+      }
+      assert.deepEqual(merged.build(), build(parts.flat()));
+    }),
+    { numRuns: 50 },
+  );
+});
+
 // Goal: corruption is detected in every field that the CRC covers.
 test("the CRC detects any flipped bit from the CRC field onwards", () => {
   fc.assert(
