@@ -6,6 +6,7 @@ import {
   RecordBatch,
   RecordReader,
 } from "@naru/protocol";
+import { sliceBatch } from "../log/cleaner/rebuild-batch.ts";
 import type { ReadResult } from "../log/log.ts";
 import type { Partition } from "../partition/partition.ts";
 import type { LogRange } from "./acquisition.ts";
@@ -16,6 +17,9 @@ import type { OffsetRange } from "./record-window.ts";
  * split at its records, and clients acknowledge its removed offsets as gaps.
  */
 export const DECOMPRESSED_BYTES_MAX = 4 * 1024 * 1024;
+
+/** Kafka's default `batch.size`. A batch up to this size is always sent whole. */
+const WHOLE_BATCH_BYTES_MAX = 16_384;
 
 interface LocatedRange extends LogRange {
   isDeliverable: boolean;
@@ -69,20 +73,43 @@ export class ShareRead {
     });
   }
 
-  /** Returns views of the batches that contain acquired records. */
+  /** Returns the batches that contain acquired records, as views unless they are trimmed. */
   batchesOf(acquired: readonly OffsetRange[]): Uint8Array[] {
     const slices: { chunk: Uint8Array; start: number; end: number }[] = [];
     let index = 0;
-    for (const { firstOffset, lastOffset, chunk, start, end } of this.ranges) {
+    for (const range of this.ranges) {
+      const { firstOffset, lastOffset, chunk, start, end } = range;
       while (index < acquired.length && acquired[index]!.lastOffset < firstOffset) index += 1;
       if (index === acquired.length) break;
       if (acquired[index]!.firstOffset > lastOffset) continue;
+
+      const trimmed = trimToAcquired(range, acquired);
       const previous = slices.at(-1);
-      if (previous?.chunk === chunk && previous.end === start) previous.end = end;
+      if (trimmed !== undefined) slices.push({ chunk: trimmed, start: 0, end: trimmed.length });
+      else if (previous?.chunk === chunk && previous.end === start) previous.end = end;
       else slices.push({ chunk, start, end });
     }
     return slices.map(({ chunk, start, end }) => chunk.subarray(start, end));
   }
+}
+
+/**
+ * Returns the acquired part of a large batch, if that is less than half of it. A member that
+ * acquires one record at a time would otherwise download the batch once per record.
+ */
+function trimToAcquired(
+  range: LocatedRange,
+  acquired: readonly OffsetRange[],
+): Uint8Array | undefined {
+  if (range.end - range.start <= WHOLE_BATCH_BYTES_MAX) return undefined;
+
+  const firstOffset = Math.max(range.firstOffset, acquired[0]!.firstOffset);
+  const lastOffset = Math.min(range.lastOffset, acquired.at(-1)!.lastOffset);
+  if (2 * (lastOffset - firstOffset + 1) > range.lastOffset - range.firstOffset) return undefined;
+
+  // Decompressing a batch for each fetch would block the event loop.
+  const batch = RecordBatch.at(range.chunk, range.start);
+  return batch.compressionType === "none" ? sliceBatch(batch, firstOffset, lastOffset) : undefined;
 }
 
 /**

@@ -67,6 +67,31 @@ export function emptyBatch(batch: RecordBatch): Uint8Array {
   return sealed(bytes, 0);
 }
 
+/**
+ * Returns a copy of an uncompressed batch with only the records in a range of offsets. Returns
+ * undefined if the batch is corrupt, so that its damage does not get a valid CRC.
+ */
+export function sliceBatch(
+  batch: RecordBatch,
+  firstOffset: number,
+  lastOffset: number,
+): Uint8Array | undefined {
+  const cursor = new RecordCursor(batch.recordsBytes);
+  const { baseOffset } = batch;
+  let [start, end, count] = [0, 0, 0];
+  while (cursor.next() && baseOffset + cursor.offsetDelta <= lastOffset) {
+    end = cursor.position;
+    if (baseOffset + cursor.offsetDelta < firstOffset) start = end;
+    else count += 1;
+  }
+  if (cursor.fault !== undefined || !batch.crcIsValid) return undefined;
+
+  const bytes = new Uint8Array(BATCH_HEADER_BYTES + end - start);
+  bytes.set(batch.batchBytes.subarray(0, BATCH_HEADER_BYTES));
+  bytes.set(cursor.bytes.subarray(start, end), BATCH_HEADER_BYTES);
+  return sealed(bytes, count);
+}
+
 function sealed(bytes: Uint8Array, count: number): Uint8Array {
   putInt32(bytes, LENGTH_AT, bytes.length - LOG_OVERHEAD_BYTES);
   putInt32(bytes, RECORD_COUNT_AT, count);
