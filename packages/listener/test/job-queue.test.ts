@@ -1,7 +1,7 @@
 // Runs in virtual time. The conformance suite "client-share" runs the scenarios on Apache Kafka.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { KafkaListeners } from "@naru/listener";
+import { Hold, KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { diagnosticsChannel } from "@naru/runtime/node";
 import { deliveries, numbers, take, type ShareQueue } from "@naru/harness/share-queue";
@@ -66,7 +66,7 @@ for (const [name, failingCount, durationMs, backoff] of [
     }));
 }
 
-test("a job near its delivery limit runs alone, and other jobs run during its backoff", () =>
+test("a job near its delivery limit runs alone only for its first attempt", () =>
   withQueue(async (queue) => {
     await queue.create(["late", "b", "c"]);
     await release(queue, 2);
@@ -78,8 +78,30 @@ test("a job near its delivery limit runs alone, and other jobs run during its ba
       if (job === "late" && attempt === 1) fail();
     });
     await queue.drained();
-    assert.equal(steps.join(" "), "+late -late +b +c -b -c +late -late");
+    assert.equal(steps.join(" "), "+late -late +b +c +late -b -late -c");
   }));
+
+for (const restartCount of [0, 3]) {
+  test(`jobs that throw Hold do not delay healthy jobs after ${restartCount} restarts`, () =>
+    withQueue(async (queue) => {
+      await queue.create(numbers(50));
+      let doneCount = 0;
+      const worker = await listen(queue, { concurrency: 8 }, async (job) => {
+        if (job !== "healthy") throw new Hold("not paid yet");
+        await queue.after(1_000);
+        doneCount += 1;
+      });
+      for (const _ of numbers(restartCount)) {
+        await queue.after(3_000);
+        await worker.stop();
+        await worker.start();
+      }
+
+      await queue.send(numbers(80).map(() => "healthy"));
+      await queue.after(15_000);
+      assert.equal(doneCount, 80);
+    }));
+}
 
 test("a batch listener receives a record near its delivery limit in a batch of its own", () =>
   withQueue(async (queue) => {

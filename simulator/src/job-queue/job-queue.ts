@@ -63,6 +63,7 @@ export async function simulateJobQueue(
     options: { groupId: "workers", concurrency: 1 + random.integer(4), ...variants[variant] },
     topics: ["jobs", LATE_TOPIC],
     isDatabaseDown: false,
+    throwsHold: seed % 2 === 0,
   };
   const deployment = new Deployment(application, 1 + random.integer(5));
   deployment.partitionCounts.set("jobs", 1 + random.integer(3));

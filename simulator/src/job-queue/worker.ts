@@ -1,4 +1,5 @@
 import {
+  Hold,
   KafkaListeners,
   type Listener,
   type ListenerOptions,
@@ -20,6 +21,8 @@ export interface Application {
   /** The subscription of the next process that starts. */
   topics: readonly string[];
   isDatabaseDown: boolean;
+  /** Whether handlers report an outage with `Hold` instead of an error. */
+  readonly throwsHold: boolean;
 }
 
 /** A supervised process with one listener. It restarts after a crash or a failed start. */
@@ -105,7 +108,9 @@ class WorkerProcess {
     if (record.deliveryCount !== undefined) {
       ledger.checkDeliveries(entry, record.deliveryCount - 1);
       const running = [...this.#running.add(record)].filter(({ signal }) => !signal.aborted);
-      const late = running.find(({ deliveryCount }) => deliveryCount! >= FIRST_LATE_DELIVERY);
+      const late = running.find(
+        ({ deliveryCount, attempt }) => deliveryCount! >= FIRST_LATE_DELIVERY && attempt === 1,
+      );
       if (late !== undefined && running.length > 1)
         ledger.findings.add(`not isolated: ${placeOf(late)}`);
     }
@@ -116,7 +121,8 @@ class WorkerProcess {
       this.crash();
     }
     if (!this.isAlive) return deferred<void>().promise;
-    if (this.#application.isDatabaseDown) throw new Error("the database is down");
+    const { isDatabaseDown, throwsHold } = this.#application;
+    if (isDatabaseDown) throw new (throwsHold ? Hold : Error)("the database is down");
     entry.isFinished = true;
   }
 }

@@ -32,7 +32,10 @@ export class FailureBackpressure {
   }
 
   /** Records the first failure of a job that stays locked. */
-  failed({ isLast }: Job): void {
+  failed({ isLast, delivery }: Job): void {
+    // A `Hold` is no sign of an outage.
+    if (delivery.failure?.name === "Hold" && !isLast) return;
+
     this.#failedCount += 1;
     const excess = Math.max(0, this.#failedCount - this.#toleratedCount);
     this.#delayMs = isLast

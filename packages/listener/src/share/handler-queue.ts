@@ -2,8 +2,9 @@
  * Decides when the handler of a job starts, and how many more jobs can be acquired.
  *
  * A crash costs one delivery of every record that the process holds. A job on a late delivery may
- * have caused the earlier crashes, so it runs alone. Until its first attempt has ended it is a
- * suspect: nothing is acquired, and it starts only when no fetch or acknowledgement is in flight.
+ * have caused the earlier crashes, so it is a suspect until its first attempt has ended. A suspect
+ * runs alone: nothing is acquired, and it starts only when no fetch or acknowledgement is in
+ * flight.
  *
  * One handler starts per event-loop iteration, so that synchronous handlers do not delay each
  * other's acknowledgements and lock renewals.
@@ -33,7 +34,7 @@ export class HandlerQueue {
   readonly #waiting = new Set<Job>();
   readonly #running = new Set<Job>();
   readonly #firstAttempts = new Set<Job>();
-  readonly #late = new Set<Job>();
+  readonly #suspects = new Set<Job>();
   #blockCount = 0;
   #isYielding = false;
 
@@ -45,7 +46,7 @@ export class HandlerQueue {
   get demand(): number {
     if (this.isPaused || this.#blockCount > 0) return 0;
     const freeCount = this.#options.concurrency - this.#running.size - this.#waiting.size;
-    if (freeCount > 0 && this.#late.size === 0) return freeCount;
+    if (freeCount > 0 && this.#suspects.size === 0) return freeCount;
     // Retries that occupy every slot must not starve the records behind them.
     return this.#waiting.size > 0 && this.#firstAttempts.size === 0 ? 1 : 0;
   }
@@ -53,11 +54,11 @@ export class HandlerQueue {
   add(job: Job): void {
     this.#waiting.add(job);
     if (!job.hasFailed) this.#firstAttempts.add(job);
-    if (job.isLate) this.#late.add(job);
+    if (job.isLate && !job.hasFailed) this.#suspects.add(job);
   }
 
   remove(job: Job): void {
-    for (const jobs of [this.#waiting, this.#running, this.#firstAttempts, this.#late])
+    for (const jobs of [this.#waiting, this.#running, this.#firstAttempts, this.#suspects])
       jobs.delete(job);
   }
 
@@ -88,14 +89,14 @@ export class HandlerQueue {
 
   #next(): Job | undefined {
     const { concurrency, reader } = this.#options;
-    const [running] = this.#running;
-    if (running?.isLate === true || this.#running.size >= concurrency) return undefined;
-    const [suspect] = [...this.#late].filter(({ hasFailed }) => !hasFailed).sort(compareSuspects);
+    if (this.#running.size >= concurrency) return undefined;
+
+    const [suspect] = [...this.#suspects].sort(compareSuspects);
     const [oldest] = this.#waiting;
-    const job = suspect ?? oldest;
-    if (job?.isLate === true && running !== undefined) return undefined;
-    if (suspect === undefined) return job;
-    return reader.isFetching || this.#unconfirmed().length > 0 ? undefined : suspect;
+    if (suspect === undefined) return oldest;
+
+    const isBusy = this.#running.size > 0 || reader.isFetching || this.#unconfirmed().length > 0;
+    return isBusy ? undefined : suspect;
   }
 
   async #resume(elapsedMs: number): Promise<void> {

@@ -6,6 +6,7 @@ import { deferred, type Deferred } from "@naru/runtime";
 import { recordsOf, singlesOf, type Delivery } from "../delivery/delivery.ts";
 import { ListenerScene, recordOf } from "../delivery/listener-scene.fixture.ts";
 import type { Outcome } from "../delivery/work-queue.ts";
+import { Hold } from "../hold-and-reject.ts";
 import { GroupLimits } from "./group-limits.ts";
 import type { AcquiredRecord } from "./job.ts";
 import { ShareDeliveries } from "./share-deliveries.ts";
@@ -180,6 +181,18 @@ test("acquisition slows down when failed jobs outnumber the concurrency, until a
     assert.equal(member.deliveries.demand, 0);
     await member.end(4, "done");
     assert.equal(member.deliveries.demand, 2);
+  }));
+
+test("a Hold slows acquisition only on a last delivery", () =>
+  run({}, async (member) => {
+    const demands: number[] = [];
+    for (const deliveryCount of [1, 2, 3, 4, LAST]) {
+      await member.acquire([10 * deliveryCount, deliveryCount]);
+      member.calls.get(10 * deliveryCount)!.delivery.failure = new Hold("not paid yet");
+      await member.end(10 * deliveryCount, { retryAtMs: 60_000 });
+      demands.push(member.deliveries.demand);
+    }
+    assert.deepEqual(demands, [1, 1, 1, 1, 0]);
   }));
 
 test("a batch is sorted, omits records near the delivery limit, and retries failed records singly", () =>
