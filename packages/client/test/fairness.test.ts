@@ -121,3 +121,24 @@ test("an abort signal immediately rejects every call that waits for an unreachab
     await sent;
   });
 });
+
+test("discarded records are fetched again without waiting for the partition's long poll", () =>
+  besideBroker(3, async (sim, kafka) => {
+    const send = (partition: number, length: number) =>
+      kafka.producer().send(Array.from({ length }, () => ({ topic: "t", partition, value })));
+    await Promise.all([send(0, 45), send(1, 40)]);
+    const options = { fetchMaxBytes: 100_000, fetchMaxWaitMs: 20_000, maxPollRecords: 1 };
+    await using consumer = kafka.consumer({ ...earliest, ...options });
+    const [first, second, empty] = [0, 1, 2].map((partition) => ({ topic: "t", partition }));
+
+    await consumer.poll();
+    consumer.pause(empty!);
+    await sim.clock.after(1_000);
+    consumer.pause(first!, second!);
+    consumer.resume(empty!);
+    await sim.clock.after(100);
+
+    consumer.resume(first!, second!);
+    for (let count = 1; count < 85; count += 1)
+      assert.equal((await consumer.poll({ timeoutMs: 1_000 })).length, 1);
+  }));

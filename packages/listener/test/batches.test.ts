@@ -123,6 +123,7 @@ test("with fetchMinBytes a small batch waits for half a second, as in Kafka", ()
     await listeners.start();
     await sendNumbers(kafka, 1);
     const sentMs = sim.clock.monotonicMs();
-    assert.ok((await calledMs.promise) - sentMs < 600);
+    const waitedMs = (await calledMs.promise) - sentMs;
+    assert.ok(waitedMs > 400 && waitedMs < 600, `${waitedMs} ms`);
     await listeners.close();
   }));

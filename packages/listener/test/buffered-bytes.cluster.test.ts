@@ -37,7 +37,7 @@ const backlogs: Record<string, (kafka: Kafka) => Promise<void>> = {
 };
 
 for (const [backlog, write] of Object.entries(backlogs)) {
-  for (const handler of ["slow", "failing"]) {
+  for (const handler of ["slow", "failing", "slow batch", "failing batch"]) {
     test(`maxBufferedBytes is respected with ${backlog} and a ${handler} handler, and no partition starves`, () =>
       besideBroker(PARTITIONS, async (sim, kafka) => {
         await write(kafka);
@@ -48,14 +48,19 @@ for (const [backlog, write] of Object.entries(backlogs)) {
         await using listeners = new KafkaListeners(kafka);
         const consumer = { autoOffsetReset: "earliest" } as const;
         const options = { groupId: "g", maxBufferedBytes: LIMIT_BYTES, consumer };
-        listeners.listen("t", options, async (_, { partition, key }) => {
-          reached.add(partition);
-          if (!isHealthy && handler === "failing") throw new Error("the database is down");
-          if (!isHealthy) await sim.clock.after(250);
-          keys[partition]!.push(Number(key));
-        });
+        const handle = async (records: readonly { partition: number; key: unknown }[]) => {
+          reached.add(records[0]!.partition);
+          if (!isHealthy && handler.startsWith("failing")) throw new Error("the database is down");
+          if (!isHealthy) await sim.clock.after(handler === "slow" ? 250 : 1_000);
+          for (const { partition, key } of records) keys[partition]!.push(Number(key));
+        };
+        if (handler.endsWith("batch"))
+          listeners.listen("t", { ...options, batch: true }, (_, { records }) => handle(records));
+        else listeners.listen("t", options, (_, record) => handle([record]));
         await listeners.start();
-        await sim.clock.after(80_000);
+        await sim.clock.after(5_000);
+        assertWithinLimit(before);
+        await sim.clock.after(75_000);
         assertWithinLimit(before);
         assert.equal(reached.size, PARTITIONS);
 

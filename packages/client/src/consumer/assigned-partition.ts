@@ -151,6 +151,8 @@ export class AssignedPartition implements TopicPartition {
   discardBuffered(): void {
     this.#buffered.length = 0;
     this.fetchOffset = this.position;
+    // A long poll for the old offset must not delay the new fetch.
+    this.isInFlight = false;
     this.fetchEpoch = this.#epochBefore(this.position);
     this.#epochs = this.#epochs.filter(({ from }) => from < this.position);
     for (const span of this.#epochs) span.to = Math.min(span.to, this.position);

@@ -109,6 +109,9 @@ export class Assignment {
 
   /** Returns up to `countMax` records of one partition. */
   nextBatch(countMax: number, flowControl?: FlowControl): PartitionRecords | undefined {
+    const batches = flowControl?.batches;
+    if (batches?.isWanted() === false) return undefined;
+
     const first = this.next();
     const partition = this.#current;
     if (first === undefined || partition === undefined) return undefined;
@@ -118,7 +121,7 @@ export class Assignment {
       (flowControl?.acceptedBytes(partition) ?? Infinity) - first.sizeBytes - overheadBytes;
     try {
       while (records.length < countMax && leftBytes > 0) {
-        const record = partition.next("this fetch");
+        const record = partition.next(batches === undefined ? "this fetch" : "any fetch");
         if (record === undefined) {
           this.#current = undefined;
           break;
@@ -130,6 +133,8 @@ export class Assignment {
     } catch {
       // The next call starts at the unreadable batch and throws the error then.
     }
+
+    if (batches !== undefined) this.#current = undefined;
     if (flowControl !== undefined) RecordView.detach(records);
     return { partition, records };
   }

@@ -10,4 +10,12 @@ export interface FlowControl {
   readonly recordOverheadBytes: number;
   /** Returns whether all handlers are busy, so that more records would only wait. */
   isSaturated(): boolean;
+  /** Set by a batch listener, which reads a few partitions at a time, in rotation. */
+  readonly batches?:
+    | {
+        readonly concurrency: number;
+        /** Returns whether to deliver a batch now. Otherwise, the records stay in the consumer. */
+        isWanted(): boolean;
+      }
+    | undefined;
 }

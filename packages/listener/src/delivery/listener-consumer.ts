@@ -53,7 +53,7 @@ export class ListenerConsumer {
   #closing: Promise<void> | undefined;
 
   constructor(options: ContainerOptions, isPaused: (place: TopicPartition) => boolean) {
-    const { kafka, concurrency, process, commitIntervalMs } = options;
+    const { kafka, concurrency, process, commitIntervalMs, isBatch } = options;
     const { clock } = kafka.runtime;
     const { testHooks } = clusterBehind(kafka);
     this.#options = options;
@@ -64,6 +64,8 @@ export class ListenerConsumer {
       concurrency,
       process,
       onDone: (worker) => this.#done(worker),
+      // Resuming no partition wakes the poll loop, which may now read the next batch.
+      onSlotFree: isBatch ? () => this.#consumer.resume() : undefined,
       onInternalError: (worker, { message }) =>
         this.#logger.error(
           `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
@@ -73,6 +75,7 @@ export class ListenerConsumer {
       acceptedBytes: (place) => this.#workers.acceptedBytes(place),
       recordOverheadBytes: DELIVERY_BYTES,
       isSaturated: () => this.#queue.isSaturated,
+      batches: isBatch ? { concurrency, isWanted: () => !this.#queue.hasBacklog } : undefined,
     };
     const keys = { ...consumerKeys(options), flowControl };
     this.#hasGroup = keys.groupId !== undefined;

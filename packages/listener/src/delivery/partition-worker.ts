@@ -119,6 +119,11 @@ export class PartitionWorker implements TopicPartition {
     return next !== undefined && !this.isPaused && !this.#isClosed && this.#mayStart(next);
   }
 
+  /** Whether the next ready delivery has had no attempt yet. */
+  get hasFirstAttempt(): boolean {
+    return this.hasReady && !this.#ready.peek()!.isStarted;
+  }
+
   get isClosed(): boolean {
     return this.#isClosed;
   }

@@ -1,6 +1,7 @@
 import type { Consumer, TopicPartition } from "@naru/client";
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import { batchLimits, recordLimits, type BufferLimits } from "./buffer-limits.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
@@ -14,10 +15,8 @@ export interface PartitionWorkersOptions {
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
-  /**
-   * The listener's limit. Half is divided equally among the partitions. An eighth lets busy
-   * partitions exceed their shares while the others are idle. The consumer buffers the rest.
-   */
+  readonly isBatch: boolean;
+  readonly concurrency: number;
   readonly maxBufferedBytes: number;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly handOverMs: number;
@@ -36,10 +35,14 @@ export class PartitionWorkers {
   readonly #options: PartitionWorkersOptions;
   readonly #workers = new Map<string, PartitionWorker>();
   readonly #holds = new Map<PartitionWorker, Set<HoldReason>>();
+  readonly #limits: BufferLimits;
   #isClosing = false;
 
   constructor(options: PartitionWorkersOptions) {
+    const { maxBufferedBytes, isBatch, concurrency } = options;
+    const queues = { maxBufferedBytes, all: this.#workers };
     this.#options = options;
+    this.#limits = isBatch ? batchLimits(queues, concurrency) : recordLimits(queues, this.#holds);
   }
 
   get all(): Iterable<PartitionWorker> {
@@ -119,30 +122,18 @@ export class PartitionWorkers {
    * Applies backpressure: pauses a partition while its buffer is full, and resumes it afterwards.
    */
   applyBackpressure(worker: PartitionWorker): void {
-    const bytesMax = this.#shareBytes;
-    if (worker.bytes >= bytesMax) this.#hold(worker, "buffer full");
-    else if (this.#holds.has(worker) && worker.bytes < bytesMax / 2)
+    if (this.#limits.isFull(worker.bytes)) this.#hold(worker, "buffer full");
+    else if (this.#holds.has(worker) && this.#limits.isDrained(worker.bytes))
       this.#releaseHold(worker, "buffer full");
   }
 
   isFull(place: TopicPartition): boolean {
-    return (this.find(place)?.bytes ?? 0) >= this.#shareBytes;
+    return this.#limits.isFull(this.find(place)?.bytes ?? 0);
   }
 
   /** Returns how many more bytes a partition may queue. */
   acceptedBytes(place: TopicPartition): number {
-    const ownBytes = this.#shareBytes - (this.find(place)?.bytes ?? 0);
-    let spareBytes = this.#options.maxBufferedBytes / 8;
-    // Only a paused partition can be above its share.
-    for (const { bytes } of this.#holds.keys()) {
-      if (spareBytes <= ownBytes) break;
-      spareBytes -= bytes;
-    }
-    return Math.max(ownBytes, spareBytes);
-  }
-
-  get #shareBytes(): number {
-    return this.#options.maxBufferedBytes / 2 / Math.max(1, this.#workers.size);
+    return this.#limits.acceptedBytes(this.find(place)?.bytes ?? 0);
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */

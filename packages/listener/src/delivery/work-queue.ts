@@ -31,6 +31,8 @@ export interface WorkQueueOptions {
   readonly concurrency: number;
   readonly process: Process;
   readonly onDone: (worker: PartitionWorker) => void;
+  /** Called when a concurrency slot becomes free, before it takes its next delivery. */
+  readonly onSlotFree?: (() => void) | undefined;
   /** Called when `process` throws. The partition is stopped. */
   readonly onInternalError: (worker: PartitionWorker, error: Error) => void;
 }
@@ -50,6 +52,12 @@ export class WorkQueue {
     return this.#usedSlotCount >= this.#options.concurrency;
   }
 
+  /** Whether more first attempts than retries wait for a slot. Retries may never end. */
+  get hasBacklog(): boolean {
+    const firstAttempts = [...this.#readyWorkers].filter((worker) => worker.hasFirstAttempt);
+    return firstAttempts.length > this.#readyWorkers.size / 2;
+  }
+
   /** Schedules a partition that may have ready deliveries. */
   wake(worker: PartitionWorker): void {
     this.#queue(worker);
@@ -63,6 +71,7 @@ export class WorkQueue {
     const abandoned = worker.abandon();
     this.#usedSlotCount -= abandoned.length;
     for (const delivery of abandoned) delivery.abortAttempt(new Error(reason));
+    this.#options.onSlotFree?.();
     this.#fillSlots();
   }
 
@@ -99,6 +108,7 @@ export class WorkQueue {
         this.#options.onDone(worker);
         this.#judge(worker, outcome.left[0]!, outcome.verdict);
       } else this.#judge(worker, delivery, outcome);
+      this.#options.onSlotFree?.();
       // Finishing one delivery may have unblocked several others.
       if (this.#readyWorkers.size > 0) this.#fillSlots();
     }

@@ -29,7 +29,10 @@ export class FetchMemory {
     // With less than a quarter, the other partitions would make many small fetches.
     const isFull = (): boolean => freeBytes < fetchMaxBytes / 4;
     for (const { firstChunk } of paused) if (isFull()) freeBytes += firstChunk!.freeDecompressed();
-    if (isFull() && isAnyWaiting) {
+    if (isFull() && flowControl?.batches?.isWanted() === false) {
+      // The handlers have work, and a small fetch would become a small batch.
+      freeBytes = 0;
+    } else if (isFull() && isAnyWaiting) {
       this.#fullSinceMs ??= nowMs;
       if (flowControl?.isSaturated() === true && nowMs - this.#fullSinceMs < SATURATED_WAIT_MS)
         return freeBytes;
@@ -55,12 +58,19 @@ export class FetchMemory {
   partitionMaxBytes(): number {
     const { fetchMaxBytes, maxPartitionFetchBytes, flowControl } = this.#settings;
     if (flowControl === undefined) return maxPartitionFetchBytes;
+
     let backlogCount = 0;
     for (const { position, highWatermark } of this.#partitions())
       if (highWatermark === -1 || position < highWatermark) backlogCount += 1;
-    // Two fetches per partition then use two thirds of the memory. Rounding to a power of two keeps
-    // the size stable, which avoids fetch session updates.
-    const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / (3 * Math.max(1, backlogCount))));
+    backlogCount ||= 1;
+
+    // A record listener reads all partitions at once. With two fetches each, they use two thirds of
+    // the memory. A batch listener reads only one partition per handler.
+    const { batches } = flowControl;
+    const shareCount =
+      batches === undefined ? 3 * backlogCount : Math.min(backlogCount, batches.concurrency);
+    // Rounding to a power of two keeps the size stable, which avoids fetch session updates.
+    const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / shareCount));
     // Below the batch size, a response would have records of only one partition.
     return Math.min(maxPartitionFetchBytes, Math.max(shareBytes, this.#largestBatchBytes));
   }

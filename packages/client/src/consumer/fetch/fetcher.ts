@@ -114,10 +114,10 @@ export class Fetcher {
   #run(): void {
     const nowMs = this.#clock.monotonicMs();
     this.#freeBytes = this.#memory.reclaim(nowMs);
-    if (this.#memory.isPostponed) this.#wakeAfter(SHORT_POLL_INTERVAL_MS);
-    if (this.#freeBytes <= 0) return;
+    let nextMs = nowMs + (this.#memory.isPostponed ? SHORT_POLL_INTERVAL_MS : Infinity);
+    if (this.#freeBytes <= 0) return this.#wakeAfter(nextMs - nowMs);
+
     const ready = new Map<number, AssignedPartition[]>();
-    let nextMs = Number.POSITIVE_INFINITY;
     let isLeaderMissing = false;
     for (const partition of this.#options.partitions()) {
       if (!this.#isFetchable(partition)) continue;
@@ -183,7 +183,9 @@ export class Fetcher {
     }
     const dueMs = (partition: AssignedPartition): number =>
       this.#hasMore(partition) ? nowMs : partition.fetchedMs + this.#pollIntervalMs;
-    const due = partitions.filter((partition) => dueMs(partition) <= nowMs);
+    // Caught-up partitions are polled together, instead of each with a request of its own.
+    const isPollDue = partitions.some((each) => !this.#hasMore(each) && dueMs(each) <= nowMs);
+    const due = isPollDue ? partitions : partitions.filter((each) => this.#hasMore(each));
     if (due.length > 0 && !source.isFetchingNow) void this.#fetchImmediately(nodeId, due, source);
     return Math.min(...partitions.map(dueMs).filter((atMs) => atMs > nowMs));
   }

@@ -1,0 +1,63 @@
+// A batch listener with a backlog that is many times its memory.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Kafka } from "@naru/client";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListeners } from "@naru/listener";
+import { deferred } from "@naru/runtime";
+
+const [PARTITIONS, RECORDS] = [30, 120];
+const options = {
+  groupId: "g",
+  batch: true,
+  concurrency: 2,
+  maxBufferedBytes: 1_000_000,
+  consumer: { autoOffsetReset: "earliest", maxPollRecords: 40 },
+} as const;
+
+function fill(kafka: Kafka) {
+  const value = "x".repeat(1_000);
+  const record = (_: unknown, at: number) => ({ topic: "t", partition: at % PARTITIONS, value });
+  const records = Array.from({ length: PARTITIONS * RECORDS }, record);
+  return kafka.producer({ batchSize: 8_192 }).send(records);
+}
+
+test("batches stay large although the memory cannot hold one of every partition", () =>
+  besideBroker(PARTITIONS, async (sim, kafka) => {
+    await fill(kafka);
+    let [count, callCount] = [0, 0];
+    await using listeners = new KafkaListeners(kafka);
+    listeners.listen("t", options, (values) => {
+      [count, callCount] = [count + values.length, callCount + 1];
+      return sim.clock.after(500);
+    });
+    await listeners.start();
+    await sim.clock.after(200_000);
+
+    assert.equal(count, PARTITIONS * RECORDS);
+    assert.ok(count / callCount >= 30, `${callCount} calls`);
+  }));
+
+for (const trouble of ["fail slowly", "are paused", "hang"] as const) {
+  test(`the other partitions finish while some ${trouble}`, () =>
+    besideBroker(PARTITIONS, async (sim, kafka) => {
+      await fill(kafka);
+      const stuckCount = trouble === "hang" ? 1 : 22;
+      const counts = Array.from({ length: PARTITIONS }, () => 0);
+      const listeners = new KafkaListeners(kafka);
+      const retry = { backoff: { delay: 10 } };
+      const listener = listeners.listen("t", { ...options, retry }, async (values, { records }) => {
+        const { partition } = records[0]!;
+        await sim.clock.after(500);
+        if (partition >= stuckCount) counts[partition]! += values.length;
+        else if (trouble === "are paused") listener.pause({ topic: "t", partition });
+        else if (trouble === "hang") await deferred().promise;
+        else throw new Error("the shard is down");
+      });
+      await listeners.start();
+      await sim.clock.after(900_000);
+
+      assert.deepEqual(new Set(counts.slice(stuckCount)), new Set([RECORDS]));
+      await listeners.close();
+    }));
+}
