@@ -94,8 +94,8 @@ export interface ProducerOptions {
    */
   readonly lingerMs?: number | undefined;
   /**
-   * Batch size limit in bytes. 0 disables batching. If unset, a batch is ready to send at this
-   * size, and grows up to 256 KiB or 500 records while it is queued, except with acks=0.
+   * Batch size limit in bytes. 0 disables batching. If unset, queued batches of this size are
+   * merged up to 256 KiB if the link is fast enough, except with acks=0.
    *
    * Kafka: `batch.size`. Default: `16384`.
    */
