@@ -61,6 +61,8 @@ export interface ListenerOptions {
    * request is attempted once, and an error is rethrown at the caller.
    */
   readonly reply?: boolean | undefined;
+  /** Writes replies as `JSON.stringify` does, even if that loses information. Requires `reply`. */
+  readonly lossyJson?: boolean | undefined;
   /** Calls the handler with batches of up to `maxPollRecords` records from one partition. */
   readonly batch?: boolean | undefined;
   /**

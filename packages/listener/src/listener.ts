@@ -18,6 +18,7 @@ import { GroupLimits } from "./share/group-limits.ts";
 import { ShareContainer } from "./share/share-container.ts";
 import { ListenerMonitor } from "./telemetry/listener-monitor.ts";
 import { traced } from "./telemetry/traced-call.ts";
+import type { PayloadOptions } from "./template/payload.ts";
 import { Replier } from "./template/replier.ts";
 import { ModuleHandler } from "./workers/module-handler.ts";
 
@@ -86,7 +87,7 @@ export class Listener {
     const work = { call, isBatch, policy };
     this.#source = this.#createSource(
       container,
-      settings.reply === true ? withReplies(container, work) : work,
+      settings.reply === true ? withReplies(container, work, settings) : work,
     );
   }
 
@@ -279,7 +280,8 @@ function typedTopics({ topics, retryableTopic }: ListenerSettings): Map<string, 
 function withReplies(
   { kafka, events }: Pick<ContainerOptions, "kafka" | "events">,
   work: Work,
+  options: PayloadOptions,
 ): Work {
   const replier = new Replier(kafka, events);
-  return { ...work, call: replier.replying(work.call), policy: replier };
+  return { ...work, call: replier.replying(work.call, options), policy: replier };
 }

@@ -162,3 +162,25 @@ test("failing to create the reply topic gives an error that names the fix", asyn
   };
   await sim.run(run());
 });
+
+test("lossyJson applies to every send of a template, and to the replies of a listener", () =>
+  besideBroker(1, async (_sim, kafka) => {
+    const received: string[] = [];
+    const handler: Handler = (message) => {
+      received.push(message);
+      return { reply: NaN };
+    };
+    const listeners = new KafkaListeners(kafka);
+    const options = { groupId: "g", lossyJson: true };
+    assert.throws(() => listeners.listen("t", options, handler), /lossyJson requires reply/);
+    listeners.listen("t", { ...options, reply: true }, handler);
+    await listeners.start();
+
+    await assert.rejects(new KafkaTemplate(kafka).send("t", { a: NaN }), /lossyJson: true/);
+    const template = new KafkaTemplate(kafka, { defaultTopic: "t", lossyJson: true });
+    await template.send({ topic: "t", value: { b: NaN } });
+    await template.sendDefault({ c: NaN });
+    assert.equal(await template.sendAndReceive("t", "k", { d: NaN }), '{"reply":null}');
+    assert.deepEqual(received, ['{"b":null}', '{"c":null}', '{"d":null}']);
+    await kafka.close();
+  }));

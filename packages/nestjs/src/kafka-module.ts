@@ -15,6 +15,8 @@ export interface KafkaModuleExtras {
   readonly closeTimeoutMs: number;
   /** Whether to commit a record when an exception filter returns an Error. Default: false. */
   readonly commitOnReturnedError?: boolean | undefined;
+  /** Whether the `KafkaTemplate` writes values that JSON changes, such as `NaN`. Default: false. */
+  readonly lossyJson?: boolean | undefined;
 }
 
 const KAFKA_OPTIONS = Symbol("KafkaOptions");
@@ -24,7 +26,7 @@ const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaOptions>(
 })
   .setClassMethodName("forRoot")
   .setExtras<KafkaModuleExtras>(
-    { closeTimeoutMs: 30_000, commitOnReturnedError: false },
+    { closeTimeoutMs: 30_000, commitOnReturnedError: false, lossyJson: false },
     withProviders,
   )
   .build();
@@ -52,6 +54,7 @@ Inject(Kafka)(KafkaModule, undefined, 0);
 
 function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): DynamicModule {
   const inject = [Kafka];
+  const { lossyJson } = extras;
   return {
     ...definition,
     global: true,
@@ -59,7 +62,11 @@ function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): Dy
     providers: [
       ...(definition.providers ?? []),
       { provide: Kafka, useFactory: kafkaOf, inject: [KAFKA_OPTIONS] },
-      { provide: KafkaTemplate, useFactory: (kafka: Kafka) => new KafkaTemplate(kafka), inject },
+      {
+        provide: KafkaTemplate,
+        useFactory: (kafka: Kafka) => new KafkaTemplate(kafka, { lossyJson }),
+        inject,
+      },
       { provide: KafkaListeners, useFactory: (kafka: Kafka) => new KafkaListeners(kafka), inject },
     ],
     exports: [Kafka, KafkaTemplate, KafkaListeners],

@@ -68,6 +68,14 @@ const conflicts: readonly Conflict[] = [
     };
   },
 
+  ({ lossyJson, reply }) => {
+    if (lossyJson !== true || reply === true) return undefined;
+    return {
+      key: "lossyJson",
+      problem: "lossyJson requires reply. For other records, set it on the KafkaTemplate.",
+    };
+  },
+
   ({ dltHandler, retryableTopic }) => {
     if (dltHandler === undefined) return undefined;
     if (retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT") return undefined;

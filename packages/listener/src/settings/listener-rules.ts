@@ -84,6 +84,7 @@ export const listenerRules: OptionRules<ListenerOptions> = {
   retryableTopic: optionsOf(retryableTopicRules),
   dltHandler: callback,
   reply: flag,
+  lossyJson: flag,
   batch: flag,
   transactional: flag,
   transactionIdPrefix: text,

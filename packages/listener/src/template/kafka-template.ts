@@ -32,13 +32,12 @@ export class KafkaTemplate {
   #producer: Producer | undefined;
   #requests: Requests | undefined;
   readonly #transactions: TemplateTransactions;
-  readonly #defaultTopic: string | undefined;
+  readonly #options: KafkaTemplateOptions;
 
   constructor(kafka: Kafka, options: KafkaTemplateOptions = {}) {
-    const { defaultTopic, transactionIdPrefix } = templateOptions(kafka, options);
     this.#kafka = kafka;
-    this.#defaultTopic = defaultTopic;
-    this.#transactions = new TemplateTransactions(kafka, transactionIdPrefix);
+    this.#options = templateOptions(kafka, options);
+    this.#transactions = new TemplateTransactions(kafka, this.#options.transactionIdPrefix);
   }
 
   /**
@@ -72,7 +71,8 @@ export class KafkaTemplate {
     value: ValueFor<string>,
   ): Promise<RecordMetadata>;
   async sendDefault(...parts: readonly unknown[]): Promise<RecordMetadata> {
-    if (this.#defaultTopic !== undefined) return this.#send(this.#defaultTopic, parts);
+    const { defaultTopic } = this.#options;
+    if (defaultTopic !== undefined) return this.#send(defaultTopic, parts);
     throw new TypeError(
       "this template has no default topic. Set the defaultTopic option, or use send.",
     );
@@ -118,7 +118,7 @@ export class KafkaTemplate {
     options: RequestOptions & { readonly serde?: Serde<never, unknown> } = {},
   ): Promise<unknown> {
     this.#requests ??= new Requests(this.#kafka);
-    const record = recordOf(topic, [key, request]);
+    const record = recordOf(topic, [key, request], this.#options);
     const reply = await this.#requests.ask(record, this.#records, options);
     const { value, headers } = reply;
     const error = errorOf(headers);
@@ -130,7 +130,7 @@ export class KafkaTemplate {
   #send(first: RecordOrTopic, parts: readonly unknown[]): Promise<RecordMetadata> {
     const transaction = currentTransaction(this.#kafka);
     const send = async (by: Pick<Producer, "send">): Promise<RecordMetadata> =>
-      by.send(recordOf(first, parts));
+      by.send(recordOf(first, parts, this.#options));
     return transaction === undefined ? send(this.#records) : transaction.include(send(transaction));
   }
 

@@ -45,3 +45,13 @@ test("a nested value that JSON would corrupt is rejected with its path", () => {
   assert.throws(() => payloadOf("t", { items: [{ total: NaN }] }), /value.items\[0\].total is NaN/);
   assert.throws(() => payloadOf("t", { user: Promise.resolve() }), /value.user is a Promise/);
 });
+
+test("an error names lossyJson exactly if that option makes the value acceptable", () => {
+  const lossy = { lossyJson: true };
+  for (const value of [NaN, new Map([[1, 2]]), { mean: NaN }]) {
+    assert.throws(() => payloadOf("t", value), /lossyJson: true/);
+    assert.equal(payloadOf("t", value, lossy), JSON.stringify(value));
+  }
+  for (const value of [undefined, 12n])
+    assert.throws(() => payloadOf("t", value, lossy), /^(?!.*lossyJson).*cannot be serialized/);
+});

@@ -7,7 +7,7 @@ import { RetryInPlace } from "../delivery/retry-in-place.ts";
 import type { Call, FailureOutcome, FailurePolicy } from "../delivery/attempts.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { currentTransaction } from "../transactions/handler-transaction.ts";
-import { payloadOf } from "./payload.ts";
+import { payloadOf, type PayloadOptions } from "./payload.ts";
 import { replyHeaders, errorHeaders, replyAddressOf, type ReplyAddress } from "./reply-headers.ts";
 
 /** Limits how long an undeliverable reply blocks its partition. The requester has timed out. */
@@ -39,13 +39,13 @@ export class Replier implements FailurePolicy {
   }
 
   /** Wraps a handler call so that its result is sent as the reply. */
-  replying(call: Call): Call {
+  replying(call: Call, options: PayloadOptions): Call {
     return async (delivery) => {
       const answer = await call(delivery);
       const address = replyAddressOf(delivery.record.headers);
       if (address === undefined) return;
       // An undefined result is also sent, because the requester is waiting for completion.
-      const value = answer === undefined ? null : payloadOf(address.topic, answer);
+      const value = answer === undefined ? null : payloadOf(address.topic, answer, options);
       const reply = { key: delivery.record.key, value, headers: replyHeaders(address) };
       const error = await this.#send(delivery, address, reply);
       // The error is small enough to reach the caller in place of the reply.

@@ -10,6 +10,11 @@ export interface KafkaTemplateOptions {
    * `kafka-template`.
    */
   readonly transactionIdPrefix?: string | undefined;
+  /**
+   * Writes values for a topic name as `JSON.stringify` does, even if that loses information: `NaN`
+   * becomes `null`, and a `Map` becomes `{}`. Default: false.
+   */
+  readonly lossyJson?: boolean | undefined;
 }
 
 const templateKeys: SpringKeys<KafkaTemplateOptions> = {
@@ -30,5 +35,6 @@ export function templateOptions(kafka: Kafka, given: KafkaTemplateOptions): Kafk
   return {
     defaultTopic: given.defaultTopic ?? common.defaultTopic,
     transactionIdPrefix: given.transactionIdPrefix ?? common.transactionIdPrefix,
+    lossyJson: given.lossyJson,
   };
 }

@@ -1,5 +1,5 @@
 import type { ProducerRecord, Topic } from "@naru/client";
-import { payloadOf } from "./payload.ts";
+import { payloadOf, type PayloadOptions } from "./payload.ts";
 
 /** The key type for a topic: the input of its key serde, or a string or bytes. */
 export type KeyFor<T extends string | Topic> = ProducerRecord<T>["key"];
@@ -28,18 +28,22 @@ type AnyRecord = ProducerRecord<string | Topic>;
 export type RecordOrTopic = string | Topic | TemplateRecord<string | Topic>;
 
 /** Builds a producer record from a record, or from a topic and [[partition,] key,] value. */
-export function recordOf(first: RecordOrTopic, parts: readonly unknown[]): AnyRecord {
+export function recordOf(
+  first: RecordOrTopic,
+  parts: readonly unknown[],
+  options: PayloadOptions,
+): AnyRecord {
   if (typeof first === "object" && parts.length === 0) {
-    return clientRecord(first as TemplateRecord<string | Topic>);
+    return clientRecord(first as TemplateRecord<string | Topic>, options);
   }
   const topic = first as string | Topic;
   const [value, key, partition] = parts.toReversed() as [unknown, AnyRecord["key"], number?];
-  return clientRecord({ topic, partition, key, value } as TemplateRecord<string | Topic>);
+  return clientRecord({ topic, partition, key, value } as TemplateRecord<string | Topic>, options);
 }
 
-function clientRecord(given: TemplateRecord<string | Topic>): AnyRecord {
+function clientRecord(given: TemplateRecord<string | Topic>, options: PayloadOptions): AnyRecord {
   const { topic, value } = given;
   return typeof topic === "string"
-    ? { ...given, value: payloadOf(topic, value) }
+    ? { ...given, value: payloadOf(topic, value, options) }
     : (given as AnyRecord);
 }

@@ -16,6 +16,7 @@ const JSON_SERDE = Symbol.for("naru.serdes.json");
 
 interface JsonMark {
   readonly hasSchema: boolean;
+  readonly lossy?: boolean;
   /** `parse` and `stringify` preserve large integers if the serde does. */
   readonly parse?: (text: string) => unknown;
   readonly stringify?: (value: unknown) => string;
@@ -43,7 +44,7 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
   if (serde[JSON_SERDE]?.hasSchema !== true) return forState;
   // Existing rows of a named `z.date()` serde are read as strings, which must not change.
   const reader = origin === "named" ? forState : serde;
-  const { parse = JSON.parse, stringify = JSON.stringify } = serde[JSON_SERDE];
+  const { parse = JSON.parse, stringify = JSON.stringify, lossy = false } = serde[JSON_SERDE];
   const deserialize: AnySerde["deserialize"] = (bytes, from) => {
     const stored: unknown = parse(bytes.toString());
     try {
@@ -62,10 +63,11 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
     try {
       return loss === undefined ? text : forState.serialize(value, to);
     } catch (cause) {
+      if (lossy) return text;
       throw new TypeError(lossMessage(to.topic, loss!, part), { cause });
     }
   };
-  return { serialize, deserialize, [JSON_SERDE]: { hasSchema: false } };
+  return { serialize, deserialize, [JSON_SERDE]: { hasSchema: false, lossy } };
 }
 
 /**
@@ -94,9 +96,15 @@ function withTypesOf(parsed: unknown, stored: unknown): unknown {
   return isSame ? parsed : stored;
 }
 
+/** Whether a serde is `serdes.json` with `lossy`, whose losses are not reported. */
+export function isLossy(serde: MaybeJson): boolean {
+  return serde[JSON_SERDE]?.lossy === true;
+}
+
 /** Wraps a JSON serde so that it warns once about a value that does not survive a round trip. */
 export function warningOfJsonLoss(serde: MaybeJson, logger: Logger): AnySerde {
   if (serde !== typedJson && serde[JSON_SERDE] === undefined) return serde;
+  if (isLossy(serde)) return serde;
   let checksLeft = LOSS_CHECK_COUNT_MAX;
   return {
     deserialize: (bytes, from) => serde.deserialize(bytes, from),
@@ -120,6 +128,6 @@ const LOSS_CHECK_COUNT_MAX = 1_000;
 export function lossMessage(topic: string, loss: string, part: keyof Serdes): string {
   return (
     `${topic}: ${loss}, which does not survive a JSON round trip. Use plain data, or ` +
-    `specify a serde: { ${part}: ... }.`
+    `specify a serde: { ${part}: ... }. To accept the loss, use serdes.json with { lossy: true }.`
   );
 }

@@ -1,11 +1,12 @@
 import { isPlainData } from "@naru/client/parts";
 import type { AnySerde } from "../bytes/codec.ts";
-import { lossMessage } from "../bytes/internal-serdes.ts";
+import { isLossy, lossMessage } from "../bytes/internal-serdes.ts";
 import { lossIn } from "../bytes/json-loss.ts";
 import { typedJson } from "../bytes/typed-json.ts";
 
 /** Wraps a serde so that it throws for a value that does not survive a JSON round trip. */
 export function rejectingJsonLoss(serde: AnySerde): AnySerde {
+  if (isLossy(serde)) return serde;
   return {
     deserialize: (bytes, from) => serde.deserialize(bytes, from),
     serialize(value, to) {

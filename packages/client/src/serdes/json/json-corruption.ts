@@ -19,10 +19,14 @@ export function corruptionIn(value: unknown, path: string): string | undefined {
   return undefined;
 }
 
-/** Returns the error for a result of `corruptionIn`. */
-export function corruptionError(topic: string, corruption: string): TypeError {
+/** How error messages name the option of `serdes.json` that disables its checks. */
+export const LOSSY_SERDE = "serdes.json with { lossy: true }";
+
+/** Returns the error for a result of `corruptionIn`, which names the option that allows it. */
+export function corruptionError(topic: string, corruption: string, option: string): TypeError {
   return new TypeError(
-    `topic ${topic}: ${corruption}, which cannot be serialized as JSON. Convert it to plain data.`,
+    `topic ${topic}: ${corruption}, which cannot be serialized as JSON. Convert it to plain ` +
+      `data, or use ${option} to write it as JSON.stringify does.`,
   );
 }
 

@@ -75,7 +75,61 @@ describe("Date values in the JSON serde", () => {
   });
 });
 
+describe("URL values in the JSON serde", () => {
+  const link = new URL("https://example.com/a?b=c");
+  const url = z.instanceof(URL);
+
+  test("survive a round trip if the schema validates them", () => {
+    const cases: [z.ZodType, unknown][] = [
+      [url, link],
+      [z.url().transform((text) => new URL(text)), link],
+      [z.object({ links: z.array(url), at: z.date() }), { links: [link, link], at }],
+      [z.union([z.int(), z.object({ text: z.string(), link: url })]), { text: link.href, link }],
+    ];
+    for (const [schema, value] of cases) {
+      for (const serde of [json(schema), json(schema, { stripUnknown: true })]) {
+        assert.equal(write(serde, value), JSON.stringify(value));
+        assert.deepEqual(roundTrip(serde, value), value);
+      }
+    }
+  });
+
+  test("do not make an invalid record valid, or hide its error", () => {
+    const cases: [z.ZodType, unknown, RegExp][] = [
+      [url, "no scheme", /does not match/],
+      [z.array(z.object({ host: z.string() })), [link], /expected object, received string/],
+      [z.string().max(3, "too long"), link, /too long$/],
+      [z.object({ link: url, id: z.int() }), { link, id: "x" }, /schema\. id: [^;]*$/],
+    ];
+    for (const [schema, value, message] of cases)
+      assert.throws(() => read(json(schema), JSON.stringify(value)), message);
+  });
+
+  test("do not exhaust the search for a date in a union", () => {
+    const links = Object.fromEntries(Array.from({ length: 9 }, (_, index) => [index, link.href]));
+    const page = z.object({ links: z.record(z.string(), z.string()), at: z.date() });
+    assert.deepEqual(roundTrip(json(z.union([z.int(), page])), { links, at }), { links, at });
+  });
+});
+
 describe("JSON serialization", () => {
+  test("names the option lossy in each error, which then writes as JSON.stringify does", () => {
+    const cases: [z.ZodType | undefined, unknown][] = [
+      [undefined, NaN],
+      [undefined, { mean: NaN, tags: new Set([1]), cause: new Error("x") }],
+      [z.any(), [Infinity]],
+      [z.instanceof(Buffer), Buffer.of(1)],
+    ];
+    for (const [schema, value] of cases) {
+      assert.throws(() => write(json(schema), value), /serdes\.json with \{ lossy: true \}/);
+      assert.equal(write(json(schema, { lossy: true }), value), JSON.stringify(value));
+    }
+  });
+
+  test("validates a value against its schema even with lossy", () => {
+    assert.throws(() => write(json(z.number(), { lossy: true }), NaN), /does not match/);
+  });
+
   test("rejects a nested value that JSON would corrupt", () => {
     const values = [NaN, -Infinity, new Date(NaN), new Map(), new Set([1]), /x/, new Error("x")];
     for (const serde of [json(), json(z.any())]) {
@@ -86,7 +140,7 @@ describe("JSON serialization", () => {
 
   test("rejects a value that consumers could not deserialize", () => {
     assert.throws(() => write(json(z.set(z.int())), new Set([1])), /value is a Set/);
-    assert.throws(() => write(json(z.instanceof(URL)), new URL("a:b")), /could not read it/);
+    assert.throws(() => write(json(z.instanceof(Buffer)), Buffer.of(1)), /could not read it/);
     assert.throws(() => write(json(z.array(z.int().optional())), [undefined]), /could not read/);
   });
 

@@ -1,9 +1,9 @@
 import { emitWarning } from "@naru/runtime/node";
 import type { Serde, SerdeContext } from "../serde.ts";
 import { hasRoundedInteger, parseExact, stringifyExact } from "./exact-json.ts";
-import { corruptionError, corruptionIn } from "./json-corruption.ts";
+import { corruptionError, corruptionIn, LOSSY_SERDE } from "./json-corruption.ts";
 import { reviveDate } from "./revive.ts";
-import { SchemaJson, type JsonFormat } from "./schema-json.ts";
+import { SchemaJson, type JsonFormat, type WriteOptions } from "./schema-json.ts";
 import { outputOf, validate, type StandardSchema } from "./standard-schema.ts";
 
 /** Marks `serdes.json` for Streams. Not enumerable, so that a spread copy is not marked. */
@@ -18,6 +18,11 @@ export interface JsonOptions {
   readonly largeIntegers?: "bigint" | "number" | undefined;
   /** Publishes only the fields that the schema keeps, with its defaults. Default: false. */
   readonly stripUnknown?: boolean | undefined;
+  /**
+   * Writes values as `JSON.stringify` does, even if that loses information: `NaN` becomes `null`,
+   * and a `Map` becomes `{}`. A schema still validates the value, but not its JSON. Default: false.
+   */
+  readonly lossy?: boolean | undefined;
 }
 
 /** The serde of a schema. Consumers receive its output. Producers send its input or its output. */
@@ -49,7 +54,7 @@ export function json<T>(options: JsonOptions): Serde<T>;
 export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions): Serde<unknown> {
   const schema = first !== undefined && "~standard" in first ? first : undefined;
   const options = second ?? (schema === undefined ? first : undefined);
-  const { largeIntegers, stripUnknown = false } = checkedOptions(options);
+  const { largeIntegers, stripUnknown = false, lossy = false } = checkedOptions(options);
   if (stripUnknown && schema === undefined)
     throw new TypeError("serdes.json: stripUnknown requires a schema.");
   const format = largeIntegers === "bigint" ? exact : standard;
@@ -60,9 +65,9 @@ export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions)
   };
   const { serde, forState } =
     schema === undefined
-      ? plainSerdes(format, textOf)
-      : schemaSerdes(schema, format, textOf, { stripUnknown });
-  const mark = { value: { hasSchema: schema !== undefined, ...format, forState } };
+      ? plainSerdes(format, textOf, { lossy })
+      : schemaSerdes(schema, format, textOf, { stripUnknown, lossy });
+  const mark = { value: { hasSchema: schema !== undefined, lossy, ...format, forState } };
   Object.defineProperty(forState, JSON_SERDE, mark);
   return Object.defineProperty(serde, JSON_SERDE, mark);
 }
@@ -75,18 +80,23 @@ interface JsonSerdes {
 
 type TextOf = (bytes: Buffer, topic: string) => string;
 
-function plainSerdes({ parse, stringify }: JsonFormat, textOf: TextOf): JsonSerdes {
+function plainSerdes(
+  { parse, stringify }: JsonFormat,
+  textOf: TextOf,
+  { lossy }: Pick<WriteOptions, "lossy">,
+): JsonSerdes {
   const deserialize = (bytes: Buffer, { topic }: SerdeContext): unknown =>
     parse(textOf(bytes, topic));
-  const serialize = (value: unknown, { topic, isKey }: SerdeContext): string => {
+  const unchecked = (value: unknown): string => stringify(value);
+  const checked = (value: unknown, { topic, isKey }: SerdeContext): string => {
     const text = stringify(value);
     const corruption = corruptionIn(value, isKey ? "key" : "value");
-    if (corruption !== undefined) throw corruptionError(topic, corruption);
+    if (corruption !== undefined) throw corruptionError(topic, corruption, LOSSY_SERDE);
     return text;
   };
   return {
-    serde: { serialize, deserialize },
-    forState: { serialize: (value) => stringify(value), deserialize },
+    serde: { serialize: lossy ? unchecked : checked, deserialize },
+    forState: { serialize: unchecked, deserialize },
   };
 }
 
@@ -94,7 +104,7 @@ function schemaSerdes(
   schema: StandardSchema,
   format: JsonFormat,
   textOf: TextOf,
-  options: { stripUnknown: boolean },
+  options: WriteOptions,
 ): JsonSerdes {
   const codec = new SchemaJson(schema, format, options);
   return {
@@ -113,6 +123,7 @@ function schemaSerdes(
 const optionValues = new Map<string, readonly unknown[]>([
   ["largeIntegers", [undefined, "bigint", "number"]],
   ["stripUnknown", [undefined, true, false]],
+  ["lossy", [undefined, true, false]],
 ]);
 
 function checkedOptions(options: object = {}): JsonOptions {
@@ -120,7 +131,7 @@ function checkedOptions(options: object = {}): JsonOptions {
     return options;
   throw new TypeError(
     'serdes.json: expected a Standard Schema, or { largeIntegers: "bigint" | "number", ' +
-      "stripUnknown: boolean }.",
+      "stripUnknown: boolean, lossy: boolean }.",
   );
 }
 

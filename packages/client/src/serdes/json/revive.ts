@@ -58,6 +58,35 @@ export function validateReviving(
   return closest;
 }
 
+/** Also revives URLs. Returns undefined if the schema takes a URL for another kind of object. */
+export function validateRevivingUrls(
+  parsed: unknown,
+  validate: (value: unknown) => SchemaResult,
+  revive: Reviver,
+): SchemaResult | undefined {
+  let input: unknown;
+  const result = validateReviving(
+    parsed,
+    (value) => validate((input = value)),
+    (json) => revive(json) ?? reviveUrl(json),
+  );
+  return result.issues !== undefined || keepsUrls(input, result.value) ? result : undefined;
+}
+
+function reviveUrl(json: unknown): URL | undefined {
+  if (typeof json !== "string" || !URL.canParse(json)) return undefined;
+  const url = new URL(json);
+  return url.href === json ? url : undefined;
+}
+
+function keepsUrls(input: unknown, output: unknown): boolean {
+  if (input instanceof URL) return output instanceof URL;
+  if (typeof input !== "object" || input === null) return true;
+  return Object.entries(input).every(([key, item]) =>
+    keepsUrls(item, (output as Parent | undefined)?.[key]),
+  );
+}
+
 function reviveSubset(fields: readonly Switch[][], subset: number | "all"): void {
   for (const [index, switches] of fields.entries()) {
     const isRevived = subset === "all" || Math.floor(subset / 2 ** index) % 2 === 1;

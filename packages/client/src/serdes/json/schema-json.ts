@@ -1,9 +1,9 @@
 import { isDeepEqual } from "@naru/runtime/node";
 import type { SerdeContext } from "../serde.ts";
 import { declaredFields } from "./declared-fields.ts";
-import { corruptionError, corruptionIn } from "./json-corruption.ts";
+import { corruptionError, corruptionIn, LOSSY_SERDE } from "./json-corruption.ts";
 import { isPlainData } from "./plain-data.ts";
-import { validateReviving, type Reviver } from "./revive.ts";
+import { validateReviving, validateRevivingUrls, type Reviver } from "./revive.ts";
 import {
   describeIssues,
   encoded,
@@ -20,41 +20,55 @@ export interface JsonFormat {
   readonly revive: Reviver;
 }
 
-/** Converts between JSON and a schema's input. A value is written only if it can be read back. */
+/** The options of `serdes.json` that affect serialization. */
+export interface WriteOptions {
+  readonly stripUnknown: boolean;
+  readonly lossy: boolean;
+}
+
+/** Converts between JSON and a schema's input. By default, it writes only JSON that it can read. */
 export class SchemaJson {
   readonly #schema: StandardSchema;
   readonly #format: JsonFormat;
-  readonly #stripUnknown: boolean;
+  readonly #options: WriteOptions;
 
-  constructor(schema: StandardSchema, format: JsonFormat, options: { stripUnknown: boolean }) {
+  constructor(schema: StandardSchema, format: JsonFormat, options: WriteOptions) {
     this.#schema = schema;
     this.#format = format;
-    this.#stripUnknown = options.stripUnknown;
+    this.#options = options;
   }
 
   /** Returns the schema's output for JSON text. */
   read(text: string, topic: string): SchemaResult {
     const { parse, revive } = this.#format;
-    return validateReviving(parse(text), (value) => validate(this.#schema, value, topic), revive);
+    const check = (value: unknown): SchemaResult => validate(this.#schema, value, topic);
+    const result = validateReviving(parse(text), check, revive);
+    if (result.issues === undefined) return result;
+
+    // Many strings parse as URLs, and would use up the attempts of the first search.
+    const withUrls = validateRevivingUrls(parse(text), check, revive) ?? result;
+    return (withUrls.issues?.length ?? 0) < result.issues.length ? withUrls : result;
   }
 
   /** Returns the JSON text for an input of the schema, or for an output that can be reversed. */
   write(value: unknown, { topic, isKey }: SerdeContext): string {
     const input = this.inputFor(value, topic);
     const text = this.#format.stringify(input);
-    if (isPlainData(input, "not allowed")) return text;
+    if (this.#options.lossy || isPlainData(input, "not allowed")) return text;
     const part = isKey ? "key" : "value";
     const corruption = corruptionIn(input, part);
     // Corruption is harmless in a field that the schema strips.
     if (corruption !== undefined) {
       const output = outputOf(validate(this.#schema, input, topic), topic);
-      if (!this.#readsAs(text, output, topic)) throw corruptionError(topic, corruption);
+      if (!this.#readsAs(text, output, topic))
+        throw corruptionError(topic, corruption, LOSSY_SERDE);
     }
     const { issues } = this.read(text, topic);
     if (issues === undefined) return text;
     throw new TypeError(
       `topic ${topic}: the ${part} matches its schema, but its JSON does not, so consumers could ` +
-        `not read it. ${describeIssues(issues)}. Declare a JSON type, with a transform or a codec.`,
+        `not read it. ${describeIssues(issues)}. Declare a JSON type, with a transform or a ` +
+        `codec, or use ${LOSSY_SERDE} to write it as JSON.stringify does.`,
     );
   }
 
@@ -68,7 +82,7 @@ export class SchemaJson {
       if (input !== value) result = check(input);
     }
     const output = outputOf(result, topic);
-    if (!this.#stripUnknown) return input;
+    if (!this.#options.stripUnknown) return input;
     const declared = declaredFields(input, output, check);
     if (declared !== undefined) return declared;
     throw new TypeError(

@@ -1,0 +1,141 @@
+// A stream computes 0/0 for one of three records, and writes the result with each kind of serde.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serdes, topic, type Serde, type StandardSchema } from "@naru/client";
+import { StreamsBuilder, type KStream } from "@naru/streams";
+import { TopologyTestDriver } from "@naru/streams/testing";
+import { input, output, Stage, text } from "./test-cluster.ts";
+
+interface Mean {
+  readonly mean: number;
+}
+
+const records = [
+  ["a", '{"mean":3}'],
+  ["b", '{"mean":0}'],
+  ["c", '{"mean":7}'],
+] as const;
+
+const finite: StandardSchema<Mean> = {
+  "~standard": {
+    version: 1,
+    vendor: "test",
+    validate: (value) =>
+      Number.isFinite((value as Mean).mean)
+        ? { value: value as Mean }
+        : { issues: [{ message: "not finite" }] },
+  },
+};
+
+const values = {
+  "the default serde": undefined,
+  "serdes.json": serdes.json<Mean>(),
+  lossy: serdes.json<Mean>({ lossy: true }),
+  "a schema": serdes.json<Mean>(finite),
+  "a lossy schema": serdes.json<Mean>(finite, { lossy: true }),
+};
+
+const divide = (value: Mean | null): Mean => ({ mean: value!.mean ** 2 / value!.mean });
+const source = (builder: StreamsBuilder, value = serdes.json<Mean>()) =>
+  builder.stream(topic(input.name, { ...text, value }));
+const sink = (value?: Serde<Mean>) => topic(output.name, { ...text, value: value! });
+const print = <Key extends string | null, Value extends Mean | null>(means: KStream<Key, Value>) =>
+  means.mapValues((value) => `{"mean":${value?.mean}}`).to(output);
+
+const places = {
+  "a sink": (builder, value) => source(builder).mapValues(divide).to(sink(value)),
+  "a sink after a cache": (builder, value) =>
+    source(builder).mapValues(divide).toTable({ store: "means" }).toStream().to(sink(value)),
+  "a repartition topic": (builder, value) =>
+    print(source(builder).mapValues(divide).repartition({ value })),
+  "a store": (builder, value) =>
+    print(source(builder).mapValues(divide).toTable({ store: "means", value }).toStream()),
+  "a store that inherits its serde": (builder, value) => {
+    const once = source(builder, value);
+    const twice = once.merge(once.filter(() => true));
+    print(twice.groupByKey().reduce(divide, { store: "means" }).toStream());
+  },
+} satisfies Record<string, (builder: StreamsBuilder, value?: Serde<Mean>) => void>;
+
+type Row<Outcome> = readonly [keyof typeof places, keyof typeof values, Outcome];
+
+function topology(place: keyof typeof places, serde: keyof typeof values): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  places[place](builder, values[serde]);
+  return builder;
+}
+
+const options = { commitIntervalMs: 500 };
+const [first, second, third] = records.map((record) => record.join("="));
+
+const written: Row<{ mean: string; warns?: true }>[] = [
+  ["a sink", "lossy", { mean: "null" }],
+  ["a sink after a cache", "lossy", { mean: "null" }],
+  ["a repartition topic", "the default serde", { mean: "NaN" }],
+  ["a repartition topic", "serdes.json", { mean: "null", warns: true }],
+  ["a repartition topic", "lossy", { mean: "null" }],
+  ["a store", "the default serde", { mean: "NaN" }],
+  ["a store", "serdes.json", { mean: "null", warns: true }],
+  ["a store", "lossy", { mean: "null" }],
+  ["a store that inherits its serde", "a lossy schema", { mean: "null" }],
+];
+
+for (const [place, serde, { mean, warns }] of written) {
+  test(`0/0 in ${place} with ${serde} is written as ${mean}`, () =>
+    Stage.run(1, async (stage) => {
+      await stage.start(topology(place, serde), options);
+      await stage.send(records);
+
+      assert.deepEqual(await stage.results(), [first, `b={"mean":${mean}}`, third]);
+      assert.match(stage.warnings.join("\n"), warns ? /^.*is NaN.*lossy: true.*$/ : /^$/);
+    }));
+}
+
+const rejected: Row<{ handler: string; message: RegExp; keepsOldValue?: true }>[] = [
+  ["a sink", "serdes.json", { handler: "production", message: /lossy: true/ }],
+  ["a sink", "a lossy schema", { handler: "production", message: /not finite/ }],
+  ["a sink after a cache", "serdes.json", { handler: "production", message: /lossy: true/ }],
+  ["a repartition topic", "a schema", { handler: "production", message: /not finite/ }],
+  ["a store", "a schema", { handler: "processing", message: /not finite/ }],
+  [
+    "a store that inherits its serde",
+    "a schema",
+    { handler: "processing", message: /lossy: true/, keepsOldValue: true },
+  ],
+];
+
+for (const [place, serde, { handler, message, keepsOldValue }] of rejected) {
+  test(`0/0 in ${place} with ${serde} goes to the ${handler} exception handler`, () =>
+    Stage.run(1, async (stage) => {
+      const failing = await stage.start(topology(place, serde), options);
+      const code = `${handler.toUpperCase()}_FAILED`;
+      await Promise.all([assert.rejects(failing.ended, { code, message }), stage.send(records)]);
+
+      await stage.start(topology(place, serde), {
+        ...options,
+        [`${handler}ExceptionHandler`]: "continue",
+        errorsDeadLetterQueueTopicName: "dead",
+      });
+      await stage.sim.clock.after(5_000);
+
+      const expected = keepsOldValue ? [first, second, third] : [first, third];
+      assert.deepEqual(new Set(await stage.results()), new Set(expected));
+      const letters = await stage.records("dead");
+      assert.deepEqual(
+        letters.map(({ key, value }) => [key, value].join("=")),
+        [second],
+      );
+    }));
+}
+
+for (const place of ["a sink", "a repartition topic", "a store"] as const) {
+  test(`the test driver accepts 0/0 in ${place} only with lossy`, () => {
+    const run = (serde: keyof typeof values) => {
+      using driver = new TopologyTestDriver(topology(place, serde));
+      driver.inputTopic(input).pipeInput(...records[1]);
+      return driver.outputTopic(output).readValuesToList();
+    };
+    assert.throws(() => run("serdes.json"), /lossy: true/);
+    assert.match(JSON.stringify(run("lossy")), /mean.*:null/);
+  });
+}
