@@ -85,6 +85,7 @@ import { codecTables } from "./protocol/codec-tables.suite.ts";
 import { differential } from "./protocol/differential/differential.suite.ts";
 import { misbehavingConnections } from "./protocol/misbehaving-connections.suite.ts";
 import { sameScenario } from "./protocol/same-scenario.suite.ts";
+import { releasedCombinedNode } from "./releases/released-combined-node.suite.ts";
 import { releasedExamples } from "./releases/released-examples.suite.ts";
 import { rollingRestart } from "./releases/rolling-restart.suite.ts";
 import type { Suite } from "./runner/suite.ts";
@@ -235,6 +236,7 @@ export const suites: readonly Suite[] = [
   ].map((suite) => onThreeBrokers(suite, "with --all")),
   clientConfigs,
   springBootSettings,
+  releasedCombinedNode,
   releasedExamples,
   rollingRestart,
   requestAndReply,

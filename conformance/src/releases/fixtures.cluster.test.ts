@@ -26,7 +26,10 @@ import {
   wordCount,
 } from "./applications.ts";
 import { TRUNCATED_VALUE, clientOf, contentsOf, savedFiles } from "./cluster-contents.ts";
+import { COMBINED_FIXTURE } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
+import { authorizerWords, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
+import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { startNaru } from "./started-naru.ts";
 
 interface Opened {
@@ -52,6 +55,11 @@ const fixtures: Record<
     words: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
     checks: [appendsAfterOldRecords, keepsSavedRecords],
   },
+  "metadata-31": { words: authorizerWords, checks: [hasLevel(31)] },
+  "metadata-32": { words: authorizerWords, checks: [hasLevel(32), appliesCidrAcls] },
+  "metadata-33": { words: authorizerWords, checks: [hasLevel(33), appliesCidrAcls] },
+  "log-start-marker": { checks: [appendsAfterOldRecords] },
+  "restored-controller": { words: ["--brokers=2"], checks: [inheritsControllerSettings] },
 };
 
 after(() => {
@@ -62,19 +70,53 @@ after(() => {
 const testdata = path.join(import.meta.dirname, "testdata");
 for (const archive of fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted()) {
   const name = path.basename(archive, ".tar.gz");
+  if (name === COMBINED_FIXTURE) continue;
   const { words = [], checks } = fixtures[name]!;
   test(`the fixture "${name}" of ${path.dirname(archive)} opens with its data intact`, async (t) => {
-    const directory = newFolder(name);
-    await output("tar", ["-xzf", path.join(testdata, archive)], { cwd: directory });
+    const directory = await extract(archive);
     await using naru = await startNaru({ sources: repository, directory, words });
     const { bootstrapServers } = naru;
     await using kafka = clientOf(directory, bootstrapServers);
     const expected = fs.readFileSync(path.join(directory, "contents.txt"), "utf8").split("\n");
     assert.deepEqual(await contentsOf(kafka, { isSecure: name === "secure" }), expected);
+    assert.doesNotMatch(naru.output(), /damaged/);
     for (const check of checks) {
       await t.test(check.name, () => check({ kafka, directory, bootstrapServers }));
     }
   });
+}
+
+test("a controller is restored with the settings that the brokers of d4fc61a5 stored", async () => {
+  const directory = await extract("d4fc61a5/restored-controller.tar.gz");
+  await restoreController({ sources: repository, directory });
+
+  await using naru = await startNaru({ sources: repository, directory, words: ["--brokers=2"] });
+  await using kafka = clientOf(directory, naru.bootstrapServers);
+  await inheritsControllerSettings({ kafka });
+});
+
+test("the fixture of d4fc61a5 has a log start offset that only its marker stores", async () => {
+  const cwd = await extract("d4fc61a5/log-start-marker.tar.gz");
+  assert.deepEqual(fs.globSync("**/*log-start*", { cwd }), [
+    "data/orders-1/naru-log-start.7.deleted",
+  ]);
+});
+
+test("the size that d4fc61a5 recorded in its journal reveals a truncated file", async () => {
+  const directory = await extract("d4fc61a5/journal.tar.gz");
+  const journal = path.join(directory, "data/naru-journal");
+  // The second half has no frames, so only the recorded size shows that it is missing.
+  fs.truncateSync(journal, fs.statSync(journal).size / 2);
+
+  await using naru = await startNaru({ sources: repository, directory });
+  await naru.kill();
+  assert.match(naru.output(), /the journal is missing or damaged/);
+});
+
+async function extract(archive: string): Promise<string> {
+  const directory = newFolder(path.basename(archive, ".tar.gz"));
+  await output("tar", ["-xzf", path.join(testdata, archive)], { cwd: directory });
+  return directory;
 }
 
 async function appendsAfterOldRecords({ kafka }: Opened) {
@@ -193,4 +235,22 @@ async function readsTaggedState({ kafka, directory }: Opened) {
 async function keepsSavedRecords({ directory }: Opened) {
   const [file] = savedFiles(directory);
   assert.ok((await fs.promises.readFile(file!)).includes(TRUNCATED_VALUE));
+}
+
+function hasLevel(level: number) {
+  return async function keepsMetadataLevel({ kafka }: Opened) {
+    assert.equal(await metadataLevelOf(kafka), level);
+  };
+}
+
+async function appliesCidrAcls({ kafka }: Opened) {
+  assert.deepEqual(new Set(await kafka.admin().describeAcls()), new Set(cidrAcls));
+  await kafka.admin().createTopic({ name: "guarded" });
+  await kafka.producer().send({ topic: "guarded", value: "allowed" });
+}
+
+async function inheritsControllerSettings({ kafka }: Pick<Opened, "kafka">) {
+  await kafka.admin().createTopic({ name: "later" });
+  const [later] = await kafka.admin().describeTopics(["later"]);
+  assert.equal(later?.partitions.length, INHERITED_PARTITION_COUNT);
 }

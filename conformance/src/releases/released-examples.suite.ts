@@ -26,17 +26,24 @@ const secondRelease = {
   "orders-and-payments-streams": { words: ["--orders", "600", "--kills", "1"], prints: /once/ },
 };
 
-/** Every example of every release, by commit and directory. */
+const thirdRelease = {
+  ...secondRelease,
+  "job-queue": { prints: /Resized 59 of 60 images/ },
+  "schema-evolution": { prints: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
+};
+
+/** Every example of every release, by commit and directory. The oldest release is first. */
 const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   "991a72d": {
     flights,
     "orders-and-payments": { words: ["--orders", "1000", "--kills", "1"], prints: /once/ },
   },
   "72ff1c0": secondRelease,
-  a4d27f1e: {
-    ...secondRelease,
-    "job-queue": { prints: /Resized 59 of 60 images/ },
-    "schema-evolution": { prints: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
+  a4d27f1e: thirdRelease,
+  d4fc61a5: {
+    ...thirdRelease,
+    "postgres-outbox": { prints: /Invoices: tea, book\./ },
+    "typed-orders": { prints: /Total of \w+: \d+ cents/ },
   },
 };
 
@@ -60,13 +67,15 @@ const history: Need = {
 /** Extracts each release's examples from git, and runs them unchanged on the current packages. */
 export const releasedExamples: Suite = {
   name: "released-examples",
-  about: "the examples of every release, unchanged, against today's packages",
+  about: "the examples of earlier releases, unchanged, against today's packages",
   targets: ["naru"],
   needs: [history],
-  limitMs: 8 * LIMIT_MS,
+  limitMs: 12 * LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run(context) {
-    for (const [commit, examples] of Object.entries(releases)) {
+    const all = Object.entries(releases);
+    if (!context.isLong) context.note("--all adds: the releases between the first and the last");
+    for (const [commit, examples] of context.isLong ? all : [all[0]!, all.at(-1)!]) {
       const directory = await extractExamples(commit, path.join(context.folder, commit));
       assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
       for (const [name, { words = [], prints }] of Object.entries(examples)) {

@@ -2,10 +2,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BrokerOptions } from "@naru/broker";
-import { Admin, Producer } from "@naru/client";
-import type { Cluster, Kafka, NewTopic, ProducerOptions } from "@naru/client";
+import { Admin, Producer, serdes, topic } from "@naru/client";
+import type {
+  Cluster,
+  JsonOptions,
+  Kafka,
+  NewTopic,
+  ProducerOptions,
+  SchemaSerde,
+  StandardSchema,
+} from "@naru/client";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import type { FileOptions, SpringOptions } from "@naru/client/config";
+import { KafkaTemplate } from "@naru/listener";
 import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
@@ -86,6 +95,23 @@ export async function secondReleaseProgram(kafka: Kafka, own: Runtime): Promise<
   // A type that is inferred from `nodeRuntime()` must accept every other runtime.
   const start = (runtime = nodeRuntime()) => runtime;
   start(own);
+}
+
+/** A program written for release d4fc61a5. It is compiled, not run. */
+export async function fourthReleaseProgram(
+  kafka: Kafka,
+  schema: StandardSchema<Date, string>,
+): Promise<Date | null | undefined> {
+  const options: JsonOptions = { stripUnknown: true, largeIntegers: "bigint" };
+  const value: SchemaSerde<string, Date> = serdes.json(schema, options);
+  const dates = topic("dates", { value });
+  await kafka.producer().send({ topic: dates, value: "2030-01-01" });
+  await new KafkaTemplate(kafka, { defaultTopic: "a" }).send(dates, new Date());
+  await kafka.admin().unregisterController(2);
+
+  const consumer = kafka.consumer({ topics: [dates] });
+  const [record] = await consumer.poll({ timeoutMs: 1_000 });
+  return record && { ...record }.value;
 }
 
 test("fromSpring and fromProperties accept the released option types", () => {

@@ -1,17 +1,47 @@
-import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
+import { newFolder } from "@naru/harness/temp-directories";
 import { silentLogger } from "@naru/runtime";
 import { checkOut } from "../../../tools/releases/checkout.ts";
-import { interrupt, kill, quorumPort } from "../cluster/cli-session.ts";
+import { interrupt, kafkaHomeVariables, kill, quorumPort } from "../cluster/cli-session.ts";
 import { JavaLoad } from "../cluster/java-load.ts";
-import { untilHealthy } from "../cluster/three-machines.ts";
+import { loopbackMachines, NODE_IDS, untilHealthy } from "../cluster/three-machines.ts";
 import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";
+import { cliOf } from "./started-naru.ts";
 
-const LAST_RELEASE = "a4d27f1e";
+const LAST_RELEASE = "d4fc61a5";
+
+interface Layout {
+  /** The arguments of `naru start` for each node, in the order of the upgrade. */
+  readonly lines: readonly string[];
+  readonly bootstrapServers: string;
+}
+
+const layouts: Record<string, (controllerPort: number) => Layout> = {
+  "a dedicated controller": (port) => {
+    const ports = [port - 1, port + 1, port + 3];
+    const lines = [
+      `--role controller --port ${port} --set default.replication.factor=3 --set min.insync.replicas=2`,
+      ...ports.map(
+        (own, index) => `--controllers localhost:${port} --node-id ${index + 1} --port ${own}`,
+      ),
+    ];
+    return { lines, bootstrapServers: ports.map((each) => `localhost:${each}`).join() };
+  },
+  "combined nodes": (port) => {
+    const hosts = NODE_IDS.map(loopbackMachines());
+    const voters = hosts.map((host) => `${host}:${port}`).join();
+    return {
+      lines: hosts.map(
+        (host) => `--insecure-listen --voters ${voters} --host ${host} --port ${port - 1}`,
+      ),
+      bootstrapServers: hosts.map((host) => `${host}:${port - 1}`).join(),
+    };
+  },
+};
 
 /** Tests the procedure in docs/operating/upgrading.md. Requires the repository's git history. */
 export const rollingRestart: Suite = {
@@ -19,34 +49,31 @@ export const rollingRestart: Suite = {
   about: "with --all, a cluster of the last release is upgraded and rolled back under load",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 5 * PATIENCE_MS,
+  limitMs: 9 * PATIENCE_MS,
   checkLimitMs: 4 * PATIENCE_MS,
   async run(context) {
     if (!context.isLong) throw new SkipError("it runs with --all only");
-    await context.check("no acknowledged record is lost or duplicated", () => upgrade(context));
+    for (const [name, layoutOf] of Object.entries(layouts)) {
+      await context.check(`${name}: no acknowledged record is lost or duplicated`, async () =>
+        upgrade(layoutOf(await quorumPort()), context),
+      );
+    }
   },
 };
 
-async function upgrade({ folder, note }: SuiteContext): Promise<void> {
+async function upgrade({ lines, bootstrapServers }: Layout, { note }: SuiteContext): Promise<void> {
   using release = checkOut(LAST_RELEASE);
-  const port = await quorumPort();
-  const ports = [port - 1, port + 1, port + 3];
-  const lines = [
-    `--role controller --port ${port} --set default.replication.factor=3 --set min.insync.replicas=2`,
-    ...ports.map(
-      (own, index) => `--controllers localhost:${port} --node-id ${index + 1} --port ${own}`,
-    ),
-  ];
+  const folder = newFolder("rolling-restart");
   const nodes: RunningProcess[] = [];
   const start = async (index: number, sources: string): Promise<void> => {
-    const main = ["--conditions=@naru/source", path.join(sources, "packages/cli/src/main.ts")];
     const flags = [...lines[index]!.split(" "), "--data-dir", `${folder}/node-${index}`];
-    nodes[index] = new RunningProcess(process.execPath, [...main, "start", ...flags]);
+    nodes[index] = new RunningProcess(process.execPath, [...cliOf(sources), "start", ...flags], {
+      env: kafkaHomeVariables(),
+    });
     await nodes[index].line(0);
   };
   try {
-    for (const index of lines.keys()) await start(index, release.directory);
-    const bootstrapServers = ports.map((each) => `localhost:${each}`).join();
+    await Promise.all(lines.map((_, index) => start(index, release.directory)));
     await using kafka = new Kafka({ bootstrapServers, logger: silentLogger });
     await kafka.admin().createTopic({ name: "orders", numPartitions: 3 });
     using load = new JavaLoad(bootstrapServers, "orders", ["classic", "consumer"]);

@@ -4,9 +4,14 @@ import { freePort, freePorts } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
 
 /** A running `naru start`. Disposal stops it cleanly. */
-export interface StartedNaru extends AsyncDisposable {
-  readonly bootstrapServers: string;
+export interface RunningNaru extends AsyncDisposable {
+  /** Returns everything that the process has printed so far. */
+  output(): string;
   kill(): Promise<void>;
+}
+
+export interface StartedNaru extends RunningNaru {
+  readonly bootstrapServers: string;
 }
 
 export interface StartOptions {
@@ -14,7 +19,11 @@ export interface StartOptions {
   readonly sources: string;
   /** Contains the `data` directory, and the `secure` directory if `--secure` is used. */
   readonly directory: string;
+  /** Arguments of `naru start`. */
   readonly words?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+  /** The address for clients. Default: a free port of localhost. */
+  readonly address?: { readonly host: string; readonly port: number };
 }
 
 /**
@@ -31,26 +40,40 @@ const settings = [
 const PORT_COUNT = 5;
 const LIFE_MS_MAX = 110_000;
 
-/** Runs `naru start` on free ports, and resolves when it is ready. */
+/** Starts a fixture's broker or cluster, and resolves when it is ready. */
 export async function startNaru({
   sources,
   directory,
   words = [],
+  env,
+  address,
 }: StartOptions): Promise<StartedNaru> {
-  const port = await freePorts(PORT_COUNT);
+  const { host, port } = address ?? { host: "localhost", port: await freePorts(PORT_COUNT) };
   const secure = path.join(directory, "secure");
   await moveInternalListeners(path.join(secure, "server.properties"));
   const all = [
-    "--conditions=@naru/source",
-    path.join(sources, "packages/cli/src/main.ts"),
-    "start",
     `--port=${port}`,
     `--data-dir=${path.join(directory, "data")}`,
     ...settings.map((setting) => `--set=${setting}`),
     ...words,
     ...(words.includes("--secure") ? [`--secure-dir=${secure}`] : []),
   ];
-  const running = new RunningProcess(process.execPath, all, { limitMs: LIFE_MS_MAX });
+  return { ...(await runNaru(sources, all, env)), bootstrapServers: `${host}:${port}` };
+}
+
+/** Returns the arguments of Node.js that run the `naru` command of a checkout. */
+export function cliOf(sources: string): string[] {
+  return ["--conditions=@naru/source", path.join(sources, "packages/cli/src/main.ts")];
+}
+
+/** Runs `naru start` of a checkout, and resolves when it is ready. */
+export async function runNaru(
+  sources: string,
+  words: readonly string[],
+  env: StartOptions["env"] = {},
+): Promise<RunningNaru> {
+  const all = [...cliOf(sources), "start", ...words];
+  const running = new RunningProcess(process.execPath, all, { env, limitMs: LIFE_MS_MAX });
   await running.line(0);
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     if (!running.isRunning) return;
@@ -60,7 +83,7 @@ export async function startNaru({
       throw new Error(`naru start failed.\n${running.output}`);
   };
   return {
-    bootstrapServers: `localhost:${port}`,
+    output: () => running.output,
     kill: () => end("SIGKILL"),
     [Symbol.asyncDispose]: () => end("SIGTERM"),
   };

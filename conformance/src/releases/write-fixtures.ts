@@ -1,5 +1,5 @@
 // Runs a release, and stores the data that it writes as testdata/COMMIT/*.tar.gz. Existing
-// fixtures are kept.
+// fixtures are kept. The combined node needs Java and `npm run conformance -- --prepare`.
 //
 //   node --conditions=@naru/source conformance/src/releases/write-fixtures.ts COMMIT
 import * as fs from "node:fs";
@@ -25,8 +25,11 @@ import {
   words,
 } from "./applications.ts";
 import { TRUNCATED_VALUE, clientOf, contentsOf, savedFiles } from "./cluster-contents.ts";
+import { COMBINED_FIXTURE, combinedNode, controllerOf, REMOVED_NODE_IDS } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
-import { startNaru } from "./started-naru.ts";
+import { authorizerWords, cidrAcls } from "./metadata-levels.ts";
+import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
+import { cliOf, startNaru, type StartOptions } from "./started-naru.ts";
 
 const WAIT_MS_MAX = 60_000;
 const [commit] = process.argv.slice(2);
@@ -44,9 +47,7 @@ type Fill = (
   place: { directory: string; bootstrapServers: string },
 ) => Promise<void>;
 
-interface FixtureOptions {
-  /** Arguments of `naru start`. */
-  readonly words?: readonly string[];
+interface FixtureOptions extends Omit<StartOptions, "sources" | "directory"> {
   readonly isKilled?: boolean;
   readonly beforeStart?: (directory: string) => Promise<void>;
   readonly afterStop?: (directory: string) => void;
@@ -58,7 +59,7 @@ async function writeFixture(name: string, fill: Fill, options: FixtureOptions = 
   const directory = newFolder(name);
   await options.beforeStart?.(directory);
   {
-    await using naru = await startNaru({ sources, directory, words: options.words ?? [] });
+    await using naru = await startNaru({ ...options, sources, directory });
     const kafka = clientOf(directory, naru.bootstrapServers);
     await fill(kafka, { directory, bootstrapServers: naru.bootstrapServers });
     const contents = await contentsOf(kafka, { isSecure: name === "secure" });
@@ -256,6 +257,64 @@ const fillTaggedState: Fill = async (kafka, { directory, bootstrapServers }) => 
   await streams.close();
 };
 
+/** Requires full-checkpoint-disk.ts. */
+const deleteRecordsOnFullDisk: Fill = async (kafka, place) => {
+  await fillJournal(kafka, place);
+  fs.writeFileSync(path.join(place.directory, "disk-full"), "");
+  await kafka.admin().deleteRecords([{ topic: "orders", partition: 1, beforeOffset: 7 }]);
+};
+
+async function raiseMetadataLevel(kafka: Client.Kafka, level: number): Promise<void> {
+  await kafka.admin().updateFeatures([{ name: "metadata.version", level, type: "upgrade" }]);
+}
+
+function fillAtLevel(level: number): Fill {
+  return async (kafka, place) => {
+    await raiseMetadataLevel(kafka, level);
+    await fillJournal(kafka, place);
+    if (level >= 32) await kafka.admin().createAcls(cidrAcls);
+  };
+}
+
+/** Leaves a cluster whose `num.partitions` is stored only in the controller settings files. */
+async function loseController(directory: string): Promise<void> {
+  const words = ["--brokers=2", `--set=num.partitions=${INHERITED_PARTITION_COUNT}`];
+  {
+    await using _first = await startNaru({ sources, directory, words });
+  }
+  await restoreController({ sources, directory });
+}
+
+/** A single node that becomes a combined node is the only voter, so it can start alone. */
+async function fillSingleNode(directory: string): Promise<void> {
+  await using naru = await startNaru({ sources, directory });
+  await using kafka = clientOf(directory, naru.bootstrapServers);
+  await fillAndDeleteRecords(kafka);
+}
+
+/** Adds and removes two voters, so that the log has the record that level 33 introduced. */
+const fillCombinedNode: Fill = async (kafka, { directory }) => {
+  const admin = kafka.admin();
+  await raiseMetadataLevel(kafka, 33);
+  await admin.createTopic({ name: "combined", replicationFactor: 1 });
+  await kafka.producer().send({ topic: "combined", value: "written by a combined node" });
+
+  const others = await Promise.all(
+    REMOVED_NODE_IDS.map((id) =>
+      startNaru({ sources, directory: newFolder("voter"), ...combinedNode(id) }),
+    ),
+  );
+  for (const [index, id] of REMOVED_NODE_IDS.entries()) {
+    const remove = ["quorum", "remove", `${id}`, `--controllers=${controllerOf(1)}`];
+    await output(process.execPath, [...cliOf(sources), ...remove]);
+    await others[index]![Symbol.asyncDispose]();
+    await admin.unregisterController(id);
+  }
+
+  const { voters } = await admin.describeMetadataQuorum();
+  fs.writeFileSync(path.join(directory, "voter.txt"), voters[0]!.replicaDirectoryId);
+};
+
 async function until(isReached: () => Promise<boolean>): Promise<void> {
   const signal = AbortSignal.timeout(WAIT_MS_MAX);
   while (!(await isReached())) await sleep(100, undefined, { signal });
@@ -289,6 +348,23 @@ if (has("broker/src/log/journal")) {
   await writeFixture("saved-records", awaitTruncation, {
     words: ["--brokers=3"],
     beforeStart: divergeOneBroker,
+  });
+}
+if (has("broker/src/server/combined-node")) {
+  for (const level of [31, 32, 33])
+    await writeFixture(`metadata-${level}`, fillAtLevel(level), { words: authorizerWords });
+  await writeFixture("log-start-marker", deleteRecordsOnFullDisk, {
+    env: { NODE_OPTIONS: `--import=${import.meta.resolve("./full-checkpoint-disk.ts")}` },
+    isKilled: true,
+  });
+  await writeFixture("restored-controller", fillJournal, {
+    words: ["--brokers=2"],
+    beforeStart: loseController,
+  });
+  await writeFixture(COMBINED_FIXTURE, fillCombinedNode, {
+    ...combinedNode(1),
+    beforeStart: fillSingleNode,
+    afterStop: (directory) => fs.rmSync(path.join(directory, "data/naru-controller.log")),
   });
 }
 process.exit(0);
