@@ -1,0 +1,117 @@
+// Runs each command that deletes or resets, and compares all topics and offsets before and after.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka, type Admin } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
+import { CommandRig } from "../command.fixture.ts";
+
+/** Partition 10 of "in" has 9 records, and "mid" has 6. The group "busy" has a member. */
+async function fill(kafka: Kafka): Promise<void> {
+  const admin = kafka.admin();
+  const input = { topic: "in", partition: 10 };
+  const middle = { topic: "mid", partition: 0 };
+  const others = ["mid", "app-a-changelog", "app-b-repartition"].map((name) => ({ name }));
+  await admin.createTopics([{ name: "in", numPartitions: 12 }, ...others]);
+  await kafka
+    .producer()
+    .send(
+      Array.from({ length: 15 }, (_, index) => ({ ...(index < 9 ? input : middle), value: "" })),
+    );
+
+  await admin.alterConsumerGroupOffsets("app", [
+    { ...input, offset: 7 },
+    { ...middle, offset: 2 },
+  ]);
+  await admin.alterConsumerGroupOffsets("busy", [{ ...middle, offset: 3 }]);
+  await admin.alterShareGroupOffsets("jobs", [
+    { ...input, startOffset: 5 },
+    { ...middle, startOffset: 1 },
+  ]);
+  await kafka
+    .consumer({ groupId: "busy", topics: ["mid"], enableAutoCommit: false })
+    .poll({ timeoutMs: 10_000 });
+}
+
+/** Returns the topics, the groups, and each offset above 0 as "group/topic=offset". */
+async function factsOf(admin: Admin): Promise<Set<string>> {
+  const facts = new Set((await admin.listTopics()).map(({ name }) => name));
+  for (const { groupId, type } of await admin.listGroups()) {
+    facts.add(groupId);
+    const offsets =
+      type === "share"
+        ? (await admin.listShareGroupOffsets(groupId)).map((each) => ({
+            ...each,
+            offset: each.startOffset,
+          }))
+        : await admin.listConsumerGroupOffsets(groupId);
+    for (const { topic, offset } of offsets)
+      if (offset > 0) facts.add(`${groupId}/${topic}=${offset}`);
+  }
+  return facts;
+}
+
+const SHARE = "kafka-share-groups --group jobs";
+const RESET = "kafka-streams-application-reset --application-id app";
+const INTERNAL = "-app-a-changelog -app-b-repartition";
+
+const cases: [command: string, changes: string, prints: RegExp, code?: number][] = [
+  ["group reset-offsets app --topic in:10,11 --to 4", "-app/in=7 +app/in=4", /^in +10 +4$/m],
+  ["group reset-offsets busy --to 4", "", /it has active members/, 1],
+  ["group delete busy app", "-app -app/in=7 -app/mid=2", /Deleted group app[^]*busy/, 1],
+  [`${SHARE} --delete`, "-jobs -jobs/in=5 -jobs/mid=1", /\('jobs'\) was successful/],
+  [
+    `${SHARE} --delete-offsets --topic x --topic in`,
+    "-jobs/in=5",
+    /^\nTOPIC.*\nin +Successful *\nx +Error: \w+ /,
+  ],
+  ["kafka-share-groups --group x --delete-offsets --topic in", "", /^\nError: .*\n\nTOPIC/],
+  ["streams reset app --dry-run", "", /^in would be read from the beginning/m],
+  ["streams reset app", `${INTERNAL} -app/in=7 -app/mid=2`, /app-a-changelog was deleted/],
+  [
+    `${RESET} --internal-topics app-a-changelog`,
+    "-app-a-changelog",
+    /^No input .*\nDeleting specified .*\nDone.\n$/,
+  ],
+  [
+    `${RESET} --input-topics in --to-latest`,
+    `${INTERNAL} -app/in=7 +app/in=9`,
+    /^Reset-offsets .*\[in\]\nFollowing input topics offsets .*\n(Topic: in .*\n){12}Done/,
+  ],
+  [
+    `${RESET} --intermediate-topics mid,x`,
+    `${INTERNAL} -app/mid=2 +app/mid=6`,
+    /^Seek-to-end .*\n.*not found.*\nTopic: x\n.*reset to end .*\nTopic: mid\nDone/,
+    1,
+  ],
+  [
+    `${RESET} --input-topics in --intermediate-topics mid --dry-run`,
+    "",
+    /^-+Dry run[^]*Partition: 10 Offset: 0/,
+  ],
+  [`${RESET} --to-latest --to-earliest`, "", /can't be used with/, 1],
+];
+
+for (const [command, changes, prints, code = 0] of cases) {
+  test(`${command} changes ${changes || "nothing"}`, async () => {
+    const rig = await CommandRig.start({
+      "offsets.topic.num.partitions": 1,
+      "share.coordinator.state.topic.num.partitions": 1,
+    });
+    const bootstrapServers = "localhost:9092";
+    const kafka = new Kafka({ bootstrapServers, runtime: rig.sim, logger: silentLogger });
+    await rig.sim.run(fill(kafka));
+    const before = await rig.sim.run(factsOf(kafka.admin()));
+
+    const [name, ...words] = `${command} --bootstrap-server ${bootstrapServers}`.split(" ");
+    const result = await (name!.startsWith("kafka-")
+      ? rig.kafkaTool(name as never, words.join(" "))
+      : rig.line(command));
+
+    const after = await rig.sim.run(factsOf(kafka.admin()));
+    const removed = Array.from(before.difference(after), (fact) => `-${fact}`).toSorted();
+    const added = Array.from(after.difference(before), (fact) => `+${fact}`);
+    assert.equal([...removed, ...added].join(" "), changes);
+    assert.match(result.out + result.err, prints);
+    assert.equal(result.code, code);
+  });
+}

@@ -1,0 +1,132 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { AssignerProtocol, logLevel, type Admin } from "@naru/kafkajs";
+import { groupId, into, inWorld, topic, type World } from "./test-cluster.ts";
+
+const at = (partition: number, offset: string) => ({ partition, offset });
+
+async function rangesOf(admin: Admin): Promise<string[]> {
+  return (await admin.fetchTopicOffsets(topic)).map(({ low, high }) => `${low}-${high}`);
+}
+
+/** Leaves the partitions with the offset ranges 3-9, 7-7, 0-5 and 0-0. */
+async function fillAndDelete(world: World, admin: Admin): Promise<void> {
+  for (const [partition, count] of [9, 7, 5].entries())
+    await world.send("x".repeat(count), partition);
+  await admin.deleteTopicRecords({ topic, partitions: [at(0, "3"), at(1, "-1")] });
+}
+
+test("deleteTopicRecords deletes only the requested records, at each leader", () =>
+  inWorld(
+    async (world) => {
+      const warned: unknown[] = [];
+      const kafka = world.newKafka({
+        logLevel: logLevel.WARN,
+        logCreator:
+          () =>
+          ({ log }) =>
+            void warned.push(log["offset"]),
+      });
+      const admin = kafka.admin();
+      await fillAndDelete(world, admin);
+
+      for (const offset of ["3", "2"])
+        await admin.deleteTopicRecords({ topic, partitions: [at(0, offset)] });
+      assert.deepEqual(warned, ["2"]);
+      await assert.rejects(
+        admin.deleteTopicRecords({ topic, partitions: [at(2, "4"), at(8, "1")] }),
+        { name: "KafkaJSDeleteTopicRecordsError", retriable: false },
+      );
+      await assert.rejects(admin.deleteTopicRecords({ topic, partitions: [at(2, "6")] }), {
+        name: "KafkaJSNonRetriableError",
+      });
+      assert.deepEqual(await rangesOf(admin), ["3-9", "7-7", "0-5", "0-0"]);
+    },
+    { brokers: 3 },
+  ));
+
+test("fetchTopicOffsetsByTimestamp returns the first later record, or else the end", () =>
+  inWorld(async (world) => {
+    const admin = world.kafka.admin();
+    await fillAndDelete(world, admin);
+    await world.clock.after(1_000);
+    const timeMs = world.clock.nowMs();
+    await world.send("abc", 2);
+
+    const found = await admin.fetchTopicOffsetsByTimestamp(topic, timeMs);
+    assert.deepEqual(found, [at(0, "9"), at(1, "7"), at(2, "5"), at(3, "0")]);
+  }));
+
+for (const [earliest, marker, resolved] of [
+  [true, "-2", ["3", "7", "4", "0"]],
+  [false, "-1", ["9", "7", "4", "0"]],
+] as const) {
+  test(`resetOffsets commits ${marker}, which resolveOffsets replaces`, () =>
+    inWorld(async (world) => {
+      const admin = world.kafka.admin();
+      await fillAndDelete(world, admin);
+      await admin.setOffsets({ groupId, topic, partitions: [at(0, "6")] });
+      assert.deepEqual(await world.committed(), ["6", "-1", "-1", "-1"]);
+
+      await admin.resetOffsets({ groupId, topic, earliest });
+      const noted = { ...at(2, "4"), metadata: "note" };
+      await admin.setOffsets({ groupId, topic, partitions: [noted] });
+      assert.deepEqual(await world.committed(), [marker, marker, "4", marker]);
+
+      const partitions = resolved.map((offset, index) =>
+        index === 2 ? noted : { ...at(index, offset), metadata: null },
+      );
+      assert.deepEqual(await admin.fetchOffsets({ groupId, resolveOffsets: true }), [
+        { topic, partitions },
+      ]);
+      assert.deepEqual(await world.committed(), resolved);
+    }));
+}
+
+test("offset calls follow a coordinator that moves, and report other errors", () =>
+  inWorld(async ({ kafka, cluster }) => {
+    const admin = kafka.admin();
+    for (const [api, call] of [
+      ["OffsetCommit", () => admin.setOffsets({ groupId, topic, partitions: [at(0, "6")] })],
+      ["OffsetFetch", () => admin.fetchOffsets({ groupId })],
+    ] as const) {
+      cluster.failNext({ api, error: "NOT_COORDINATOR" });
+      await call();
+      cluster.failNext({ api, error: "GROUP_AUTHORIZATION_FAILED" });
+      await assert.rejects(call(), { type: "GROUP_AUTHORIZATION_FAILED" });
+    }
+  }));
+
+test("a group is reset or deleted only without members, and other groups are kept", () =>
+  inWorld(
+    async (world) => {
+      const admin = world.kafka.admin();
+      await admin.setOffsets({ groupId: "other", topic, partitions: [at(0, "6")] });
+      const consumer = await world.member(into([]));
+      const { groups } = await admin.describeGroups([groupId, "other", "missing"]);
+      assert.deepEqual(
+        groups.map(({ state }) => state),
+        ["Stable", "Empty", "Dead"],
+      );
+      const assigned = AssignerProtocol.MemberAssignment.decode(
+        groups[0]!.members[0]!.memberAssignment,
+      );
+      assert.deepEqual(assigned?.assignment, { [topic]: [0, 1, 2, 3] });
+
+      await assert.rejects(admin.resetOffsets({ groupId, topic, earliest: true }), /state: Stable/);
+      await assert.rejects(admin.deleteGroups([groupId]), (error) => {
+        assert.partialDeepStrictEqual(
+          { ...(error as object) },
+          { groups: [{ groupId, errorCode: 68 }] },
+        );
+        return true;
+      });
+
+      await consumer.disconnect();
+      assert.deepEqual(await admin.deleteGroups([groupId]), [{ groupId, errorCode: 0 }]);
+      assert.deepEqual(await admin.listGroups(), {
+        groups: [{ groupId: "other", protocolType: "" }],
+      });
+    },
+    { brokers: 3 },
+  ));

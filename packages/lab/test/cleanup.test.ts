@@ -1,0 +1,116 @@
+// The lab runs on clusters that have other users, so it must delete all its data and only that.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Admin } from "@naru/client";
+import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import type { SimulatedRuntime } from "@naru/runtime/simulated";
+import { LabTopics } from "../src/cluster/lab-topics.ts";
+import { layeredSettings } from "../src/goals/settings.ts";
+import type { ConsumerSpec } from "../src/load/load-agent.ts";
+import { DiskGuard } from "../src/open-messaging/disk-guard.ts";
+
+const GROUP_KEY = "consumer.session.timeout.ms";
+const settings = {
+  ...layeredSettings([
+    { scope: "topic", key: "replication.factor", value: 1 },
+    { scope: "topic", key: "partitions", value: 3 },
+  ]),
+  group: { [GROUP_KEY]: "51000" },
+};
+
+const labOn = (sim: SimulatedRuntime) =>
+  new LabTopics({ access: { bootstrapServers: `${BROKER}:9092` }, runtime: sim.node("lab") });
+
+async function offsetsOf(admin: Admin, topic: string, spec: "earliest" | "latest") {
+  const listed = await admin.listOffsets(
+    [0, 1, 2].map((partition) => ({ topic, partition, spec })),
+  );
+  return listed.map(({ offset }) => offset);
+}
+
+test("the lab deletes its topics, groups and group configurations, and keeps all others", () =>
+  besideBroker(1, async (sim, kafka) => {
+    const [admin, lab] = [kafka.admin(), labOn(sim)];
+    const [topic, gone] = [await lab.create(settings, [1]), await lab.create(settings)];
+    const name = await lab.createGroup(settings);
+    const timeout = async () =>
+      (await admin.describeConfigs([{ type: "group", name }]))[0]!.entries.get(GROUP_KEY)?.value;
+    for (const groupId of [name, "kept"])
+      await admin.alterConsumerGroupOffsets(groupId, [{ topic: "t", partition: 0, offset: 0 }]);
+    await lab.mark(topic, settings, new AbortController().signal);
+    await assert.rejects(lab.mark(topic, settings, AbortSignal.abort()), { name: "AbortError" });
+    assert.deepEqual(await offsetsOf(admin, topic, "latest"), [1, 1, 1]);
+    assert.equal(await timeout(), "51000");
+
+    await admin.deleteTopic(gone);
+    await assert.rejects(lab.closeAfter(new Error("Failed.")), { message: "Failed." });
+    assert.deepEqual(
+      (await admin.listTopics()).map((each) => each.name),
+      ["t"],
+    );
+    assert.deepEqual(
+      (await admin.listGroups()).map(({ groupId }) => groupId),
+      ["kept"],
+    );
+    assert.equal(await timeout(), "45000");
+    await assert.rejects(lab.admin.listTopics(), /closed/);
+  }));
+
+test("the lab names the topics that it could not delete", () =>
+  besideBroker(1, async (sim) => {
+    const lab = labOn(sim);
+    const topic = await lab.create(settings);
+    await lab.abandon();
+    const cause = new Error("Failed.");
+    const message = new RegExp(`^Failed. Then .*naru topic delete ${topic}$`, "s");
+    await assert.rejects(lab.closeAfter(cause), { message, cause });
+  }));
+
+const guarded: [name: string, commits: number[][], acknowledged: number, starts: number[]][] = [
+  ["deletes nothing below a quarter of its budget", [[7, 3, 9]], 24, [0, 0, 0]],
+  [
+    "keeps records that any group needs",
+    [
+      [7, 3, 9],
+      [4, 8],
+    ],
+    25,
+    [4, 3, 0],
+  ],
+  ["deletes all records if there is no group", [], 33, [11, 11, 11]],
+];
+
+for (const [name, commits, acknowledged, starts] of guarded) {
+  test(`the disk guard ${name}`, () =>
+    besideBroker(3, async (_sim, kafka) => {
+      const admin = kafka.admin();
+      const value = "x".repeat(100);
+      await kafka
+        .producer()
+        .send(
+          Array.from({ length: 33 }, (_, index) => ({ topic: "t", partition: index % 3, value })),
+        );
+      await kafka.producer().send({ topic: "foreign", value: value.repeat(90) });
+      const groups = commits.map((_, index) => ({ groupId: `g${index}` }) as ConsumerSpec);
+      for (const [index, { groupId }] of groups.entries()) {
+        const offsets = commits[index]!.map((offset, partition) => ({
+          topic: "t",
+          partition,
+          offset,
+        }));
+        await admin.alterConsumerGroupOffsets(groupId, offsets);
+      }
+
+      const guard = new DiskGuard({
+        admin,
+        topics: ["t"],
+        groups,
+        bytesMax: 200_000,
+        diskBytes: 2_000,
+      });
+      await guard.reclaimSpace(acknowledged);
+      assert.deepEqual(await offsetsOf(admin, "t", "earliest"), starts);
+      // The segments of "t" are still on disk, and take the space of two records.
+      assert.equal(guard.recordCountMax, starts[0] === 0 ? 100 : acknowledged + 98);
+    }));
+}
