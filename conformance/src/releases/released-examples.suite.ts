@@ -43,7 +43,7 @@ const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   d4fc61a5: {
     ...thirdRelease,
     "postgres-outbox": { prints: /Invoices: tea, book\./ },
-    "typed-orders": { prints: /Total of \w+: \d+ cents/ },
+    "typed-orders": { prints: /Total of c-1: 1200 cents\nNot billed: piano/ },
   },
 };
 
