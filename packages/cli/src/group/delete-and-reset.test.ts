@@ -108,8 +108,11 @@ for (const [command, changes, prints, code = 0] of cases) {
       : rig.line(command));
 
     const after = await rig.sim.run(factsOf(kafka.admin()));
-    const removed = Array.from(before.difference(after), (fact) => `-${fact}`).toSorted();
-    const added = Array.from(after.difference(before), (fact) => `+${fact}`);
+    const removed = [...before]
+      .filter((fact) => !after.has(fact))
+      .map((fact) => `-${fact}`)
+      .toSorted();
+    const added = [...after].filter((fact) => !before.has(fact)).map((fact) => `+${fact}`);
     assert.equal([...removed, ...added].join(" "), changes);
     assert.match(result.out + result.err, prints);
     assert.equal(result.code, code);
