@@ -9,7 +9,7 @@ const OPTIONS = { applicationId: "statistics" };
 export const streams: readonly Program[] = [
   {
     name: "streams-copy-40ms",
-    partitionCount: 6,
+    partitionCount: 24,
     recordCount: 6_000,
     backlog: DEFAULT_BATCHES,
     hasOutput: true,
