@@ -4,7 +4,7 @@ import {
   encodeGroupRecord,
   groupRecordTypeId,
 } from "@naru/protocol/messages/group-records";
-import type { CoordinatorMachine } from "../runtime/coordinator-machine.ts";
+import type { CoordinatorMachine, RecordPosition } from "../runtime/coordinator-machine.ts";
 import { replayClassicGroup } from "./classic/classic-group-record.ts";
 import { resumeClassicGroup, classicTimerExpired } from "./classic/classic-timers.ts";
 import { consumerTimerExpired, resumeConsumerGroup } from "./consumer/consumer-timers.ts";
@@ -65,11 +65,11 @@ export class GroupMachine implements CoordinatorMachine<
     return encodeGroupRecord(record, writer);
   }
 
-  replay(record: GroupRecord): void {
+  replay(record: GroupRecord, { timestamp }: RecordPosition): void {
     const { state } = this;
     const removedGroupId = this.#removedGroupId;
     this.#removedGroupId = undefined;
-    if (isConsumerGroupRecord(record)) return this.#replayConsumerGroup(record);
+    if (isConsumerGroupRecord(record)) return this.#replayConsumerGroup(record, timestamp);
     if (isShareGroupRecord(record)) return replayShareGroup(state, record);
     switch (record.type) {
       case "OffsetCommit":
@@ -134,17 +134,17 @@ export class GroupMachine implements CoordinatorMachine<
     else if (group?.type === "share") shareTimerExpired(context, group, timer);
   }
 
-  #replayConsumerGroup(record: ConsumerGroupRecord): void {
+  #replayConsumerGroup(record: ConsumerGroupRecord, timestamp: number): void {
     const { state } = this;
     const { groupId } = record.key;
     const group = state.groups.get(groupId);
     if (removesConsumerGroup(record)) this.#removedGroupId = groupId;
     if (group?.type === "consumer") {
-      replayConsumerGroup(group, record);
+      replayConsumerGroup(group, record, timestamp);
       if (removesConsumerGroup(record)) state.groups.delete(groupId);
     } else if (record.value !== null) {
       // An empty classic group, or one that only has offsets, is replaced by the consumer group.
-      replayConsumerGroup(state.consumerGroupOf(groupId), record);
+      replayConsumerGroup(state.consumerGroupOf(groupId), record, timestamp);
     }
   }
 }

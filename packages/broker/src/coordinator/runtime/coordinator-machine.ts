@@ -1,5 +1,12 @@
 import type { Step } from "./step.ts";
 
+/** When and where a record was written. */
+export interface RecordPosition {
+  readonly timestamp: number;
+  /** Known only during a load. */
+  readonly offset?: number;
+}
+
 /**
  * The state machine of one shard: its state, record replay and timer handling, without any I/O.
  * Durable state changes only in `replay`, both at runtime and during a load. A machine never
@@ -13,8 +20,7 @@ export interface CoordinatorMachine<State, Rec, Timer, Effect = never> {
    */
   decode(key: Uint8Array, value: Uint8Array | null): Rec | undefined;
   encode(record: Rec): { readonly key: Uint8Array; readonly value: Uint8Array | null };
-  /** `offset` is the record's log offset. It is known only during a load. */
-  replay(record: Rec, offset?: number): void;
+  replay(record: Rec, position: RecordPosition): void;
   /** Applies a transactional record, whose end marker comes later in the log. */
   replayInTransaction(record: Rec, producerId: number): void;
   replayTransactionEnd(producerId: number, outcome: "COMMIT" | "ABORT"): void;

@@ -1,5 +1,5 @@
 import { RecordBatch, RecordReader, batchesIn } from "@naru/protocol";
-import type { CoordinatorMachine } from "./coordinator-machine.ts";
+import type { CoordinatorMachine, RecordPosition } from "./coordinator-machine.ts";
 
 const COMMIT_MARKER = 1;
 const MARKER_TYPE_AT = 3;
@@ -24,11 +24,16 @@ export class LogReplay<State, Rec, Timer, Effect = never> {
       const { key, value } = reader;
       if (key === null) continue;
       if (batch.isControl) this.#marker(batch.producerId, key);
-      else this.#record(batch, reader.offset, key, value);
+      else this.#record(batch, reader, key, value);
     }
   }
 
-  #record(batch: RecordBatch, offset: number, key: Uint8Array, value: Uint8Array | null): void {
+  #record(
+    batch: RecordBatch,
+    position: RecordPosition,
+    key: Uint8Array,
+    value: Uint8Array | null,
+  ): void {
     const record = this.#machine.decode(key, value);
     if (record === undefined) {
       this.skippedCount += 1;
@@ -36,7 +41,7 @@ export class LogReplay<State, Rec, Timer, Effect = never> {
     }
     this.recordCount += 1;
     if (batch.isTransactional) this.#machine.replayInTransaction(record, batch.producerId);
-    else this.#machine.replay(record, offset);
+    else this.#machine.replay(record, position);
   }
 
   /** Applies an end marker. Its key is an int16 version followed by an int16 type. */

@@ -236,7 +236,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     const step = new Step<Rec, Timer, Effect>(nowMs, {
       batchBytesMax: log.batchBytesMax,
       replay: (record) => {
-        if (producerId === undefined) machine.replay(record);
+        if (producerId === undefined) machine.replay(record, { timestamp: nowMs });
         else machine.replayInTransaction(record, producerId);
       },
       batchBytes: (records) => this.#batchBytes(records, nowMs),

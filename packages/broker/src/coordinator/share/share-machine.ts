@@ -14,7 +14,7 @@ import {
   shareRecordTypes,
   type ShareRecordDraft,
 } from "@naru/protocol/messages/share-records";
-import type { CoordinatorMachine } from "../runtime/coordinator-machine.ts";
+import type { CoordinatorMachine, RecordPosition } from "../runtime/coordinator-machine.ts";
 import {
   UNSET,
   applyUpdate,
@@ -53,7 +53,7 @@ export class ShareMachine implements CoordinatorMachine<
     return encodeShareRecord(record, writer);
   }
 
-  replay(record: ShareRecordDraft, offset = this.state.lastOffset + 1): void {
+  replay(record: ShareRecordDraft, { offset = this.state.lastOffset + 1 }: RecordPosition): void {
     const { partitions } = this.state;
     this.state.lastOffset = offset;
     const id = shareCoordinatorKey(record.key);

@@ -45,6 +45,8 @@ export class ConsumerGroup {
   readonly assignors = new Counts();
   readonly held = new PartitionEpochs();
   groupEpoch = FIRST_EPOCH;
+  /** When the group epoch last changed. For an empty group, this is when its last member left. */
+  epochTimestampMs = 0;
   metadataHash = 0n;
   assignmentEpoch = FIRST_EPOCH;
   /** 0 before the first assignment, or when an older broker computed it. */

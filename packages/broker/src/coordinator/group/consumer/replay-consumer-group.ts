@@ -20,9 +20,15 @@ export function removesConsumerGroup(record: ConsumerGroupRecord): boolean {
 }
 
 /** Applies a record to a consumer group. This is the only place where durable state changes. */
-export function replayConsumerGroup(group: ConsumerGroup, record: ConsumerGroupRecord): void {
+export function replayConsumerGroup(
+  group: ConsumerGroup,
+  record: ConsumerGroupRecord,
+  timestamp: number,
+): void {
   switch (record.type) {
     case "ConsumerGroupMetadata":
+      group.epochTimestampMs = timestamp;
+      return replayGroup(group, record);
     case "ConsumerGroupPartitionMetadata":
     case "ConsumerGroupTargetAssignmentMetadata":
       return replayGroup(group, record);

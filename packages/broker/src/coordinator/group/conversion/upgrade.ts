@@ -46,8 +46,9 @@ export function upgradeOf(state: GroupShardState, classic: ClassicGroup): Upgrad
   }
   const records = upgradeRecords(state, classic, members);
   const group = new ConsumerGroup(groupId);
+  // The records have no timestamp until they are written.
   for (const record of records)
-    if (isConsumerGroupRecord(record)) replayConsumerGroup(group, record);
+    if (isConsumerGroupRecord(record)) replayConsumerGroup(group, record, 0);
   return { group, records };
 }
 

@@ -1,4 +1,3 @@
-import type { ClassicGroup } from "../classic/classic-group.ts";
 import type { GroupContext } from "../group-step.ts";
 import { timerKeys } from "../group-timer.ts";
 import type { Group } from "../group.ts";
@@ -20,7 +19,7 @@ export function armExpiry({ state, step }: GroupContext): void {
  * Deletes offsets that are older than `offsets.retention.minutes`, and empty groups that have no
  * offsets left.
  *
- * Retention is measured from the commit time. For a classic group that had members, it is measured
+ * Retention is measured from the commit time. For a group that had members, it is measured
  * from when the group became empty, so offsets are kept while the group is in use. Offsets of
  * subscribed topics never expire, and neither do share groups.
  */
@@ -72,19 +71,20 @@ function isExpired(
   committed: CommittedOffset,
   { nowMs, retentionMs }: { nowMs: number; retentionMs: number },
 ): boolean {
-  const sinceMs =
-    group.type === "classic" ? retentionBegin(group, committed) : committed.commitTimestampMs;
+  const sinceMs = retentionBegin(group, committed);
   if (sinceMs === undefined) return false;
   if (committed.expireTimestampMs >= 0) return nowMs >= committed.expireTimestampMs;
   return nowMs - sinceMs >= retentionMs;
 }
 
 /** Returns the start of an offset's retention period, or undefined if it cannot expire now. */
-function retentionBegin(
-  group: ClassicGroup,
-  { commitTimestampMs }: CommittedOffset,
-): number | undefined {
-  if (group.protocolType === null) return commitTimestampMs;
+function retentionBegin(group: Group, { commitTimestampMs }: CommittedOffset): number | undefined {
+  // This follows Kafka's documentation. Its code uses only the commit time for a KIP-848 group, so
+  // a short downtime of the consumers loses the offsets of idle partitions.
+  if (group.type === "consumer" && group.state === "Empty")
+    return Math.max(commitTimestampMs, group.epochTimestampMs);
+
+  if (group.type !== "classic" || group.protocolType === null) return commitTimestampMs;
   if (group.state === "Empty") return group.stateSinceMs ?? commitTimestampMs;
   const knowsTopics = group.usesConsumerProtocol && group.subscribedTopics !== undefined;
   return knowsTopics && group.state === "Stable" ? commitTimestampMs : undefined;
