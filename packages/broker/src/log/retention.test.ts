@@ -70,6 +70,16 @@ test("time and size retention do not apply unless cleanup.policy includes delete
   assert.equal(await retain(rig), 3, "segments below the log start offset are still deleted");
 });
 
+for (const limit of [{ retentionMs: 4.5 * HOUR_MS }, { retentionBytes: 450 }]) {
+  test(`${Object.keys(limit).join()} raises the log start offset only if cleanup.policy includes delete`, async () => {
+    const { log, clock } = await tenHours({ ...limit, cleanupDelete: false });
+    assert.deepEqual([log.prepareRetention(clock.nowMs()), log.logStartOffset], [false, 0]);
+
+    log.updateConfig({ ...log.config, cleanupDelete: true });
+    assert.deepEqual([log.prepareRetention(clock.nowMs()), log.logStartOffset], [true, 6]);
+  });
+}
+
 test("nothing above the high watermark is deleted", async () => {
   const clock = new SimulatedClock();
   const rig = await LogRig.open({ clock, config: { segmentBytes: 150, retentionMs: 1 } });
