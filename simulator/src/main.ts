@@ -6,9 +6,15 @@
 //   npm run simulate -- --seed 17            replay one seed and print its faults (logs: --verbose)
 //   npm run simulate -- --streams            run a @naru/streams application on the cluster
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
+//   npm run simulate -- --retention          check what four weeks of retention and expiry delete
 import { parseArgs } from "node:util";
-import { simulateCluster } from "./cluster-simulation.ts";
+import {
+  simulateCluster,
+  type SimulationOptions,
+  type SimulationResult,
+} from "./cluster-simulation.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
+import { simulateRetention } from "./retention/retention-simulation.ts";
 import { simulateStreams } from "./streams/streams-simulation.ts";
 import { startWatchdog } from "./watchdog.ts";
 
@@ -22,6 +28,7 @@ const { values } = parseArgs({
     from: { type: "string" },
     seed: { type: "string" },
     "job-queue": { type: "boolean", default: false },
+    retention: { type: "boolean", default: false },
     streams: { type: "boolean", default: false },
     "no-hidden-damage": { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
@@ -36,6 +43,12 @@ const endMs = performance.now() + Number(values.seconds ?? Infinity) * 1_000;
 const { log } = console;
 const logger = values.verbose ? { error: log, warn: log, info: log, debug: () => {} } : undefined;
 
+function simulate(options: SimulationOptions): Promise<SimulationResult> {
+  if (values["job-queue"]) return simulateJobQueues(options);
+  if (values.retention) return simulateRetention(options);
+  return values.streams ? simulateStreams(options) : simulateCluster(options);
+}
+
 // A single seed has no watchdog, because it may be paused in a debugger.
 const begin = isOne ? () => {} : startWatchdog();
 
@@ -47,13 +60,12 @@ const printSummary = (): void =>
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
   if (count > 0 && count % SEEDS_PER_LINE === 0) printSummary();
   const seed = first + count;
-  const flags = (["streams", "job-queue", "no-hidden-damage"] as const).filter(
+  const flags = (["streams", "job-queue", "retention", "no-hidden-damage"] as const).filter(
     (name) => values[name],
   );
   const command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
   begin(command);
-  const simulate = values.streams ? simulateStreams : simulateCluster;
-  const { findings, simulatedMs } = await (values["job-queue"] ? simulateJobQueues : simulate)({
+  const { findings, simulatedMs } = await simulate({
     seed,
     skipsHiddenDamage: values["no-hidden-damage"],
     ...(isOne && { report: log }),

@@ -276,6 +276,7 @@ function startWithFullDisk(cluster: SimulatedCluster, name: string): () => void 
     .failAt(({ kind, path }) => kind === "append" && TOPIC_SEGMENT.test(path), "ENOSPC");
 }
 
-function pick<Item>(random: Random, items: readonly Item[]): Item {
+/** Returns a random item of a list that is not empty. */
+export function pick<Item>(random: Random, items: readonly Item[]): Item {
   return items[random.integer(items.length)]!;
 }

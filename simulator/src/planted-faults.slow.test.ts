@@ -22,6 +22,7 @@ import { SharePartitionState } from "../../packages/broker/src/share-partition/s
 import { BrokerConnection } from "../../packages/connection/src/broker-connection.ts";
 import { SimulatedDiskFile } from "../../packages/runtime/src/simulated/simulated-disk-file.ts";
 import { simulateCluster } from "./cluster-simulation.ts";
+import { plant } from "./plant.fixture.ts";
 
 const SEEDS = 300;
 const SHARE_GROUP = { firstSeed: 3, hasShareGroup: true };
@@ -40,23 +41,6 @@ async function assertFound(
     if (finding !== undefined) return context.diagnostic(`seed ${seed}: ${finding}`);
   }
   assert.fail(`${SEEDS} seeds did not find it.`);
-}
-
-/** Replaces a method or getter until the test ends. `fault` receives the bound original. */
-function plant<Target extends object, Name extends keyof Target>(
-  context: TestContext,
-  [prototype, name]: readonly [Target, Name],
-  fault: (target: Target, right: Target[Name]) => Target[Name],
-): void {
-  const descriptor = Object.getOwnPropertyDescriptor(prototype, name)!;
-  const original = Object.defineProperty({}, name, descriptor);
-  Object.defineProperty(prototype, name, {
-    get(this: Target) {
-      const right: unknown = Reflect.get(original, name, this);
-      return fault(this, (typeof right === "function" ? right.bind(this) : right) as Target[Name]);
-    },
-  });
-  context.after(() => Object.defineProperty(prototype, name, descriptor));
 }
 
 describe("the simulator detects an injected bug", () => {

@@ -1,4 +1,4 @@
-import { batchesIn } from "@naru/protocol";
+import { batchesIn, type RecordBatch } from "@naru/protocol";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 import type { Findings } from "./checkers.ts";
 import { BROKERS, type SimulatedCluster } from "./simulated-cluster.ts";
@@ -35,11 +35,15 @@ function differences(cluster: SimulatedCluster, topic: string): Findings {
 }
 
 function batchesOf(disk: SimulatedDisk, folder: string): string[] {
+  return storedBatches(disk, folder).map(({ batchBytes }) =>
+    Buffer.from(batchBytes).toString("base64"),
+  );
+}
+
+/** Returns the batches in the segment files of a partition directory. */
+export function storedBatches(disk: SimulatedDisk, folder: string): RecordBatch[] {
   const segments = disk.list(folder).filter(({ name }) => name.endsWith(".log"));
-  return segments.flatMap(({ name }) => {
-    const bytes = disk.readWhole(`${folder}/${name}`, Number.MAX_SAFE_INTEGER);
-    return Array.from(batchesIn(bytes), ({ batchBytes }) =>
-      Buffer.from(batchBytes).toString("base64"),
-    );
-  });
+  return segments.flatMap(({ name }) => [
+    ...batchesIn(disk.readWhole(`${folder}/${name}`, Number.MAX_SAFE_INTEGER)),
+  ]);
 }
