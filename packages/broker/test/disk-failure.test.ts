@@ -41,6 +41,19 @@ describe("disk I/O errors", () => {
     });
   });
 
+  test("a failed checkpoint write after a segment roll stops the broker", async () => {
+    await inWorld(async ({ client, machine, broker, send, sim }) => {
+      await client.createTopic("orders", { configs: { "segment.ms": "1000" } });
+      await send(orders, "old segment");
+      await sim.clock.after(1_500);
+
+      machine.disk.failAt(({ path }) => path.includes("recovery-point-offset-checkpoint"), "EIO");
+      send(orders, "new segment").catch(() => {});
+      // The periodic checkpoint would fail only after a minute.
+      await assert.rejects(Promise.race([broker.closed, sim.clock.after(3_000)]), /recovery-point/);
+    });
+  });
+
   test("a failed segment read stops the broker", async () => {
     const config = { "naru.hot.tail.bytes": 0 };
     await inWorld(
@@ -125,6 +138,9 @@ describe("a full disk", () => {
       assert.equal((await send(orders, "too early")).error, "NOT_LEADER_OR_FOLLOWER");
       await client.createTopic("payments");
       assert.equal((await send({ topic: "payments", partition: 0 }, "elsewhere")).error, "NONE");
+      await sim.clock.after(5_000);
+      const errors = world.lines.filter((line) => line.includes("its log could not be created"));
+      assert.equal(errors.length, 1, "the retries are not logged");
       freeSpace();
       await sim.clock.after(2_000);
       assert.deepEqual(await send(orders, "in time"), { error: "NONE", baseOffset: 0 });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { codeOf } from "@naru/protocol";
 import { batch } from "../log/log.fixture.ts";
 import {
   ACCEPT,
@@ -113,4 +114,18 @@ test("after a write fails with FENCED_STATE_EPOCH, the share partition reloads i
   rig.coordinatorError = undefined;
   rig.stored = { stateEpoch: 3, startOffset: 2, stateBatches: [] };
   assert.equal(await a.fetch(), "2-3/1");
+});
+
+test("an acknowledgement that waits behind another write fails when the partition is deleted", async () => {
+  const { rig, a, b } = await acquired(3);
+  await rig.append("jobs", batch({ records: 2 }));
+  assert.equal(await b.fetch(), "3-4/1");
+
+  const writing = a.send({ topics: topicsOf(0, ack(0, 2, ACCEPT)) });
+  const waiting = b.send({ topics: topicsOf(0, ack(3, 4, ACCEPT)) });
+  await rig.clock.advance(1);
+  rig.partition("jobs").retire();
+
+  const [, { responses }] = await rig.clock.run(Promise.all([writing, waiting]));
+  assert.equal(responses[0]!.partitions[0]!.acknowledgeErrorCode, codeOf("NOT_LEADER_OR_FOLLOWER"));
 });

@@ -2,9 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { RecordBatch } from "@naru/protocol";
+import { silentLogger } from "@naru/runtime";
+import { SimulatedClock } from "@naru/runtime/simulated";
 
 import { batch, marker } from "./log.fixture.ts";
 import type { BatchShape } from "./log.fixture.ts";
+import { ProducerLimit } from "./producer-limit.ts";
 import { ProducerState } from "./producer-state.ts";
 
 const SEQUENCE_MAX = 2_147_483_647;
@@ -120,4 +123,39 @@ test("a rollback undoes everything since the last commit, and nothing before", (
   rig.state.rollback(2);
   assert.deepEqual([...rig.state.entries], before);
   assert.equal(rig.state.firstUnstableOffset, 1);
+});
+
+test("an ended transaction stays unstable until the log start offset passes its marker", () => {
+  const rig = new Rig();
+  rig.send({ sequence: 0, records: 3, isTransactional: true });
+  rig.offer(marker("COMMIT", { producerId: 1 }), "coordinator");
+
+  rig.state.logStartMoved(3);
+  assert.equal(rig.state.firstUnstableOffset, 0);
+  rig.state.logStartMoved(4);
+  assert.equal(rig.state.firstUnstableOffset, undefined);
+});
+
+test("the last stable offset after a transaction is the start of the next open one, or the log end", () => {
+  const rig = new Rig();
+  rig.send({ producerId: 11, sequence: 0, records: 3, isTransactional: true });
+  rig.send({ producerId: 12, sequence: 0, records: 2, isTransactional: true });
+
+  const offsets = [11, 12].map((producerId, index) => {
+    const abort = rig.at(marker("ABORT", { producerId }));
+    abort.baseOffset += index;
+    return rig.state.lastStableOffsetAfter(rig.state.update(abort)!);
+  });
+  assert.deepEqual(offsets, [3, 7]);
+});
+
+test("the producer limit rejects new clients, but not the writes of a coordinator", () => {
+  const rig = new Rig();
+  const options = { clock: new SimulatedClock(), logger: silentLogger, heapLimitBytes: () => 0 };
+  rig.state.setLimit(new ProducerLimit({ ...options, entriesMax: 1 }));
+  rig.send({ sequence: 0 });
+
+  const ofNewProducer = batch({ producerId: 12, sequence: 0 });
+  assert.equal(rig.offer(ofNewProducer, "client"), "NOT_ENOUGH_REPLICAS");
+  assert.equal(rig.offer(ofNewProducer, "coordinator"), "append");
 });

@@ -5,6 +5,7 @@ import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import { HotTail } from "../log/hot-tail.ts";
+import { defaultLogConfig } from "../log/log-config.ts";
 import { batch } from "../log/log.fixture.ts";
 import { SavedRecords } from "../log/saved-records.ts";
 import { WriteTurn } from "../log/write-turn.ts";
@@ -20,6 +21,7 @@ import { NodeSecurity } from "./security/node-security.ts";
 interface Rig {
   readonly sim: SimulatedRuntime;
   readonly data: OpenedData;
+  readonly logs: Logs;
   readonly replicas: Replicas;
   readonly publisher: MetadataPublisher;
   readonly failures: unknown[];
@@ -104,6 +106,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     fence: () => controller.request(controllerCalls.heartbeat, { ...heartbeat, wantFence: true }),
     sim,
     data,
+    logs,
     replicas,
     publisher,
     failures,
@@ -358,3 +361,13 @@ describe("MetadataPublisher", () => {
     });
   });
 });
+
+test("a log that fails its postponed damage check is closed", () =>
+  inRig(async ({ sim, logs }) => {
+    const replica = { topic: "orders", partition: 0, topicId: randomUuid(sim.random) };
+    const { openFileCount } = sim.disk;
+    logs.checkWhenOpened(replica, () => "a segment is incomplete.");
+
+    await assert.rejects(logs.open(replica, defaultLogConfig), /orders-0: a segment is incomplete/);
+    assert.equal(sim.disk.openFileCount, openFileCount);
+  }));

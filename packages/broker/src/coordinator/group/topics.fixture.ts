@@ -18,25 +18,20 @@ export class TopicsRig implements TopicsView {
     return this.#byName.keys();
   }
 
-  /** Creates a topic. Its id is its name padded with "A", to keep golden files readable. */
-  create(name: string, partitionCount: number): void {
+  /** Creates a topic. The default id keeps golden files readable. */
+  create(name: string, partitionCount: number, id = name.padEnd(22, "A")): void {
     this.version += 1;
     this.newestTopicVersion = this.version;
-    this.#put(name, partitionCount);
+    this.#byName.set(name, { id, name, partitionCount, racksOf: () => [] });
   }
 
   grow(name: string, partitionCount: number): void {
     this.version += 1;
-    this.#put(name, partitionCount);
+    this.#byName.set(name, { ...this.#byName.get(name)!, partitionCount });
   }
 
   delete(name: string): void {
     this.version += 1;
     this.#byName.delete(name);
-  }
-
-  #put(name: string, partitionCount: number): void {
-    const id = name.padEnd(22, "A");
-    this.#byName.set(name, { id, name, partitionCount, racksOf: () => [] });
   }
 }

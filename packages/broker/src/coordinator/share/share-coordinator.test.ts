@@ -150,3 +150,16 @@ test("the state of a deleted topic is removed, even if the shard missed the dele
   for (const rig of [notified, unaware]) assert.equal(rig.recordTypes.at(-1), "tombstone");
   assert.equal(await unaware.write({}), "UNKNOWN_TOPIC_OR_PARTITION");
 });
+
+test("state grows until it fills a snapshot, and a write that merges its ranges still succeeds", async () => {
+  const rig = new Rig();
+  Object.assign(rig.log, { batchBytesMax: 2_000 });
+
+  let count = 0;
+  while ((await rig.write({ stateBatches: [accepted(2 * count + 1)] })) === "NONE") count += 1;
+  const largestBytes = Math.max(...rig.log.batches.map(({ length }) => length));
+  assert.ok(largestBytes > 1_500, `the largest snapshot has only ${largestBytes} bytes`);
+
+  assert.equal(await rig.write({ stateBatches: [accepted(2 * count + 1)] }), "INVALID_REQUEST");
+  assert.equal(await rig.write({ stateBatches: [accepted(2)] }), "NONE");
+});

@@ -129,3 +129,21 @@ test("small segments are merged, and the replaced files are deleted after a dela
     read.release();
   }
 });
+
+test("merging segments deletes the producer snapshots between them", async () => {
+  const rig = await openCompacted();
+  const snapshots = (): number[] =>
+    rig.disk
+      .list("/data/orders-0")
+      .filter(({ name }) => name.endsWith(".snapshot"))
+      .map(({ name }) => Number(name.split(".")[0]));
+  for (const baseSequence of [0, 1, 2]) {
+    await put(rig, pairs(fillers, { producerId: 7, baseSequence }));
+    rig.log.roll();
+    await rig.clock.run(rig.log.sync());
+  }
+  assert.deepEqual(snapshots(), [1, 2, 3]);
+
+  await clean(rig);
+  assert.deepEqual(snapshots(), [3]);
+});

@@ -77,6 +77,10 @@ test("successive passes remove an aborted transaction's records, then its index 
   await clean(rig);
   assert.deepEqual([indexed(), await markers()], [0, [-1, 3]], "the delete horizon is set");
   await rig.clock.advance(2_000);
+  rig.log.keepsTombstones = true;
+  await clean(rig);
+  assert.deepEqual(await markers(), [-1, 3], "an offline replica still needs the marker");
+  rig.log.keepsTombstones = false;
   await clean(rig);
   assert.deepEqual([indexed(), await markers()], [0, [3]]);
 });

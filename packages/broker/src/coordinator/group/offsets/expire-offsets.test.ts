@@ -74,3 +74,32 @@ test("the deletion of a topic visits only the groups that have offsets for it", 
   await rig.clock.advance(80_000);
   assert.equal(offsets.groupsOf(["orders"]).size, 0);
 });
+
+test("an expiry pass yields even if the groups that it visits have nothing to expire", async () => {
+  const rig = new GroupRig();
+  const commitAll = (): void => {
+    for (let index = 0; index < 900; index += 1) commit(rig, 0, `group-${index}`);
+  };
+  commitAll();
+  commit(rig, 0, "idle");
+  await rig.clock.advance(5_000);
+  commitAll();
+
+  // After a restart, the first pass starts after exactly one check interval.
+  await rig.clock.advance(47_000);
+  rig.restart();
+  await rig.clock.advance(rig.config.offsetsRetentionCheckIntervalMs);
+  assert.equal(rig.state.groups.size, 901);
+  await rig.clock.advance(100);
+  assert.equal(rig.state.groups.size, 900);
+});
+
+test("a partition with a committed and a pending offset is listed once for deletion", () => {
+  const rig = new GroupRig();
+  commit(rig, 3);
+  const keys = [3, 4].map((partition) => ({ group: "g", topic: "orders", partition }));
+  const pending = { offset: 9, leaderEpoch: -1, metadata: "", commitTimestamp: 0 };
+
+  for (const key of keys) rig.state.offsets.replayPending(77, key, pending);
+  assert.deepEqual(rig.state.offsets.keysOf("g"), keys);
+});

@@ -5,8 +5,9 @@ import { GroupRig, errorOf, untagged } from "../group.fixture.ts";
 import { failedHeartbeat } from "../requests/consumer-group-heartbeat.ts";
 import { completeOperation } from "./complete-operation.ts";
 import { shareGroupHeartbeat } from "./share-heartbeat.ts";
-import { deleteShareGroup } from "./share-offsets.ts";
+import { deleteShareGroup, initializedPartitions } from "./share-offsets.ts";
 import type { OperationOutcome } from "./operation-effect.ts";
+import { removeDeletedTopics } from "./state-operations.ts";
 
 const groupId = "workers";
 
@@ -247,4 +248,17 @@ test("a member that joins during a group deletion starts at the latest offset", 
   rig.heartbeat("b");
   rig.complete();
   assert.equal(startOffsets(rig), "latest,latest");
+});
+
+test("a deleted topic is hidden immediately, and then removed from the group's stored state", () => {
+  const rig = withMember();
+  rig.topics.delete("jobs");
+  assert.deepEqual(initializedPartitions(rig.state, groupId), []);
+
+  rig.ask((context) => removeDeletedTopics(context, rig.state.shareGroupOf(groupId)), {
+    failed: () => {},
+    done: () => {},
+  });
+  rig.restart();
+  assert.equal(rig.state.shareGroupOf(groupId).stateTopics.size, 0);
 });

@@ -1,0 +1,48 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { replaceFile } from "./checkpoint-file.ts";
+import { SavedRecords } from "./saved-records.ts";
+
+const segment = { path: "/data/segment", baseOffset: 42 };
+const options = { path: "/data", bytesMax: 500, retentionMs: 60_000 };
+
+test("a damaged segment is copied in full, regardless of the size limit", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const { disk } = runtime;
+  const bytes = Buffer.alloc(1_500_000, "records");
+
+  await runtime.run(async () => {
+    disk.makeFolder("/data");
+    await replaceFile(disk, segment.path, bytes);
+    await new SavedRecords({ runtime, ...options }).copySegment("orders-0", segment);
+  });
+
+  const copy = disk.list("/data").find(({ name }) => /^0+42\.orders-0\.\d+\.damaged/.test(name))!;
+  assert.ok(bytes.equals(disk.readWhole(`/data/${copy.name}`, 2 * bytes.length)));
+  assert.equal(disk.openFileCount, 0);
+});
+
+test("saved files expire, unless they are detached or their log is catching up", async () => {
+  const runtime = simulatedRuntime({ seed: 1 });
+  const { disk, clock } = runtime;
+  const saved = new SavedRecords({ runtime, ...options });
+  const save = async (logName: string, kind: "damaged" | "detached"): Promise<void> => {
+    await replaceFile(disk, segment.path, Buffer.from("records"));
+    await saved.moveSegment(logName, segment, kind);
+  };
+
+  await runtime.run(async () => {
+    disk.makeFolder("/data");
+    await save("old-0", "damaged");
+    await save("behind-0", "damaged");
+    await save("detached-0", "detached");
+    await clock.after(20_000);
+    await save("recent-0", "damaged");
+    await clock.after(50_000);
+    await saved.expire(["behind-0"]);
+  });
+
+  const kept = disk.list("/data").map(({ name }) => name.split(".")[1]);
+  assert.deepEqual(kept, ["behind-0", "detached-0", "recent-0"]);
+});
