@@ -118,7 +118,8 @@ export class GroupWorkload implements RetentionWorkload {
       enableAutoCommit: false,
       fetchMaxWaitMs: 4_000,
     });
-    void Array.fromAsync(this.#member);
+    // The topic is empty, so this call polls until the consumer closes.
+    void this.#member[Symbol.asyncIterator]().next();
     while (this.#member.assignment().length === 0) await clock.after(100);
   }
 
