@@ -58,7 +58,7 @@ export class FetchQueue {
   #isScheduled = false;
   #wakeCount = 0;
   #bytesPerRecord = INITIAL_BYTES_PER_RECORD;
-  #bytesPerBatch = 0;
+  #largestBatchBytes = 0;
 
   constructor(options: FetchQueueOptions) {
     this.#options = options;
@@ -131,7 +131,9 @@ export class FetchQueue {
 
   /** Reads roughly what can be acquired, since clients allow 50 MB for a few hundred records. */
   #read(offsets: OffsetRange, budget: FetchBudget): ReadResult | Promise<ReadResult> {
-    const estimate = (sizeOf(offsets) * this.#bytesPerRecord + this.#bytesPerBatch) * READ_MARGIN;
+    // The offsets may begin and end inside a batch.
+    const estimate =
+      (sizeOf(offsets) * this.#bytesPerRecord + 2 * this.#largestBatchBytes) * READ_MARGIN;
     const wantedBytes = Math.max(READ_BYTES_MIN, budget.minBytes, Math.ceil(estimate));
     return this.#options.partition.read({
       startOffset: offsets.firstOffset,
@@ -160,7 +162,10 @@ export class FetchQueue {
     const { clock, partition } = this.#options;
     const read = new ShareRead(result, startOffset);
     this.#bytesPerRecord = result.bytes / (read.endOffset - read.ranges[0]!.firstOffset);
-    this.#bytesPerBatch = result.bytes / read.ranges.length;
+    this.#largestBatchBytes = read.ranges.reduce(
+      (most, { start, end }) => Math.max(most, end - start),
+      0,
+    );
     const availableBytes = read.endOffset < this.#endOffset() ? Infinity : result.bytes;
     const state = this.#options.state();
     if (state === undefined || !fetch.accepts(availableBytes)) return undefined;

@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { batchesIn, readRecords, RecordBatchBuilder, type BatchOptions } from "@naru/protocol";
+import {
+  batchesIn,
+  crc32c,
+  readRecords,
+  RecordBatchBuilder,
+  type BatchOptions,
+} from "@naru/protocol";
 import { ShareRead } from "./share-read.ts";
 
 /** Builds 100 records of 1 KB that do not compress below 16 KiB. */
@@ -21,7 +27,11 @@ function respond(log: Uint8Array, ...ranges: [number, number][]) {
 function recordsIn(bytes: Uint8Array) {
   return [...batchesIn(bytes)].flatMap((each) => {
     assert.ok(each.crcIsValid);
-    return readRecords(each);
+    return readRecords(each).map(({ offset, timestamp, key, value }) => ({
+      offset,
+      timestamp,
+      checksums: `${crc32c(key!)} ${crc32c(value!)}`,
+    }));
   });
 }
 

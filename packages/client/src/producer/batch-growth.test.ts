@@ -62,6 +62,13 @@ test("a short burst grows only if the broker is far away", async () => {
   assert.ok((await largest(60)) > 100);
 });
 
+test("batches grow if a broker needs 300 ms for each request in turn", async () => {
+  const [cluster, leaders] = await startLeaders();
+  leaders.serviceMs = 300;
+  await cluster.run(new Producer(cluster.client()).send(records(4_000)));
+  assert.ok(leaders.requests.length < 100, `${leaders.requests.length} requests`);
+});
+
 test("merged records keep their offsets, and flush and the report cover them", async () => {
   const [cluster, leaders] = await startLeaders([1], { networkLatencyMsMax: 60 });
   const producer = new Producer(cluster.client());

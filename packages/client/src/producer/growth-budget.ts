@@ -37,7 +37,7 @@ export class GrowthBudget {
     return isNearby && this.#deliveredBytes < SHORT_BURST_BYTES ? 0 : this.#budgetBytes;
   }
 
-  /** Records the size and the response time of a request. */
+  /** Records a response. `durationMs` is its time divided by the requests that were in flight. */
   responded(bytes: number, durationMs: number): void {
     this.#deliveredBytes += bytes;
 

@@ -59,6 +59,9 @@ export class ScriptedLeaders {
   headers: [string, string][] = [];
   readonly #producers = new Map<string, KnownProducer>();
   delayMs = 0;
+  /** Like `delayMs`, but requests are processed one at a time. */
+  serviceMs = 0;
+  #freeAtMs = 0;
   /** The topic's `max.message.bytes`. */
   batchBytesMax = 1_048_588;
 
@@ -74,9 +77,9 @@ export class ScriptedLeaders {
         const response = this.#response(request, fault === "lost" ? "NONE" : fault);
         if (fault === "lost") return "hang-up";
         if (request.acks === 0) return "silent";
-        return this.delayMs === 0
-          ? response
-          : cluster.sim.clock.after(this.delayMs).then(() => response);
+        this.#freeAtMs = Math.max(this.#freeAtMs, cluster.nowMs) + this.serviceMs;
+        const delayMs = this.delayMs + (this.#freeAtMs - cluster.nowMs);
+        return delayMs === 0 ? response : cluster.sim.clock.after(delayMs).then(() => response);
       }),
     );
   }

@@ -308,7 +308,8 @@ export class Sender {
     const { requestTimeoutMs: timeoutMs, transactionalId } = settings;
     const { terms } = batches[0]!;
     const { acks } = terms ?? settings;
-    this.#inFlight.set(leaderId, this.#inFlightTo(leaderId) + 1);
+    const inFlightCount = this.#inFlightTo(leaderId) + 1;
+    this.#inFlight.set(leaderId, inFlightCount);
     this.#outcomes.sent(batches, leaderId);
     this.#options.counts.requested(batches);
     const sentMs = this.#clock.monotonicMs();
@@ -322,7 +323,8 @@ export class Sender {
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
       this.#errorReporter.recovered();
       const bytes = batches.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-      this.#budgetOf(connection).responded(bytes, this.#clock.monotonicMs() - sentMs);
+      const durationMs = (this.#clock.monotonicMs() - sentMs) / inFlightCount;
+      this.#budgetOf(connection).responded(bytes, durationMs);
       if (isUnanswered) this.#outcomes.unanswered(batches);
       else this.#outcomes.answered(batches, request, response);
     } catch (error) {

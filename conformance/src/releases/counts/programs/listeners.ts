@@ -10,12 +10,6 @@ export const listeners: readonly Program[] = [
     partitionCount: 48,
     recordCount: 24_000,
     backlog: JAVA_BATCHES,
-    allowances: {
-      handlerCalls: {
-        max: 300,
-        reason: "The memory limit (maxBufferedBytes) cannot hold a full batch of every partition.",
-      },
-    },
     run: runBatchListener,
   },
   {
@@ -58,6 +52,12 @@ export const listeners: readonly Program[] = [
     partitionCount: 200,
     recordCount: 8_000,
     backlog: JAVA_BATCHES,
+    allowances: {
+      requests: {
+        max: 145,
+        reason: "Each partition is fetched only up to its share of maxBufferedBytes.",
+      },
+    },
     run: runKeyOrderedListener,
   },
   {

@@ -9,6 +9,12 @@ export const producers: readonly Program[] = [
     partitionCount: 12,
     recordCount: 5_000,
     hasOutput: true,
+    allowances: {
+      requests: {
+        max: 22,
+        reason: "The first MiB does not grow, so that a short burst is cheap for share consumers.",
+      },
+    },
     run: sendBurst,
   },
   {
@@ -33,6 +39,12 @@ export const producers: readonly Program[] = [
     recordCount: 5_000,
     hasOutput: true,
     link: { bytesPerSecond: 100_000, roundTripMs: 40 },
+    allowances: {
+      requests: {
+        max: 70,
+        reason: "Five requests in flight must cross the link well within request.timeout.ms.",
+      },
+    },
     run: sendBurst,
   },
   {
@@ -43,6 +55,24 @@ export const producers: readonly Program[] = [
     link: { roundTripMs: 40 },
     async run(testbed) {
       await testbed.kafka().producer().sendAll(testbed.records(OUTPUT));
+    },
+  },
+  {
+    name: "producer-awaited-bulk-40ms",
+    partitionCount: 1,
+    recordCount: 10_000,
+    hasOutput: true,
+    allowances: {
+      requests: {
+        max: 70,
+        reason: "A backlog starts with small batches, which also cross a slow link in time.",
+      },
+    },
+    link: { roundTripMs: 40 },
+    async run(testbed) {
+      const producer = testbed.kafka().producer();
+      const records = testbed.records(OUTPUT);
+      while (records.length > 0) await producer.send(records.splice(0, 500));
     },
   },
   {

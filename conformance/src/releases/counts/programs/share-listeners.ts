@@ -24,6 +24,19 @@ export const shareListeners: readonly Program[] = [
       }),
   },
   {
+    name: "share-bulk-producer",
+    partitionCount: 1,
+    recordCount: 1_600,
+    backlog: DEFAULT_BATCHES,
+    mayReorder: true,
+    run: (testbed) =>
+      runProcess(testbed, (app) => {
+        app.listen(INPUT, { ...SHARE_GROUP, concurrency: 8 }, (job) =>
+          testbed.handle([job], durationMsOf(job)),
+        );
+      }),
+  },
+  {
     name: "share-batch",
     partitionCount: 3,
     recordCount: 4_000,
