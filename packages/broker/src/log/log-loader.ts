@@ -150,8 +150,10 @@ class LogLoader {
     const { producers, snapshots, epochs, pool } = this.#options;
     const state = { producers, epochs, pool };
     const trustedEnd = this.#trustedEnd(verifyFrom);
-    const snapshot = await snapshots.loadNewest(trustedEnd);
     const firstOffset = this.#found[0]?.segment.baseOffset ?? 0;
+    // An older snapshot may list a transaction whose marker was deleted. It would never end.
+    await snapshots.remove((offset) => offset < firstOffset);
+    const snapshot = await snapshots.loadNewest(trustedEnd);
     producers.reset(Math.max(snapshot?.offset ?? firstOffset, 0), snapshot?.entries);
     if (!this.#options.cleanShutdown) await snapshots.rewriteFrom(producers.endOffset);
     const replayFrom = epochsAreLost ? firstOffset : producers.endOffset;

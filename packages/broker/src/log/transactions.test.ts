@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { LogRig, batch, marker } from "./log.fixture.ts";
+import { FOLDER, LogRig, batch, marker } from "./log.fixture.ts";
 
 const begin = (producerId: number, sequence = 0): Uint8Array =>
   batch({ producerId, sequence, isTransactional: true });
@@ -125,4 +125,41 @@ test("truncating a marker reopens its transaction", async () => {
   assert.deepEqual(rig.log.producers(), before);
   assert.deepEqual(rig.log.abortedTransactions(0, 2), []);
   assert.equal(rig.log.lastStableOffset, 0);
+});
+
+/**
+ * Returns a log that starts at offset 2. Its only snapshot has an open transaction whose marker was
+ * deleted. A crash has lost the next snapshot, because snapshots are not synced.
+ */
+async function withStaleSnapshot(): Promise<LogRig> {
+  const before = await LogRig.open();
+  for (const bytes of [begin(7), marker("COMMIT", { producerId: 7 })]) {
+    await appendAll(before, bytes);
+    before.log.roll();
+  }
+  await appendAll(before, batch(), batch(), batch());
+  await before.log.close({ clean: false });
+  await before.disk.unlink(`${FOLDER}/00000000000000000002.snapshot`);
+
+  const config = { retentionMs: -1 };
+  const rig = await LogRig.open({ disk: before.disk, config, cleanShutdown: false });
+  rig.log.updateHighWatermark(5);
+  rig.log.raiseLogStartOffset(2);
+  assert.equal(await rig.log.retain(rig.clock.nowMs()), 2);
+  return rig;
+}
+
+test("recovery does not reopen a transaction that ended in a deleted segment", async () => {
+  const rig = await withStaleSnapshot();
+  await rig.log.close({ clean: false });
+
+  const { log } = await LogRig.open({ disk: rig.disk, cleanShutdown: false });
+  log.updateHighWatermark(5);
+  assert.equal(log.lastStableOffset, 5);
+});
+
+test("truncation does not reopen a transaction that ended in a deleted segment", async () => {
+  const { log } = await withStaleSnapshot();
+  await log.truncateTo(4);
+  assert.equal(log.lastStableOffset, 4);
 });

@@ -86,9 +86,11 @@ async function removeNewestFirst(
 /** Rebuilds the producer state as of `offset`. */
 async function reloadProducers(core: LogCore, offset: number): Promise<void> {
   const { producers, snapshots, epochs, pool } = core.parts;
-  await snapshots.remove((each) => each > offset);
+  const { baseOffset } = core.segments.first;
+  // A snapshot below the first segment may list a transaction whose marker was deleted.
+  await snapshots.remove((each) => each < baseOffset || each > offset);
   const snapshot = await snapshots.loadNewest(offset);
-  producers.reset(snapshot?.offset ?? core.segments.first.baseOffset, snapshot?.entries);
+  producers.reset(snapshot?.offset ?? baseOffset, snapshot?.entries);
   const from = producers.endOffset;
   const { all } = core.segments;
   for (let index = core.segments.indexAt(from); index < all.length; index += 1) {
