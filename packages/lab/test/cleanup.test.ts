@@ -1,9 +1,10 @@
 // The lab runs on clusters that have other users, so it must delete all its data and only that.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Admin } from "@naru/client";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
-import type { SimulatedRuntime } from "@naru/runtime/simulated";
+import { Kafka, type Admin } from "@naru/client";
+import { BROKER, besideBroker, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
+import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
+import type { OwnBrokers } from "../src/cluster/lab-cluster.ts";
 import { LabTopics } from "../src/cluster/lab-topics.ts";
 import { layeredSettings } from "../src/goals/settings.ts";
 import type { ConsumerSpec } from "../src/load/load-agent.ts";
@@ -18,8 +19,12 @@ const settings = {
   group: { [GROUP_KEY]: "51000" },
 };
 
-const labOn = (sim: SimulatedRuntime) =>
-  new LabTopics({ access: { bootstrapServers: `${BROKER}:9092` }, runtime: sim.node("lab") });
+const labOn = (sim: SimulatedRuntime, more: { own?: OwnBrokers } = {}) =>
+  new LabTopics({
+    access: { bootstrapServers: `${BROKER}:9092` },
+    runtime: sim.node("lab"),
+    ...more,
+  });
 
 async function offsetsOf(admin: Admin, topic: string, spec: "earliest" | "latest") {
   const listed = await admin.listOffsets(
@@ -56,14 +61,43 @@ test("the lab deletes its topics, groups and group configurations, and keeps all
     await assert.rejects(lab.admin.listTopics(), /closed/);
   }));
 
-test("the lab names the topics that it could not delete", () =>
-  besideBroker(1, async (sim) => {
+test("without a broker, the lab stops promptly and names the topics that it could not delete", () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  return sim.run(async () => {
+    const machine = sim.node(BROKER);
+    await startBrokerOn(machine);
     const lab = labOn(sim);
     const topic = await lab.create(settings);
-    await lab.abandon();
+    machine.kill();
+    const killedMs = sim.clock.monotonicMs();
+
+    const stop = new AbortController();
+    sim.clock.schedule(1_000, () => stop.abort());
+    await assert.rejects(lab.mark(topic, settings, stop.signal), /closed/);
+    assert.ok(sim.clock.monotonicMs() - killedMs < 2_000);
+
     const cause = new Error("Failed.");
     const message = new RegExp(`^Failed. Then .*naru topic delete ${topic}$`, "s");
     await assert.rejects(lab.closeAfter(cause), { message, cause });
+    assert.ok(sim.clock.monotonicMs() - killedMs < 35_000);
+  });
+});
+
+test("the lab closes the producer of its markers", (t) =>
+  besideBroker(1, async (sim) => {
+    const lab = labOn(sim);
+    const producers = t.mock.method(Kafka.prototype, "producer").mock;
+    await lab.mark(await lab.create(settings), settings, new AbortController().signal);
+    await assert.rejects(producers.calls[0]!.result!.send({ topic: "t", value: "" }), /closed/);
+  }));
+
+test("the exit of the lab's own broker is reported instead of the failure that it caused", () =>
+  besideBroker(1, async (sim) => {
+    const checkAlive = (): void => {
+      throw new Error("The broker exited.");
+    };
+    const lab = labOn(sim, { own: { checkAlive } as OwnBrokers });
+    await assert.rejects(lab.closeAfter(new Error("Failed.")), { message: "The broker exited." });
   }));
 
 const guarded: [name: string, commits: number[][], acknowledged: number, starts: number[]][] = [

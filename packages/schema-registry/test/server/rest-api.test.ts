@@ -148,6 +148,20 @@ registryTest("IMPORT keeps ids, versions and text, and READONLY rejects changes"
   await r.expect(REGISTER, { id: 41, version: 8 }, second);
 });
 
+registryTest(
+  "IMPORT purges the soft-deleted versions of its subject, and of no other",
+  async (r) => {
+    for (const subject of ["s", "kept"]) {
+      await r.expect(`POST /subjects/${subject}/versions`, { id: 1 }, first);
+      await r.expect(`DELETE /subjects/${subject}`, [1]);
+    }
+
+    await r.expect("PUT /mode/s", {}, { mode: "IMPORT" });
+    await r.rejects("GET /subjects/s/versions?deleted=true", 40401);
+    await r.expect("GET /subjects/kept/versions?deleted=true", [1]);
+  },
+);
+
 registryTest("invalid, oversized and unsupported requests are rejected", async (r) => {
   for (const field of [
     { schema: {} },

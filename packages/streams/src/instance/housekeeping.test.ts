@@ -90,6 +90,15 @@ test("a task that returns during the deletion of its files gets a new directory"
   assert.deepEqual(sim.disk.list(`${DIRECTORY}/0_1`), []);
 });
 
+test("the search for an unused state directory ends after 1,024 locked ones", () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  for (let number = 1; number <= 1_024; number += 1) {
+    sim.disk.makeFolder(`/state/app/${number}`);
+    sim.disk.lock(`/state/app/${number}/.lock`);
+  }
+  assert.throws(() => new StateDirectory(sim, settings, []), { code: "LOCKED" });
+});
+
 test("only committed records of internal topics are purged, once, and not after a stop", async () => {
   const { committedOffsets, stop, pass } = start();
   committedOffsets.push(

@@ -1,0 +1,82 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Kafka } from "@naru/client";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { ProtocolError } from "@naru/protocol";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import { awaitStartOffsets, setStartOffsets } from "../src/share/start-offsets.ts";
+
+const group = { groupId: "g", topics: ["t"] };
+
+async function startsOf(kafka: Kafka): Promise<string[]> {
+  const offsets = await kafka.admin().listShareGroupOffsets("g");
+  return offsets.map(({ topic, partition, startOffset }) => `${topic}-${partition}@${startOffset}`);
+}
+
+test("a share group starts before an open transaction, and its progress is never reset", () =>
+  besideBroker(2, async (sim, kafka) => {
+    const record = { topic: "t", partition: 1, value: "" };
+    await kafka.producer().send([record, record, record]);
+    await (await kafka.producer({ transactionalId: "open" }).beginTransaction()).send(record);
+    assert.deepEqual(await setStartOffsets(kafka, group, "latest"), []);
+    assert.deepEqual(await startsOf(kafka), ["t-0@0", "t-1@3"]);
+
+    const both = { ...group, topics: ["t", "new"] };
+    assert.deepEqual(await setStartOffsets(kafka, both, "earliest"), ["new"]);
+    const beganMs = sim.clock.monotonicMs();
+    assert.deepEqual(await setStartOffsets(kafka, both, "latest"), []);
+    assert.ok(sim.clock.monotonicMs() - beganMs < 700, "it waited for a topic that exists");
+    assert.deepEqual(await startsOf(kafka), ["new-0@0", "t-0@0", "t-1@3"]);
+  }));
+
+interface Wait {
+  /** The start offsets of the partitions, from 5 s on. Until then, the group does not exist. */
+  readonly starts: number[];
+  readonly partitionCount?: number;
+  readonly abortMs?: number;
+  readonly seconds: number;
+  readonly warns?: true;
+}
+
+const waits: Record<string, Wait> = {
+  "ends when each partition has one": { starts: [0, 7], seconds: 5 },
+  "includes the creation of the group": { starts: [7], partitionCount: 1, seconds: 5 },
+  "warns of an unknown one": { starts: [7, -1], seconds: 5, warns: true },
+  "warns after a minute": { starts: [7], seconds: 60, warns: true },
+  "can be aborted during a request": { starts: [], abortMs: 1_000, seconds: 1 },
+  "can be aborted between requests": { starts: [], abortMs: 8_000, seconds: 8 },
+};
+
+for (const [name, { starts, partitionCount = 2, abortMs = 99_000, ...expected }] of Object.entries(
+  waits,
+)) {
+  test(`the wait for start offsets ${name}`, async () => {
+    const runtime = simulatedRuntime({ seed: 1 });
+    const { clock } = runtime;
+    const beganMs = clock.monotonicMs();
+    const admin = {
+      async describeTopic(_: string, { signal }: { signal: AbortSignal }) {
+        await clock.after(2_000, signal);
+        return { partitions: Array.from({ length: partitionCount }) };
+      },
+      async listShareGroupOffsets(groupId: string) {
+        assert.equal(groupId, "g");
+        if (clock.monotonicMs() - beganMs < 5_000)
+          throw new ProtocolError("GROUP_ID_NOT_FOUND", "");
+        return starts.map((startOffset) => ({ topic: "t", startOffset }));
+      },
+    };
+    const warnings: string[] = [];
+    const kafka = {
+      runtime,
+      admin: () => admin,
+      logger: { warn: (line: string) => warnings.push(line) },
+    };
+    const stop = new AbortController();
+    clock.schedule(abortMs, () => stop.abort());
+
+    await runtime.run(awaitStartOffsets(kafka as unknown as Kafka, group, stop.signal));
+    assert.equal(Math.round((clock.monotonicMs() - beganMs) / 1_000), expected.seconds);
+    assert.match(warnings.join(), expected.warns ? /has not stored one/ : /^$/);
+  });
+}

@@ -1,0 +1,24 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { stores, StreamsBuilder } from "@naru/streams";
+import { input, Stage } from "./test-cluster.ts";
+
+test("a task with an unlogged store runs, and closes its processors when the instance closes", () =>
+  Stage.run(1, async (stage) => {
+    const events: unknown[] = [];
+    const builder = new StreamsBuilder();
+    builder
+      .stream(input)
+      .process(
+        () => ({
+          process: ({ key }) => void events.push(key),
+          close: () => void events.push("closed"),
+        }),
+        { stores: [stores.keyValue("rows", { logging: false })] },
+      );
+
+    const streams = await stage.start(builder);
+    await stage.send([["a", ""]]);
+    await streams.close();
+    assert.deepEqual(events, ["a", "closed"]);
+  }));
