@@ -11,7 +11,7 @@ const first = { topic: "t", partition: 0 };
 const second = { topic: "t", partition: 1 };
 const other = { topic: "u", partition: 0 };
 
-/** `first` has the offsets 3 to 20, `second` has 5 to 12, and a record's time is 10 × its offset. */
+/** `first` has the offsets 3 to 20, `second` has 5 to 12. A record's time is 10 × its offset. */
 async function withRecords(
   program: (admin: Admin, kafka: Kafka, cluster: Cluster) => Promise<void>,
 ): Promise<void> {

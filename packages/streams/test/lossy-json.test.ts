@@ -39,17 +39,26 @@ const divide = (value: Mean | null): Mean => ({ mean: value!.mean ** 2 / value!.
 const source = (builder: StreamsBuilder, value = serdes.json<Mean>()) =>
   builder.stream(topic(input.name, { ...text, value }));
 const sink = (value?: Serde<Mean>) => topic(output.name, { ...text, value: value! });
-const print = <Key extends string | null, Value extends Mean | null>(means: KStream<Key, Value>) =>
-  means.mapValues((value) => `{"mean":${value?.mean}}`).to(output);
+const print = <Key, Value extends Mean | null>(means: KStream<Key, Value>) =>
+  means.map((key, value) => [String(key), `{"mean":${value?.mean}}`]).to(output);
 
 const places = {
   "a sink": (builder, value) => source(builder).mapValues(divide).to(sink(value)),
   "a sink after a cache": (builder, value) =>
     source(builder).mapValues(divide).toTable({ store: "means" }).toStream().to(sink(value)),
   "a repartition topic": (builder, value) =>
-    print(source(builder).mapValues(divide).repartition({ value })),
+    print(
+      source(builder)
+        .mapValues(divide)
+        .repartition(value && { value }),
+    ),
   "a store": (builder, value) =>
-    print(source(builder).mapValues(divide).toTable({ store: "means", value }).toStream()),
+    print(
+      source(builder)
+        .mapValues(divide)
+        .toTable({ store: "means", ...(value && { value }) })
+        .toStream(),
+    ),
   "a store that inherits its serde": (builder, value) => {
     const once = source(builder, value);
     const twice = once.merge(once.filter(() => true));

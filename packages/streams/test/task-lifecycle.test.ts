@@ -7,15 +7,13 @@ test("a task with an unlogged store runs, and closes its processors when the ins
   Stage.run(1, async (stage) => {
     const events: unknown[] = [];
     const builder = new StreamsBuilder();
-    builder
-      .stream(input)
-      .process(
-        () => ({
-          process: ({ key }) => void events.push(key),
-          close: () => void events.push("closed"),
-        }),
-        { stores: [stores.keyValue("rows", { logging: false })] },
-      );
+    builder.stream(input).process(
+      () => ({
+        process: ({ key }) => void events.push(key),
+        close: () => void events.push("closed"),
+      }),
+      { stores: [stores.keyValue("rows", { logging: false })] },
+    );
 
     const streams = await stage.start(builder);
     await stage.send([["a", ""]]);
