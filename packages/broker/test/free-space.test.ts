@@ -7,6 +7,7 @@ import { connect, machineOf, orders, startAt } from "./crash-workload.ts";
 import { JournalRig } from "./journal.fixture.ts";
 import { loggerInto } from "./crash-guarantees.ts";
 import { batchOf } from "./test-client.ts";
+import { fillSegments, inWorld, valuesOf } from "./world.ts";
 
 for (const [bytes, left] of [
   [1, [1, 2, 3]],
@@ -56,3 +57,31 @@ test("emptying a stopped log does not reuse journaled offsets, and keeps other l
     assert.equal(rig.log(0).logStartOffset, logEndOffset);
   });
 });
+
+test("removeDeleted frees the files of deleted topics and segments, and returns their size", () =>
+  inWorld(async (world) => {
+    await fillSegments(world, orders);
+    await fillSegments(world, { topic: "bills", partition: 0 });
+    await world.client.deleteTopic("bills");
+    await world.client.deleteRecords(orders, 3);
+    // The first retention check has run by then, and file.delete.delay.ms has not passed.
+    await world.sim.clock.after(30_000);
+
+    const stopped = world.machine.kill();
+    const { disk } = stopped;
+    const sizeOf = (prefix: string): number =>
+      disk
+        .list("/data")
+        .filter(({ name }) => name.startsWith(prefix))
+        .flatMap(({ name }) => disk.list(`/data/${name}`))
+        .reduce((sum, { bytes }) => sum + bytes, 0);
+    const before = { bills: sizeOf("bills"), orders: sizeOf("orders") };
+
+    const logs = new StoppedLogs(stopped, "/data");
+    const freedBytes = await logs.removeDeleted();
+    logs.release();
+
+    assert.ok(before.bills > 0 && sizeOf("orders") < before.orders);
+    assert.equal(freedBytes, before.bills + before.orders - sizeOf("orders"));
+    assert.equal((await valuesOf(await world.restart(disk), orders)).join(), "3,4,5,6,7,8");
+  }));

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { replaceFile } from "./checkpoint-file.ts";
+import { batch, LogRig } from "./log.fixture.ts";
 import { SavedRecords } from "./saved-records.ts";
 
 const segment = { path: "/data/segment", baseOffset: 42 };
@@ -45,4 +46,24 @@ test("saved files expire, unless they are detached or their log is catching up",
 
   const kept = disk.list("/data").map(({ name }) => name.split(".")[1]);
   assert.deepEqual(kept, ["behind-0", "detached-0", "recent-0"]);
+});
+
+test("at the size limit, the oldest uncommitted records are deleted, and committed ones are kept", async () => {
+  const [committed, uncommitted] = [await LogRig.open(), await LogRig.open()];
+  for (const rig of [committed, uncommitted]) await rig.append(batch());
+  committed.log.updateHighWatermark(1);
+  const runtime = simulatedRuntime({ seed: 1 });
+  const saved = new SavedRecords({ runtime, ...options, bytesMax: 3 * committed.log.sizeBytes });
+
+  await runtime.run(async () => {
+    runtime.disk.makeFolder("/data");
+    await saved.saveTail("committed-0", committed.log, 0);
+    for (const logName of ["oldest-0", "newer-0", "newest-0"]) {
+      await runtime.clock.after(1_000);
+      await saved.saveTail(logName, uncommitted.log, 0);
+    }
+  });
+
+  const kept = runtime.disk.list("/data").map(({ name }) => name.split(".")[1]);
+  assert.deepEqual(kept, ["committed-0", "newer-0", "newest-0"]);
 });

@@ -138,7 +138,9 @@ test("an idle share partition's snapshot is rewritten once, so that older record
   await rig.clock.advance(2_000);
   assert.equal(rig.prunedBefore, 0, "the new snapshots are not durable yet");
   rig.log.sync();
+  const written = rig.recordTypes;
   await rig.clock.advance(60_000);
+  assert.deepEqual(rig.recordTypes, written);
   assert.deepEqual(rig.recordTypes.slice(rig.prunedBefore), ["ShareSnapshot", "ShareSnapshot"]);
 });
 

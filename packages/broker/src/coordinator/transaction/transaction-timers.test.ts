@@ -27,4 +27,7 @@ test("ids that expire together are deleted in batches of limited size", async ()
     ids.length,
   );
   assert.ok(batches.length > 1 && batches.every(({ length }) => length <= KAFKA_BATCH_BYTES));
+
+  const logged = rig.infos.flatMap((line) => /(\d+) transactional ids have/.exec(line)?.[1] ?? []);
+  assert.deepEqual(logged.map(Number), counts);
 });

@@ -62,6 +62,7 @@ export function partitionNamed(name: string): TopicPartition {
 export class TransactionRig {
   readonly clock = new SimulatedClock();
   readonly log = new MemoryLog();
+  readonly infos: string[] = [];
   readonly partitions = new TestPartitions();
   readonly config: { -readonly [Key in keyof TransactionConfig]: TransactionConfig[Key] } = {
     transactionVersion: 2,
@@ -150,7 +151,7 @@ export class TransactionRig {
   #newCoordinator(): TransactionCoordinator {
     return new TransactionCoordinator({
       clock: this.clock,
-      logger: silentLogger,
+      logger: { ...silentLogger, info: (line) => void this.infos.push(line) },
       markers: this.partitions,
       partitionCount: () => 1,
       exists: ({ topic }) => !this.partitions.deletedTopics.has(topic),
