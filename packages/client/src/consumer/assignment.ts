@@ -109,9 +109,21 @@ export class Assignment {
 
   /** Returns up to `countMax` records of one partition. */
   nextBatch(countMax: number, flowControl?: FlowControl): PartitionRecords | undefined {
-    const batches = flowControl?.batches;
-    if (batches?.isWanted() === false) return undefined;
+    if (flowControl?.batches === undefined)
+      return this.#nextBatch(countMax, "this fetch", flowControl);
+    if (!flowControl.batches.isWanted()) return undefined;
 
+    // A batch listener gets as many records as possible, and then another partition.
+    const batch = this.#nextBatch(countMax, "any fetch", flowControl);
+    this.#current = undefined;
+    return batch;
+  }
+
+  #nextBatch(
+    countMax: number,
+    of: "this fetch" | "any fetch",
+    flowControl?: FlowControl,
+  ): PartitionRecords | undefined {
     const first = this.next();
     const partition = this.#current;
     if (first === undefined || partition === undefined) return undefined;
@@ -121,7 +133,7 @@ export class Assignment {
       (flowControl?.acceptedBytes(partition) ?? Infinity) - first.sizeBytes - overheadBytes;
     try {
       while (records.length < countMax && leftBytes > 0) {
-        const record = partition.next(batches === undefined ? "this fetch" : "any fetch");
+        const record = partition.next(of);
         if (record === undefined) {
           this.#current = undefined;
           break;
@@ -134,7 +146,6 @@ export class Assignment {
       // The next call starts at the unreadable batch and throws the error then.
     }
 
-    if (batches !== undefined) this.#current = undefined;
     if (flowControl !== undefined) RecordView.detach(records);
     return { partition, records };
   }

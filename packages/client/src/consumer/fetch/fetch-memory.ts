@@ -29,24 +29,34 @@ export class FetchMemory {
     // With less than a quarter, the other partitions would make many small fetches.
     const isFull = (): boolean => freeBytes < fetchMaxBytes / 4;
     for (const { firstChunk } of paused) if (isFull()) freeBytes += firstChunk!.freeDecompressed();
-    if (isFull() && flowControl?.batches?.isWanted() === false) {
-      // The handlers have work, and a small fetch would become a small batch.
-      freeBytes = 0;
-    } else if (isFull() && isAnyWaiting) {
-      this.#fullSinceMs ??= nowMs;
-      if (flowControl?.isSaturated() === true && nowMs - this.#fullSinceMs < SATURATED_WAIT_MS)
-        return freeBytes;
-      let pausedBytes = paused.reduce((sum, each) => sum + each.bufferedBytes, 0);
-      for (const partition of paused) {
-        // Paused partitions may keep half of the memory. Consumption frees the rest.
-        if (pausedBytes <= fetchMaxBytes / 2 || !isFull()) break;
-        pausedBytes -= partition.bufferedBytes;
-        freeBytes += partition.bufferedBytes;
-        partition.discardBuffered();
-      }
-    }
+
+    const fullSinceMs = this.#fullSinceMs ?? nowMs;
     this.#fullSinceMs = undefined;
-    return freeBytes;
+    if (!isFull()) return freeBytes;
+    // The handlers have work, and a small fetch would become a small batch.
+    if (flowControl?.batches?.isWanted() === false) return 0;
+    if (!isAnyWaiting) return freeBytes;
+
+    if (flowControl?.isSaturated() === true && nowMs - fullSinceMs < SATURATED_WAIT_MS) {
+      this.#fullSinceMs = fullSinceMs;
+      return freeBytes;
+    }
+    return freeBytes + this.#discard(paused, fetchMaxBytes / 4 - freeBytes);
+  }
+
+  /** Discards the records of paused partitions, and returns the freed bytes. */
+  #discard(paused: readonly AssignedPartition[], wantedBytes: number): number {
+    // Paused partitions may keep half of the memory. Consumption frees the rest.
+    const pausedBytes = paused.reduce((sum, each) => sum + each.bufferedBytes, 0);
+    const excessBytes = pausedBytes - this.#settings.fetchMaxBytes / 2;
+
+    let freedBytes = 0;
+    for (const partition of paused) {
+      if (freedBytes >= Math.min(wantedBytes, excessBytes)) break;
+      freedBytes += partition.bufferedBytes;
+      partition.discardBuffered();
+    }
+    return freedBytes;
   }
 
   /** Whether the last `reclaim` postponed discarding, and must be repeated. */
