@@ -2,7 +2,7 @@
 // terminal. It uses no real ports, files or clock.
 import assert from "node:assert/strict";
 import { startBroker, startController, type Broker, type BrokerOptions } from "@naru/broker";
-import { clusterOf, Kafka } from "@naru/client/tools";
+import { clusterOf, Kafka, PublicAdmin } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { plainLine, plainLines, type Io } from "./io.ts";
@@ -146,6 +146,14 @@ export class CommandRig {
       commandName: "naru",
     };
   }
+}
+
+/** Returns the prototype on which to mock an admin method. A subclass would keep a copy of it. */
+export function ownerOf(method: string): PublicAdmin {
+  const { prototype } = PublicAdmin;
+  return Object.hasOwn(prototype, method)
+    ? prototype
+    : (Object.getPrototypeOf(prototype) as PublicAdmin);
 }
 
 class Terminal implements Io {

@@ -130,3 +130,19 @@ test("a group is reset or deleted only without members, and other groups are kep
     },
     { brokers: 3 },
   ));
+
+test("describeGroups returns the subscription and assignment of a KIP-848 group's member", () =>
+  inWorld(async (world) => {
+    const values: string[] = [];
+    await world.send("a");
+    await world.member(into(values), { groupProtocol: "consumer" });
+    await world.until(() => values.length > 0);
+
+    const { groups } = await world.kafka.admin().describeGroups([groupId]);
+    assert.partialDeepStrictEqual(groups, [{ groupId, state: "Stable", protocol: "uniform" }]);
+    const { memberMetadata, memberAssignment } = groups[0]!.members[0]!;
+    assert.deepEqual(AssignerProtocol.MemberMetadata.decode(memberMetadata)?.topics, [topic]);
+    assert.deepEqual(AssignerProtocol.MemberAssignment.decode(memberAssignment)?.assignment, {
+      [topic]: [0, 1, 2, 3],
+    });
+  }));

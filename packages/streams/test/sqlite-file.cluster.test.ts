@@ -36,3 +36,36 @@ test("a worker thread checkpoints SQLite's write-ahead log, which stays bounded 
   );
   assert.equal(storage.checkpoint?.topicId, "c");
 });
+
+test("a corrupt store is deleted, and a store that fails for another reason is kept", (context) => {
+  const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
+  context.after(() => fs.rmSync(folder, { recursive: true }));
+  const open = sqliteOpener();
+
+  const closed = open(`${folder}/closed.sqlite`);
+  closed.close();
+  assert.throws(() => closed.get("a"), { code: "STORE_FAILED" });
+
+  fs.writeFileSync(`${folder}/corrupt.sqlite`, "x".repeat(5_000));
+  assert.throws(() => open(`${folder}/corrupt.sqlite`), { code: "STORE_DAMAGED" });
+  assert.deepEqual(fs.readdirSync(folder), ["closed.sqlite"]);
+});
+
+test("a cleared store has no rows and no checkpoint when it is reopened", (context) => {
+  const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
+  const path = `${folder}/rows.sqlite`;
+  let storage = sqliteOpener()(path);
+  context.after(() => {
+    storage.close();
+    fs.rmSync(folder, { recursive: true });
+  });
+  storage.write({ key: "a", value: "b", timestamp: 1 });
+  storage.commit({ topicId: "old", offsets: { 0: 7 } });
+
+  storage.clear();
+  assert.equal(storage.checkpoint, undefined);
+
+  storage.close();
+  storage = sqliteOpener()(path);
+  assert.deepEqual([storage.get("a"), storage.checkpoint], [undefined, undefined]);
+});

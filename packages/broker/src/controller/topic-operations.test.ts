@@ -5,8 +5,10 @@ import { errorByCode, ZERO_UUID } from "@naru/protocol";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 import { configResourceTypes } from "../metadata/configs-image.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
+import { fullAccess, type Access } from "../security/access.ts";
 import { incrementalAlterConfigs } from "./controller-configs.ts";
 import { createPartitions } from "./create-partitions.ts";
+import { createTopics } from "./create-topics.ts";
 import { deleteTopics } from "./delete-topics.ts";
 import { automaticAssignment } from "./new-partitions.ts";
 import { placeReplicas } from "./place-replicas.ts";
@@ -161,5 +163,35 @@ test("a cancelled reassignment removes its new replicas from the ISR, unless tha
 
     assert.match(outcomeOf(reassign(null)), outcome);
     assert.equal(placeOf(rig), place);
+    // As in Kafka, the restored replica joins the ISR before the election, so it skips recovery.
+    const partition = rig.image.topics.byName("orders")!.partitions.get(0)!;
+    assert.equal(partition.leaderRecoveryState, "RECOVERED");
+  }
+});
+
+test("CreateTopics rejects unauthorized topics and unsupported configs, and creates the rest", () => {
+  const rig = rigWith([1]);
+  const access: Access = {
+    ...fullAccess,
+    allows: (_operation, type, name) => type === "TOPIC" && name !== "denied",
+  };
+  const caller = Object.assign(rig.view.caller, { access });
+  const cases = [
+    ["allowed", "retention.ms", "7000", /^NONE/],
+    ["denied", "retention.ms", "7000", /^TOPIC_AUTHORIZATION_FAILED/],
+    ["tiered", "remote.storage.enable", "true", /^INVALID_CONFIG Tiered Storage/],
+  ] as const;
+  const topics = cases.map(([name, key, value]) => ({
+    name,
+    numPartitions: 3,
+    replicationFactor: 2,
+    assignments: [],
+    configs: [{ name: key, value }],
+  }));
+  const response = rig.run((view) => createTopics({ ...view, caller }, { topics }));
+
+  for (const [name, , , outcome] of cases) {
+    assert.match(outcomeOf(response.topics.find((each) => each.name === name)!), outcome);
+    assert.equal(rig.image.topics.byName(name) !== undefined, name === "allowed");
   }
 });

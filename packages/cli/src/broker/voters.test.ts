@@ -3,17 +3,8 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { QuorumInfo, RaftVoter } from "@naru/client";
-import { PublicAdmin } from "@naru/client/tools";
 import { ProtocolError, ZERO_UUID } from "@naru/protocol";
-import { CommandRig } from "../command.fixture.ts";
-
-/** Mocking an inherited method would leave a copy of it on the subclass. */
-function ownerOf(method: string): PublicAdmin {
-  const { prototype } = PublicAdmin;
-  return Object.hasOwn(prototype, method)
-    ? prototype
-    : (Object.getPrototypeOf(prototype) as PublicAdmin);
-}
+import { CommandRig, ownerOf } from "../command.fixture.ts";
 
 /** A voter that has "stopped" sent its last fetch at the first DescribeQuorum. */
 type Voters = Record<number, "running" | "lagging" | "stopped" | "absent">;
@@ -189,4 +180,28 @@ test("broker remove explains why a static voter remains", async (t) => {
 
   await exits(rig, "broker remove 3", 0, /Removed broker 3[^]*remains a voter.*kraft.version=1/);
   await exits(rig, "broker remove 3", 1, /remains a voter/);
+});
+
+test("broker remove unregisters the controller of a known node only", async (t) => {
+  const rig = await clusterWith(t, { 1: "running", 2: "running", 3: "absent" });
+  const unregistered: number[] = [];
+  t.mock.method(ownerOf("unregisterController"), "unregisterController", async (id: number) => {
+    unregistered.push(id);
+  });
+  await stop(rig, 3);
+
+  await exits(rig, "broker remove 7", 1, /does not exist/);
+  await exits(rig, "broker remove 3", 0, /Unregistered controller 3/);
+  assert.deepEqual(unregistered, [3]);
+});
+
+test("broker remove keeps the broker if describing the quorum times out", async (t) => {
+  const rig = await CommandRig.startCluster("ab");
+  t.mock.method(ownerOf("describeMetadataQuorum"), "describeMetadataQuorum", () =>
+    Promise.reject(new ProtocolError("REQUEST_TIMED_OUT", "Timed out.")),
+  );
+  await stop(rig, 2);
+
+  await exits(rig, "broker remove 2", 1, /Timed out/);
+  await exits(rig, "broker list", 0, /9094/);
 });
