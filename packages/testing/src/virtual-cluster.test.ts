@@ -74,3 +74,13 @@ test("a broker lists itself as soon as the cluster has started", async () => {
     });
   }
 });
+
+test("a topic can be created after a clean restart of the controller", async () => {
+  await using cluster = await startCluster({ time: "virtual", seed: 7 });
+  await cluster.createTopic("before");
+  await cluster.controller.stop();
+  await cluster.controller.start();
+
+  await cluster.createTopic("after");
+  assert.deepEqual(await cluster.values("after"), []);
+});

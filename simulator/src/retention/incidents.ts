@@ -65,8 +65,6 @@ async function stop({ cluster, random, report }: Scenario, name: string): Promis
   const method = pick(random, ["stop", "kill", "losePower"] as const);
   report(`${method} ${name}`);
   await cluster[method](name);
-  // Only a kill reseeds a simulated machine. A controller would otherwise repeat its topic ids.
-  if (method === "stop") cluster.kill(name);
 }
 
 function anyBroker(scenario: Scenario): string {

@@ -77,7 +77,8 @@ export class EmbeddedController implements ControllerChannel {
     this.#options = options;
     const { log, runtime } = options;
     this.#config = { ...options.config, kraftVersion: log.quorum.kraftVersion };
-    this.#random = runtime.random.fork("controller");
+    // A simulated fork would repeat its topic IDs after a restart.
+    this.#random = runtime.random;
     this.#sessions = new BrokerSessions(options.config.sessionTimeoutMs);
     this.#sessions.begin(log.image, runtime.clock.monotonicMs(), options.config.nodeId);
     this.#commits = new CommitQueue({
