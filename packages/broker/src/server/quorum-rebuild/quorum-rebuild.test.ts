@@ -11,6 +11,7 @@ import {
 } from "../metadata-log/controller-folder.ts";
 import { batchesOf, writeLog } from "../metadata-log/logs.fixture.ts";
 import { rebuildQuorum } from "./quorum-rebuild.ts";
+import { readRebuildMarker, removeRebuildMarker } from "./rebuild-marker.ts";
 
 const OLD = { clusterId: "old", nodeId: 2, directoryId: "AAAAAAAAAAAAAAAAAAA2AQ" };
 const JOINED = "rebuilt-AAAAAAAAAAAAAQ";
@@ -133,3 +134,27 @@ for (const join of [undefined, JOINED]) {
     assert.equal((await readImage(runtime, "/metadata")).offset > 0, join === undefined);
   });
 }
+
+test("a rebuild that is not confirmed keeps the old cluster", async () => {
+  const runtime = await survivor();
+  assert.equal(await rebuildQuorum(runtime, REQUEST, async () => false), undefined);
+  assert.equal(startingClusterId(runtime), "old");
+  assertOldLogs(runtime, ["/data"]);
+});
+
+test("a joined node can be given an empty metadata directory", async () => {
+  const runtime = await survivor();
+  await rebuildQuorum(runtime, { ...REQUEST, join: JOINED }, yes);
+  runtime.disk.makeFolder("/metadata");
+  await rebuildQuorum(runtime, { ...REQUEST, join: JOINED, metadataPath: "/metadata" }, yes);
+  assert.equal(readIdentity(runtime, "/metadata")!.clusterId, JOINED);
+});
+
+test("the marker omits the directory's own path, and its removal allows another rebuild", async () => {
+  const runtime = await survivor();
+  const first = await rebuildQuorum(runtime, REQUEST, yes);
+  assert.equal(readRebuildMarker(runtime.disk, "/data")!.metadataPath, undefined);
+
+  await removeRebuildMarker(runtime.disk, "/data");
+  assert.notEqual((await rebuildQuorum(runtime, REQUEST, yes))!.clusterId, first!.clusterId);
+});
