@@ -1,28 +1,27 @@
 import { diagnosticsChannel } from "@naru/runtime/node";
-import { isError, messageOf, toError } from "@naru/runtime";
+import { messageOf, toError } from "@naru/runtime";
 import type { Connection, NetworkError, Receiver, Runtime, Timer, TlsOptions } from "@naru/runtime";
 import {
   apis,
   ClosedError,
   ConnectionError,
   isConnectionError,
-  isProtocolError,
-  ProtocolError,
   Reader,
   requestHeaderVersion,
   responseHeaderVersion,
   TimeoutError,
-  TlsError,
   Writer,
   type ApiDefinition,
 } from "@naru/protocol";
 import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
 import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
 import { chooseVersion, type ApiCall, type BrokerVersions } from "./api-call.ts";
+import { connectionFailure, withBrokerAddress } from "./connection-errors.ts";
 import { FrameCollector } from "./frame-collector.ts";
 import { RequestQueue, type RequestWatch, type SentRequest } from "./request-queue.ts";
 import { authenticate, type SendRequest } from "./sasl/authenticate.ts";
 import type { CustomLogin, SaslOptions } from "./sasl/sasl-options.ts";
+import { encodingError, unsupportedApiError } from "./unsupported-version.ts";
 
 /** The host and port of a broker's listener. */
 export interface BrokerAddress {
@@ -197,7 +196,8 @@ export class BrokerConnection implements Receiver {
     if (this.#renewAtMs < this.#options.runtime.clock.monotonicMs())
       void this.logIn().catch(() => {});
     const version = options.version ?? chooseVersion(call.api, this.versions);
-    if (version === undefined) return Promise.reject(this.#unsupported(call));
+    if (version === undefined)
+      return Promise.reject(unsupportedApiError(this.#name, call.api, this.versions));
     if (this.#error !== undefined) return Promise.reject(this.#error);
     const correlationId = this.#correlationId;
     this.#correlationId = (this.#correlationId + 1) & 0x7fff_ffff;
@@ -206,7 +206,7 @@ export class BrokerConnection implements Receiver {
       chunks = this.#frame(call, { correlationId, version, request });
     } catch (error) {
       writer.reset();
-      return Promise.reject(this.#withBrokerAddress(error));
+      return Promise.reject(encodingError(this.#name, call.api, version, error));
     }
     if (this.#held === undefined || options.isLogin === true) this.#connection?.write(chunks);
     else this.#held.push(chunks);
@@ -280,7 +280,8 @@ export class BrokerConnection implements Receiver {
    * whose principal has changed. Invalid credentials then fail on the next connection.
    */
   #authenticationError(cause: unknown): Error {
-    if (!this.#hasAuthenticated && !isConnectionError(cause)) return this.#withBrokerAddress(cause);
+    if (!this.#hasAuthenticated && !isConnectionError(cause))
+      return withBrokerAddress(cause, this.#name);
     const what = this.#hasAuthenticated ? "re-authentication failed: " : "";
     const broker = this.#name;
     return new ConnectionError(`${broker}: ${what}${messageOf(cause)}`, { cause, broker });
@@ -365,17 +366,6 @@ export class BrokerConnection implements Receiver {
 
   get #name(): string {
     return `${this.address.host}:${this.address.port}`;
-  }
-
-  /** Adds the broker's address to a `ProtocolError`. */
-  #withBrokerAddress(error: unknown): Error {
-    if (isProtocolError(error)) {
-      return new ProtocolError(error.code, `${this.#name}: ${error.message}`, {
-        cause: error.cause,
-        broker: this.#name,
-      });
-    }
-    return toError(error);
   }
 
   #frame<RequestDraft>(
@@ -463,28 +453,4 @@ export class BrokerConnection implements Receiver {
     }
     this.#waiting.clear();
   }
-
-  #unsupported(call: ApiCall<never, unknown>): Error {
-    const { name, minVersion, maxStableVersion } = call.api;
-    const served = this.versions.get(call.api.key);
-    const found =
-      served === undefined ? "does not support it" : `supports ${served.min}-${served.max}`;
-    return new ProtocolError(
-      "UNSUPPORTED_VERSION",
-      `${this.#name}: this client supports ${name} versions ` +
-        `${minVersion}-${maxStableVersion}, but the broker ${found}. The request was not ` +
-        "sent.",
-      { broker: this.#name },
-    );
-  }
-}
-
-/** Wraps a connection failure. A TLS failure gets its own class, because it is not retriable. */
-function connectionFailure(
-  cause: unknown,
-  broker: string,
-  what: string,
-): ConnectionError | TlsError {
-  const isTls = isError(cause) && "code" in cause && cause.code === "TLS";
-  return new (isTls ? TlsError : ConnectionError)(`${broker}: ${what}`, { cause, broker });
 }
