@@ -26,6 +26,8 @@ export class AssignedPartition implements TopicPartition {
   fetchOffset = -1;
   /** The leader epoch of the last record before `fetchOffset`; -1 when it is not known. */
   fetchEpoch = -1;
+  /** The epoch of the leader that confirmed `fetchOffset` through OffsetForLeaderEpoch, or -1. */
+  validatedEpoch = -1;
   /** The last committed offset, used to skip redundant commits. */
   committed = -1;
   /** The metadata of the committed offset at which consumption started. Undefined without one. */
@@ -106,6 +108,7 @@ export class AssignedPartition implements TopicPartition {
     this.done = offset;
     this.fetchOffset = offset;
     this.fetchEpoch = leaderEpoch;
+    this.validatedEpoch = -1;
     this.#epochs = [];
     this.#buffered.length = 0;
     this.attempts = 0;

@@ -9,6 +9,7 @@ import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
 import type { RecordView } from "./fetch/record-view.ts";
+import { topicIdOf } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { Positions, type PositionsOptions } from "./positions.ts";
 
@@ -59,7 +60,7 @@ export class Reading implements MetadataFollower {
   metadataChanged(): void {
     const { metadata, logger } = this.#options.cluster;
     for (const partition of this.assignment.partitions) {
-      const topicId = metadata.topic(partition.topic)?.topicId;
+      const topicId = topicIdOf(metadata, partition.topic);
       if (topicId === undefined || topicId === (partition.topicId ?? topicId)) continue;
       logger.warn(
         `${partition.name}: the topic was deleted and recreated. Consuming from offset 0.`,

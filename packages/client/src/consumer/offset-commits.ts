@@ -6,6 +6,7 @@ import { diagnostics } from "../diagnostics.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
+import { topicIdOf } from "./topic-id.ts";
 import { indexByPartition, type TopicPartition } from "./topic-partition.ts";
 
 const commits = diagnostics["naru:client:commit"];
@@ -144,7 +145,7 @@ export class OffsetCommits {
   #isDeleted(topic: string, readId: string | undefined): boolean {
     const { metadata } = this.#options.cluster;
     if (metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION") return true;
-    return readId !== undefined && (metadata.topic(topic)?.topicId ?? readId) !== readId;
+    return readId !== undefined && (topicIdOf(metadata, topic) ?? readId) !== readId;
   }
 
   #arm(): void {

@@ -9,6 +9,7 @@ import {
   decodeListOffsetsRequest,
   encodeListOffsetsResponse,
 } from "@naru/protocol/messages/list-offsets";
+import type { ClusterOptions } from "../cluster/cluster.ts";
 import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
 import { Consumer } from "./consumer.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
@@ -67,8 +68,8 @@ export class Broker {
     return new Broker(cluster);
   }
 
-  consumer(options: ConsumerOptions = {}): Consumer {
-    return new Consumer(this.cluster.client(), {
+  consumer(options: ConsumerOptions = {}, shared: Partial<ClusterOptions> = {}): Consumer {
+    return new Consumer(this.cluster.client(shared), {
       topics: ["t"],
       autoOffsetReset: "earliest",
       ...options,

@@ -1,12 +1,9 @@
-import { apiCall } from "@naru/connection";
 import { toError, type Clock, type Timer } from "@naru/runtime";
-import { apis, errorByCode, type ErrorName } from "@naru/protocol";
-import {
-  decodeFetchResponse,
-  encodeFetchRequest,
-  type FetchRequestDraft,
-  type FetchResponse,
-  type FetchResponsePartitionData as PartitionData,
+import { errorByCode, ZERO_UUID, type ErrorName } from "@naru/protocol";
+import type {
+  FetchRequestDraft,
+  FetchResponse,
+  FetchResponsePartitionData as PartitionData,
 } from "@naru/protocol/messages/fetch";
 import { isRetriable } from "../../retry.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -16,9 +13,12 @@ import type { AssignedPartition } from "../assigned-partition.ts";
 import { FetchCounts } from "../consumer-metrics.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import { FetchSession, singleRequest, type FetchedFrom } from "@naru/connection";
+import { topicIdOf } from "../topic-id.ts";
+import { fetchByNameCall, fetchCall } from "./fetch-call.ts";
 import { FetchMemory } from "./fetch-memory.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
+import { PositionValidator } from "./position-validator.ts";
 
 /** Observes the start and end of each fetch request. */
 export interface FetchWatch {
@@ -44,8 +44,6 @@ export interface FetcherOptions {
   readonly onError: (error: Error) => void;
 }
 
-export const fetchCall = apiCall(apis.Fetch, encodeFetchRequest, decodeFetchResponse);
-
 /** The fetch state for one broker. */
 interface Source {
   readonly session: FetchSession;
@@ -62,6 +60,7 @@ export class Fetcher {
   readonly #options: FetcherOptions;
   readonly #sources = new Map<number, Source>();
   readonly #errors: PartitionErrors;
+  readonly #validator: PositionValidator;
   readonly #errorReporter: ErrorReporter;
   readonly counts = new FetchCounts();
   readonly #memory: FetchMemory;
@@ -75,6 +74,7 @@ export class Fetcher {
     this.#errorReporter = new ErrorReporter(options.cluster.logger, "consumer");
     this.#memory = new FetchMemory(options.settings, options.partitions);
     this.#errors = new PartitionErrors(options);
+    this.#validator = new PositionValidator(options.cluster.metadata, this.#errors);
   }
 
   /** Schedules fetches for the end of this event-loop iteration. */
@@ -249,14 +249,22 @@ export class Fetcher {
     { request, lane }: { readonly request: FetchRequestDraft; readonly lane: string },
   ): Promise<FetchResponse | undefined> {
     const { cluster } = this.#options;
-    const offsets = partitions.map(({ fetchOffset }) => fetchOffset);
+    const sent = new Map(partitions.map((partition) => [partition, partition.fetchOffset]));
+    const unvalidated = partitions.filter((partition) => this.#validator.isDue(partition));
+    const hasIds = partitions.every(({ topicId }) => topicId !== undefined);
     for (const partition of partitions) partition.isInFlight = true;
     let response: FetchResponse | undefined;
     const askedMs = this.#clock.monotonicMs();
     this.#options.watch?.started(nodeId);
     try {
+      if (unvalidated.length > 0) {
+        const connection = await cluster.connection(nodeId, lane);
+        for (const each of await this.#validator.validate(connection, unvalidated))
+          sent.delete(each);
+      }
+      const call = hasIds ? fetchCall : fetchByNameCall;
       const timeoutMs = cluster.requestTimeoutMs + request.maxWaitMs;
-      response = await cluster.requestNode(nodeId, fetchCall, request, { lane, timeoutMs });
+      response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs });
       this.#errorReporter.recovered();
       this.counts.fetched(this.#clock.monotonicMs() - askedMs);
     } catch (error) {
@@ -270,7 +278,6 @@ export class Fetcher {
     this.#options.watch?.ended(nodeId, nowMs - askedMs);
     if (response === undefined || this.#isClosed) return undefined;
     cluster.metadata.learnBrokers(response.nodeEndpoints);
-    const sent = new Map(partitions.map((partition, index) => [partition, offsets[index]!]));
     this.#handleResponse(response, sent);
     return response;
   }
@@ -346,12 +353,11 @@ export class Fetcher {
   #fetchedFrom(partition: AssignedPartition, partitionMaxBytes: number): FetchedFrom {
     const { cluster } = this.#options;
     const { topic, fetchOffset, fetchEpoch } = partition;
-    const view = cluster.metadata.topic(topic);
-    const leaderEpoch = view?.partitions[partition.partition]?.leaderEpoch ?? -1;
-    partition.topicId ??= view?.topicId;
+    const leaderEpoch = cluster.metadata.partition(topic, partition.partition)?.leaderEpoch ?? -1;
+    partition.topicId ??= topicIdOf(cluster.metadata, topic);
     return {
       topic,
-      topicId: partition.topicId ?? "",
+      topicId: partition.topicId ?? ZERO_UUID,
       draft: {
         partition: partition.partition,
         currentLeaderEpoch: leaderEpoch,

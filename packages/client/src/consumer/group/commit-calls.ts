@@ -8,6 +8,7 @@ import {
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
+import { topicIdOf } from "../topic-id.ts";
 import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupCoordinator } from "./group-coordinator.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group-member.ts";
@@ -124,7 +125,7 @@ export class CommitCalls {
   }
 
   #idOf(topic: string): string | undefined {
-    return this.#options.cluster.metadata.topic(topic)?.topicId;
+    return topicIdOf(this.#options.cluster.metadata, topic);
   }
 }
 

@@ -3,13 +3,20 @@ import { apis } from "@naru/protocol";
 import {
   decodeLeaveGroupResponse,
   encodeLeaveGroupRequest,
+  type LeaveGroupRequestDraft,
 } from "@naru/protocol/messages/leave-group";
 import type { GroupCoordinator } from "../group-coordinator.ts";
 
-// Version 3 added the member list. Brokers older than Kafka 2.4 do not support it.
+/** The first version with a list of members (KIP-345, Kafka 2.4). */
+const BATCHED_VERSION = 3;
+
+/** LeaveGroup for one member, in either the single-member or the batched format. */
 export const leaveCall = apiCall(
-  { ...apis.LeaveGroup, minVersion: 3 },
-  encodeLeaveGroupRequest,
+  apis.LeaveGroup,
+  (writer, { groupId, members }: LeaveGroupRequestDraft, version) => {
+    const leaving = version < BATCHED_VERSION ? { memberId: members?.[0]?.memberId } : { members };
+    encodeLeaveGroupRequest(writer, { groupId, ...leaving }, version);
+  },
   decodeLeaveGroupResponse,
 );
 
