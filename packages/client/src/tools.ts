@@ -18,9 +18,11 @@ export { classicMembersOf, describeGroupsCall } from "./admin/groups/describe-gr
 export { shareGroupDescribeCall, shareMemberOf } from "./admin/groups/describe-share-groups.ts";
 export { describeShareGroupOffsetsCall } from "./admin/groups/share-group-offsets.ts";
 export { ItemError } from "./admin/calls/item-results.ts";
-export { offsetFetchCall } from "./admin/groups/group-offsets.ts";
-export { listGroupsCall } from "./admin/groups/list-groups.ts";
-export { listOffsetsCall } from "./admin/offsets.ts";
+export { requestGroupOffsets, type FetchedGroup } from "./admin/groups/offset-fetch.ts";
+export { ANY_BROKER } from "./admin/calls/routing.ts";
+export { withFallback } from "./admin/calls/version-fallback.ts";
+export { requestGroups } from "./admin/groups/list-groups.ts";
+export { requestListOffsets } from "./admin/partitions/list-offsets.ts";
 export { fetchBatchesCall } from "./admin/partitions/fetch-batches.ts";
 export type { FetchedBatches } from "./admin/partitions/fetch-batches.ts";
 export { authorizedTopicOperations } from "./admin/topics/describe-topics.ts";
@@ -35,7 +37,8 @@ export type { PartitionDescription, TopicDescription } from "./admin/describe-to
 export type { ClusterFeatures, FeatureDescription, FeatureUpdate } from "./admin/features.ts";
 export type { Coordinator } from "./cluster/coordinators.ts";
 export type { GroupDescription, GroupMember } from "./admin/groups/group-description.ts";
-export type { GroupOffset, PartitionOutcome } from "./admin/groups/group-offsets.ts";
+export type { GroupOffset } from "./admin/groups/consumer-group-offsets.ts";
+export type { PartitionOutcome } from "./admin/groups/group-offsets.ts";
 export type { ListedGroup, ListGroupsOptions } from "./admin/groups/list-groups.ts";
 export type { ListOffsetsOptions, OffsetSpec } from "./admin/offsets.ts";
 export type { Outcome } from "./admin/outcome.ts";

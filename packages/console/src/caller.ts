@@ -1,5 +1,5 @@
 import type { Admin, Kafka } from "@naru/client";
-import { clusterBehind, offsetFetchCall } from "@naru/client/tools";
+import { ANY_BROKER, clusterBehind, requestGroupOffsets } from "@naru/client/tools";
 import type { Sight } from "@naru/monitor";
 import { errorByCode } from "@naru/protocol";
 import { BrokerScraper } from "./broker-scraper.ts";
@@ -10,12 +10,7 @@ const PERMISSIONS_TTL_MS = 3_000;
 /** The timeout for every Kafka call. It is short, because a user is waiting for the response. */
 export const CALL_TIMEOUT = { timeoutMs: 10_000 } as const;
 /** OffsetFetch results that a broker returns only after authorization has succeeded. */
-const authorizedResults = new Set([
-  "NONE",
-  "NOT_COORDINATOR",
-  "COORDINATOR_LOAD_IN_PROGRESS",
-  "GROUP_ID_NOT_FOUND",
-]);
+const authorizedResults = new Set(["NONE", "NOT_COORDINATOR", "COORDINATOR_LOAD_IN_PROGRESS"]);
 
 /** The identity of a request. All of the request's Kafka operations use this caller's client. */
 export class Caller {
@@ -54,18 +49,17 @@ export class Caller {
     // DESCRIBE on the cluster lists every group, so check each group's own ACL with OffsetFetch.
     const listed = (await this.admin.listGroups(CALL_TIMEOUT)).map(({ groupId }) => ({
       groupId,
-      topics: [],
+      partitions: [],
     }));
-    const responses =
-      listed.length === 0
-        ? []
-        : (await clusterBehind(this.kafka).requestAny(offsetFetchCall, { groups: listed })).groups;
-    const groups = responses.filter(({ errorCode }) =>
+    const results = await requestGroupOffsets(clusterBehind(this.kafka), ANY_BROKER, {
+      groups: listed,
+    });
+    const groups = [...results].filter(([, { errorCode }]) =>
       authorizedResults.has(errorByCode(errorCode)),
     );
     return {
       topics: new Set(topics.map(({ name }) => name)),
-      groups: new Set(groups.map(({ groupId }) => groupId)),
+      groups: new Set(groups.map(([groupId]) => groupId)),
     };
   }
 }

@@ -15,7 +15,7 @@ import {
   deleteConsumerGroupOffsetsOf,
   listConsumerGroupOffsetsOf,
   type AlterGroupOffsetsOptions,
-  type GroupOffsetsSpec,
+  type GroupOffset,
   type ListGroupOffsetsOptions,
   type OffsetToAlter,
 } from "./groups/consumer-group-offsets.ts";
@@ -42,7 +42,7 @@ import {
   type ShareGroupOffset,
   type ShareStartOffset,
 } from "./groups/share-group-offsets.ts";
-import type { GroupOffset } from "./groups/group-offsets.ts";
+import type { GroupOffsetsSpec } from "./groups/offset-fetch.ts";
 import {
   removeMembersFromConsumerGroup,
   type RemoveMembersOptions,

@@ -6,6 +6,7 @@ import {
   type DescribeTopicPartitionsResponse,
 } from "@naru/protocol/messages/describe-topic-partitions";
 import type { Cluster } from "../cluster/cluster.ts";
+import { withFallback } from "./calls/version-fallback.ts";
 
 const describeTopicPartitionsCall = apiCall(
   apis.DescribeTopicPartitions,
@@ -33,10 +34,35 @@ export interface TopicDescription {
 }
 
 /** Describes topics and their replicas, in pages of at most `partitionCountMax` partitions. */
-export async function describeTopicPartitions(
+export function describeTopicPartitions(
   cluster: Cluster,
   names: readonly string[],
   partitionCountMax: number = DEFAULT_PARTITION_COUNT_MAX,
+): Promise<TopicDescription[]> {
+  // DescribeTopicPartitions needs Kafka 3.8 with KRaft.
+  return withFallback(describePages(cluster, names, partitionCountMax), async () => {
+    const { topics } = await cluster.refresh(names.length === 0 ? null : names);
+    const sorted = [...topics.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+    return sorted.map((topic) => ({
+      ...topic,
+      partitions: topic.partitions.map(({ index, leaderId, replicas, isr }) => {
+        return {
+          index,
+          leaderId,
+          replicas,
+          isr,
+          eligibleLeaders: null,
+          lastKnownEligibleLeaders: null,
+        };
+      }),
+    }));
+  });
+}
+
+async function describePages(
+  cluster: Cluster,
+  names: readonly string[],
+  partitionCountMax: number,
 ): Promise<TopicDescription[]> {
   const topics = new Map<string, TopicDescription & { partitions: PartitionDescription[] }>();
   let cursor: DescribeTopicPartitionsResponse["nextCursor"] = null;

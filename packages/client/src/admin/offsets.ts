@@ -1,17 +1,6 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
-import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
-} from "@naru/protocol/messages/list-offsets";
 import type { Cluster } from "../cluster/cluster.ts";
-import { byLeader } from "../cluster/cluster-view.ts";
-
-export const listOffsetsCall = apiCall(
-  apis.ListOffsets,
-  encodeListOffsetsRequest,
-  decodeListOffsetsResponse,
-);
+import { askLeaders } from "../consumer/list-offsets.ts";
+import { comparePartitions } from "./calls/by-topic.ts";
 
 /**
  * The offset to look up: earliest, latest, the highest timestamp, or the first record at or after a
@@ -33,37 +22,18 @@ export async function listOffsets(
   spec: OffsetSpec,
   options: ListOffsetsOptions = {},
 ): Promise<Map<number, number>> {
-  const isolationLevel = options.isolationLevel === "read_committed" ? 1 : 0;
+  const isCommittedOnly = options.isolationLevel === "read_committed";
   return cluster.withRetries(`offsets of ${topicName}`, async () => {
     const topic = await cluster.topic(topicName);
     const timestamp = typeof spec === "string" ? timestamps[spec] : spec.timestampMs;
-    const offsets = new Map<number, number>();
-    for (const [leaderId, partitions] of byLeader(topic)) {
-      const response = await cluster.requestNode(leaderId, listOffsetsCall, {
-        replicaId: -1,
-        isolationLevel,
-        topics: [
-          {
-            name: topicName,
-            partitions: partitions.map(({ index, leaderEpoch }) => ({
-              partitionIndex: index,
-              currentLeaderEpoch: leaderEpoch,
-              timestamp,
-            })),
-          },
-        ],
-      });
-      for (const answer of response.topics.flatMap(({ partitions: answers }) => answers)) {
-        const error = errorByCode(answer.errorCode);
-        if (error !== "NONE") {
-          throw new ProtocolError(
-            error,
-            `${topicName}-${answer.partitionIndex}: ListOffsets failed with ${error}.`,
-          );
-        }
-        offsets.set(answer.partitionIndex, answer.offset);
-      }
-    }
-    return new Map([...offsets].toSorted(([a], [b]) => a - b));
+    const queries = topic.partitions.map(({ index }) => {
+      return { topic: topicName, partition: index, timestamp };
+    });
+
+    const { found, error } = await askLeaders(cluster, queries, isCommittedOnly);
+    if (error !== undefined) throw error;
+    return new Map(
+      found.sort(comparePartitions).map(({ partition, offset }) => [partition, offset]),
+    );
   });
 }

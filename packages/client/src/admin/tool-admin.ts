@@ -1,11 +1,13 @@
 import { isError } from "@naru/runtime";
-import { callForEach, callForOne } from "./calls/batched-call.ts";
+import { callForEach, callForOne, type BatchedCall } from "./calls/batched-call.ts";
 import type { AdminCallOptions } from "./calls/call-options.ts";
 import { ANY_BROKER } from "./calls/routing.ts";
+import { settleViaController, viaController } from "./calls/via-controller.ts";
 import { alterConfigsOf, type ConfigAlteration } from "./configs/alter-configs.ts";
 import { configOwner, type ConfigResource } from "./configs/config-resources.ts";
 import { listConfigResources } from "./configs/list-config-resources.ts";
 import { describeConfigs, type ResourceConfigs } from "./configs.ts";
+import type { GroupOffset } from "./groups/consumer-group-offsets.ts";
 import { outcomesOf, throwIfFailed, type Outcome } from "./outcome.ts";
 import { askForElections, type ElectionRequest } from "./partitions/elect-leaders.ts";
 import { askForReassignments, type PartitionReassignment } from "./partitions/reassignments.ts";
@@ -23,7 +25,7 @@ import {
   type UserScramCredentialAlteration,
 } from "./security/scram-credentials.ts";
 import { createPartitionsOf, type NewPartitions } from "./topics/create-partitions.ts";
-import { createTopicsOf, type NewTopic } from "./topics/create-topics.ts";
+import { createTopicsOf, type CreateTopicsOptions, type NewTopic } from "./topics/create-topics.ts";
 import { deleteTopicsOf } from "./topics/delete-topics.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicView } from "../cluster/cluster-view.ts";
@@ -56,7 +58,6 @@ import {
   alterGroupOffsets,
   deleteGroupOffsets,
   listGroupOffsets,
-  type GroupOffset,
   type PartitionOutcome,
 } from "./groups/group-offsets.ts";
 import { listGroups, type ListedGroup, type ListGroupsOptions } from "./groups/list-groups.ts";
@@ -111,12 +112,16 @@ export class ToolAdmin {
   }
 
   listReassignments(): Promise<PartitionReassignment[]> {
-    return askForReassignments(this.#cluster, ANY_BROKER);
+    return viaController(this.#cluster, "reassignments were not listed", (nodeId) =>
+      askForReassignments(this.#cluster, nodeId),
+    );
   }
 
   /** Returns outcomes named like `orders-0`, with ELECTION_NOT_NEEDED if the leader is correct. */
   async electLeaders(asked: ElectionRequest): Promise<Outcome[]> {
-    const answers = await askForElections(this.#cluster, ANY_BROKER, asked, {});
+    const answers = await viaController(this.#cluster, "leaders were not elected", (nodeId) =>
+      askForElections(this.#cluster, nodeId, asked, {}),
+    );
     return outcomesOf([...answers.keys()], [...answers.values()]).map((outcome) => {
       const answer = answers.get(outcome.name)!;
       if (isError(answer) || answer.isElected) return outcome;
@@ -129,18 +134,16 @@ export class ToolAdmin {
     throwIfFailed(`topic ${topic.name}`, outcome!);
   }
 
-  async createTopics(topics: readonly NewTopic[]): Promise<Outcome[]> {
-    const answers = await createTopicsOf(this.#cluster, {}).ask(ANY_BROKER, topics);
-    return outcomesOf(namesOf(topics), answers);
+  createTopics(topics: readonly NewTopic[], options: CreateTopicsOptions = {}): Promise<Outcome[]> {
+    return this.#outcomes(namesOf(topics), topics, createTopicsOf(this.#cluster, options));
   }
 
-  async deleteTopics(names: readonly string[]): Promise<Outcome[]> {
-    return outcomesOf(names, await deleteTopicsOf(this.#cluster, {}).ask(ANY_BROKER, names));
+  deleteTopics(names: readonly string[], options: AdminCallOptions = {}): Promise<Outcome[]> {
+    return this.#outcomes(names, names, deleteTopicsOf(this.#cluster, options));
   }
 
-  async createPartitions(topics: readonly NewPartitions[]): Promise<Outcome[]> {
-    const answers = await createPartitionsOf(this.#cluster, {}).ask(ANY_BROKER, topics);
-    return outcomesOf(namesOf(topics), answers);
+  createPartitions(topics: readonly NewPartitions[]): Promise<Outcome[]> {
+    return this.#outcomes(namesOf(topics), topics, createPartitionsOf(this.#cluster, {}));
   }
 
   describeConfigs(resources: readonly ConfigResource[]): Promise<ResourceConfigs[]> {
@@ -181,7 +184,7 @@ export class ToolAdmin {
   ): Promise<void> {
     const call = alterUserScramCredentialsOf(this.#cluster);
     const users = alterations.map(({ user }) => user);
-    for (const outcome of outcomesOf(users, await call.ask(ANY_BROKER, alterations))) {
+    for (const outcome of await this.#outcomes(users, alterations, call)) {
       throwIfFailed(`user ${outcome.name}`, outcome);
     }
   }
@@ -311,6 +314,14 @@ export class ToolAdmin {
   /** Fences the producer of a transactional id and aborts its open transaction. */
   fenceProducer(transactionalId: string): Promise<void> {
     return fenceProducer(this.#cluster, transactionalId);
+  }
+
+  async #outcomes<Item>(
+    names: readonly string[],
+    items: readonly Item[],
+    call: BatchedCall<Item, unknown>,
+  ): Promise<Outcome[]> {
+    return outcomesOf(names, await settleViaController(this.#cluster, items, call));
   }
 }
 

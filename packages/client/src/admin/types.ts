@@ -31,7 +31,7 @@ export type {
 export type { ClusterFeatures, FeatureUpdate, FeatureDescription } from "./features.ts";
 export type {
   AlterGroupOffsetsOptions,
-  GroupOffsetsSpec,
+  GroupOffset,
   ListGroupOffsetsOptions,
   OffsetToAlter,
 } from "./groups/consumer-group-offsets.ts";
@@ -40,7 +40,7 @@ export type {
   ConsumerGroupDescription,
 } from "./groups/consumer-groups.ts";
 export type { GroupListing, GroupListingOptions } from "./groups/group-listings.ts";
-export type { GroupOffset } from "./groups/group-offsets.ts";
+export type { GroupOffsetsSpec } from "./groups/offset-fetch.ts";
 export type {
   ShareGroupDescription,
   ShareMemberDescription,

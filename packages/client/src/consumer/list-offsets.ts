@@ -1,19 +1,8 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
-import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
-} from "@naru/protocol/messages/list-offsets";
+import { errorByCode, ProtocolError } from "@naru/protocol";
 import { groupBy } from "@naru/runtime";
-import { byTopic, partitionsIn } from "../admin/calls/by-topic.ts";
+import { requestListOffsets } from "../admin/partitions/list-offsets.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "./topic-partition.ts";
-
-const listOffsetsCall = apiCall(
-  apis.ListOffsets,
-  encodeListOffsetsRequest,
-  decodeListOffsetsResponse,
-);
 
 /** The special timestamps for the start and the end of the log. */
 export const EARLIEST = -2;
@@ -66,7 +55,8 @@ interface Outcome {
   readonly error: Error | undefined;
 }
 
-async function askLeaders(
+/** Makes one attempt to look up offsets on the partition leaders. */
+export async function askLeaders(
   cluster: Cluster,
   queries: readonly OffsetQuery[],
   isCommittedOnly: boolean,
@@ -97,16 +87,12 @@ async function askLeader(
   asked: readonly OffsetQuery[],
   { leaderId, isCommittedOnly }: { readonly leaderId: number; readonly isCommittedOnly: boolean },
 ): Promise<Outcome> {
-  const response = await cluster.requestNode(leaderId, listOffsetsCall, {
-    replicaId: -1,
-    isolationLevel: isCommittedOnly ? 1 : 0,
-    topics: byTopic(asked, ({ topic, partition, timestamp }) => ({
-      partitionIndex: partition,
-      currentLeaderEpoch: cluster.metadata.partition(topic, partition)?.leaderEpoch ?? -1,
-      timestamp,
-    })),
+  const queries = asked.map(({ topic, partition, timestamp }) => {
+    const currentLeaderEpoch = cluster.metadata.partition(topic, partition)?.leaderEpoch;
+    return { topic, partition, timestamp, currentLeaderEpoch };
   });
-  const resultOf = partitionsIn(response.topics);
+  const resultOf = await requestListOffsets(cluster, leaderId, queries, { isCommittedOnly });
+
   const found: OffsetAndTimestamp[] = [];
   const open: OffsetQuery[] = [];
   let failure: Error | undefined;

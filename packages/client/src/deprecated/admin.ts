@@ -1,20 +1,20 @@
 import type { Admin as KafkaAdmin } from "../admin/admin.ts";
-import { ANY_BROKER, requestAt } from "../admin/calls/routing.ts";
+import { requestAt } from "../admin/calls/routing.ts";
+import { viaController } from "../admin/calls/via-controller.ts";
 import { alterConfigsCall, operations } from "../admin/configs/alter-configs.ts";
 import {
   configOwner,
   resourceTypes,
   type ConfigResource,
 } from "../admin/configs/config-resources.ts";
-import { outcomeOf, outcomesOf, throwIfFailed } from "../admin/outcome.ts";
+import { outcomeOf, throwIfFailed } from "../admin/outcome.ts";
 import type { ClientQuotaEntity } from "../admin/security/quotas.ts";
 import {
   alterCredentialsCall,
   scramMechanisms as mechanisms,
 } from "../admin/security/scram-credentials.ts";
 import { ToolAdmin } from "../admin/tool-admin.ts";
-import { createTopicsOf, type NewTopic } from "../admin/topics/create-topics.ts";
-import { deleteTopicsOf } from "../admin/topics/delete-topics.ts";
+import type { NewTopic } from "../admin/topics/create-topics.ts";
 import type { Cluster as SharedCluster } from "../cluster/cluster.ts";
 import type {
   ConfigChange,
@@ -51,11 +51,7 @@ class AdaptedMethods {
     topics: readonly NewTopic[],
     options: { validateOnly?: boolean; timeoutMs?: number } = {},
   ): Promise<Outcome[]> {
-    const answers = await createTopicsOf(this.#cluster, options).ask(ANY_BROKER, topics);
-    return outcomesOf(
-      topics.map(({ name }) => name),
-      answers,
-    );
+    return this.#admin.createTopics(topics, options);
   }
 
   async deleteTopic(name: string): Promise<void> {
@@ -67,7 +63,7 @@ class AdaptedMethods {
     names: readonly string[],
     options: { timeoutMs?: number } = {},
   ): Promise<Outcome[]> {
-    return outcomesOf(names, await deleteTopicsOf(this.#cluster, options).ask(ANY_BROKER, names));
+    return this.#admin.deleteTopics(names, options);
   }
 
   async createPartitions(more: MorePartitions): Promise<void> {
@@ -144,17 +140,20 @@ class AdaptedMethods {
       readonly deletions: readonly ScramMechanism[];
     },
   ): Promise<void> {
-    const { results } = await this.#cluster.requestAny(alterCredentialsCall, {
+    const request = {
       deletions: changes.deletions.map((each) => ({ name: user, mechanism: mechanisms[each] })),
       upsertions: changes.upsertions.map((each) => ({
         ...each,
         name: user,
         mechanism: mechanisms[each.mechanism],
       })),
+    };
+    await viaController(this.#cluster, `user ${user}`, async (nodeId) => {
+      const { results } = await requestAt(this.#cluster, nodeId, alterCredentialsCall, request);
+      for (const { errorCode, errorMessage } of results) {
+        throwIfFailed(`user ${user}`, outcomeOf(user, errorCode, errorMessage));
+      }
     });
-    for (const { errorCode, errorMessage } of results) {
-      throwIfFailed(`user ${user}`, outcomeOf(user, errorCode, errorMessage));
-    }
   }
 }
 

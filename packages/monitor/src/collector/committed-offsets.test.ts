@@ -18,7 +18,10 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
   ): Promise<object> => {
     if (groups.some(({ groupId }) => groupId === "huge"))
       new Reader(new Uint8Array(8).fill(0x7f)).int64("committedOffset");
-    return { groups: groups.map(({ groupId }) => ({ groupId, errorCode: 0, topics: [] })) };
+    return {
+      isBatched: true,
+      groups: groups.map(({ groupId }) => ({ groupId, errorCode: 0, topics: [] })),
+    };
   };
   const watched = new ClusterState();
   for (const id of ["huge", "plain"])

@@ -1,5 +1,4 @@
-import { offsetFetchCall } from "@naru/client/tools";
-import type { OffsetFetchResponse } from "@naru/protocol/messages/offset-fetch";
+import { requestGroupOffsets, type FetchedGroup } from "@naru/client/tools";
 import { trendStepMs } from "../rules/evaluation-context.ts";
 import type { Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
@@ -9,15 +8,17 @@ import type { Poll } from "./poll.ts";
 /** Fetches the committed offsets of every consumer group. */
 export async function readCommittedOffsets(poll: Poll): Promise<void> {
   const read = async (nodeId: number, own: GroupState[]): Promise<void> => {
-    const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
-    const response = await poll.send(nodeId, offsetFetchCall, { groups });
+    const groups = own.map(({ groupId }) => ({ groupId }));
+    const response = await poll.run(nodeId, () =>
+      requestGroupOffsets(poll.cluster, nodeId, { groups }),
+    );
     if (response === undefined && own.length > 1 && !poll.isUnreachable(nodeId)) {
       // Any client can commit an offset above 2^53, which makes the whole response undecodable.
       for (const group of own) await read(nodeId, [group]);
       return;
     }
     for (const group of own) {
-      const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
+      const described = response?.get(group.groupId);
       group.isAnswered =
         described !== undefined &&
         poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId);
@@ -28,11 +29,7 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
   await poll.byBroker(committing, byCoordinator, read);
 }
 
-function take(
-  poll: Poll,
-  group: GroupState,
-  described: OffsetFetchResponse["groups"][number],
-): Position[] {
+function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[] {
   const { context } = poll;
   const pace = {
     stepMs: trendStepMs(context),

@@ -8,7 +8,7 @@
  *
  * The listing itself is not limited, because ListGroups has no paging.
  */
-import { offsetFetchCall } from "@naru/client/tools";
+import { requestGroupOffsets } from "@naru/client/tools";
 import { errorByCode } from "@naru/protocol";
 import type { GroupLimitWarning } from "../findings.ts";
 import type { ClusterState, SkippedGroup } from "../state/cluster-state.ts";
@@ -103,11 +103,12 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
       !(group instanceof GroupState) && group.sizeBytes === undefined,
   );
   await poll.byBroker(unmeasured, byCoordinator, async (nodeId, own) => {
-    const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
-    const response = await poll.send(nodeId, offsetFetchCall, { groups });
+    const groups = own.map(({ groupId }) => ({ groupId }));
+    const response = await poll.run(nodeId, () =>
+      requestGroupOffsets(poll.cluster, nodeId, { groups }),
+    );
     for (const group of own) {
-      const { topics = [], errorCode = 0 } =
-        response?.groups.find(({ groupId }) => groupId === group.groupId) ?? {};
+      const { topics = [], errorCode = 0 } = response?.get(group.groupId) ?? {};
       if (poll.isUnreachable(nodeId) || errorByCode(errorCode).includes("COORDINATOR")) {
         poll.watched.skipped.delete(group.groupId);
         poll.watched.isListed = false;

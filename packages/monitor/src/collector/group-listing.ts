@@ -1,4 +1,4 @@
-import { listGroupsCall, type ListedGroup } from "@naru/client/tools";
+import { requestGroups, type ListedGroup } from "@naru/client/tools";
 import { OFFSETS_TOPIC, type ClusterState, type SkippedGroup } from "../state/cluster-state.ts";
 import { GroupState } from "../state/group-state.ts";
 import type { Poll } from "./poll.ts";
@@ -28,7 +28,7 @@ export async function listGroups(
   const { watched } = poll;
   const nodeIds = [...watched.brokers.keys()];
   const responses = await Promise.all(
-    nodeIds.map((nodeId) => poll.send(nodeId, listGroupsCall, {})),
+    nodeIds.map((nodeId) => poll.run(nodeId, () => requestGroups(poll.cluster, nodeId))),
   );
   if (responses.every((response) => response === undefined)) {
     throw [...poll.failures.values()][0] ?? new Error("the cluster metadata lists no brokers.");

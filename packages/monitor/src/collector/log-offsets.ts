@@ -1,5 +1,4 @@
-import { listOffsetsCall } from "@naru/client/tools";
-import { groupBy } from "@naru/runtime";
+import { requestListOffsets } from "@naru/client/tools";
 import type { PartitionState } from "../state/topic-state.ts";
 import type { Poll } from "./poll.ts";
 
@@ -23,22 +22,22 @@ export async function listOffsets(
   take: (log: PartitionState, offset: number, nowMs: number) => void,
 ): Promise<void> {
   await poll.byBroker(logs, byLeader, async (nodeId, own) => {
-    const topics = Array.from(
-      groupBy(own, ({ topic }) => topic.name),
-      ([name, each]) => ({
-        name,
-        partitions: each.map(({ view }) => ({ partitionIndex: view.index, timestamp })),
-      }),
+    const queries = own.map(({ topic, view }) => ({
+      topic: topic.name,
+      partition: view.index,
+      timestamp,
+    }));
+    const resultOf = await poll.run(nodeId, () =>
+      requestListOffsets(poll.cluster, nodeId, queries, { isCommittedOnly: isCommitted }),
     );
-    const request = { replicaId: -1, isolationLevel: isCommitted ? 1 : 0, topics };
-    const response = await poll.send(nodeId, listOffsetsCall, request);
+
     const { nowMs } = poll.context;
-    for (const { name, partitions } of response?.topics ?? []) {
-      for (const { partitionIndex, errorCode, offset } of partitions) {
-        const log = poll.watched.log(name, partitionIndex);
-        if (log !== undefined && poll.isGranted(errorCode, "DESCRIBE on topic", name))
-          take(log, offset, nowMs);
-      }
+    for (const query of queries) {
+      const result = resultOf?.(query);
+      const log = poll.watched.log(query.topic, query.partition);
+      if (result === undefined || log === undefined) continue;
+      if (poll.isGranted(result.errorCode, "DESCRIBE on topic", query.topic))
+        take(log, result.offset, nowMs);
     }
   });
 }

@@ -59,15 +59,20 @@ export class Poll {
   }
 
   /** Returns a broker's response, or undefined if the broker fails or has already failed. */
-  async send<Request, Response>(
+  send<Request, Response>(
     nodeId: number,
     call: ApiCall<Request, Response>,
     request: Request,
   ): Promise<Response | undefined> {
+    return this.run(nodeId, () => this.cluster.requestNode(nodeId, call, request));
+  }
+
+  /** Like `send`, for a function that sends requests to the broker. */
+  async run<Result>(nodeId: number, send: () => Promise<Result>): Promise<Result | undefined> {
     this.#parts.signal.throwIfAborted();
     if (this.isUnreachable(nodeId)) return undefined;
     try {
-      return await this.withTimeout(this.cluster.requestNode(nodeId, call, request));
+      return await this.withTimeout(send());
     } catch (error) {
       this.#parts.signal.throwIfAborted();
       this.failures.set(nodeId, toError(error));

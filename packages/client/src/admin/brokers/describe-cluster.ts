@@ -1,25 +1,16 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeDescribeClusterResponse,
-  encodeDescribeClusterRequest,
-} from "@naru/protocol/messages/describe-cluster";
+import type { DescribeClusterResponse } from "@naru/protocol/messages/describe-cluster";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { BrokerView } from "../../cluster/cluster-view.ts";
+import { controllersCall as describeClusterCall } from "../../cluster/controllers.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import { withOptions } from "../calls/call-options.ts";
+import { fromVersion, withFallback } from "../calls/version-fallback.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
-import type { DescribeOptions } from "../topics/describe-topics.ts";
-
-const describeClusterCall = apiCall(
-  apis.DescribeCluster,
-  encodeDescribeClusterRequest,
-  decodeDescribeClusterResponse,
-);
+import { metadataCall, type DescribeOptions } from "../topics/describe-topics.ts";
 
 /** Options of `describeCluster`. */
 export interface DescribeClusterOptions extends DescribeOptions {
-  /** Whether to include fenced brokers, which are registered but not active. */
+  /** Whether to include fenced brokers, which are registered but not active. Needs Kafka 4.0. */
   readonly includeFencedBrokers?: boolean | undefined;
 }
 
@@ -44,11 +35,9 @@ export function describeCluster(
   options: DescribeClusterOptions,
 ): Promise<ClusterDescription> {
   return withOptions(cluster, "admin: the cluster was not described", options, async () => {
-    const response = await cluster.requestAny(describeClusterCall, {
-      includeClusterAuthorizedOperations: options.includeAuthorizedOperations ?? false,
-      includeFencedBrokers: options.includeFencedBrokers ?? false,
-    });
+    const response = await requestCluster(cluster, options);
     throwErrorOf("cluster", response);
+
     const nodes = response.brokers.map(({ brokerId, ...broker }) => {
       return { nodeId: brokerId, ...broker };
     });
@@ -57,6 +46,34 @@ export function describeCluster(
       controller: nodes.find(({ nodeId }) => nodeId === response.controllerId),
       nodes,
       authorizedOperations: authorizedOperationsOf(response.clusterAuthorizedOperations),
+    };
+  });
+}
+
+/** Sends DescribeCluster, or Metadata to a broker before Kafka 2.8. */
+function requestCluster(
+  cluster: Cluster,
+  { includeAuthorizedOperations = false, includeFencedBrokers = false }: DescribeClusterOptions,
+): Promise<DescribeClusterResponse> {
+  const request = { includeClusterAuthorizedOperations: includeAuthorizedOperations };
+  if (includeFencedBrokers) {
+    return cluster.requestAny(fromVersion(describeClusterCall, 2), {
+      ...request,
+      includeFencedBrokers,
+    });
+  }
+
+  return withFallback(cluster.requestAny(describeClusterCall, request), async () => {
+    const metadata = await cluster.requestAny(metadataCall, { ...request, topics: [] });
+    const brokers = metadata.brokers.map(({ nodeId, ...broker }) => {
+      return { brokerId: nodeId, ...broker, isFenced: false };
+    });
+    return {
+      ...metadata,
+      clusterId: metadata.clusterId ?? "",
+      brokers,
+      endpointType: 1,
+      errorMessage: null,
     };
   });
 }

@@ -23,7 +23,7 @@ export async function callForEach<Item, Value>(
   call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<Value[]> {
-  const outcomes = await settleEach(cluster, items, call, options);
+  const outcomes = await settleWithin(cluster, items, call, options);
   return valuesOf(call.failed, outcomes);
 }
 
@@ -34,7 +34,7 @@ export async function callForOne<Item, Value>(
   call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
 ): Promise<Value> {
-  const [outcome] = await settleEach(cluster, [item], call, options);
+  const [outcome] = await settleWithin(cluster, [item], call, options);
   if (isError(outcome)) throw outcome;
   return outcome as Value;
 }
@@ -48,11 +48,25 @@ export function valuesOf<Value>(failed: string, outcomes: readonly (Value | Erro
   throw new PartialFailureError(failed, outcomes.length, failures);
 }
 
-async function settleEach<Item, Value>(
+async function settleWithin<Item, Value>(
   cluster: Cluster,
   items: readonly Item[],
   call: BatchedCall<Item, Value>,
   options: AdminCallOptions,
+): Promise<(Value | Error)[]> {
+  const retry = (attempt: () => Promise<void>): Promise<void> =>
+    withOptions(cluster, `admin: ${call.failed}`, options, attempt);
+  const outcomes = await settleEach(cluster, items, call, retry);
+  if (outcomes.some(isError)) options.signal?.throwIfAborted();
+  return outcomes;
+}
+
+/** Returns the value or error of each item. `retry` repeats the attempt for the remaining items. */
+export async function settleEach<Item, Value>(
+  cluster: Cluster,
+  items: readonly Item[],
+  call: BatchedCall<Item, Value>,
+  retry: (attempt: () => Promise<void>) => Promise<void>,
 ): Promise<(Value | Error)[]> {
   if (!Array.isArray(items)) {
     throw new TypeError(`admin: ${call.failed}: found ${typeof items}, expected an array.`);
@@ -80,9 +94,8 @@ async function settleEach<Item, Value>(
   };
   if (items.length === 0) return outcomes;
   try {
-    await withOptions(cluster, `admin: ${call.failed}`, options, attempt);
+    await retry(attempt);
   } catch (error) {
-    options.signal?.throwIfAborted();
     for (const index of open) outcomes[index] = toError(error);
   }
   return outcomes;

@@ -10,6 +10,15 @@ export function byTopic<Asked extends TopicPartition, Entry>(
   return Array.from(topics, ([name, each]) => ({ name, partitions: each.map(entryOf) }));
 }
 
+/** Groups partition numbers by topic, for requests that need nothing else of a partition. */
+export function indexesByTopic(
+  partitions: readonly TopicPartition[],
+): { name: string; partitionIndexes: number[] }[] {
+  return byTopic(partitions, ({ partition }) => partition).map((topic) => {
+    return { name: topic.name, partitionIndexes: topic.partitions };
+  });
+}
+
 /** Formats a partition as in `orders-3`. */
 export function nameOfPartition({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;

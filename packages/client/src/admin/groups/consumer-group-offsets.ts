@@ -1,4 +1,13 @@
-import { codeOf } from "@naru/protocol";
+import { apiCall } from "@naru/connection";
+import { apis, codeOf } from "@naru/protocol";
+import {
+  decodeOffsetCommitResponse,
+  encodeOffsetCommitRequest,
+} from "@naru/protocol/messages/offset-commit";
+import {
+  decodeOffsetDeleteResponse,
+  encodeOffsetDeleteRequest,
+} from "@naru/protocol/messages/offset-delete";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { GroupMetadata } from "../../consumer/group/group-member.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
@@ -8,23 +17,32 @@ import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { coordinatorOf, isKnownPartition, type Route } from "../calls/routing.ts";
 import { groupKey } from "./consumer-groups.ts";
-import {
-  offsetCommitCall,
-  offsetDeleteCall,
-  offsetFetchCall,
-  type GroupOffset,
-} from "./group-offsets.ts";
+import { requestGroupOffsets, type FetchedGroup, type GroupOffsetsSpec } from "./offset-fetch.ts";
+
+/** Version 10 uses topic ids instead of names, so it cannot refer to a deleted topic. */
+export const offsetCommitCall = apiCall(
+  { ...apis.OffsetCommit, maxStableVersion: 9 },
+  encodeOffsetCommitRequest,
+  decodeOffsetCommitResponse,
+);
+const offsetDeleteCall = apiCall(
+  apis.OffsetDelete,
+  encodeOffsetDeleteRequest,
+  decodeOffsetDeleteResponse,
+);
+
+/** A group's committed offset in a partition. */
+export interface GroupOffset extends TopicPartition {
+  readonly offset: number;
+  /** -1 if the offset was committed without a leader epoch. */
+  readonly leaderEpoch: number;
+  readonly metadata: string | null;
+}
 
 /** Options for reading a group's committed offsets. */
 export interface ListGroupOffsetsOptions extends AdminCallOptions {
   /** Whether to wait for pending transactional offset commits, so that no offset is stale. */
   readonly requireStable?: boolean | undefined;
-}
-
-/** A group and the partitions to query. Default: all partitions with committed offsets. */
-export interface GroupOffsetsSpec {
-  readonly groupId: string;
-  readonly partitions?: readonly TopicPartition[] | undefined;
 }
 
 /** An offset to commit for a group. */
@@ -47,14 +65,11 @@ export function listConsumerGroupOffsetsOf(
       retriableErrors: new Set([...place.retriableErrors, "UNSTABLE_OFFSET_COMMIT"]),
     },
     async ask(nodeId, specs) {
-      const response = await cluster.requestNode(nodeId, offsetFetchCall, {
-        groups: specs.map(({ groupId, partitions }) => ({ groupId, topics: topicsOf(partitions) })),
-        requireStable,
-      });
+      const groups = await requestGroupOffsets(cluster, nodeId, { groups: specs, requireStable });
       return valuesOrErrors(specs, {
         what: ({ groupId }) => `group ${groupId}`,
         answerTo: ({ groupId }) => {
-          const group = response.groups.find((each) => each.groupId === groupId);
+          const group = groups.get(groupId);
           const partitions = group?.topics.flatMap((topic) => topic.partitions) ?? [];
           const failed = partitions.find(({ errorCode }) => errorCode !== 0);
           return group === undefined || failed === undefined
@@ -67,17 +82,11 @@ export function listConsumerGroupOffsetsOf(
   };
 }
 
-type FetchedTopics = Parameters<
-  typeof partitionsIn<{
-    readonly partitionIndex: number;
-    readonly committedOffset: number;
-    readonly committedLeaderEpoch: number;
-    readonly metadata: string | null;
-  }>
->[0];
-
 /** Returns the requested offsets in order (-1 if not committed), or all committed offsets. */
-function offsetsIn(topics: FetchedTopics, asked?: readonly TopicPartition[]): GroupOffset[] {
+export function offsetsIn(
+  topics: FetchedGroup["topics"],
+  asked?: readonly TopicPartition[],
+): GroupOffset[] {
   const find = partitionsIn(topics);
   const all = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
@@ -93,15 +102,6 @@ function offsetsIn(topics: FetchedTopics, asked?: readonly TopicPartition[]): Gr
     };
   });
   return asked === undefined ? offsets.filter(({ offset }) => offset >= 0) : offsets;
-}
-
-function topicsOf(
-  partitions: readonly TopicPartition[] | undefined,
-): { name: string; partitionIndexes: number[] }[] | null {
-  if (partitions === undefined) return null;
-  return byTopic(partitions, ({ partition }) => partition).map((topic) => {
-    return { name: topic.name, partitionIndexes: topic.partitions };
-  });
 }
 
 /** Options for changing a group's committed offsets. */

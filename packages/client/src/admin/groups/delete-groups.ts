@@ -9,7 +9,7 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import type { Outcome } from "../outcome.ts";
 import { groupCoordinator } from "./consumer-groups.ts";
-import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
+import { withCoordinator } from "./coordinator.ts";
 
 const deleteGroupsCall = apiCall(
   apis.DeleteGroups,
@@ -30,12 +30,8 @@ export async function deleteGroups(
 async function deleteOne(cluster: Cluster, groupId: string): Promise<Outcome> {
   try {
     await withCoordinator(cluster, groupId, async ({ nodeId }) => {
-      const response = await cluster.requestNode(nodeId, deleteGroupsCall, {
-        groupsNames: [groupId],
-      });
-      const result = response.results.find((each) => each.groupId === groupId);
-      if (result === undefined) throw missingGroupError(groupId);
-      throwGroupError(groupId, result.errorCode, result.errorMessage);
+      const [error] = await deleteConsumerGroupsOf(cluster).ask(nodeId, [groupId]);
+      if (error !== undefined) throw error;
     });
     return { name: groupId, error: "NONE", message: null };
   } catch (error) {

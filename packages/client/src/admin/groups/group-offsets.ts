@@ -1,46 +1,16 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
-import {
-  decodeOffsetCommitResponse,
-  encodeOffsetCommitRequest,
-} from "@naru/protocol/messages/offset-commit";
-import {
-  decodeOffsetDeleteResponse,
-  encodeOffsetDeleteRequest,
-} from "@naru/protocol/messages/offset-delete";
-import {
-  decodeOffsetFetchResponse,
-  encodeOffsetFetchRequest,
-} from "@naru/protocol/messages/offset-fetch";
+import { isProtocolError, type ErrorName } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { byTopic } from "../calls/by-topic.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
+import {
+  alterConsumerGroupOffsetsOf,
+  deleteConsumerGroupOffsetsOf,
+  offsetsIn,
+  type GroupOffset,
+} from "./consumer-group-offsets.ts";
+import { groupCoordinator } from "./consumer-groups.ts";
 import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
-
-// Version 10 of both APIs uses topic ids instead of names, so it cannot refer to a deleted topic.
-export const offsetFetchCall = apiCall(
-  { ...apis.OffsetFetch, minVersion: 8, maxStableVersion: 9 },
-  encodeOffsetFetchRequest,
-  decodeOffsetFetchResponse,
-);
-export const offsetCommitCall = apiCall(
-  { ...apis.OffsetCommit, maxStableVersion: 9 },
-  encodeOffsetCommitRequest,
-  decodeOffsetCommitResponse,
-);
-export const offsetDeleteCall = apiCall(
-  apis.OffsetDelete,
-  encodeOffsetDeleteRequest,
-  decodeOffsetDeleteResponse,
-);
-
-/** A group's committed offset in a partition. */
-export interface GroupOffset extends TopicPartition {
-  readonly offset: number;
-  /** -1 if the offset was committed without a leader epoch. */
-  readonly leaderEpoch: number;
-  readonly metadata: string | null;
-}
+import { requestGroupOffsets, type FetchedGroup } from "./offset-fetch.ts";
 
 /** The result for one partition in a multi-partition request. */
 export interface PartitionOutcome extends TopicPartition {
@@ -50,26 +20,18 @@ export interface PartitionOutcome extends TopicPartition {
 /** Returns all committed offsets of a group, or an empty list if the group does not exist. */
 export function listGroupOffsets(cluster: Cluster, groupId: string): Promise<GroupOffset[]> {
   return withCoordinator(cluster, groupId, async ({ nodeId }) => {
-    const response = await cluster.requestNode(nodeId, offsetFetchCall, {
-      groups: [{ groupId, topics: null }],
-    });
-    const group = response.groups.find((each) => each.groupId === groupId);
-    if (group === undefined) throw missingGroupError(groupId);
-    throwGroupError(groupId, group.errorCode);
-    return group.topics.flatMap(({ name, partitions }) =>
-      partitions.flatMap((answer) => {
-        throwGroupError(groupId, answer.errorCode);
-        if (answer.committedOffset < 0) return [];
-        return {
-          topic: name,
-          partition: answer.partitionIndex,
-          offset: answer.committedOffset,
-          leaderEpoch: answer.committedLeaderEpoch,
-          metadata: answer.metadata,
-        };
-      }),
-    );
+    const groups = await requestGroupOffsets(cluster, nodeId, { groups: [{ groupId }] });
+    return committedIn(groupId, groups.get(groupId));
   });
+}
+
+/** Returns the committed offsets in a response. Throws the error of the group or of a partition. */
+export function committedIn(groupId: string, group: FetchedGroup | undefined): GroupOffset[] {
+  if (group === undefined) throw missingGroupError(groupId);
+  for (const { errorCode } of [group, ...group.topics.flatMap(({ partitions }) => partitions)]) {
+    throwGroupError(groupId, errorCode);
+  }
+  return offsetsIn(group.topics);
 }
 
 /** The member to commit as. A commit without a member is accepted only while the group is empty. */
@@ -87,20 +49,11 @@ export function alterGroupOffsets(
   offsets: readonly (TopicPartition & { readonly offset: number })[],
   committer: Committer = { memberId: "", generationId: -1 },
 ): Promise<PartitionOutcome[]> {
-  return withCoordinator(cluster, groupId, async ({ nodeId }) => {
-    const response = await cluster.requestNode(nodeId, offsetCommitCall, {
-      groupId,
-      memberId: committer.memberId,
-      generationIdOrMemberEpoch: committer.generationId,
-      groupInstanceId: committer.groupInstanceId ?? null,
-      topics: byTopic(offsets, ({ partition, offset }) => ({
-        partitionIndex: partition,
-        committedOffset: offset,
-        committedMetadata: "",
-      })),
-    });
-    return outcomesOf(groupId, response.topics);
-  });
+  const member = { groupId, groupInstanceId: null, ...committer };
+  // An offset that was read from the group also has the leader epoch and metadata of that commit.
+  const bare = offsets.map(({ topic, partition, offset }) => ({ topic, partition, offset }));
+  const call = alterConsumerGroupOffsetsOf(cluster, groupId, { member });
+  return partitionOutcomes(cluster, groupId, bare, call);
 }
 
 /** Deletes a group's offsets for topics that no member subscribes to. The group is not deleted. */
@@ -109,38 +62,24 @@ export function deleteGroupOffsets(
   groupId: string,
   partitions: readonly TopicPartition[],
 ): Promise<PartitionOutcome[]> {
+  const call = deleteConsumerGroupOffsetsOf(cluster, groupId);
+  return partitionOutcomes(cluster, groupId, partitions, call);
+}
+
+/** Retries the whole idempotent request after a transient coordinator error. */
+function partitionOutcomes<Item extends TopicPartition>(
+  cluster: Cluster,
+  groupId: string,
+  items: readonly Item[],
+  { ask }: BatchedCall<Item, void>,
+): Promise<PartitionOutcome[]> {
   return withCoordinator(cluster, groupId, async ({ nodeId }) => {
-    const response = await cluster.requestNode(nodeId, offsetDeleteCall, {
-      groupId,
-      topics: byTopic(partitions, ({ partition }) => ({ partitionIndex: partition })),
+    const results = await ask(nodeId, items);
+    return items.map(({ topic, partition }, index) => {
+      const result = results[index];
+      if (!isProtocolError(result)) return { topic, partition, error: "NONE" };
+      if (groupCoordinator.retriableErrors.has(result.code)) throw result;
+      return { topic, partition, error: result.code };
     });
-    throwGroupError(groupId, response.errorCode);
-    return outcomesOf(groupId, response.topics);
   });
 }
-
-interface AnsweredTopic {
-  readonly name: string;
-  readonly partitions: readonly { readonly partitionIndex: number; readonly errorCode: number }[];
-}
-
-/** Throws on a transient coordinator error, so that the whole idempotent request is retried. */
-function outcomesOf(groupId: string, topics: readonly AnsweredTopic[]): PartitionOutcome[] {
-  const outcomes = topics.flatMap(({ name, partitions }) =>
-    partitions.map(({ partitionIndex, errorCode }) => {
-      return { topic: name, partition: partitionIndex, error: errorByCode(errorCode) };
-    }),
-  );
-  const passing = outcomes.find(({ error }) => TRANSIENT_ERRORS.has(error));
-  if (passing === undefined) return outcomes;
-  throw new ProtocolError(
-    passing.error,
-    `group ${groupId}: the coordinator returned ${passing.error}.`,
-  );
-}
-
-const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
-  "COORDINATOR_LOAD_IN_PROGRESS",
-  "COORDINATOR_NOT_AVAILABLE",
-  "NOT_COORDINATOR",
-]);

@@ -20,7 +20,7 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, comparePartitions, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import { coordinatorOf, leader } from "../calls/routing.ts";
-import type { GroupOffsetsSpec } from "./consumer-group-offsets.ts";
+import type { GroupOffsetsSpec } from "./offset-fetch.ts";
 import { groupKey } from "./consumer-groups.ts";
 import { missingGroupError } from "./coordinator.ts";
 

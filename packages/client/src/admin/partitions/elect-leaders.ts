@@ -85,6 +85,8 @@ export async function askForElections(
       const where = { topic, partition: partitionId };
       const isNeeded = errorByCode(answer.errorCode) !== "ELECTION_NOT_NEEDED";
       const error = isNeeded ? errorOf(nameOfPartition(where), answer) : undefined;
+      // A ZooKeeper broker that is not the controller reports this for each partition.
+      if (error?.code === "NOT_CONTROLLER") throw error;
       answers.set(nameOfPartition(where), error ?? { ...where, isElected: isNeeded });
     }
   }

@@ -3,6 +3,7 @@ import { apis } from "@naru/protocol";
 import {
   decodeListOffsetsResponse,
   encodeListOffsetsRequest,
+  type ListOffsetsResponseListOffsetsPartitionResponse as PartitionResult,
 } from "@naru/protocol/messages/list-offsets";
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -12,6 +13,13 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
+import { fromVersion } from "../calls/version-fallback.ts";
+
+const listOffsetsCall = apiCall(
+  apis.ListOffsets,
+  encodeListOffsetsRequest,
+  decodeListOffsetsResponse,
+);
 
 /** The special timestamp values of ListOffsets. */
 const specs = {
@@ -27,9 +35,33 @@ const specs = {
   earliestPendingUpload: { timestamp: -6, minVersion: 11 },
 } as const;
 
-/** Returns the wire timestamp of a query, and the minimum ListOffsets version that supports it. */
-function specOf({ spec = "latest" }: OffsetQuery): { timestamp: number; minVersion: number } {
-  return typeof spec === "string" ? specs[spec] : { timestamp: spec.timestamp, minVersion: 1 };
+interface TimestampQuery extends TopicPartition {
+  readonly timestamp: number;
+  readonly currentLeaderEpoch?: number | undefined;
+}
+
+/** Sends ListOffsets to one broker. Returns a function that looks up the result of a partition. */
+export async function requestListOffsets(
+  cluster: Cluster,
+  nodeId: number,
+  queries: readonly TimestampQuery[],
+  options: { readonly isCommittedOnly: boolean; readonly timeoutMs?: number },
+): Promise<(where: TopicPartition) => PartitionResult | undefined> {
+  // An older broker would treat a special timestamp as a time, and return the first record.
+  const newest = Object.values(specs).findLast((spec) =>
+    queries.some(({ timestamp }) => timestamp === spec.timestamp),
+  );
+  const call = fromVersion(listOffsetsCall, newest?.minVersion ?? 1);
+
+  const response = await cluster.requestNode(nodeId, call, {
+    replicaId: -1,
+    isolationLevel: options.isCommittedOnly ? 1 : 0,
+    topics: byTopic(queries, ({ partition, timestamp, currentLeaderEpoch }) => {
+      return { partitionIndex: partition, timestamp, currentLeaderEpoch };
+    }),
+    timeoutMs: options.timeoutMs,
+  });
+  return partitionsIn(response.topics);
 }
 
 /** A partition and the offset to look up in it. */
@@ -94,22 +126,14 @@ async function askOnce(
   partitions: readonly OffsetQuery[],
   options: ListOffsetsOptions,
 ): Promise<(ListedOffset | Error)[]> {
-  const minVersion = Math.max(...partitions.map((query) => specOf(query).minVersion));
-  const listOffsetsCall = apiCall(
-    { ...apis.ListOffsets, minVersion },
-    encodeListOffsetsRequest,
-    decodeListOffsetsResponse,
-  );
-  const response = await cluster.requestNode(nodeId, listOffsetsCall, {
-    replicaId: -1,
-    isolationLevel: options.isolationLevel === "read_committed" ? 1 : 0,
-    topics: byTopic(partitions, (query) => ({
-      partitionIndex: query.partition,
-      timestamp: specOf(query).timestamp,
-    })),
+  const queries = partitions.map(({ topic, partition, spec = "latest" }) => {
+    const { timestamp } = typeof spec === "string" ? specs[spec] : spec;
+    return { topic, partition, timestamp };
+  });
+  const answerTo = await requestListOffsets(cluster, nodeId, queries, {
+    isCommittedOnly: options.isolationLevel === "read_committed",
     timeoutMs: requestTimeoutMs(options),
   });
-  const answerTo = partitionsIn(response.topics);
   return valuesOrErrors(partitions, {
     what: nameOfPartition,
     answerTo,

@@ -12,7 +12,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { byTopic, indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 
@@ -91,11 +91,9 @@ export async function askForReassignments(
   nodeId: number,
   partitions?: readonly TopicPartition[],
 ): Promise<PartitionReassignment[]> {
-  const topics = partitions === undefined ? null : byTopic(partitions, (each) => each.partition);
   const response = await requestAt(cluster, nodeId, listCall, {
     timeoutMs: requestTimeoutMs({}),
-    topics:
-      topics?.map((topic) => ({ name: topic.name, partitionIndexes: topic.partitions })) ?? null,
+    topics: partitions === undefined ? null : indexesByTopic(partitions),
   });
   throwErrorOf("reassignments", response);
   return response.topics.flatMap(({ name, partitions: ongoing }) =>

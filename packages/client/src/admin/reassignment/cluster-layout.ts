@@ -3,6 +3,7 @@ import type { Admin } from "../admin.ts";
 import type { ClusterNode } from "../brokers/describe-cluster.ts";
 import type { BrokerLogDirs } from "../brokers/log-dirs.ts";
 import { nameOfPartition } from "../calls/by-topic.ts";
+import { withFallback } from "../calls/version-fallback.ts";
 
 /** Short, because a broker that just crashed is not fenced yet and must not delay the command. */
 const LOG_DIRS_TIMEOUT_MS = 3_000;
@@ -36,11 +37,27 @@ export function openBrokers({ brokers }: ClusterLayout): number[] {
 }
 
 export async function readLayout(admin: Admin): Promise<ClusterLayout> {
-  return { brokers: await readBrokers(admin), partitions: await readPartitions(admin) };
+  const partitions = await readPartitions(admin);
+  const nodes = await withFallback(
+    admin.describeCluster({ includeFencedBrokers: true }).then((cluster) => cluster.nodes),
+    async () => withStoppedBrokers((await admin.describeCluster()).nodes, partitions),
+  );
+  return { brokers: await readBrokers(admin, nodes), partitions };
 }
 
-async function readBrokers(admin: Admin): Promise<PlacedBroker[]> {
-  const { nodes } = await admin.describeCluster({ includeFencedBrokers: true });
+/** Before Kafka 4.0, a stopped broker appears only in the replica lists, without its address. */
+function withStoppedBrokers(
+  running: readonly ClusterNode[],
+  partitions: readonly PlacedPartition[],
+): ClusterNode[] {
+  const stopped = new Set(partitions.flatMap(({ replicas }) => replicas));
+  for (const { nodeId } of running) stopped.delete(nodeId);
+
+  const unknown = { host: "", port: -1, rack: null, isFenced: true };
+  return [...running, ...Array.from(stopped, (nodeId) => ({ nodeId, ...unknown }))];
+}
+
+async function readBrokers(admin: Admin, nodes: readonly ClusterNode[]): Promise<PlacedBroker[]> {
   const described = nodes
     .toSorted((a, b) => a.nodeId - b.nodeId)
     .map(async (node) => {
@@ -62,9 +79,9 @@ export async function readPartitions(
   admin: Admin,
   topics?: readonly string[],
 ): Promise<PlacedPartition[]> {
-  const moves = new Map(
-    (await admin.listPartitionReassignments()).map((each) => [nameOfPartition(each), each]),
-  );
+  // Before Kafka 2.4, reassignments are visible only in ZooKeeper.
+  const reassignments = await withFallback(admin.listPartitionReassignments(), () => []);
+  const moves = new Map(reassignments.map((each) => [nameOfPartition(each), each]));
   const names = topics ?? (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
   return (await describeExisting(admin, names.toSorted())).flatMap(({ name: topic, partitions }) =>
     partitions.map(({ partition, leader, isr, ...described }) => {

@@ -1,16 +1,23 @@
 import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { apis, ProtocolError } from "@naru/protocol";
 import {
   decodeCreateTopicsResponse,
   encodeCreateTopicsRequest,
+  type CreateTopicsRequestCreatableTopicDraft as TopicDraft,
 } from "@naru/protocol/messages/create-topics";
+import { isError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
+import { fromVersion, withFallback } from "../calls/version-fallback.ts";
+import { describeConfigsOf } from "../configs/describe-configs.ts";
 
-const createTopicsCall = apiCall(
+/** The first version in which -1 selects a default of the broker (KIP-464, Kafka 2.4). */
+const DEFAULTS_VERSION = 4;
+
+export const createTopicsCall = apiCall(
   apis.CreateTopics,
   encodeCreateTopicsRequest,
   decodeCreateTopicsResponse,
@@ -51,34 +58,86 @@ export function createTopicsOf(
   cluster: Cluster,
   options: CreateTopicsOptions,
 ): BatchedCall<NewTopic, CreatedTopic> {
+  const create = async (
+    nodeId: number,
+    topics: readonly TopicDraft[],
+  ): Promise<(CreatedTopic | Error)[]> => {
+    const call = fromVersion(createTopicsCall, topics.some(needsDefaults) ? DEFAULTS_VERSION : 0);
+    const response = await requestAt(cluster, nodeId, call, {
+      topics,
+      timeoutMs: requestTimeoutMs(options),
+      validateOnly: options.validateOnly ?? false,
+    });
+
+    const answers = new Map(response.topics.map((topic) => [topic.name, topic]));
+    return valuesOrErrors(topics, {
+      what: ({ name }) => `topic ${name}`,
+      answerTo: ({ name }) => answers.get(name),
+      valueOf: ({ name, topicId, numPartitions, replicationFactor }, draft) => ({
+        name,
+        topicId,
+        // Responses before version 5 have -1 for both.
+        numPartitions: numPartitions < 0 ? draft.numPartitions : numPartitions,
+        replicationFactor: replicationFactor < 0 ? draft.replicationFactor : replicationFactor,
+      }),
+    });
+  };
+
   return {
     failed: "topics were not created",
     place: controller,
-    async ask(nodeId, topics) {
-      const response = await requestAt(cluster, nodeId, createTopicsCall, {
-        topics: topics.map((topic) => ({
-          name: topic.name,
-          numPartitions: topic.numPartitions ?? topic.partitionCount ?? -1,
-          replicationFactor: topic.replicationFactor ?? -1,
-          assignments: (topic.replicasAssignments ?? topic.assignments ?? []).map(
-            (brokerIds, partitionIndex) => ({
-              partitionIndex,
-              brokerIds,
-            }),
-          ),
-          configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
-        })),
-        timeoutMs: requestTimeoutMs(options),
-        validateOnly: options.validateOnly ?? false,
-      });
-      const answers = new Map(response.topics.map((topic) => [topic.name, topic]));
-      return valuesOrErrors(topics, {
-        what: ({ name }) => `topic ${name}`,
-        answerTo: ({ name }) => answers.get(name),
-        valueOf: ({ name, topicId, numPartitions, replicationFactor }) => {
-          return { name, topicId, numPartitions, replicationFactor };
-        },
-      });
+    ask(nodeId, topics) {
+      const drafts = topics.map(draftOf);
+      return withFallback(create(nodeId, drafts), async (error) =>
+        create(nodeId, await withBrokerDefaults(cluster, drafts, error)),
+      );
     },
   };
+}
+
+function draftOf(topic: NewTopic): TopicDraft {
+  const assignments = topic.replicasAssignments ?? topic.assignments ?? [];
+  return {
+    name: topic.name,
+    numPartitions: topic.numPartitions ?? topic.partitionCount ?? -1,
+    replicationFactor: topic.replicationFactor ?? -1,
+    assignments: assignments.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds })),
+    configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
+  };
+}
+
+function needsDefaults({ assignments, numPartitions, replicationFactor }: TopicDraft): boolean {
+  return assignments.length === 0 && (numPartitions === -1 || replicationFactor === -1);
+}
+
+/** Replaces -1 with the controller's defaults, which a broker before Kafka 2.4 does not apply. */
+async function withBrokerDefaults(
+  cluster: Cluster,
+  topics: readonly TopicDraft[],
+  unsupported: Error,
+): Promise<TopicDraft[]> {
+  const [nodeId] = await controller.find(cluster, [undefined], 1);
+  if (isError(nodeId)) throw nodeId;
+  const broker = { type: "broker", name: String(nodeId) } as const;
+  const [config] = await describeConfigsOf(cluster, {}).ask(nodeId!, [broker]);
+
+  const resolve = (given: number, key: string): number => {
+    if (given !== -1) return given;
+    const value = isError(config) ? undefined : config?.entries.get(key)?.value;
+    if (typeof value === "string") return Number(value);
+    throw new ProtocolError(
+      "UNSUPPORTED_VERSION",
+      `Topic defaults need Kafka 2.4 or later, and ${key} of broker ${nodeId} could not be read. ` +
+        "Set the partition count and the replication factor, or allow DESCRIBE_CONFIGS on the cluster.",
+      { cause: isError(config) ? config : unsupported },
+    );
+  };
+  return topics.map((topic) => {
+    if (!needsDefaults(topic)) return topic;
+    return {
+      ...topic,
+      numPartitions: resolve(topic.numPartitions, "num.partitions"),
+      replicationFactor: resolve(topic.replicationFactor, "default.replication.factor"),
+    };
+  });
 }

@@ -9,11 +9,22 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
-import { nameOfTopic, type TopicRef } from "./topic-ref.ts";
+import { fromVersion } from "../calls/version-fallback.ts";
+import { hasTopicId, nameOfTopic, type TopicRef } from "./topic-ref.ts";
 
-const deleteTopicsCall = apiCall(
+/** The first version that can identify a topic by id. */
+const TOPIC_ID_VERSION = 6;
+
+export const deleteTopicsCall = apiCall(
   apis.DeleteTopics,
-  encodeDeleteTopicsRequest,
+  (writer, request: { topics: readonly TopicRef[]; timeoutMs: number }, version) => {
+    const topics = request.topics.map((topic) =>
+      typeof topic === "string" ? { name: topic, topicId: ZERO_UUID } : { name: null, ...topic },
+    );
+    const selection =
+      version < TOPIC_ID_VERSION ? { topicNames: topics.map(({ name }) => name!) } : { topics };
+    encodeDeleteTopicsRequest(writer, { ...selection, timeoutMs: request.timeoutMs }, version);
+  },
   decodeDeleteTopicsResponse,
 );
 
@@ -25,14 +36,9 @@ export function deleteTopicsOf(
     failed: "topics were not deleted",
     place: controller,
     async ask(nodeId, topics) {
-      const response = await requestAt(cluster, nodeId, deleteTopicsCall, {
-        topics: topics.map((topic) =>
-          typeof topic === "string"
-            ? { name: topic, topicId: ZERO_UUID }
-            : { name: null, ...topic },
-        ),
-        // Versions before 6 identify topics only by name.
-        topicNames: topics.filter((topic) => typeof topic === "string"),
+      const call = fromVersion(deleteTopicsCall, hasTopicId(topics) ? TOPIC_ID_VERSION : 0);
+      const response = await requestAt(cluster, nodeId, call, {
+        topics,
         timeoutMs: requestTimeoutMs(options),
       });
       return valuesOrErrors(topics, {

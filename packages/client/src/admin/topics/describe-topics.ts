@@ -10,10 +10,11 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { anyBroker } from "../calls/routing.ts";
+import { fromVersion } from "../calls/version-fallback.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
-import { nameOfTopic, type TopicRef } from "./topic-ref.ts";
+import { hasTopicId, nameOfTopic, type TopicRef } from "./topic-ref.ts";
 
-const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
+export const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 /** Options of the calls that describe a resource. */
 export interface DescribeOptions extends AdminCallOptions {
@@ -53,7 +54,9 @@ export function describeTopicsOf(
     failed: "topics were not described",
     place: anyBroker,
     async ask(_, topics) {
-      const response = await cluster.requestAny(metadataCall, {
+      // Versions 10 and 11 have a field for the topic id, but brokers ignore it.
+      const call = hasTopicId(topics) ? fromVersion(metadataCall, 12) : metadataCall;
+      const response = await cluster.requestAny(call, {
         topics: topics.map((topic) =>
           typeof topic === "string" ? { name: topic } : { name: null, ...topic },
         ),

@@ -5,3 +5,8 @@ export type TopicRef = string | { readonly topicId: string };
 export function nameOfTopic(topic: TopicRef): string {
   return typeof topic === "string" ? `topic ${topic}` : `topic id ${topic.topicId}`;
 }
+
+/** Returns whether any topic is identified by id, which older brokers do not support. */
+export function hasTopicId(topics: readonly TopicRef[]): boolean {
+  return topics.some((topic) => typeof topic !== "string");
+}

@@ -9,7 +9,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import { callForEach, type BatchedCall } from "../calls/batched-call.ts";
-import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
+import { indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
 
@@ -54,9 +54,8 @@ export function describeProducersOf(
     failed: "partitions did not return their producers",
     place: brokerId === undefined ? leader : { ...leader, find },
     async ask(nodeId, partitions) {
-      const topics = byTopic(partitions, ({ partition }) => partition);
       const response = await cluster.requestNode(nodeId, describeProducersCall, {
-        topics: topics.map((topic) => ({ name: topic.name, partitionIndexes: topic.partitions })),
+        topics: indexesByTopic(partitions),
       });
       const answerTo = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {

@@ -1,0 +1,39 @@
+import { isError } from "@naru/runtime";
+import type { Cluster } from "../../cluster/cluster.ts";
+import { settleEach, type BatchedCall } from "./batched-call.ts";
+import { anyBroker, controller, type Route } from "./routing.ts";
+
+/** A KRaft broker forwards to the controller. A ZooKeeper broker returns NOT_CONTROLLER. */
+const anyBrokerThenController: Route<unknown> = {
+  find: (cluster, items, attempt) =>
+    (attempt === 1 ? anyBroker : controller).find(cluster, items, attempt),
+  retriableErrors: new Set(["NOT_CONTROLLER"]),
+};
+
+/**
+ * Returns the controller's value or error for each item. Only NOT_CONTROLLER is retried, so that a
+ * command fails immediately if the cluster is unreachable.
+ */
+export function settleViaController<Item, Value>(
+  cluster: Cluster,
+  items: readonly Item[],
+  call: Omit<BatchedCall<Item, Value>, "place">,
+): Promise<(Value | Error)[]> {
+  return settleEach(cluster, items, { ...call, place: anyBrokerThenController }, (attempt) =>
+    cluster.withRetries(call.failed, attempt, {
+      mayRetry: ({ code }) => code === "NOT_CONTROLLER",
+    }),
+  );
+}
+
+/** Like `settleViaController`, for a request that succeeds or fails as a whole. */
+export async function viaController<Value>(
+  cluster: Cluster,
+  failed: string,
+  send: (nodeId: number) => Promise<Value>,
+): Promise<Value> {
+  const ask = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
+  const [outcome] = await settleViaController(cluster, [undefined], { failed, ask });
+  if (isError(outcome)) throw outcome;
+  return outcome as Value;
+}
