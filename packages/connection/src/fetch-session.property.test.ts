@@ -14,14 +14,14 @@ const keyOf = ({ topic, partition }: { topic?: string | undefined; partition: nu
 
 test("incremental fetches keep the broker's session in sync, and omit unchanged partitions", () => {
   const requests = fc.array(fc.uniqueArray(position, { selector: keyOf }), { size: "medium" });
-  const property = fc.property(requests, (all) => {
+  const property = fc.property(requests, fc.boolean(), (all, hasTopicIds) => {
     const session = new FetchSession();
     const broker = new Map<string, number>();
     for (const wanted of all) {
       const { topics, forgottenTopicsData = [] } = session.next(
         wanted.map(({ topic, partition, offset }) => ({
           topic,
-          topicId: topic,
+          topicId: hasTopicIds ? topic : "AAAAAAAAAAAAAAAAAAAAAA",
           draft: { partition, fetchOffset: offset, partitionMaxBytes: 1 },
         })),
       );

@@ -80,8 +80,10 @@ function difference(
   before: readonly FetchedFrom[],
   after: readonly FetchedFrom[],
 ): { changed: FetchedFrom[]; forgotten: FetchedFrom[] } {
-  const isAligned = ({ topicId, draft }: FetchedFrom, index: number): boolean =>
-    topicId === before[index]!.topicId && draft.partition === before[index]!.draft.partition;
+  const isAligned = ({ topic, topicId, draft }: FetchedFrom, index: number): boolean =>
+    topic === before[index]!.topic &&
+    topicId === before[index]!.topicId &&
+    draft.partition === before[index]!.draft.partition;
   // A follower lists the same partitions in the same order in almost every request.
   if (before.length === after.length && after.every(isAligned)) {
     return { changed: after.filter((each, index) => !isSame(each, before[index])), forgotten: [] };
@@ -96,8 +98,9 @@ function difference(
   return { changed, forgotten: [...remaining.values()] };
 }
 
-function keyOf({ topicId, draft }: FetchedFrom): string {
-  return `${topicId} ${draft.partition}`;
+/** Includes the name, because all topic ids are zero before Kafka 2.8. */
+function keyOf({ topic, topicId, draft }: FetchedFrom): string {
+  return `${topic} ${topicId} ${draft.partition}`;
 }
 
 function isSame({ draft }: FetchedFrom, before: FetchedFrom | undefined): boolean {
