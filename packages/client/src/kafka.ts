@@ -5,6 +5,9 @@ import { Consumer } from "./consumer/consumer.ts";
 import type { ConsumerOptions } from "./consumer/consumer-options.ts";
 import type { Admin, Producer } from "./deprecated/index.ts";
 import { clusterOf, type KafkaOptions } from "./kafka-options.ts";
+import { consumerConfigs } from "./options/consumer-configs.ts";
+import { inheritedOptions } from "./options/inherited-options.ts";
+import { producerConfigs } from "./options/producer-configs.ts";
 import { Producer as KafkaProducer } from "./producer/producer.ts";
 import type { ProducerOptions } from "./producer/producer-options.ts";
 import type { RecordOf } from "./records/consumer-record.ts";
@@ -33,11 +36,19 @@ export type KafkaDefaults = Pick<KafkaOptions, "producer" | "consumer" | "spring
 export class Kafka {
   readonly #cluster: Cluster;
   readonly #defaults: KafkaDefaults;
+  /** The connection options that a producer or consumer inherits, unless it has its own value. */
+  readonly #inherited: { readonly producer: object; readonly consumer: object };
   #isClosed = false;
 
   constructor(options: KafkaOptions = {}) {
     const { producer, consumer, spring } = options;
     this.#defaults = { producer, consumer, spring };
+    this.#inherited = {
+      // A producer takes the request timeout from the cluster, to fit it to its delivery timeout.
+      producer: inheritedOptions({ ...options, requestTimeoutMs: undefined }, producerConfigs),
+      consumer: inheritedOptions(options, consumerConfigs),
+    };
+
     this.#cluster = clusterOf(options);
     Object.defineProperty(this, CLUSTER, { value: this.#cluster });
   }
@@ -57,7 +68,7 @@ export class Kafka {
    */
   producer(options: ProducerOptions = {}): Producer {
     return this.#keep(
-      new KafkaProducer(this.#cluster, withDefaults(options, this.#defaults.producer)),
+      new KafkaProducer(this.#cluster, withDefaults(options, this.#defaultsOf("producer"))),
     );
   }
 
@@ -78,7 +89,7 @@ export class Kafka {
   consumer<const T extends string | Topic = string>(
     options: ConsumerOptions<T>,
   ): Consumer<RecordOf<T>> {
-    const all = withDefaults(options, this.#defaults.consumer);
+    const all = withDefaults(options, this.#defaultsOf("consumer"));
     return this.#keep(new Consumer<RecordOf<T>>(this.#cluster, all as ConsumerOptions));
   }
 
@@ -98,7 +109,7 @@ export class Kafka {
   shareConsumer<const T extends string | Topic = string>(
     options: ShareConsumerOptions<T>,
   ): ShareConsumer<ShareRecord<T>> {
-    const all = withDefaults(options, shareDefaults(this.#defaults.consumer));
+    const all = withDefaults(options, shareDefaults(this.#defaultsOf("consumer")));
     return this.#keep(
       new ShareConsumer<ShareRecord<T>>(this.#cluster, all, this.#defaults.consumer),
     );
@@ -143,6 +154,10 @@ export class Kafka {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
+  }
+
+  #defaultsOf(client: "producer" | "consumer"): object {
+    return withDefaults(this.#defaults[client] ?? {}, this.#inherited[client]);
   }
 
   #keep<Made extends Closable>(made: Made): Made {

@@ -57,7 +57,7 @@ export interface ClientKeyOptions {
    */
   readonly reconnectBackoffMaxMs?: number | undefined;
   /**
-   * Idle connections are closed after this time. -1 keeps them open.
+   * A connection is closed after this time without a request. -1 keeps it open.
    *
    * Kafka: `connections.max.idle.ms`. Default: `540000`.
    */
@@ -158,7 +158,8 @@ export interface ProducerOptions {
    */
   readonly maxInFlightRequestsPerConnection?: number | undefined;
   /**
-   * Maximum time to wait for a response. On timeout, the connection is closed.
+   * Maximum time to wait for a response. On timeout, the connection is closed. A longer value
+   * that is inherited from the client is shortened to fit delivery.timeout.ms.
    *
    * Kafka: `request.timeout.ms`. Default: `30000`.
    */

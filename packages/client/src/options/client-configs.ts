@@ -78,7 +78,7 @@ export const clientConfigs = {
     default: "540000",
     importance: "medium",
     state: "has-effect",
-    doc: "Idle connections are closed after this time. -1 keeps them open.",
+    doc: "A connection is closed after this time without a request. -1 keeps it open.",
   },
   "metadata.max.age.ms": {
     type: "long",

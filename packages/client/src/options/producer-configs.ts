@@ -172,7 +172,9 @@ export const producerConfigs = {
     valid: { kind: "range", min: 0 },
     importance: "medium",
     state: "has-effect",
-    doc: "Maximum time to wait for a response. On timeout, the connection is closed.",
+    doc:
+      "Maximum time to wait for a response. On timeout, the connection is closed. A longer " +
+      "value that is inherited from the client is shortened to fit delivery.timeout.ms.",
   },
   "retry.backoff.ms": {
     type: "long",

@@ -21,6 +21,7 @@ export function clientConfigsPage(): string {
     "",
     "[Producers](configs-producer.md) and [consumers](configs-consumer.md) have " +
       "additional keys.",
+    "They inherit the keys below, and can override those that are also on their own page.",
     "",
     ...stateLegend,
     "",

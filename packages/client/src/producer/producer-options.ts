@@ -55,19 +55,35 @@ export interface ProducerSettings extends Omit<Values, "acks" | "lingerMs" | "pa
 
 /** A broker tracks only five batches per producer and partition for duplicate detection. */
 const ORDERED_IN_FLIGHT_MAX = 5;
+const REQUEST_TIMEOUT_MS = Number(producerConfigs["request.timeout.ms"].default);
 
 /**
  * Validates the options and applies defaults. Throws a ConfigError that lists every invalid option.
+ * `sharedTimeoutMs` is the cluster's request timeout, which applies unless the options have one.
  */
-export function producerSettings(options: ProducerOptions): ProducerSettings {
+export function producerSettings(
+  options: ProducerOptions,
+  sharedTimeoutMs: number = REQUEST_TIMEOUT_MS,
+): ProducerSettings {
   const { fence, splitRejectedBatches, ...allKeys } = options;
   checkFence(fence);
+
+  // A long shared timeout is no error. It is shortened below to fit the delivery timeout.
+  allKeys.requestTimeoutMs ??= Math.min(sharedTimeoutMs, REQUEST_TIMEOUT_MS);
   const { partitionerClass, ...keys } = allKeys;
   const own = typeof partitionerClass === "function" ? partitionerClass : undefined;
   const { values, given } = readOptions(producerConfigs, own === undefined ? allKeys : keys, {
     place: "producer options",
     checks: checksOf(options),
   });
+
+  const limitMs = given.has("deliveryTimeoutMs")
+    ? values.deliveryTimeoutMs - values.lingerMs
+    : Infinity;
+  const requestTimeoutMs =
+    options.requestTimeoutMs === undefined
+      ? Math.min(sharedTimeoutMs, limitMs)
+      : values.requestTimeoutMs;
   const lingerMs = given.has("lingerMs") ? values.lingerMs : undefined;
   const acks = values.acks === "all" ? -1 : (Number(values.acks) as -1 | 0 | 1);
   return {
@@ -76,13 +92,11 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     grownBatchSize: given.has("batchSize") ? 0 : grownBatchBytes({ ...values, acks }),
     enableIdempotence: values.enableIdempotence && acksAll(values) && values.retries > 0,
     lingerMs,
+    requestTimeoutMs,
     fence,
     splitRejectedBatches: splitRejectedBatches === true,
     compressionLevel: levelOf(values),
-    deliveryTimeoutMs: Math.max(
-      values.deliveryTimeoutMs,
-      (lingerMs ?? 0) + values.requestTimeoutMs,
-    ),
+    deliveryTimeoutMs: Math.max(values.deliveryTimeoutMs, (lingerMs ?? 0) + requestTimeoutMs),
     partitioner:
       own === undefined
         ? partitionerNamed(values.partitionerClass)!

@@ -49,7 +49,7 @@ export class Producer implements MetadataFollower {
 
   /** The caller keeps ownership of `cluster`. `close` does not close it. */
   constructor(cluster: Cluster, options: ProducerOptions = {}) {
-    const settings = producerSettings(options);
+    const settings = producerSettings(options, cluster.requestTimeoutMs);
     const { compressionType: compression, compressionLevel } = settings;
     producerCount += 1;
     this.#lane = `producer-${producerCount}`;

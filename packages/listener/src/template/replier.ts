@@ -1,6 +1,6 @@
 import type { Kafka, Producer, ProducerRecord } from "@naru/client";
 import { messageOf } from "@naru/runtime";
-import { isTooLarge } from "@naru/client/parts";
+import { clusterBehind, isTooLarge } from "@naru/client/parts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import { RetryInPlace } from "../delivery/retry-in-place.ts";
@@ -74,7 +74,7 @@ export class Replier implements FailurePolicy {
       lingerMs: 0,
       maxBlockMs: REPLY_TIMEOUT_MS,
       deliveryTimeoutMs: REPLY_TIMEOUT_MS,
-      requestTimeoutMs: REPLY_TIMEOUT_MS / 2,
+      requestTimeoutMs: Math.min(clusterBehind(this.#kafka).requestTimeoutMs, REPLY_TIMEOUT_MS / 2),
     });
     try {
       const sender = currentTransaction(this.#kafka) ?? this.#producer;

@@ -1,6 +1,6 @@
 import { TimeoutError } from "@naru/protocol";
 import type { HeadersInit, Kafka, Payload, Producer, ProducerRecord, Topic } from "@naru/client";
-import { deferred, toError } from "@naru/runtime";
+import { deferred, scheduleExpiry, toError } from "@naru/runtime";
 import type { RawRecord } from "../delivery/delivery.ts";
 import { requestHeaders } from "./reply-headers.ts";
 import { ReplyInbox } from "./reply-inbox.ts";
@@ -61,7 +61,7 @@ export class Requests {
     const giveUp = (): void => end.abort(signal?.reason);
     signal?.addEventListener("abort", giveUp);
     let state = `the reply topic ${replyTopic} cannot be read yet`;
-    const timer = this.#kafka.runtime.clock.schedule(timeoutMs, () => {
+    const timer = scheduleExpiry(this.#kafka.runtime.clock, timeoutMs, () => {
       end.abort(new TimeoutError(`topic ${name}: no reply within ${timeoutMs} ms: ${state}.`));
     });
     const inbox = this.#inbox(replyTopic);

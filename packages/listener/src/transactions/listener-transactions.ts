@@ -1,5 +1,5 @@
 import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/client";
-import type { CopyCompression } from "@naru/client/parts";
+import { clusterBehind, type CopyCompression } from "@naru/client/parts";
 import { forwardingProducerOptions } from "../delivery/forwarding-producer.ts";
 import { HandlerTransaction } from "./handler-transaction.ts";
 
@@ -93,7 +93,8 @@ export class ListenerTransactions {
   #newProducer(compression: CopyCompression | undefined): Producer {
     const { kafka, handlerTimeoutMs } = this.#options;
     const timeoutMs = handlerTimeoutMs + COMMIT_TIMEOUT_MS;
-    const { requestTimeoutMs = timeoutMs } = kafka.defaults.producer ?? {};
+    const { requestTimeoutMs = clusterBehind(kafka).requestTimeoutMs } =
+      kafka.defaults.producer ?? {};
     this.#idCount += 1;
     const producer = kafka.producer({
       transactionalId: `${this.#idPrefix}-${this.#idCount}`,
