@@ -1,5 +1,5 @@
 import { diagnosticsChannel } from "@naru/runtime/node";
-import { messageOf, toError } from "@naru/runtime";
+import { messageOf, scheduleExpiry, toError } from "@naru/runtime";
 import type { Connection, NetworkError, Receiver, Runtime, Timer, TlsOptions } from "@naru/runtime";
 import {
   apis,
@@ -121,6 +121,9 @@ export class BrokerConnection implements Receiver {
   /** Whether the broker has responded to any request other than ApiVersions. */
   #hasResponded = false;
   #hasAuthenticated = false;
+  #hasSentUnanswered = false;
+  /** When the last request completed. */
+  #idleSinceMs: number;
   #renewAtMs = Number.POSITIVE_INFINITY;
   /** The broker mutes this connection until then, because a quota was exceeded (KIP-219). */
   #throttledUntilMs = Number.NEGATIVE_INFINITY;
@@ -133,6 +136,7 @@ export class BrokerConnection implements Receiver {
   private constructor(address: BrokerAddress, options: ConnectionOptions) {
     this.address = address;
     this.#options = options;
+    this.#idleSinceMs = options.runtime.clock.monotonicMs();
     const { maxInFlightRequests, watch } = options;
     if (maxInFlightRequests === undefined) return;
     this.#queue = new RequestQueue(maxInFlightRequests, (count) =>
@@ -174,6 +178,11 @@ export class BrokerConnection implements Receiver {
   /** Whether no request is waiting for a response. */
   get isIdle(): boolean {
     return this.#waiting.size === 0;
+  }
+
+  /** Time since the last request completed, or 0 while one is in flight. */
+  get idleMs(): number {
+    return this.isIdle ? this.#options.runtime.clock.monotonicMs() - this.#idleSinceMs : 0;
   }
 
   /** Sends a request in the highest version that both sides support, or in `options.version`. */
@@ -218,11 +227,12 @@ export class BrokerConnection implements Receiver {
         name: call.api.name,
         sent: this.#sentRequest(call.api, version, correlationId, options),
         headerVersion: responseHeaderVersion(call.api, version),
-        timer: clock.schedule(timeoutMs, () => this.#onTimeout(correlationId, timeoutMs)),
+        timer: scheduleExpiry(clock, timeoutMs, () => this.#onTimeout(correlationId, timeoutMs)),
         onSent: options.isUnanswered === true ? () => resolve(undefined as Response) : undefined,
         allocate: options.allocate,
         onResponse: (reader) => {
-          this.fastestResponseMs = Math.min(this.fastestResponseMs, clock.monotonicMs() - sentMs);
+          this.#idleSinceMs = clock.monotonicMs();
+          this.fastestResponseMs = Math.min(this.fastestResponseMs, this.#idleSinceMs - sentMs);
           const answer = call.decode(reader, version);
           this.#recordThrottle(answer);
           resolve(answer);
@@ -253,7 +263,7 @@ export class BrokerConnection implements Receiver {
           `${this.#name}: authentication did not complete within ${loginTimeoutMs} ms.`,
         ),
       );
-    const timer = runtime.clock.schedule(loginTimeoutMs, onTimeout);
+    const timer = scheduleExpiry(runtime.clock, loginTimeoutMs, onTimeout);
     try {
       const sessionMs = await new Promise<number>((resolve, reject) => {
         this.#abortLogin = reject;
@@ -341,6 +351,8 @@ export class BrokerConnection implements Receiver {
     for (const [correlationId, { onSent, timer, sent }] of this.#waiting) {
       if (onSent === undefined) continue;
       this.#waiting.delete(correlationId);
+      this.#hasSentUnanswered = true;
+      this.#idleSinceMs = this.#options.runtime.clock.monotonicMs();
       timer.cancel();
       onSent();
       if (sent !== undefined) this.#options.watch?.answered(sent, 0);
@@ -398,6 +410,8 @@ export class BrokerConnection implements Receiver {
     const correlationId = decodeResponseHeader(new Reader(frame), 0).correlationId;
     const waiting = this.#waiting.get(correlationId);
     if (waiting === undefined) {
+      // Azure Event Hubs responds to Produce even with acks=0.
+      if (this.#hasSentUnanswered) return;
       throw new RangeError(`a response to request ${correlationId}, which is not in flight`);
     }
     decodeResponseHeader(reader, waiting.headerVersion);
@@ -429,7 +443,9 @@ export class BrokerConnection implements Receiver {
     const { clock } = this.#options.runtime;
     const restMs = this.#throttledUntilMs + timeoutMs - clock.monotonicMs();
     if (restMs > 0) {
-      waiting.timer = clock.schedule(restMs, () => this.#onTimeout(correlationId, timeoutMs));
+      waiting.timer = scheduleExpiry(clock, restMs, () =>
+        this.#onTimeout(correlationId, timeoutMs),
+      );
       return;
     }
     const error = new TimeoutError(

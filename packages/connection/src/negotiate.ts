@@ -40,13 +40,14 @@ function decodeVersionError(reader: Reader): ApiVersionsResponse {
 }
 
 /** Requests the broker's API versions, and falls back to an older ApiVersions if necessary. */
-export async function negotiate(connection: BrokerConnection): Promise<ApiVersionsResponse> {
-  let response = await connection.request(apiVersionsCall, SOFTWARE, {
-    version: VERSION,
-  });
+export async function negotiate(
+  connection: BrokerConnection,
+  maxVersion: number = VERSION,
+): Promise<ApiVersionsResponse> {
+  let response = await connection.request(apiVersionsCall, SOFTWARE, { version: maxVersion });
   if (response.errorCode === codeOf("UNSUPPORTED_VERSION")) {
     const served = response.apiKeys.find(({ apiKey }) => apiKey === apis.ApiVersions.key);
-    const version = Math.min(served?.maxVersion ?? 0, VERSION);
+    const version = Math.min(served?.maxVersion ?? 0, maxVersion);
     response = await connection.request(apiVersionsCall, SOFTWARE, { version });
   }
   connection.versions = versionsOf(response);

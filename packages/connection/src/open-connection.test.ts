@@ -35,6 +35,20 @@ test("ApiVersions is retried with version 0 if the UNSUPPORTED_VERSION response 
   assert.ok((await open()).versions?.has(apis.Metadata.key));
 });
 
+test("connects to an endpoint that disconnects on ApiVersions 4", async () => {
+  const { listener, open } = await world();
+  listener.apiVersionsMax = 3;
+  assert.ok((await open()).versions.has(apis.Metadata.key));
+});
+
+test("ignores the response to a request that expects none", async () => {
+  const { sim, open } = await world();
+  const connection = await open();
+  await sim.run(connection.request(metadataCall, { topics: [] }, { isUnanswered: true }));
+  await sim.run(connection.request(metadataCall, { topics: [] }));
+  assert.equal(connection.isOpen, true);
+});
+
 test("a malformed or failed ApiVersions response is retriable", async () => {
   const { listener, open } = await world();
   for (const body of ["0000ff", "ffff010000000000"]) {

@@ -8,6 +8,12 @@ import {
 import { negotiate } from "./negotiate.ts";
 
 /**
+ * Version 4 only lists more features, which a new connection does not need. It costs a second round
+ * trip before Kafka 3.9, and Azure Event Hubs resets the connection instead of rejecting it.
+ */
+const API_VERSIONS_VERSION = 3;
+
+/**
  * Connects, negotiates API versions, and authenticates if the options have credentials. Aborting
  * the signal during setup closes the connection.
  */
@@ -37,8 +43,10 @@ async function negotiateVersions(connection: BrokerConnection): Promise<void> {
   const broker = `${connection.address.host}:${connection.address.port}`;
   const failure = (reason: string, cause?: Error): Error =>
     new ConnectionError(`${broker}: ApiVersions failed: ${reason}`, { cause, broker });
-  const { errorCode } = await negotiate(connection).catch((error: unknown) => {
-    throw isErrorNamed(error, "DecodeError") ? failure(error.message, error) : error;
-  });
+  const { errorCode } = await negotiate(connection, API_VERSIONS_VERSION).catch(
+    (error: unknown) => {
+      throw isErrorNamed(error, "DecodeError") ? failure(error.message, error) : error;
+    },
+  );
   if (errorCode !== 0) throw failure(`the broker returned ${errorByCode(errorCode)}.`);
 }

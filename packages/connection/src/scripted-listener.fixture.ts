@@ -34,6 +34,8 @@ export class ScriptedListener {
   throttleTimeMs = 0;
   /** The body of the response to any ApiVersions above version 0. */
   versionsRefusal: Uint8Array | undefined;
+  /** Closes the connection on a newer ApiVersions request, as Azure Event Hubs does. */
+  apiVersionsMax = Infinity;
   mechanisms = ["PLAIN", "OAUTHBEARER"];
   /** Returns the fields of a SaslAuthenticate response. An empty object means success. */
   judge: (message: string) => Partial<SaslAuthenticateResponseDraft> = () => ({});
@@ -55,8 +57,11 @@ export class ScriptedListener {
 
   #accept(connection: Connection): Receiver {
     const frames = new FrameCollector((frame) => {
-      const isMetadata = new Reader(frame).int16("key") === apis.Metadata.key;
-      if (this.needsLogin && isMetadata) connection.end();
+      const header = new Reader(frame);
+      const [key, version] = [header.int16("key"), header.int16("version")];
+      const isMetadata = key === apis.Metadata.key;
+      const isTooNew = key === apis.ApiVersions.key && version > this.apiVersionsMax;
+      if (isTooNew || (this.needsLogin && isMetadata)) connection.end();
       else connection.write(this.#response(frame));
       if (!isMetadata || this.throttleTimeMs === 0) return;
       connection.pause();

@@ -286,7 +286,7 @@ test("the address from FindCoordinator replaces a stale address in the metadata"
   client.close();
 });
 
-test("a request timeout closes the idle connections to that broker, and no others", async () => {
+test("a request timeout replaces the idle connections to that broker, and no others", async () => {
   const brokers = await ScriptedCluster.start({ brokerCount: 2 });
   const client = brokers.client({ requestTimeoutMs: 1_000 });
   await brokers.run(client.refresh([]));
@@ -299,8 +299,9 @@ test("a request timeout closes the idle connections to that broker, and no other
   await assert.rejects(brokers.run(client.requestNode(1, call, { topics: [] })), {
     name: "TimeoutError",
   });
+  const next = [await open(1, "idle"), await open(1, "busy"), await open(2, "idle")];
   assert.deepEqual(
-    others.map(({ isOpen }) => isOpen),
+    others.map((each) => next.includes(each)),
     [false, true, true],
   );
   client.close();

@@ -18,13 +18,15 @@ export interface ConnectionsOptions extends ConnectionOptions {
 /** The default lane, for requests that do not block at the broker. */
 const SHARED_LANE = "shared";
 
+/** A sweep that is later than this was delayed by a suspended or blocked process. */
+const SWEEP_DELAY_MAX_MS = 1_000;
+
 /** The connection of one lane to one address. It is opening, open or closed. */
 interface Slot {
   readonly address: BrokerAddress;
   readonly lane: string;
   opening: Promise<BrokerConnection> | undefined;
   connection: BrokerConnection | undefined;
-  usedMs: number;
   /**
    * Aborts a pending connection attempt, so that a closed client does not keep the process alive.
    */
@@ -44,11 +46,13 @@ export class Connections {
   readonly #options: ConnectionsOptions;
   readonly #slots = new Map<string, Slot>();
   readonly #failures = new Map<string, Failures>();
+  /** Connections that were idle when another one to the same address timed out. */
+  readonly #suspect = new WeakSet<BrokerConnection>();
   #sweep: Timer | undefined;
   #isClosed = false;
 
   constructor(options: ConnectionsOptions) {
-    this.#options = { ...options, onRequestTimeout: (address) => this.#closeIdle(address) };
+    this.#options = { ...options, onRequestTimeout: (address) => this.#suspectIdle(address) };
   }
 
   /** Returns whether this address is in its reconnect backoff after a failed attempt. */
@@ -76,7 +80,7 @@ export class Connections {
     }
     const key = keyOf(address, lane);
     const slot = this.#slots.get(key) ?? this.#add(key, address, lane);
-    slot.usedMs = this.#options.runtime.clock.monotonicMs();
+    if (slot.connection !== undefined && this.#isStale(slot.connection)) slot.connection.close();
     if (slot.connection?.isOpen === true) return slot.connection;
     return (slot.opening ??= this.#open(slot));
   }
@@ -110,11 +114,11 @@ export class Connections {
       lane,
       opening: undefined,
       connection: undefined,
-      usedMs: 0,
       ending: new AbortController(),
     };
     this.#slots.set(key, slot);
-    if (this.#options.connectionsMaxIdleMs >= 0) this.#sweep ??= this.#sweepLater();
+    const { connectionsMaxIdleMs } = this.#options;
+    if (connectionsMaxIdleMs >= 0) this.#sweep ??= this.#sweepAfter(connectionsMaxIdleMs);
     return slot;
   }
 
@@ -141,12 +145,23 @@ export class Connections {
 
   /**
    * A NAT or load balancer that drops one connection silently has usually dropped the others too.
-   * Reconnecting is cheaper than waiting for a request timeout on each of them.
+   * Reconnecting is cheaper than waiting for a request timeout on each of them. They are replaced
+   * when they are next requested, because closing a share session's connection releases its locks.
    */
-  #closeIdle({ host, port }: BrokerAddress): void {
+  #suspectIdle({ host, port }: BrokerAddress): void {
     for (const { address, connection } of this.#slots.values()) {
-      if (address.host === host && address.port === port && connection?.isIdle) connection.close();
+      const isSameAddress = address.host === host && address.port === port;
+      if (isSameAddress && connection?.isIdle) this.#suspect.add(connection);
     }
+  }
+
+  /** Returns whether an idle connection is suspect, or should have been closed by the sweep. */
+  #isStale(connection: BrokerConnection): boolean {
+    if (!connection.isIdle) return false;
+    if (this.#suspect.has(connection)) return true;
+
+    const { connectionsMaxIdleMs: limitMs } = this.#options;
+    return limitMs >= 0 && connection.idleMs > limitMs + SWEEP_DELAY_MAX_MS;
   }
 
   #failed(name: string): void {
@@ -166,16 +181,22 @@ export class Connections {
     slot.connection?.close();
   }
 
-  #sweepLater(): Timer {
-    const { runtime, connectionsMaxIdleMs } = this.#options;
-    return runtime.clock.schedule(connectionsMaxIdleMs, () => {
-      const idleSinceMs = runtime.clock.monotonicMs() - connectionsMaxIdleMs;
-      for (const [key, slot] of this.#slots) {
-        const isIdle = slot.opening === undefined && slot.connection?.isIdle !== false;
-        if (isIdle && slot.usedMs <= idleSinceMs) this.#remove(key, slot);
-      }
-      this.#sweep = this.#slots.size > 0 ? this.#sweepLater() : undefined;
-    });
+  #sweepAfter(delayMs: number): Timer {
+    return this.#options.runtime.clock.schedule(Math.max(1, delayMs), () => this.#closeIdle());
+  }
+
+  /** Closes the connections that have reached the idle limit, and waits for the next one to. */
+  #closeIdle(): void {
+    const { connectionsMaxIdleMs: limitMs } = this.#options;
+    let longestMs = 0;
+    for (const [key, slot] of this.#slots) {
+      if (slot.opening !== undefined || slot.connection?.isIdle === false) continue;
+      const idleMs = slot.connection?.idleMs ?? limitMs;
+      if (idleMs >= limitMs) this.#remove(key, slot);
+      else longestMs = Math.max(longestMs, idleMs);
+    }
+
+    this.#sweep = this.#slots.size > 0 ? this.#sweepAfter(limitMs - longestMs) : undefined;
   }
 }
 

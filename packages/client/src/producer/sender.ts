@@ -348,11 +348,14 @@ export class Sender {
     return this.#inFlight.get(leaderId) ?? 0;
   }
 
-  /** Schedules a run at `atMs`, unless an earlier one is scheduled. */
+  /**
+   * Schedules a run at `atMs`, unless an earlier one is scheduled. Sockets are read first, so that
+   * a process that was suspended does not expire a batch whose response has arrived.
+   */
   #wakeAt(atMs: number): void {
     if (atMs >= this.#timerAtMs || atMs === Number.POSITIVE_INFINITY) return;
     this.#timer?.cancel();
     this.#timerAtMs = atMs;
-    this.#timer = this.#clock.schedule(atMs - this.#clock.monotonicMs(), () => this.#run());
+    this.#timer = this.#clock.schedule(atMs - this.#clock.monotonicMs(), () => this.wake());
   }
 }

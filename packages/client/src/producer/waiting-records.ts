@@ -1,4 +1,4 @@
-import { Fifo, type Clock, type Timer } from "@naru/runtime";
+import { Fifo, scheduleExpiry, type Clock, type Timer } from "@naru/runtime";
 import type { OutgoingRecord } from "./producer-batch.ts";
 
 /** A record that cannot be appended to a batch yet. */
@@ -128,7 +128,7 @@ export class WaitingRecords {
   }
 
   #armed(delayMs: number): Timer {
-    return this.#clock.schedule(delayMs, () => this.#expire());
+    return scheduleExpiry(this.#clock, delayMs, () => this.#expire());
   }
 }
 

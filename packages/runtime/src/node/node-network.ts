@@ -10,18 +10,20 @@ import type {
   Receiver,
 } from "../network.ts";
 import { NetworkError } from "../network.ts";
+import { scheduleExpiry } from "../schedule-expiry.ts";
 import { acceptByData, acceptOnRead } from "./accept-socket.ts";
 import type { AcceptSocket } from "./accept-socket.ts";
 import { canonicalHostName, systemNames } from "./canonical-host-name.ts";
 import { descriptorsMax } from "./descriptors.ts";
+import { NodeClock } from "./node-clock.ts";
 import { NodeConnection } from "./node-connection.ts";
 import { toNetworkError } from "./network-failure.ts";
 import { OnRead } from "./on-read.ts";
-import { clearTimeout, setTimeout } from "./real-time.ts";
 import { openSocket, openSocketBy, type SocketFactory } from "./open-socket.ts";
 
 /** Implements `Network` with TCP sockets. As in Kafka, TCP_NODELAY and keep-alive are enabled. */
 export class NodeNetwork implements Network {
+  readonly #clock = new NodeClock();
   readonly #acceptSocket: AcceptSocket;
   readonly #socketFactory: SocketFactory | undefined;
 
@@ -77,7 +79,8 @@ export class NodeNetwork implements Network {
       const { socket, readyEvent } =
         factory === undefined ? openSocket(address, onread) : openSocketBy(factory, address);
       const settled = (): void => {
-        clearTimeout(timeout);
+        timeout.cancel();
+        alive.cancel();
         signal?.removeEventListener("abort", onAbort);
         socket.off("error", onError);
       };
@@ -92,10 +95,11 @@ export class NodeNetwork implements Network {
         reject(toNetworkError(`cannot connect to ${where}`, error));
       };
       const onAbort = (): void => giveUp(signal?.reason);
-      const timeout = setTimeout(() => {
+      const alive = this.#clock.keepAlive();
+      const timeout = scheduleExpiry(this.#clock, timeoutMs, () => {
         const waited = `no response within ${timeoutMs} ms`;
         giveUp(new NetworkError(`cannot connect to ${where}: ${waited}.`, { code: "TIMEOUT" }));
-      }, timeoutMs);
+      });
       signal?.addEventListener("abort", onAbort);
       socket.once("error", onError);
       socket.once(readyEvent, () => {

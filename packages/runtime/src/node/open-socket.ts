@@ -8,6 +8,12 @@ import { nodeTls } from "./lazy-modules.ts";
 import type { OnRead } from "./on-read.ts";
 import { withPemKeyStore } from "./pkcs12.ts";
 
+/**
+ * Idle time before a TCP keep-alive probe, as in KafkaJS. The system's default is two hours, but
+ * gateways drop idle connections after minutes: 240 s on Azure and 350 s on AWS.
+ */
+const KEEP_ALIVE_DELAY_MS = 60_000;
+
 /** A connecting socket, and the event that signals that it is ready. */
 export interface OpeningSocket {
   readonly socket: net.Socket;
@@ -33,12 +39,19 @@ export function openSocketBy(factory: SocketFactory, address: ConnectAddress): O
 /** Starts to connect. Throws a `NetworkError` if a certificate or key is invalid. */
 export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSocket {
   const { host, port } = address;
-  const options = { host, port, noDelay: true, keepAlive: true, onread };
+  const options = {
+    host,
+    port,
+    noDelay: true,
+    keepAlive: true,
+    keepAliveInitialDelay: KEEP_ALIVE_DELAY_MS,
+    onread,
+  };
   if (address.tls === undefined) return { socket: net.connect(options), readyEvent: "connect" };
   try {
     const socket = nodeTls().connect({ ...options, ...nodeTlsOptions(address.tls, host) });
-    // `tls.connect` ignores these two options.
-    socket.setNoDelay(true).setKeepAlive(true);
+    // `tls.connect` ignores these options.
+    socket.setNoDelay(true).setKeepAlive(true, KEEP_ALIVE_DELAY_MS);
     return { socket, readyEvent: "secureConnect" };
   } catch (cause) {
     const unread = `ca, cert, key or pfx cannot be read, expected PEM, for pfx PKCS#12: ${messageOf(cause)}`;
