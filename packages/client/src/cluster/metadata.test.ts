@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import type { ErrorName } from "@naru/protocol";
+import { ZERO_UUID, type ErrorName } from "@naru/protocol";
 import type { ClusterView, TopicView } from "./cluster-view.ts";
 import { Metadata } from "./metadata.ts";
 
@@ -48,6 +48,29 @@ describe("merged metadata", () => {
     assert.equal(known.leaderOf("orders", 0), 1);
     assert.equal(known.leaderOf("payments", 0), 2);
     assert.equal(known.nameOf("id-1"), "orders");
+  });
+
+  const lowerEpochs = [
+    ["accepts a leader without an epoch at once", "id-1", [2, -1], [-1, -1, -1, -1, -1, -1]],
+    ["accepts a repeated lower epoch of the same leader", "id-1", [1, 2], [3, 3, 3, 3, 2, 2]],
+    ["accepts a repeated lower epoch without a topic ID", ZERO_UUID, [2, 0], [3, 3, 3, 3, 0, 0]],
+    ["never returns to a former leader of the same topic", "id-1", [2, 2], [3, 3, 3, 3, 3, 3]],
+  ] as const;
+  for (const [name, topicId, leader, expected] of lowerEpochs) {
+    test(name, () => {
+      const known = metadata({ topicId, leaders: [[1, 3]] });
+      const epochs = expected.map(() => {
+        known.merge(response({ topicId, leaders: [leader] }));
+        return known.partition("orders", 0)?.leaderEpoch;
+      });
+      assert.deepEqual(epochs, expected);
+    });
+  }
+
+  test("counts only consecutive responses with a lower epoch", () => {
+    const known = metadata({ leaders: [[1, 3]] });
+    for (const epoch of [2, 2, 2, 2, 3, 2]) known.merge(response({ leaders: [[1, epoch]] }));
+    assert.equal(known.partition("orders", 0)?.leaderEpoch, 3);
   });
 
   test("ignores a leader with an older leader epoch", () => {

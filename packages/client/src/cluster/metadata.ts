@@ -1,4 +1,4 @@
-import type { ErrorName, ErrorPlace } from "@naru/protocol";
+import { ZERO_UUID, type ErrorName, type ErrorPlace } from "@naru/protocol";
 import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluster-view.ts";
 
 /**
@@ -7,14 +7,20 @@ import type { BrokerView, ClusterView, PartitionView, TopicView } from "./cluste
  * A response updates only the topics that it contains. It may come from a broker that lags behind,
  * so each partition is merged by these rules:
  *
- *   same topicId, cached leaderEpoch > new leaderEpoch   keep the cached partition (KIP-320)
- *   different topicId                                    the topic was recreated, so replace it
+ *   different topicId                     replace it, because the topic was recreated or upgraded
+ *   no leaderEpoch                        replace it, because the responses cannot be ordered
+ *   lower leaderEpoch                     keep the cached partition (KIP-320)
+ *   lower leaderEpoch, several in a row   replace it if the leader is the same, because the cached
+ *                                         epoch was wrong, or if the topic has no ID, because it
+ *                                         may have been recreated
  */
 export class Metadata {
   #view: Omit<ClusterView, "topics"> = { clusterId: null, controllerId: -1, brokers: new Map() };
   readonly #topics = new Map<string, TopicView>();
   readonly #errors = new Map<string, ErrorName>();
   readonly #names = new Map<string, string>();
+  /** For each cached partition, the number of consecutive responses with a lower leader epoch. */
+  readonly #lowerEpochCounts = new WeakMap<PartitionView, number>();
 
   get clusterId(): string | null {
     return this.#view.clusterId;
@@ -137,11 +143,18 @@ export class Metadata {
     }
     const partitions = topic.partitions.map((partition, index) => {
       const before = known.partitions[index];
-      return before !== undefined && before.leaderEpoch > partition.leaderEpoch
-        ? before
-        : partition;
+      return before === undefined ? partition : this.#mergePartition(topic, before, partition);
     });
     this.#topics.set(topic.name, { ...topic, partitions });
+  }
+
+  #mergePartition(topic: TopicView, cached: PartitionView, received: PartitionView): PartitionView {
+    if (received.leaderEpoch < 0 || received.leaderEpoch >= cached.leaderEpoch) return received;
+    if (received.leaderId !== cached.leaderId && topic.topicId !== ZERO_UUID) return cached;
+
+    const count = (this.#lowerEpochCounts.get(cached) ?? 0) + 1;
+    this.#lowerEpochCounts.set(cached, count);
+    return count < LOWER_EPOCH_RESPONSES ? cached : received;
   }
 
   /** Records a topic's error. The cached topic is dropped unless the error is transient. */
@@ -156,6 +169,9 @@ export class Metadata {
     this.#names.clear();
   }
 }
+
+/** The number of consecutive responses after which a lower leader epoch applies. */
+const LOWER_EPOCH_RESPONSES = 5;
 
 /** Topic errors in a Metadata response that do not invalidate the cached topic. */
 const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
