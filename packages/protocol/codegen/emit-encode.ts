@@ -52,8 +52,8 @@ function valueOf(field: Field, plan: PlannedStruct): string {
   return `(${value} ?? ${fallback})`;
 }
 
-function unsupported(path: string, plan: PlannedStruct): string {
-  return `throw unsupportedField("${plan.message.name}", "${path}", version);`;
+function unsupported(path: string, plan: PlannedStruct, firstVersion: number): string {
+  return `throw unsupportedField("${plan.message.name}", "${path}", version, ${firstVersion});`;
 }
 
 function encodeUntagged(field: Field, plan: PlannedStruct): string {
@@ -69,7 +69,7 @@ function encodeUntagged(field: Field, plan: PlannedStruct): string {
   let text = `${declaration}if (${condition}) {\n${write}\n}`;
   if (!field.ignorable) {
     const set = isNotDefaultExpression(simple ? valueOf(field, plan) : value, field, plan);
-    text += ` else if (${set}) {\n${unsupported(fieldPath(plan, field), plan)}\n}`;
+    text += ` else if (${set}) {\n${unsupported(fieldPath(plan, field), plan, field.versions.low)}\n}`;
   }
   return text;
 }
@@ -176,7 +176,7 @@ function encodeTags(plan: PlannedStruct): string {
   const section = [`writer.uvarint(${count === "" ? "0" : count});`, ...writes].join("\n");
   if (covers(plan.message.flexible, plan.range)) return [...before, section].join("\n");
   const otherwise = plan.keepsTags
-    ? ` else if (unknown.length > 0) {\n${unsupported("unknownTaggedFields", plan)}\n}`
+    ? ` else if (unknown.length > 0) {\n${unsupported("unknownTaggedFields", plan, plan.message.flexible.low)}\n}`
     : "";
   return [...before, `if (flexible) {\n${section}\n}${otherwise}`].join("\n");
 }
@@ -200,7 +200,9 @@ function declareTag(field: Field, plan: PlannedStruct): string[] {
   ];
   if (!field.ignorable && !covers(field.versions, plan.range)) {
     const lacks = versionNotIn(field.versions, plan.range);
-    lines.push(`if (${lacks} && ${set}) ${unsupported(fieldPath(plan, field), plan)}`);
+    lines.push(
+      `if (${lacks} && ${set}) ${unsupported(fieldPath(plan, field), plan, field.versions.low)}`,
+    );
   }
   return lines;
 }

@@ -1,11 +1,17 @@
 import { ProtocolError } from "./error-classes.ts";
 
 /** Creates the encoder's error for a field that is set but absent in this version, as in Java. */
-export function unsupportedField(message: string, field: string, version: number): ProtocolError {
-  return new ProtocolError(
+export function unsupportedField(
+  message: string,
+  field: string,
+  version: number,
+  firstVersion: number,
+): ProtocolError {
+  const error = new ProtocolError(
     "UNSUPPORTED_VERSION",
     `${message} v${version}: ${field}: it is set, but this version does not have it.`,
   );
+  return Object.assign(error, { field, firstVersion });
 }
 
 /** Creates the encoder's error for a null in a version where the field is not nullable. */

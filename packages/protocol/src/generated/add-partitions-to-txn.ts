@@ -72,22 +72,22 @@ export function encodeAddPartitionsToTxnRequest(
     for (const element of transactions)
       encodeAddPartitionsToTxnRequestAddPartitionsToTxnTransaction(writer, element, version);
   } else if (transactions.length > 0) {
-    throw unsupportedField("AddPartitionsToTxnRequest", "transactions", version);
+    throw unsupportedField("AddPartitionsToTxnRequest", "transactions", version, 4);
   }
   if (version <= 3) {
     writer.string(draft.v3AndBelowTransactionalId ?? "", flexible);
   } else if ((draft.v3AndBelowTransactionalId ?? "") !== "") {
-    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowTransactionalId", version);
+    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowTransactionalId", version, 0);
   }
   if (version <= 3) {
     writer.int64Wide(draft.v3AndBelowProducerId ?? 0);
   } else if ((draft.v3AndBelowProducerId ?? 0) !== 0) {
-    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowProducerId", version);
+    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowProducerId", version, 0);
   }
   if (version <= 3) {
     writer.int16(draft.v3AndBelowProducerEpoch ?? 0);
   } else if ((draft.v3AndBelowProducerEpoch ?? 0) !== 0) {
-    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowProducerEpoch", version);
+    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowProducerEpoch", version, 0);
   }
   const v3AndBelowTopics = draft.v3AndBelowTopics ?? [];
   if (version <= 3) {
@@ -95,7 +95,7 @@ export function encodeAddPartitionsToTxnRequest(
     for (const element of v3AndBelowTopics)
       encodeAddPartitionsToTxnRequestAddPartitionsToTxnTopic(writer, element, version);
   } else if (v3AndBelowTopics.length > 0) {
-    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowTopics", version);
+    throw unsupportedField("AddPartitionsToTxnRequest", "v3AndBelowTopics", version, 0);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -299,7 +299,7 @@ export function encodeAddPartitionsToTxnResponse(
     for (const element of resultsByTransaction)
       encodeAddPartitionsToTxnResponseAddPartitionsToTxnResult(writer, element, version);
   } else if (resultsByTransaction.length > 0) {
-    throw unsupportedField("AddPartitionsToTxnResponse", "resultsByTransaction", version);
+    throw unsupportedField("AddPartitionsToTxnResponse", "resultsByTransaction", version, 4);
   }
   const resultsByTopicV3AndBelow = draft.resultsByTopicV3AndBelow ?? [];
   if (version <= 3) {
@@ -307,7 +307,7 @@ export function encodeAddPartitionsToTxnResponse(
     for (const element of resultsByTopicV3AndBelow)
       encodeAddPartitionsToTxnResponseAddPartitionsToTxnTopicResult(writer, element, version);
   } else if (resultsByTopicV3AndBelow.length > 0) {
-    throw unsupportedField("AddPartitionsToTxnResponse", "resultsByTopicV3AndBelow", version);
+    throw unsupportedField("AddPartitionsToTxnResponse", "resultsByTopicV3AndBelow", version, 0);
   }
   if (flexible) {
     writer.uvarint(0);

@@ -54,7 +54,7 @@ export function encodeAddRaftVoterRequest(
   if (version >= 1) {
     writer.bool(draft.ackWhenCommitted ?? true);
   } else if ((draft.ackWhenCommitted ?? true) !== true) {
-    throw unsupportedField("AddRaftVoterRequest", "ackWhenCommitted", version);
+    throw unsupportedField("AddRaftVoterRequest", "ackWhenCommitted", version, 1);
   }
   writer.uvarint(0);
 }

@@ -56,6 +56,7 @@ export function encodeAlterPartitionReassignmentsRequest(
       "AlterPartitionReassignmentsRequest",
       "allowReplicationFactorChange",
       version,
+      1,
     );
   }
   const topics = draft.topics;

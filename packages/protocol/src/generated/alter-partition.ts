@@ -136,7 +136,7 @@ function encodeAlterPartitionRequestPartitionData(
     writer.count(newIsr.length, true);
     for (const element of newIsr) writer.int32(element);
   } else if (newIsr.length > 0) {
-    throw unsupportedField("AlterPartitionRequest", "PartitionData.newIsr", version);
+    throw unsupportedField("AlterPartitionRequest", "PartitionData.newIsr", version, 0);
   }
   const newIsrWithEpochs = draft.newIsrWithEpochs ?? [];
   if (version >= 3) {
@@ -144,7 +144,7 @@ function encodeAlterPartitionRequestPartitionData(
     for (const element of newIsrWithEpochs)
       encodeAlterPartitionRequestBrokerState(writer, element, version);
   } else if (newIsrWithEpochs.length > 0) {
-    throw unsupportedField("AlterPartitionRequest", "PartitionData.newIsrWithEpochs", version);
+    throw unsupportedField("AlterPartitionRequest", "PartitionData.newIsrWithEpochs", version, 3);
   }
   writer.int8(draft.leaderRecoveryState ?? 0);
   writer.int32(draft.partitionEpoch);

@@ -303,7 +303,7 @@ export function encodeBeginQuorumEpochResponse(
   const nodeEndpoints = draft.nodeEndpoints ?? [];
   const hasNodeEndpoints = version >= 1 && nodeEndpoints.length > 0;
   if (version < 1 && nodeEndpoints.length > 0)
-    throw unsupportedField("BeginQuorumEpochResponse", "nodeEndpoints", version);
+    throw unsupportedField("BeginQuorumEpochResponse", "nodeEndpoints", version, 1);
   if (flexible) {
     writer.uvarint(hasNodeEndpoints ? 1 : 0);
     if (hasNodeEndpoints) {

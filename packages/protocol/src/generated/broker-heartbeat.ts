@@ -46,11 +46,11 @@ export function encodeBrokerHeartbeatRequest(
   const offlineLogDirs = draft.offlineLogDirs ?? [];
   const hasOfflineLogDirs = version >= 1 && offlineLogDirs.length > 0;
   if (version < 1 && offlineLogDirs.length > 0)
-    throw unsupportedField("BrokerHeartbeatRequest", "offlineLogDirs", version);
+    throw unsupportedField("BrokerHeartbeatRequest", "offlineLogDirs", version, 1);
   const cordonedLogDirs = draft.cordonedLogDirs ?? null;
   const hasCordonedLogDirs = version >= 2 && cordonedLogDirs !== null;
   if (version < 2 && cordonedLogDirs !== null)
-    throw unsupportedField("BrokerHeartbeatRequest", "cordonedLogDirs", version);
+    throw unsupportedField("BrokerHeartbeatRequest", "cordonedLogDirs", version, 2);
   writer.uvarint((hasOfflineLogDirs ? 1 : 0) + (hasCordonedLogDirs ? 1 : 0));
   if (hasOfflineLogDirs) {
     const mark = writer.beginTag(0);

@@ -48,15 +48,15 @@ export function encodeBrokerRegistrationChangeRecord(
   const inControlledShutdown = draft.inControlledShutdown ?? 0;
   const hasInControlledShutdown = version >= 1 && inControlledShutdown !== 0;
   if (version < 1 && inControlledShutdown !== 0)
-    throw unsupportedField("BrokerRegistrationChangeRecord", "inControlledShutdown", version);
+    throw unsupportedField("BrokerRegistrationChangeRecord", "inControlledShutdown", version, 1);
   const logDirs = draft.logDirs ?? [];
   const hasLogDirs = version >= 2 && logDirs.length > 0;
   if (version < 2 && logDirs.length > 0)
-    throw unsupportedField("BrokerRegistrationChangeRecord", "logDirs", version);
+    throw unsupportedField("BrokerRegistrationChangeRecord", "logDirs", version, 2);
   const cordonedLogDirs = draft.cordonedLogDirs ?? null;
   const hasCordonedLogDirs = version >= 3 && cordonedLogDirs !== null;
   if (version < 3 && cordonedLogDirs !== null)
-    throw unsupportedField("BrokerRegistrationChangeRecord", "cordonedLogDirs", version);
+    throw unsupportedField("BrokerRegistrationChangeRecord", "cordonedLogDirs", version, 3);
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
   writer.uvarint(
     (hasFenced ? 1 : 0) +

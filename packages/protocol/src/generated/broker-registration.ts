@@ -82,7 +82,7 @@ export function encodeBrokerRegistrationRequest(
   if (version >= 1) {
     writer.bool(draft.isMigratingZkBroker ?? false);
   } else if ((draft.isMigratingZkBroker ?? false) !== false) {
-    throw unsupportedField("BrokerRegistrationRequest", "isMigratingZkBroker", version);
+    throw unsupportedField("BrokerRegistrationRequest", "isMigratingZkBroker", version, 1);
   }
   const logDirs = draft.logDirs ?? [];
   if (version >= 2) {

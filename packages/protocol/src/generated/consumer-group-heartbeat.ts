@@ -70,7 +70,7 @@ export function encodeConsumerGroupHeartbeatRequest(
   if (version >= 1) {
     writer.nullableString(draft.subscribedTopicRegex ?? null, true);
   } else if ((draft.subscribedTopicRegex ?? null) !== null) {
-    throw unsupportedField("ConsumerGroupHeartbeatRequest", "subscribedTopicRegex", version);
+    throw unsupportedField("ConsumerGroupHeartbeatRequest", "subscribedTopicRegex", version, 1);
   }
   writer.nullableString(draft.serverAssignor ?? null, true);
   const topicPartitions = draft.topicPartitions ?? null;

@@ -46,7 +46,7 @@ export function encodeCreateDelegationTokenRequest(
       flexible,
     );
   } else if ((draft.ownerPrincipalType === undefined ? "" : draft.ownerPrincipalType) !== "") {
-    throw unsupportedField("CreateDelegationTokenRequest", "ownerPrincipalType", version);
+    throw unsupportedField("CreateDelegationTokenRequest", "ownerPrincipalType", version, 3);
   }
   if (version >= 3) {
     writer.nullableString(
@@ -54,7 +54,7 @@ export function encodeCreateDelegationTokenRequest(
       flexible,
     );
   } else if ((draft.ownerPrincipalName === undefined ? "" : draft.ownerPrincipalName) !== "") {
-    throw unsupportedField("CreateDelegationTokenRequest", "ownerPrincipalName", version);
+    throw unsupportedField("CreateDelegationTokenRequest", "ownerPrincipalName", version, 3);
   }
   const renewers = draft.renewers;
   writer.count(renewers.length, flexible);
@@ -169,12 +169,22 @@ export function encodeCreateDelegationTokenResponse(
   if (version >= 3) {
     writer.string(draft.tokenRequesterPrincipalType ?? "", flexible);
   } else if ((draft.tokenRequesterPrincipalType ?? "") !== "") {
-    throw unsupportedField("CreateDelegationTokenResponse", "tokenRequesterPrincipalType", version);
+    throw unsupportedField(
+      "CreateDelegationTokenResponse",
+      "tokenRequesterPrincipalType",
+      version,
+      3,
+    );
   }
   if (version >= 3) {
     writer.string(draft.tokenRequesterPrincipalName ?? "", flexible);
   } else if ((draft.tokenRequesterPrincipalName ?? "") !== "") {
-    throw unsupportedField("CreateDelegationTokenResponse", "tokenRequesterPrincipalName", version);
+    throw unsupportedField(
+      "CreateDelegationTokenResponse",
+      "tokenRequesterPrincipalName",
+      version,
+      3,
+    );
   }
   writer.int64(draft.issueTimestampMs);
   writer.int64(draft.expiryTimestampMs);

@@ -46,7 +46,7 @@ export function encodeDeleteTopicsRequest(
     for (const element of topics)
       encodeDeleteTopicsRequestDeleteTopicState(writer, element, version);
   } else if (topics.length > 0) {
-    throw unsupportedField("DeleteTopicsRequest", "topics", version);
+    throw unsupportedField("DeleteTopicsRequest", "topics", version, 6);
   }
   const topicNames = draft.topicNames ?? [];
   if (version <= 5) {

@@ -30,12 +30,12 @@ export function encodeDescribeClusterRequest(
   if (version >= 1) {
     writer.int8(draft.endpointType ?? 1);
   } else if ((draft.endpointType ?? 1) !== 1) {
-    throw unsupportedField("DescribeClusterRequest", "endpointType", version);
+    throw unsupportedField("DescribeClusterRequest", "endpointType", version, 1);
   }
   if (version >= 2) {
     writer.bool(draft.includeFencedBrokers ?? false);
   } else if ((draft.includeFencedBrokers ?? false) !== false) {
-    throw unsupportedField("DescribeClusterRequest", "includeFencedBrokers", version);
+    throw unsupportedField("DescribeClusterRequest", "includeFencedBrokers", version, 2);
   }
   writer.uvarint(0);
 }
@@ -109,7 +109,7 @@ export function encodeDescribeClusterResponse(
   if (version >= 1) {
     writer.int8(draft.endpointType ?? 1);
   } else if ((draft.endpointType ?? 1) !== 1) {
-    throw unsupportedField("DescribeClusterResponse", "endpointType", version);
+    throw unsupportedField("DescribeClusterResponse", "endpointType", version, 1);
   }
   writer.string(draft.clusterId, true);
   writer.int32(draft.controllerId ?? -1);
@@ -165,7 +165,7 @@ function encodeDescribeClusterResponseDescribeClusterBroker(
   if (version >= 2) {
     writer.bool(draft.isFenced ?? false);
   } else if ((draft.isFenced ?? false) !== false) {
-    throw unsupportedField("DescribeClusterResponse", "DescribeClusterBroker.isFenced", version);
+    throw unsupportedField("DescribeClusterResponse", "DescribeClusterBroker.isFenced", version, 2);
   }
   writer.uvarint(0);
 }

@@ -48,7 +48,7 @@ export function encodeDescribeConfigsRequest(
   if (version >= 3) {
     writer.bool(draft.includeDocumentation ?? false);
   } else if ((draft.includeDocumentation ?? false) !== false) {
-    throw unsupportedField("DescribeConfigsRequest", "includeDocumentation", version);
+    throw unsupportedField("DescribeConfigsRequest", "includeDocumentation", version, 3);
   }
   if (flexible) {
     writer.uvarint(0);

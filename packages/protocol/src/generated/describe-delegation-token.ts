@@ -217,6 +217,7 @@ function encodeDescribeDelegationTokenResponseDescribedDelegationToken(
       "DescribeDelegationTokenResponse",
       "DescribedDelegationToken.tokenRequesterPrincipalType",
       version,
+      3,
     );
   }
   if (version >= 3) {
@@ -226,6 +227,7 @@ function encodeDescribeDelegationTokenResponseDescribedDelegationToken(
       "DescribeDelegationTokenResponse",
       "DescribedDelegationToken.tokenRequesterPrincipalName",
       version,
+      3,
     );
   }
   writer.int64(draft.issueTimestamp);

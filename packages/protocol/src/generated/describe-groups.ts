@@ -31,7 +31,7 @@ export function encodeDescribeGroupsRequest(
   if (version >= 3) {
     writer.bool(draft.includeAuthorizedOperations ?? false);
   } else if ((draft.includeAuthorizedOperations ?? false) !== false) {
-    throw unsupportedField("DescribeGroupsRequest", "includeAuthorizedOperations", version);
+    throw unsupportedField("DescribeGroupsRequest", "includeAuthorizedOperations", version, 3);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -167,7 +167,7 @@ function encodeDescribeGroupsResponseDescribedGroup(
   if (version >= 6) {
     writer.nullableString(draft.errorMessage ?? null, flexible);
   } else if ((draft.errorMessage ?? null) !== null) {
-    throw unsupportedField("DescribeGroupsResponse", "DescribedGroup.errorMessage", version);
+    throw unsupportedField("DescribeGroupsResponse", "DescribedGroup.errorMessage", version, 6);
   }
   writer.string(draft.groupId, flexible);
   writer.string(draft.groupState, flexible);
@@ -184,6 +184,7 @@ function encodeDescribeGroupsResponseDescribedGroup(
       "DescribeGroupsResponse",
       "DescribedGroup.authorizedOperations",
       version,
+      3,
     );
   }
   if (flexible) {

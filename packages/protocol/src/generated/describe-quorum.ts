@@ -246,7 +246,7 @@ export function encodeDescribeQuorumResponse(
     writer.count(nodes.length, true);
     for (const element of nodes) encodeDescribeQuorumResponseNode(writer, element, version);
   } else if (nodes.length > 0) {
-    throw unsupportedField("DescribeQuorumResponse", "nodes", version);
+    throw unsupportedField("DescribeQuorumResponse", "nodes", version, 2);
   }
   writer.uvarint(0);
 }
@@ -417,7 +417,7 @@ function encodeDescribeQuorumResponseReplicaState(
   if (version >= 2) {
     writer.uuid(draft.replicaDirectoryId ?? ZERO_UUID);
   } else if ((draft.replicaDirectoryId ?? ZERO_UUID) !== ZERO_UUID) {
-    throw unsupportedField("DescribeQuorumResponse", "ReplicaState.replicaDirectoryId", version);
+    throw unsupportedField("DescribeQuorumResponse", "ReplicaState.replicaDirectoryId", version, 2);
   }
   writer.int64(draft.logEndOffset);
   if (version >= 1) {

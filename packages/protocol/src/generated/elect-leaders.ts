@@ -41,7 +41,7 @@ export function encodeElectLeadersRequest(
   if (version >= 1) {
     writer.int8(draft.electionType ?? 0);
   } else if ((draft.electionType ?? 0) !== 0) {
-    throw unsupportedField("ElectLeadersRequest", "electionType", version);
+    throw unsupportedField("ElectLeadersRequest", "electionType", version, 1);
   }
   const topicPartitions = draft.topicPartitions;
   if (topicPartitions === null) {
@@ -173,7 +173,7 @@ export function encodeElectLeadersResponse(
   if (version >= 1) {
     writer.int16(draft.errorCode ?? 0);
   } else if ((draft.errorCode ?? 0) !== 0) {
-    throw unsupportedField("ElectLeadersResponse", "errorCode", version);
+    throw unsupportedField("ElectLeadersResponse", "errorCode", version, 1);
   }
   const replicaElectionResults = draft.replicaElectionResults;
   writer.count(replicaElectionResults.length, flexible);

@@ -364,7 +364,7 @@ export function encodeEndQuorumEpochResponse(
   const nodeEndpoints = draft.nodeEndpoints ?? [];
   const hasNodeEndpoints = version >= 1 && nodeEndpoints.length > 0;
   if (version < 1 && nodeEndpoints.length > 0)
-    throw unsupportedField("EndQuorumEpochResponse", "nodeEndpoints", version);
+    throw unsupportedField("EndQuorumEpochResponse", "nodeEndpoints", version, 1);
   if (flexible) {
     writer.uvarint(hasNodeEndpoints ? 1 : 0);
     if (hasNodeEndpoints) {

@@ -317,7 +317,7 @@ export function encodeFetchSnapshotResponse(
   const nodeEndpoints = draft.nodeEndpoints ?? [];
   const hasNodeEndpoints = version >= 1 && nodeEndpoints.length > 0;
   if (version < 1 && nodeEndpoints.length > 0)
-    throw unsupportedField("FetchSnapshotResponse", "nodeEndpoints", version);
+    throw unsupportedField("FetchSnapshotResponse", "nodeEndpoints", version, 1);
   writer.uvarint(hasNodeEndpoints ? 1 : 0);
   if (hasNodeEndpoints) {
     const mark = writer.beginTag(0);

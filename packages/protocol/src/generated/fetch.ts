@@ -135,7 +135,7 @@ export function encodeFetchRequest(
   if (version <= 14) {
     writer.int32(draft.replicaId ?? -1);
   } else if ((draft.replicaId ?? -1) !== -1) {
-    throw unsupportedField("FetchRequest", "replicaId", version);
+    throw unsupportedField("FetchRequest", "replicaId", version, 0);
   }
   writer.int32(draft.maxWaitMs);
   writer.int32(draft.minBytes);
@@ -156,7 +156,7 @@ export function encodeFetchRequest(
     for (const element of forgottenTopicsData)
       encodeFetchRequestForgottenTopic(writer, element, version);
   } else if (forgottenTopicsData.length > 0) {
-    throw unsupportedField("FetchRequest", "forgottenTopicsData", version);
+    throw unsupportedField("FetchRequest", "forgottenTopicsData", version, 7);
   }
   if (version >= 11) {
     writer.string(draft.rackId ?? "", flexible);
@@ -171,7 +171,7 @@ export function encodeFetchRequest(
     replicaState !== undefined &&
     !isDefaultFetchRequestReplicaState(replicaState)
   )
-    throw unsupportedField("FetchRequest", "replicaState", version);
+    throw unsupportedField("FetchRequest", "replicaState", version, 15);
   if (flexible) {
     writer.uvarint((hasClusterId ? 1 : 0) + (hasReplicaState ? 1 : 0));
     if (hasClusterId) {
@@ -316,7 +316,7 @@ function encodeFetchRequestFetchPartition(
   if (version >= 12) {
     writer.int32(draft.lastFetchedEpoch ?? -1);
   } else if ((draft.lastFetchedEpoch ?? -1) !== -1) {
-    throw unsupportedField("FetchRequest", "FetchPartition.lastFetchedEpoch", version);
+    throw unsupportedField("FetchRequest", "FetchPartition.lastFetchedEpoch", version, 12);
   }
   if (version >= 5) {
     writer.int64(draft.logStartOffset ?? -1);
@@ -610,7 +610,7 @@ export function encodeFetchResponse(
   if (version >= 7) {
     writer.int32(draft.sessionId ?? 0);
   } else if ((draft.sessionId ?? 0) !== 0) {
-    throw unsupportedField("FetchResponse", "sessionId", version);
+    throw unsupportedField("FetchResponse", "sessionId", version, 7);
   }
   const responses = draft.responses;
   writer.count(responses.length, flexible);
@@ -619,7 +619,7 @@ export function encodeFetchResponse(
   const nodeEndpoints = draft.nodeEndpoints ?? [];
   const hasNodeEndpoints = version >= 16 && nodeEndpoints.length > 0;
   if (version < 16 && nodeEndpoints.length > 0)
-    throw unsupportedField("FetchResponse", "nodeEndpoints", version);
+    throw unsupportedField("FetchResponse", "nodeEndpoints", version, 16);
   if (flexible) {
     writer.uvarint(hasNodeEndpoints ? 1 : 0);
     if (hasNodeEndpoints) {
@@ -729,7 +729,7 @@ function encodeFetchResponsePartitionData(
   if (version >= 11) {
     writer.int32(draft.preferredReadReplica ?? -1);
   } else if ((draft.preferredReadReplica ?? -1) !== -1) {
-    throw unsupportedField("FetchResponse", "PartitionData.preferredReadReplica", version);
+    throw unsupportedField("FetchResponse", "PartitionData.preferredReadReplica", version, 11);
   }
   writer.nullableRecords(draft.records, flexible);
   const divergingEpoch = draft.divergingEpoch;
@@ -742,7 +742,7 @@ function encodeFetchResponsePartitionData(
     divergingEpoch !== undefined &&
     !isDefaultFetchResponseEpochEndOffset(divergingEpoch)
   )
-    throw unsupportedField("FetchResponse", "PartitionData.divergingEpoch", version);
+    throw unsupportedField("FetchResponse", "PartitionData.divergingEpoch", version, 12);
   const currentLeader = draft.currentLeader;
   const hasCurrentLeader =
     version >= 12 &&
@@ -753,12 +753,12 @@ function encodeFetchResponsePartitionData(
     currentLeader !== undefined &&
     !isDefaultFetchResponseLeaderIdAndEpoch(currentLeader)
   )
-    throw unsupportedField("FetchResponse", "PartitionData.currentLeader", version);
+    throw unsupportedField("FetchResponse", "PartitionData.currentLeader", version, 12);
   const snapshotId = draft.snapshotId;
   const hasSnapshotId =
     version >= 12 && snapshotId !== undefined && !isDefaultFetchResponseSnapshotId(snapshotId);
   if (version < 12 && snapshotId !== undefined && !isDefaultFetchResponseSnapshotId(snapshotId))
-    throw unsupportedField("FetchResponse", "PartitionData.snapshotId", version);
+    throw unsupportedField("FetchResponse", "PartitionData.snapshotId", version, 12);
   if (flexible) {
     writer.uvarint(
       (hasDivergingEpoch ? 1 : 0) + (hasCurrentLeader ? 1 : 0) + (hasSnapshotId ? 1 : 0),

@@ -32,19 +32,19 @@ export function encodeFindCoordinatorRequest(
   if (version <= 3) {
     writer.string(draft.key ?? "", flexible);
   } else if ((draft.key ?? "") !== "") {
-    throw unsupportedField("FindCoordinatorRequest", "key", version);
+    throw unsupportedField("FindCoordinatorRequest", "key", version, 0);
   }
   if (version >= 1) {
     writer.int8(draft.keyType ?? 0);
   } else if ((draft.keyType ?? 0) !== 0) {
-    throw unsupportedField("FindCoordinatorRequest", "keyType", version);
+    throw unsupportedField("FindCoordinatorRequest", "keyType", version, 1);
   }
   const coordinatorKeys = draft.coordinatorKeys ?? [];
   if (version >= 4) {
     writer.count(coordinatorKeys.length, flexible);
     for (const element of coordinatorKeys) writer.string(element, flexible);
   } else if (coordinatorKeys.length > 0) {
-    throw unsupportedField("FindCoordinatorRequest", "coordinatorKeys", version);
+    throw unsupportedField("FindCoordinatorRequest", "coordinatorKeys", version, 4);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -135,7 +135,7 @@ export function encodeFindCoordinatorResponse(
   if (version <= 3) {
     writer.int16(draft.errorCode ?? 0);
   } else if ((draft.errorCode ?? 0) !== 0) {
-    throw unsupportedField("FindCoordinatorResponse", "errorCode", version);
+    throw unsupportedField("FindCoordinatorResponse", "errorCode", version, 0);
   }
   if (version >= 1 && version <= 3) {
     writer.nullableString(draft.errorMessage === undefined ? "" : draft.errorMessage, flexible);
@@ -143,17 +143,17 @@ export function encodeFindCoordinatorResponse(
   if (version <= 3) {
     writer.int32(draft.nodeId ?? 0);
   } else if ((draft.nodeId ?? 0) !== 0) {
-    throw unsupportedField("FindCoordinatorResponse", "nodeId", version);
+    throw unsupportedField("FindCoordinatorResponse", "nodeId", version, 0);
   }
   if (version <= 3) {
     writer.string(draft.host ?? "", flexible);
   } else if ((draft.host ?? "") !== "") {
-    throw unsupportedField("FindCoordinatorResponse", "host", version);
+    throw unsupportedField("FindCoordinatorResponse", "host", version, 0);
   }
   if (version <= 3) {
     writer.int32(draft.port ?? 0);
   } else if ((draft.port ?? 0) !== 0) {
-    throw unsupportedField("FindCoordinatorResponse", "port", version);
+    throw unsupportedField("FindCoordinatorResponse", "port", version, 0);
   }
   const coordinators = draft.coordinators ?? [];
   if (version >= 4) {
@@ -161,7 +161,7 @@ export function encodeFindCoordinatorResponse(
     for (const element of coordinators)
       encodeFindCoordinatorResponseCoordinator(writer, element, version);
   } else if (coordinators.length > 0) {
-    throw unsupportedField("FindCoordinatorResponse", "coordinators", version);
+    throw unsupportedField("FindCoordinatorResponse", "coordinators", version, 4);
   }
   if (flexible) {
     writer.uvarint(0);

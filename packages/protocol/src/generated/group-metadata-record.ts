@@ -105,7 +105,7 @@ export function encodeGroupMetadataValue(
     writer.uvarint(unknown.length);
     writeUnknownTags(writer, unknown, 0, Infinity);
   } else if (unknown.length > 0) {
-    throw unsupportedField("GroupMetadataValue", "unknownTaggedFields", version);
+    throw unsupportedField("GroupMetadataValue", "unknownTaggedFields", version, 4);
   }
 }
 
@@ -162,7 +162,7 @@ function encodeGroupMetadataValueMemberMetadata(
     writer.uvarint(unknown.length);
     writeUnknownTags(writer, unknown, 0, Infinity);
   } else if (unknown.length > 0) {
-    throw unsupportedField("GroupMetadataValue", "unknownTaggedFields", version);
+    throw unsupportedField("GroupMetadataValue", "unknownTaggedFields", version, 4);
   }
 }
 

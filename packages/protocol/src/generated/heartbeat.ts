@@ -37,7 +37,7 @@ export function encodeHeartbeatRequest(
   if (version >= 3) {
     writer.nullableString(draft.groupInstanceId ?? null, flexible);
   } else if ((draft.groupInstanceId ?? null) !== null) {
-    throw unsupportedField("HeartbeatRequest", "groupInstanceId", version);
+    throw unsupportedField("HeartbeatRequest", "groupInstanceId", version, 3);
   }
   if (flexible) {
     writer.uvarint(0);

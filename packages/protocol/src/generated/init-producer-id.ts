@@ -44,22 +44,22 @@ export function encodeInitProducerIdRequest(
   if (version >= 3) {
     writer.int64Wide(draft.producerId ?? -1);
   } else if ((draft.producerId ?? -1) !== -1) {
-    throw unsupportedField("InitProducerIdRequest", "producerId", version);
+    throw unsupportedField("InitProducerIdRequest", "producerId", version, 3);
   }
   if (version >= 3) {
     writer.int16(draft.producerEpoch ?? -1);
   } else if ((draft.producerEpoch ?? -1) !== -1) {
-    throw unsupportedField("InitProducerIdRequest", "producerEpoch", version);
+    throw unsupportedField("InitProducerIdRequest", "producerEpoch", version, 3);
   }
   if (version >= 6) {
     writer.bool(draft.enable2Pc ?? false);
   } else if ((draft.enable2Pc ?? false) !== false) {
-    throw unsupportedField("InitProducerIdRequest", "enable2Pc", version);
+    throw unsupportedField("InitProducerIdRequest", "enable2Pc", version, 6);
   }
   if (version >= 6) {
     writer.bool(draft.keepPreparedTxn ?? false);
   } else if ((draft.keepPreparedTxn ?? false) !== false) {
-    throw unsupportedField("InitProducerIdRequest", "keepPreparedTxn", version);
+    throw unsupportedField("InitProducerIdRequest", "keepPreparedTxn", version, 6);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -129,12 +129,12 @@ export function encodeInitProducerIdResponse(
   if (version >= 6) {
     writer.int64Wide(draft.ongoingTxnProducerId ?? -1);
   } else if ((draft.ongoingTxnProducerId ?? -1) !== -1) {
-    throw unsupportedField("InitProducerIdResponse", "ongoingTxnProducerId", version);
+    throw unsupportedField("InitProducerIdResponse", "ongoingTxnProducerId", version, 6);
   }
   if (version >= 6) {
     writer.int16(draft.ongoingTxnProducerEpoch ?? -1);
   } else if ((draft.ongoingTxnProducerEpoch ?? -1) !== -1) {
-    throw unsupportedField("InitProducerIdResponse", "ongoingTxnProducerEpoch", version);
+    throw unsupportedField("InitProducerIdResponse", "ongoingTxnProducerEpoch", version, 6);
   }
   if (flexible) {
     writer.uvarint(0);

@@ -58,7 +58,7 @@ export function encodeJoinGroupRequest(
   if (version >= 5) {
     writer.nullableString(draft.groupInstanceId ?? null, flexible);
   } else if ((draft.groupInstanceId ?? null) !== null) {
-    throw unsupportedField("JoinGroupRequest", "groupInstanceId", version);
+    throw unsupportedField("JoinGroupRequest", "groupInstanceId", version, 5);
   }
   writer.string(draft.protocolType, flexible);
   const protocols = draft.protocols;
@@ -205,7 +205,7 @@ export function encodeJoinGroupResponse(
   if (version >= 9) {
     writer.bool(draft.skipAssignment ?? false);
   } else if ((draft.skipAssignment ?? false) !== false) {
-    throw unsupportedField("JoinGroupResponse", "skipAssignment", version);
+    throw unsupportedField("JoinGroupResponse", "skipAssignment", version, 9);
   }
   writer.string(draft.memberId, flexible);
   const members = draft.members;

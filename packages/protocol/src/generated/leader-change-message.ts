@@ -89,7 +89,7 @@ function encodeLeaderChangeMessageVoter(
   if (version >= 1) {
     writer.uuid(draft.voterDirectoryId ?? ZERO_UUID);
   } else if ((draft.voterDirectoryId ?? ZERO_UUID) !== ZERO_UUID) {
-    throw unsupportedField("LeaderChangeMessage", "Voter.voterDirectoryId", version);
+    throw unsupportedField("LeaderChangeMessage", "Voter.voterDirectoryId", version, 1);
   }
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
   writer.uvarint(unknown.length);

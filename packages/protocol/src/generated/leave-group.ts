@@ -45,14 +45,14 @@ export function encodeLeaveGroupRequest(
   if (version <= 2) {
     writer.string(draft.memberId ?? "", flexible);
   } else if ((draft.memberId ?? "") !== "") {
-    throw unsupportedField("LeaveGroupRequest", "memberId", version);
+    throw unsupportedField("LeaveGroupRequest", "memberId", version, 0);
   }
   const members = draft.members ?? [];
   if (version >= 3) {
     writer.count(members.length, flexible);
     for (const element of members) encodeLeaveGroupRequestMemberIdentity(writer, element, version);
   } else if (members.length > 0) {
-    throw unsupportedField("LeaveGroupRequest", "members", version);
+    throw unsupportedField("LeaveGroupRequest", "members", version, 3);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -162,7 +162,7 @@ export function encodeLeaveGroupResponse(
     writer.count(members.length, flexible);
     for (const element of members) encodeLeaveGroupResponseMemberResponse(writer, element, version);
   } else if (members.length > 0) {
-    throw unsupportedField("LeaveGroupResponse", "members", version);
+    throw unsupportedField("LeaveGroupResponse", "members", version, 3);
   }
   if (flexible) {
     writer.uvarint(0);

@@ -27,7 +27,7 @@ export function encodeListConfigResourcesRequest(
     writer.count(resourceTypes.length, true);
     for (const element of resourceTypes) writer.int8(element);
   } else if (resourceTypes.length > 0) {
-    throw unsupportedField("ListConfigResourcesRequest", "resourceTypes", version);
+    throw unsupportedField("ListConfigResourcesRequest", "resourceTypes", version, 1);
   }
   writer.uvarint(0);
 }

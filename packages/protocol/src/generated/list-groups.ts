@@ -31,14 +31,14 @@ export function encodeListGroupsRequest(
     writer.count(statesFilter.length, flexible);
     for (const element of statesFilter) writer.string(element, flexible);
   } else if (statesFilter.length > 0) {
-    throw unsupportedField("ListGroupsRequest", "statesFilter", version);
+    throw unsupportedField("ListGroupsRequest", "statesFilter", version, 4);
   }
   const typesFilter = draft.typesFilter ?? [];
   if (version >= 5) {
     writer.count(typesFilter.length, flexible);
     for (const element of typesFilter) writer.string(element, flexible);
   } else if (typesFilter.length > 0) {
-    throw unsupportedField("ListGroupsRequest", "typesFilter", version);
+    throw unsupportedField("ListGroupsRequest", "typesFilter", version, 5);
   }
   if (flexible) {
     writer.uvarint(0);

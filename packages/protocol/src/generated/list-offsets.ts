@@ -61,7 +61,7 @@ export function encodeListOffsetsRequest(
   if (version >= 2) {
     writer.int8(draft.isolationLevel ?? 0);
   } else if ((draft.isolationLevel ?? 0) !== 0) {
-    throw unsupportedField("ListOffsetsRequest", "isolationLevel", version);
+    throw unsupportedField("ListOffsetsRequest", "isolationLevel", version, 2);
   }
   const topics = draft.topics;
   writer.count(topics.length, flexible);
@@ -308,6 +308,7 @@ function encodeListOffsetsResponseListOffsetsPartitionResponse(
       "ListOffsetsResponse",
       "ListOffsetsPartitionResponse.leaderEpoch",
       version,
+      4,
     );
   }
   if (flexible) {

@@ -39,12 +39,12 @@ export function encodeListTransactionsRequest(
   if (version >= 1) {
     writer.int64(draft.durationFilter ?? -1);
   } else if ((draft.durationFilter ?? -1) !== -1) {
-    throw unsupportedField("ListTransactionsRequest", "durationFilter", version);
+    throw unsupportedField("ListTransactionsRequest", "durationFilter", version, 1);
   }
   if (version >= 2) {
     writer.nullableString(draft.transactionalIdPattern ?? null, true);
   } else if ((draft.transactionalIdPattern ?? null) !== null) {
-    throw unsupportedField("ListTransactionsRequest", "transactionalIdPattern", version);
+    throw unsupportedField("ListTransactionsRequest", "transactionalIdPattern", version, 2);
   }
   writer.uvarint(0);
 }

@@ -56,17 +56,17 @@ export function encodeMetadataRequest(
   if (version >= 4) {
     writer.bool(draft.allowAutoTopicCreation ?? true);
   } else if ((draft.allowAutoTopicCreation ?? true) !== true) {
-    throw unsupportedField("MetadataRequest", "allowAutoTopicCreation", version);
+    throw unsupportedField("MetadataRequest", "allowAutoTopicCreation", version, 4);
   }
   if (version >= 8 && version <= 10) {
     writer.bool(draft.includeClusterAuthorizedOperations ?? false);
   } else if ((draft.includeClusterAuthorizedOperations ?? false) !== false) {
-    throw unsupportedField("MetadataRequest", "includeClusterAuthorizedOperations", version);
+    throw unsupportedField("MetadataRequest", "includeClusterAuthorizedOperations", version, 8);
   }
   if (version >= 8) {
     writer.bool(draft.includeTopicAuthorizedOperations ?? false);
   } else if ((draft.includeTopicAuthorizedOperations ?? false) !== false) {
-    throw unsupportedField("MetadataRequest", "includeTopicAuthorizedOperations", version);
+    throw unsupportedField("MetadataRequest", "includeTopicAuthorizedOperations", version, 8);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -270,7 +270,7 @@ export function encodeMetadataResponse(
   if (version >= 8 && version <= 10) {
     writer.int32(draft.clusterAuthorizedOperations ?? -2147483648);
   } else if ((draft.clusterAuthorizedOperations ?? -2147483648) !== -2147483648) {
-    throw unsupportedField("MetadataResponse", "clusterAuthorizedOperations", version);
+    throw unsupportedField("MetadataResponse", "clusterAuthorizedOperations", version, 8);
   }
   if (version >= 13) {
     writer.int16(draft.errorCode ?? 0);
@@ -376,6 +376,7 @@ function encodeMetadataResponseMetadataResponseTopic(
       "MetadataResponse",
       "MetadataResponseTopic.topicAuthorizedOperations",
       version,
+      8,
     );
   }
   if (flexible) {

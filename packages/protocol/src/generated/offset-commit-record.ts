@@ -97,7 +97,7 @@ export function encodeOffsetCommitValue(
     }
     writeUnknownTags(writer, unknown, next, Infinity);
   } else if (unknown.length > 0) {
-    throw unsupportedField("OffsetCommitValue", "unknownTaggedFields", version);
+    throw unsupportedField("OffsetCommitValue", "unknownTaggedFields", version, 4);
   }
 }
 

@@ -71,7 +71,7 @@ export function encodeOffsetCommitRequest(
   if (version >= 7) {
     writer.nullableString(draft.groupInstanceId ?? null, flexible);
   } else if ((draft.groupInstanceId ?? null) !== null) {
-    throw unsupportedField("OffsetCommitRequest", "groupInstanceId", version);
+    throw unsupportedField("OffsetCommitRequest", "groupInstanceId", version, 7);
   }
   if (version <= 4) {
     writer.int64(draft.retentionTimeMs ?? -1);

@@ -79,7 +79,7 @@ export function encodeOffsetFetchRequest(
   if (version <= 7) {
     writer.string(draft.groupId ?? "", flexible);
   } else if ((draft.groupId ?? "") !== "") {
-    throw unsupportedField("OffsetFetchRequest", "groupId", version);
+    throw unsupportedField("OffsetFetchRequest", "groupId", version, 0);
   }
   const topics = draft.topics === undefined ? [] : draft.topics;
   if (version <= 7) {
@@ -92,7 +92,7 @@ export function encodeOffsetFetchRequest(
         encodeOffsetFetchRequestOffsetFetchRequestTopic(writer, element, version);
     }
   } else if (topics === null || topics.length > 0) {
-    throw unsupportedField("OffsetFetchRequest", "topics", version);
+    throw unsupportedField("OffsetFetchRequest", "topics", version, 0);
   }
   const groups = draft.groups ?? [];
   if (version >= 8) {
@@ -100,12 +100,12 @@ export function encodeOffsetFetchRequest(
     for (const element of groups)
       encodeOffsetFetchRequestOffsetFetchRequestGroup(writer, element, version);
   } else if (groups.length > 0) {
-    throw unsupportedField("OffsetFetchRequest", "groups", version);
+    throw unsupportedField("OffsetFetchRequest", "groups", version, 8);
   }
   if (version >= 7) {
     writer.bool(draft.requireStable ?? false);
   } else if ((draft.requireStable ?? false) !== false) {
-    throw unsupportedField("OffsetFetchRequest", "requireStable", version);
+    throw unsupportedField("OffsetFetchRequest", "requireStable", version, 7);
   }
   if (flexible) {
     writer.uvarint(0);
@@ -411,7 +411,7 @@ export function encodeOffsetFetchResponse(
     for (const element of topics)
       encodeOffsetFetchResponseOffsetFetchResponseTopic(writer, element, version);
   } else if (topics.length > 0) {
-    throw unsupportedField("OffsetFetchResponse", "topics", version);
+    throw unsupportedField("OffsetFetchResponse", "topics", version, 0);
   }
   if (version >= 2 && version <= 7) {
     writer.int16(draft.errorCode ?? 0);
@@ -422,7 +422,7 @@ export function encodeOffsetFetchResponse(
     for (const element of groups)
       encodeOffsetFetchResponseOffsetFetchResponseGroup(writer, element, version);
   } else if (groups.length > 0) {
-    throw unsupportedField("OffsetFetchResponse", "groups", version);
+    throw unsupportedField("OffsetFetchResponse", "groups", version, 8);
   }
   if (flexible) {
     writer.uvarint(0);

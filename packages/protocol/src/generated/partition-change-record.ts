@@ -65,15 +65,15 @@ export function encodePartitionChangeRecord(
   const eligibleLeaderReplicas = draft.eligibleLeaderReplicas ?? null;
   const hasEligibleLeaderReplicas = version >= 2 && eligibleLeaderReplicas !== null;
   if (version < 2 && eligibleLeaderReplicas !== null)
-    throw unsupportedField("PartitionChangeRecord", "eligibleLeaderReplicas", version);
+    throw unsupportedField("PartitionChangeRecord", "eligibleLeaderReplicas", version, 2);
   const lastKnownElr = draft.lastKnownElr ?? null;
   const hasLastKnownElr = version >= 2 && lastKnownElr !== null;
   if (version < 2 && lastKnownElr !== null)
-    throw unsupportedField("PartitionChangeRecord", "lastKnownElr", version);
+    throw unsupportedField("PartitionChangeRecord", "lastKnownElr", version, 2);
   const directories = draft.directories ?? null;
   const hasDirectories = version >= 1 && directories !== null;
   if (version < 1 && directories !== null)
-    throw unsupportedField("PartitionChangeRecord", "directories", version);
+    throw unsupportedField("PartitionChangeRecord", "directories", version, 1);
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
   writer.uvarint(
     (hasIsr ? 1 : 0) +

@@ -77,18 +77,18 @@ export function encodePartitionRecord(
     writer.count(directories.length, true);
     for (const element of directories) writer.uuid(element);
   } else if (directories.length > 0) {
-    throw unsupportedField("PartitionRecord", "directories", version);
+    throw unsupportedField("PartitionRecord", "directories", version, 1);
   }
   const leaderRecoveryState = draft.leaderRecoveryState ?? 0;
   const hasLeaderRecoveryState = leaderRecoveryState !== 0;
   const eligibleLeaderReplicas = draft.eligibleLeaderReplicas ?? null;
   const hasEligibleLeaderReplicas = version >= 2 && eligibleLeaderReplicas !== null;
   if (version < 2 && eligibleLeaderReplicas !== null)
-    throw unsupportedField("PartitionRecord", "eligibleLeaderReplicas", version);
+    throw unsupportedField("PartitionRecord", "eligibleLeaderReplicas", version, 2);
   const lastKnownElr = draft.lastKnownElr ?? null;
   const hasLastKnownElr = version >= 2 && lastKnownElr !== null;
   if (version < 2 && lastKnownElr !== null)
-    throw unsupportedField("PartitionRecord", "lastKnownElr", version);
+    throw unsupportedField("PartitionRecord", "lastKnownElr", version, 2);
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
   writer.uvarint(
     (hasLeaderRecoveryState ? 1 : 0) +

@@ -275,7 +275,7 @@ export function encodeProduceResponse(
   const nodeEndpoints = draft.nodeEndpoints ?? [];
   const hasNodeEndpoints = version >= 10 && nodeEndpoints.length > 0;
   if (version < 10 && nodeEndpoints.length > 0)
-    throw unsupportedField("ProduceResponse", "nodeEndpoints", version);
+    throw unsupportedField("ProduceResponse", "nodeEndpoints", version, 10);
   if (flexible) {
     writer.uvarint(hasNodeEndpoints ? 1 : 0);
     if (hasNodeEndpoints) {
@@ -393,7 +393,12 @@ function encodeProduceResponsePartitionProduceResponse(
     currentLeader !== undefined &&
     !isDefaultProduceResponseLeaderIdAndEpoch(currentLeader)
   )
-    throw unsupportedField("ProduceResponse", "PartitionProduceResponse.currentLeader", version);
+    throw unsupportedField(
+      "ProduceResponse",
+      "PartitionProduceResponse.currentLeader",
+      version,
+      10,
+    );
   if (flexible) {
     writer.uvarint(hasCurrentLeader ? 1 : 0);
     if (hasCurrentLeader) {

@@ -58,7 +58,7 @@ export function encodeQuorumStateData(
   if (version <= 0) {
     writer.string(draft.clusterId ?? "", true);
   } else if ((draft.clusterId ?? "") !== "") {
-    throw unsupportedField("QuorumStateData", "clusterId", version);
+    throw unsupportedField("QuorumStateData", "clusterId", version, 0);
   }
   writer.int32(draft.leaderId ?? -1);
   writer.int32(draft.leaderEpoch ?? -1);
@@ -66,12 +66,12 @@ export function encodeQuorumStateData(
   if (version >= 1) {
     writer.uuid(draft.votedDirectoryId ?? ZERO_UUID);
   } else if ((draft.votedDirectoryId ?? ZERO_UUID) !== ZERO_UUID) {
-    throw unsupportedField("QuorumStateData", "votedDirectoryId", version);
+    throw unsupportedField("QuorumStateData", "votedDirectoryId", version, 1);
   }
   if (version <= 0) {
     writer.int64(draft.appliedOffset ?? 0);
   } else if ((draft.appliedOffset ?? 0) !== 0) {
-    throw unsupportedField("QuorumStateData", "appliedOffset", version);
+    throw unsupportedField("QuorumStateData", "appliedOffset", version, 0);
   }
   const currentVoters = draft.currentVoters === undefined ? [] : draft.currentVoters;
   if (version <= 0) {
@@ -82,7 +82,7 @@ export function encodeQuorumStateData(
       for (const element of currentVoters) encodeQuorumStateDataVoter(writer, element, version);
     }
   } else if (currentVoters === null || currentVoters.length > 0) {
-    throw unsupportedField("QuorumStateData", "currentVoters", version);
+    throw unsupportedField("QuorumStateData", "currentVoters", version, 0);
   }
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
   writer.uvarint(unknown.length);

@@ -85,7 +85,7 @@ export function encodeRegisterBrokerRecord(
   if (version >= 2) {
     writer.bool(draft.isMigratingZkBroker ?? false);
   } else if ((draft.isMigratingZkBroker ?? false) !== false) {
-    throw unsupportedField("RegisterBrokerRecord", "isMigratingZkBroker", version);
+    throw unsupportedField("RegisterBrokerRecord", "isMigratingZkBroker", version, 2);
   }
   writer.uuid(draft.incarnationId);
   writer.int64(draft.brokerEpoch);
@@ -101,16 +101,16 @@ export function encodeRegisterBrokerRecord(
   if (version >= 1) {
     writer.bool(draft.inControlledShutdown ?? false);
   } else if ((draft.inControlledShutdown ?? false) !== false) {
-    throw unsupportedField("RegisterBrokerRecord", "inControlledShutdown", version);
+    throw unsupportedField("RegisterBrokerRecord", "inControlledShutdown", version, 1);
   }
   const logDirs = draft.logDirs ?? [];
   const hasLogDirs = version >= 3 && logDirs.length > 0;
   if (version < 3 && logDirs.length > 0)
-    throw unsupportedField("RegisterBrokerRecord", "logDirs", version);
+    throw unsupportedField("RegisterBrokerRecord", "logDirs", version, 3);
   const cordonedLogDirs = draft.cordonedLogDirs ?? null;
   const hasCordonedLogDirs = version >= 4 && cordonedLogDirs !== null;
   if (version < 4 && cordonedLogDirs !== null)
-    throw unsupportedField("RegisterBrokerRecord", "cordonedLogDirs", version);
+    throw unsupportedField("RegisterBrokerRecord", "cordonedLogDirs", version, 4);
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
   writer.uvarint((hasLogDirs ? 1 : 0) + (hasCordonedLogDirs ? 1 : 0) + unknown.length);
   let next = 0;

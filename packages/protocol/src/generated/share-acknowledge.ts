@@ -71,7 +71,7 @@ export function encodeShareAcknowledgeRequest(
   if (version >= 2) {
     writer.bool(draft.isRenewAck ?? false);
   } else if ((draft.isRenewAck ?? false) !== false) {
-    throw unsupportedField("ShareAcknowledgeRequest", "isRenewAck", version);
+    throw unsupportedField("ShareAcknowledgeRequest", "isRenewAck", version, 2);
   }
   const topics = draft.topics;
   writer.count(topics.length, true);

@@ -108,7 +108,7 @@ export function encodeShareFetchRequest(
   if (version >= 2) {
     writer.bool(draft.isRenewAck ?? false);
   } else if ((draft.isRenewAck ?? false) !== false) {
-    throw unsupportedField("ShareFetchRequest", "isRenewAck", version);
+    throw unsupportedField("ShareFetchRequest", "isRenewAck", version, 2);
   }
   const topics = draft.topics;
   writer.count(topics.length, true);

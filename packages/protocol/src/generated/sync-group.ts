@@ -56,7 +56,7 @@ export function encodeSyncGroupRequest(
   if (version >= 3) {
     writer.nullableString(draft.groupInstanceId ?? null, flexible);
   } else if ((draft.groupInstanceId ?? null) !== null) {
-    throw unsupportedField("SyncGroupRequest", "groupInstanceId", version);
+    throw unsupportedField("SyncGroupRequest", "groupInstanceId", version, 3);
   }
   if (version >= 5) {
     writer.nullableString(draft.protocolType ?? null, flexible);

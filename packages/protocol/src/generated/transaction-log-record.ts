@@ -110,19 +110,19 @@ export function encodeTransactionLogValue(
   const previousProducerId = draft.previousProducerId ?? -1;
   const hasPreviousProducerId = version >= 1 && previousProducerId !== -1;
   if (version < 1 && previousProducerId !== -1)
-    throw unsupportedField("TransactionLogValue", "previousProducerId", version);
+    throw unsupportedField("TransactionLogValue", "previousProducerId", version, 1);
   const nextProducerId = draft.nextProducerId ?? -1;
   const hasNextProducerId = version >= 1 && nextProducerId !== -1;
   if (version < 1 && nextProducerId !== -1)
-    throw unsupportedField("TransactionLogValue", "nextProducerId", version);
+    throw unsupportedField("TransactionLogValue", "nextProducerId", version, 1);
   const clientTransactionVersion = draft.clientTransactionVersion ?? 0;
   const hasClientTransactionVersion = version >= 1 && clientTransactionVersion !== 0;
   if (version < 1 && clientTransactionVersion !== 0)
-    throw unsupportedField("TransactionLogValue", "clientTransactionVersion", version);
+    throw unsupportedField("TransactionLogValue", "clientTransactionVersion", version, 1);
   const nextProducerEpoch = draft.nextProducerEpoch ?? -1;
   const hasNextProducerEpoch = version >= 1 && nextProducerEpoch !== -1;
   if (version < 1 && nextProducerEpoch !== -1)
-    throw unsupportedField("TransactionLogValue", "nextProducerEpoch", version);
+    throw unsupportedField("TransactionLogValue", "nextProducerEpoch", version, 1);
   const unknown = draft.unknownTaggedFields ?? NO_UNKNOWN_TAGS;
   if (flexible) {
     writer.uvarint(
@@ -159,7 +159,7 @@ export function encodeTransactionLogValue(
     }
     writeUnknownTags(writer, unknown, next, Infinity);
   } else if (unknown.length > 0) {
-    throw unsupportedField("TransactionLogValue", "unknownTaggedFields", version);
+    throw unsupportedField("TransactionLogValue", "unknownTaggedFields", version, 1);
   }
 }
 
@@ -236,7 +236,7 @@ function encodeTransactionLogValuePartitionsSchema(
     writer.uvarint(unknown.length);
     writeUnknownTags(writer, unknown, 0, Infinity);
   } else if (unknown.length > 0) {
-    throw unsupportedField("TransactionLogValue", "unknownTaggedFields", version);
+    throw unsupportedField("TransactionLogValue", "unknownTaggedFields", version, 1);
   }
 }
 

@@ -77,17 +77,17 @@ export function encodeTxnOffsetCommitRequest(
   if (version >= 3) {
     writer.int32(draft.generationId ?? -1);
   } else if ((draft.generationId ?? -1) !== -1) {
-    throw unsupportedField("TxnOffsetCommitRequest", "generationId", version);
+    throw unsupportedField("TxnOffsetCommitRequest", "generationId", version, 3);
   }
   if (version >= 3) {
     writer.string(draft.memberId ?? "", flexible);
   } else if ((draft.memberId ?? "") !== "") {
-    throw unsupportedField("TxnOffsetCommitRequest", "memberId", version);
+    throw unsupportedField("TxnOffsetCommitRequest", "memberId", version, 3);
   }
   if (version >= 3) {
     writer.nullableString(draft.groupInstanceId ?? null, flexible);
   } else if ((draft.groupInstanceId ?? null) !== null) {
-    throw unsupportedField("TxnOffsetCommitRequest", "groupInstanceId", version);
+    throw unsupportedField("TxnOffsetCommitRequest", "groupInstanceId", version, 3);
   }
   const topics = draft.topics;
   writer.count(topics.length, flexible);

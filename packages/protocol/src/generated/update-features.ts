@@ -50,7 +50,7 @@ export function encodeUpdateFeaturesRequest(
   if (version >= 1) {
     writer.bool(draft.validateOnly ?? false);
   } else if ((draft.validateOnly ?? false) !== false) {
-    throw unsupportedField("UpdateFeaturesRequest", "validateOnly", version);
+    throw unsupportedField("UpdateFeaturesRequest", "validateOnly", version, 1);
   }
   writer.uvarint(0);
 }
@@ -83,12 +83,12 @@ function encodeUpdateFeaturesRequestFeatureUpdateKey(
   if (version <= 0) {
     writer.bool(draft.allowDowngrade ?? false);
   } else if ((draft.allowDowngrade ?? false) !== false) {
-    throw unsupportedField("UpdateFeaturesRequest", "FeatureUpdateKey.allowDowngrade", version);
+    throw unsupportedField("UpdateFeaturesRequest", "FeatureUpdateKey.allowDowngrade", version, 0);
   }
   if (version >= 1) {
     writer.int8(draft.upgradeType ?? 1);
   } else if ((draft.upgradeType ?? 1) !== 1) {
-    throw unsupportedField("UpdateFeaturesRequest", "FeatureUpdateKey.upgradeType", version);
+    throw unsupportedField("UpdateFeaturesRequest", "FeatureUpdateKey.upgradeType", version, 1);
   }
   writer.uvarint(0);
 }

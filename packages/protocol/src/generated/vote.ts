@@ -125,7 +125,7 @@ function encodeVoteRequestPartitionData(
   if (version >= 2) {
     writer.bool(draft.preVote ?? false);
   } else if ((draft.preVote ?? false) !== false) {
-    throw unsupportedField("VoteRequest", "PartitionData.preVote", version);
+    throw unsupportedField("VoteRequest", "PartitionData.preVote", version, 2);
   }
   writer.uvarint(0);
 }
@@ -244,7 +244,7 @@ export function encodeVoteResponse(
   const nodeEndpoints = draft.nodeEndpoints ?? [];
   const hasNodeEndpoints = version >= 1 && nodeEndpoints.length > 0;
   if (version < 1 && nodeEndpoints.length > 0)
-    throw unsupportedField("VoteResponse", "nodeEndpoints", version);
+    throw unsupportedField("VoteResponse", "nodeEndpoints", version, 1);
   writer.uvarint(hasNodeEndpoints ? 1 : 0);
   if (hasNodeEndpoints) {
     const mark = writer.beginTag(0);
