@@ -3,6 +3,22 @@
  * may change in any version.
  */
 export { describeConsumerGroup } from "./admin/groups/describe-consumer-group.ts";
+export { describeConfigsCall } from "./admin/configs/describe-configs.ts";
+export { offsetCommitCall } from "./admin/groups/consumer-group-offsets.ts";
+export { deleteGroupsCall } from "./admin/groups/delete-groups.ts";
+export { listGroupsCall } from "./admin/groups/list-groups.ts";
+export { requestGroupOffsets } from "./admin/groups/offset-fetch.ts";
+export { deleteRecordsCall } from "./admin/partitions/delete-records.ts";
+export {
+  alterPartitionReassignmentsCall,
+  listPartitionReassignmentsCall,
+} from "./admin/partitions/reassignments.ts";
+export { createAclsCall, deleteAclsCall, describeAclsCall } from "./admin/security/acls.ts";
+export { createWithFirstAccepted } from "./admin/topics/config-fallback.ts";
+export { createPartitionsCall } from "./admin/topics/create-partitions.ts";
+export { createTopicsCall } from "./admin/topics/create-topics.ts";
+export { deleteTopicsCall } from "./admin/topics/delete-topics.ts";
+export { isRecreated } from "./admin/topics/topic-ref.ts";
 export { Cluster } from "./cluster/cluster.ts";
 export type { ClusterOptions } from "./cluster/cluster.ts";
 export type { TopicView } from "./cluster/cluster-view.ts";

@@ -9,7 +9,7 @@ export { Producer } from "./producer/producer.ts";
 export { clusterOf } from "./kafka-options.ts";
 export { clusterBehind } from "./kafka.ts";
 export { describeLogDirsCall } from "./admin/brokers/log-dirs.ts";
-export { describeConfigsCall } from "./admin/configs/describe-configs.ts";
+export { requestConfigs } from "./admin/configs/describe-configs.ts";
 export {
   consumerGroupDescribeCall,
   consumerMemberOf,
@@ -19,6 +19,8 @@ export { shareGroupDescribeCall, shareMemberOf } from "./admin/groups/describe-s
 export { describeShareGroupOffsetsCall } from "./admin/groups/share-group-offsets.ts";
 export { ItemError } from "./admin/calls/item-results.ts";
 export { requestGroupOffsets, type FetchedGroup } from "./admin/groups/offset-fetch.ts";
+export { isConfigRejected } from "./admin/topics/config-fallback.ts";
+export { isRecreated } from "./admin/topics/topic-ref.ts";
 export { ANY_BROKER } from "./admin/calls/routing.ts";
 export { withFallback } from "./admin/calls/version-fallback.ts";
 export { requestGroups } from "./admin/groups/list-groups.ts";

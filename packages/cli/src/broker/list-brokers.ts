@@ -55,7 +55,7 @@ export async function listBrokers(
     const { nodeId, sizes } = broker;
     return {
       nodeId,
-      address: addressText(broker),
+      address: broker.port < 0 ? "-" : addressText(broker),
       rack: broker.rack ?? null,
       leaders: partitions.filter(({ leader }) => leader === nodeId).length,
       replicas: partitions.filter(({ replicas }) => replicas.includes(nodeId)).length,

@@ -1,11 +1,12 @@
-import { readLayout, type PublicAdmin } from "@naru/client/tools";
+import { readLayout, withFallback, type PublicAdmin } from "@naru/client/tools";
 import { messageOf, type Clock } from "@naru/runtime";
+import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
 import { nodeIdOf } from "../name-of.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { SafeToStopOptions } from "./broker-options.ts";
 import { stopProblems, type ClusterHealth } from "./stop-rules.ts";
-import { confirmedVoterHealth } from "./voter-health.ts";
+import { confirmedVoterHealth, type VoterHealth } from "./voter-health.ts";
 
 const QUORUM_TIMEOUT_MS = 10_000;
 const PRINTED_PROBLEMS_MAX = 10;
@@ -37,8 +38,7 @@ export async function safeToStop(
 }
 
 async function readHealth(admin: PublicAdmin, clock: Clock, id: number): Promise<ClusterHealth> {
-  const quorum = await admin.describeMetadataQuorum({ timeoutMs: QUORUM_TIMEOUT_MS });
-  const voters = await confirmedVoterHealth(admin, clock, quorum);
+  const voters = await readVoters(admin, clock);
   const layout = await readLayout(admin);
 
   const hosted = layout.partitions.filter(({ replicas }) => replicas.includes(id));
@@ -52,4 +52,15 @@ async function readHealth(admin: PublicAdmin, clock: Clock, id: number): Promise
   }
 
   return { ...layout, voters, minIsr };
+}
+
+/** Returns no voters for a ZooKeeper cluster, which has no quorum and no metadata.version. */
+async function readVoters(admin: PublicAdmin, clock: Clock): Promise<VoterHealth[]> {
+  const voters = admin
+    .describeMetadataQuorum({ timeoutMs: QUORUM_TIMEOUT_MS })
+    .then((quorum) => confirmedVoterHealth(admin, clock, quorum));
+  return withFallback(voters, async (error) => {
+    if ((await metadataVersionOf(admin)) > 0) throw error;
+    return [];
+  });
 }

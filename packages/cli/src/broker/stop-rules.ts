@@ -24,7 +24,7 @@ export function stopProblems(cluster: ClusterHealth, id: number): string[] {
 function quorumProblems({ voters }: ClusterHealth, id: number): string[] {
   const others = voters.filter(({ nodeId }) => nodeId !== id);
   const remaining = others.filter(isInSync).length;
-  if (remaining * 2 > voters.length) return [];
+  if (voters.length === 0 || remaining * 2 > voters.length) return [];
 
   return [
     `The metadata quorum would have ${remaining} of ${voters.length} voters in sync, which is not a majority.`,

@@ -1,4 +1,5 @@
 import { Admin, type TopicView } from "@naru/client/tools";
+import { ZERO_UUID } from "@naru/protocol";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -82,7 +83,8 @@ const ON_TOPIC = 1;
 
 function print(description: Description, isFurther: boolean, io: Io): void {
   if (isFurther) io.out("");
-  io.out(`${description.name}  (id ${description.topicId})`);
+  const { name, topicId } = description;
+  io.out(topicId === ZERO_UUID ? name : `${name}  (id ${topicId})`);
   for (const [key, value] of Object.entries(description.configs)) io.out(`  ${key}=${value}`);
   for (const line of table(columns, description.partitions)) io.out(line);
 }

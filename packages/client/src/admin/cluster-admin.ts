@@ -23,8 +23,9 @@ import {
 } from "./brokers/replica-log-dirs.ts";
 import { unregisterBroker } from "./brokers/unregister-broker.ts";
 import { unregisterController } from "./brokers/unregister-controller.ts";
-import { callForEach } from "./calls/batched-call.ts";
+import { callAt, callForEach } from "./calls/batched-call.ts";
 import { withOptions, type AdminCallOptions } from "./calls/call-options.ts";
+import { anyBroker, transientErrors } from "./calls/routing.ts";
 import {
   describeFeatures,
   updateFeatures,
@@ -146,8 +147,12 @@ export class ClusterAdmin {
     updates: readonly FeatureUpdate[],
     { validateOnly = false, ...options }: CreateTopicsOptions = {},
   ): Promise<void> {
-    return withOptions(this.#cluster, "admin: features were not updated", options, () =>
-      updateFeatures(this.#cluster, updates, { validateOnly }),
+    const place = { ...anyBroker, retriableErrors: transientErrors };
+    return callAt(
+      this.#cluster,
+      { failed: "features were not updated", place },
+      options,
+      (nodeId) => updateFeatures(this.#cluster, nodeId, updates, { validateOnly }),
     );
   }
 

@@ -3,13 +3,23 @@ import { apis } from "@naru/protocol";
 import {
   decodeUpdateFeaturesResponse,
   encodeUpdateFeaturesRequest,
+  type UpdateFeaturesRequestDraft,
 } from "@naru/protocol/messages/update-features";
 import type { Cluster } from "../cluster/cluster.ts";
+import { requestAt } from "./calls/routing.ts";
 import { outcomeOf, throwIfFailed } from "./outcome.ts";
 
 const updateFeaturesCall = apiCall(
   apis.UpdateFeatures,
-  encodeUpdateFeaturesRequest,
+  (writer, request: UpdateFeaturesRequestDraft, version) => {
+    // Version 0 has a flag for safe downgrades instead of the type, and rejects any other type.
+    const featureUpdates = request.featureUpdates.map((update) =>
+      version === 0 && update.upgradeType === updateTypes["safe-downgrade"]
+        ? { ...update, upgradeType: undefined, allowDowngrade: true }
+        : update,
+    );
+    encodeUpdateFeaturesRequest(writer, { ...request, featureUpdates }, version);
+  },
   decodeUpdateFeaturesResponse,
 );
 
@@ -68,10 +78,11 @@ export interface FeatureUpdate {
 /** Updates feature levels atomically. Throws with the controller's error message on failure. */
 export async function updateFeatures(
   cluster: Cluster,
+  nodeId: number,
   updates: readonly FeatureUpdate[],
   options: { validateOnly?: boolean; timeoutMs?: number } = {},
 ): Promise<void> {
-  const response = await cluster.requestAny(updateFeaturesCall, {
+  const response = await requestAt(cluster, nodeId, updateFeaturesCall, {
     timeoutMs: options.timeoutMs ?? TIMEOUT_MS,
     featureUpdates: updates.map(({ name, level, type }) => ({
       feature: name,

@@ -198,7 +198,9 @@ export class ToolAdmin {
     updates: readonly FeatureUpdate[],
     options: { validateOnly?: boolean; timeoutMs?: number } = {},
   ): Promise<void> {
-    return updateFeatures(this.#cluster, updates, options);
+    return viaController(this.#cluster, "features were not updated", (nodeId) =>
+      updateFeatures(this.#cluster, nodeId, updates, options),
+    );
   }
 
   /** Returns offsets by partition. */

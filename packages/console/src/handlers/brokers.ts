@@ -1,3 +1,4 @@
+import { withFallback } from "@naru/client/tools";
 import type { BrokerMetrics, BrokerRow, ConfigRow } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { metricsUrlOf } from "../broker-scraper.ts";
@@ -45,10 +46,10 @@ export async function brokerMetrics({
 /** Returns the configuration of a topic or broker, with non-default entries first. */
 export async function configs({ input, caller }: HandlerContext): Promise<ConfigRow[]> {
   const resource = { type: input.choice("type", ["topic", "broker"]), name: input.text("name") };
-  const [config] = await caller.admin.describeConfigs([resource], {
-    includeDocumentation: true,
-    ...CALL_TIMEOUT,
-  });
+  const [config] = await withFallback(
+    caller.admin.describeConfigs([resource], { includeDocumentation: true, ...CALL_TIMEOUT }),
+    () => caller.admin.describeConfigs([resource], CALL_TIMEOUT),
+  );
   return [...config!.entries.values()]
     .sort((a, b) => Number(a.isDefault) - Number(b.isDefault) || (a.name < b.name ? -1 : 1))
     .map(({ name, value, source, isSensitive, documentation }) => ({

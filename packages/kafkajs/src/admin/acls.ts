@@ -1,17 +1,4 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeCreateAclsResponse,
-  encodeCreateAclsRequest,
-} from "@naru/protocol/messages/create-acls";
-import {
-  decodeDeleteAclsResponse,
-  encodeDeleteAclsRequest,
-} from "@naru/protocol/messages/delete-acls";
-import {
-  decodeDescribeAclsResponse,
-  encodeDescribeAclsRequest,
-} from "@naru/protocol/messages/describe-acls";
+import { createAclsCall, deleteAclsCall, describeAclsCall } from "@naru/client/parts";
 import type {
   Acl,
   AclFilter,
@@ -29,14 +16,6 @@ import {
 import { check, checkArray, checkEach, isText } from "../errors/check.ts";
 import { throwFirstError } from "../errors/translate.ts";
 import { requestController, PROPAGATION_MS, waitUntilVisible, type ArgumentOf } from "./brokers.ts";
-
-const createAclsCall = apiCall(apis.CreateAcls, encodeCreateAclsRequest, decodeCreateAclsResponse);
-const describeAclsCall = apiCall(
-  apis.DescribeAcls,
-  encodeDescribeAclsRequest,
-  decodeDescribeAclsResponse,
-);
-const deleteAclsCall = apiCall(apis.DeleteAcls, encodeDeleteAclsRequest, decodeDeleteAclsResponse);
 
 const textFields = ["principal", "host", "resourceName"] as const;
 /** The enum fields of an ACL, each with its valid values and its name in error messages. */

@@ -1,13 +1,10 @@
+import { describeConfigsCall } from "@naru/client/parts";
 import { apiCall, type ApiCall } from "@naru/connection";
 import { apis } from "@naru/protocol";
 import {
   decodeAlterConfigsResponse,
   encodeAlterConfigsRequest,
 } from "@naru/protocol/messages/alter-configs";
-import {
-  decodeDescribeConfigsResponse,
-  encodeDescribeConfigsRequest,
-} from "@naru/protocol/messages/describe-configs";
 import { groupBy } from "@naru/runtime";
 import type {
   DescribeConfigResponse,
@@ -21,11 +18,6 @@ import { KafkaJSBrokerNotFound } from "../errors/error-classes.ts";
 import { throwFirstError } from "../errors/translate.ts";
 import { requestController, PROPAGATION_MS, waitUntilVisible, type ArgumentOf } from "./brokers.ts";
 
-const describeConfigsCall = apiCall(
-  apis.DescribeConfigs,
-  encodeDescribeConfigsRequest,
-  decodeDescribeConfigsResponse,
-);
 const alterConfigsCall = apiCall(
   apis.AlterConfigs,
   encodeAlterConfigsRequest,

@@ -1,34 +1,12 @@
-import { EARLIEST, LATEST } from "@naru/client/parts";
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeOffsetCommitResponse,
-  encodeOffsetCommitRequest,
-} from "@naru/protocol/messages/offset-commit";
-import {
-  decodeOffsetFetchResponse,
-  encodeOffsetFetchRequest,
-} from "@naru/protocol/messages/offset-fetch";
+import { EARLIEST, LATEST, offsetCommitCall, requestGroupOffsets } from "@naru/client/parts";
 import type { Admin } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { placeOf, type OffsetList } from "../consumer/offset-lists.ts";
 import { check } from "../errors/check.ts";
-import { throwFirstError } from "../errors/translate.ts";
+import { protocolError, throwFirstError } from "../errors/translate.ts";
 import { atCoordinator, type ArgumentOf } from "./brokers.ts";
 import { describeGroup } from "./groups.ts";
 import { fetchTopicOffsets, partitionsOf } from "./topic-offsets.ts";
-
-// Later versions use a list of groups, and topic ids instead of names.
-const offsetFetchCall = apiCall(
-  { ...apis.OffsetFetch, maxStableVersion: 7 },
-  encodeOffsetFetchRequest,
-  decodeOffsetFetchResponse,
-);
-const offsetCommitCall = apiCall(
-  { ...apis.OffsetCommit, maxStableVersion: 9 },
-  encodeOffsetCommitRequest,
-  decodeOffsetCommitResponse,
-);
 
 export async function fetchOffsets(
   link: ClusterLink,
@@ -39,12 +17,13 @@ export async function fetchOffsets(
   check(Array.isArray(names), "Expected topics array to be set");
   const lists = await atCoordinator(link, groupId, async (cluster, { nodeId }) => {
     const topics = await Promise.all(
-      names.map(async (name) => ({ name, partitionIndexes: await partitionsOf(cluster, name) })),
+      names.map(async (topic) =>
+        (await partitionsOf(cluster, topic)).map((partition) => ({ topic, partition })),
+      ),
     );
-    const response = await cluster.requestNode(nodeId, offsetFetchCall, {
-      groupId,
-      topics: topics.length === 0 ? null : topics,
-    });
+    const groups = [{ groupId, partitions: topics.length === 0 ? undefined : topics.flat() }];
+    const response = (await requestGroupOffsets(cluster, nodeId, { groups })).get(groupId);
+    if (response === undefined) throw protocolError("UNKNOWN_SERVER_ERROR");
     throwFirstError([response, ...response.topics.flatMap(({ partitions }) => partitions)]);
     return response.topics.map(({ name, partitions }) => ({
       topic: name,

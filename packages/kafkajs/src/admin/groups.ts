@@ -1,18 +1,15 @@
-import { describeConsumerGroup, type Cluster } from "@naru/client/parts";
+import {
+  deleteGroupsCall,
+  describeConsumerGroup,
+  listGroupsCall,
+  type Cluster,
+} from "@naru/client/parts";
 import { apiCall } from "@naru/connection";
 import { apis } from "@naru/protocol";
-import {
-  decodeDeleteGroupsResponse,
-  encodeDeleteGroupsRequest,
-} from "@naru/protocol/messages/delete-groups";
 import {
   decodeDescribeGroupsResponse,
   encodeDescribeGroupsRequest,
 } from "@naru/protocol/messages/describe-groups";
-import {
-  decodeListGroupsResponse,
-  encodeListGroupsRequest,
-} from "@naru/protocol/messages/list-groups";
 import type {
   Admin,
   ConsumerGroupState,
@@ -28,12 +25,6 @@ import { KafkaJSDeleteGroupsError } from "../errors/error-classes.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
 import { atCoordinator, COORDINATOR_MOVES } from "./brokers.ts";
 
-const listGroupsCall = apiCall(apis.ListGroups, encodeListGroupsRequest, decodeListGroupsResponse);
-const deleteGroupsCall = apiCall(
-  apis.DeleteGroups,
-  encodeDeleteGroupsRequest,
-  decodeDeleteGroupsResponse,
-);
 // From version 6, an unknown group is reported as an error instead of with the state Dead.
 const describeGroupsCall = apiCall(
   { ...apis.DescribeGroups, maxStableVersion: 5 },

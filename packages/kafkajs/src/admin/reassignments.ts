@@ -1,13 +1,7 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
 import {
-  decodeAlterPartitionReassignmentsResponse,
-  encodeAlterPartitionReassignmentsRequest,
-} from "@naru/protocol/messages/alter-partition-reassignments";
-import {
-  decodeListPartitionReassignmentsResponse,
-  encodeListPartitionReassignmentsRequest,
-} from "@naru/protocol/messages/list-partition-reassignments";
+  alterPartitionReassignmentsCall,
+  listPartitionReassignmentsCall,
+} from "@naru/client/parts";
 import type {
   ListPartitionReassignmentsResponse,
   PartitionReassignment,
@@ -22,17 +16,6 @@ import {
 import { protocolError, throwFirstError } from "../errors/translate.ts";
 import { requestController, CONTROLLER_MS, type ArgumentOf } from "./brokers.ts";
 import { checkTopicList } from "./topics.ts";
-
-const alterPartitionReassignmentsCall = apiCall(
-  apis.AlterPartitionReassignments,
-  encodeAlterPartitionReassignmentsRequest,
-  decodeAlterPartitionReassignmentsResponse,
-);
-const listPartitionReassignmentsCall = apiCall(
-  apis.ListPartitionReassignments,
-  encodeListPartitionReassignmentsRequest,
-  decodeListPartitionReassignmentsResponse,
-);
 
 export async function alterPartitionReassignments(
   link: ClusterLink,

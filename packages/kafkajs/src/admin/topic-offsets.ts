@@ -1,10 +1,4 @@
-import { EARLIEST, LATEST, type Cluster } from "@naru/client/parts";
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeDeleteRecordsResponse,
-  encodeDeleteRecordsRequest,
-} from "@naru/protocol/messages/delete-records";
+import { deleteRecordsCall, EARLIEST, LATEST, type Cluster } from "@naru/client/parts";
 import { groupBy } from "@naru/runtime";
 import type { Admin, PartitionOffset, TopicOffsets } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
@@ -19,12 +13,6 @@ import {
 import { protocolError } from "../errors/translate.ts";
 import { CONTROLLER_MS } from "./brokers.ts";
 import { checkTopic } from "./topics.ts";
-
-const deleteRecordsCall = apiCall(
-  apis.DeleteRecords,
-  encodeDeleteRecordsRequest,
-  decodeDeleteRecordsResponse,
-);
 
 /** Refreshes a topic's metadata and returns its partition numbers. */
 export async function partitionsOf(cluster: Cluster, topic: string): Promise<number[]> {

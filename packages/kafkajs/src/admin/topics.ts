@@ -1,17 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis, codeOf, errorByCode, isRetriable } from "@naru/protocol";
-import {
-  decodeCreatePartitionsResponse,
-  encodeCreatePartitionsRequest,
-} from "@naru/protocol/messages/create-partitions";
-import {
-  decodeCreateTopicsResponse,
-  encodeCreateTopicsRequest,
-} from "@naru/protocol/messages/create-topics";
-import {
-  decodeDeleteTopicsResponse,
-  encodeDeleteTopicsRequest,
-} from "@naru/protocol/messages/delete-topics";
+import { createPartitionsCall, createTopicsCall, deleteTopicsCall } from "@naru/client/parts";
+import { codeOf, errorByCode, isRetriable } from "@naru/protocol";
 import type { MetadataResponse } from "@naru/protocol/messages/metadata";
 import type { Admin, ITopicConfig } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
@@ -31,23 +19,6 @@ import {
   waitUntilVisible,
   type ArgumentOf,
 } from "./brokers.ts";
-
-const createTopicsCall = apiCall(
-  apis.CreateTopics,
-  encodeCreateTopicsRequest,
-  decodeCreateTopicsResponse,
-);
-const createPartitionsCall = apiCall(
-  apis.CreatePartitions,
-  encodeCreatePartitionsRequest,
-  decodeCreatePartitionsResponse,
-);
-// Version 6 replaces the list of names with one that also supports topic ids.
-const deleteTopicsCall = apiCall(
-  { ...apis.DeleteTopics, maxStableVersion: 5 },
-  encodeDeleteTopicsRequest,
-  decodeDeleteTopicsResponse,
-);
 
 /** KafkaJS's default for `waitForLeaders`. */
 const LEADERS_MS = 10_000;
@@ -159,7 +130,7 @@ export async function deleteTopics(
   const results = await requestController(
     link,
     deleteTopicsCall,
-    { topicNames: topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
+    { topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
     ({ responses }) => responses,
   );
   // KafkaJS throws this after its retries. Retrying cannot help, as the controller knows all

@@ -1,4 +1,5 @@
-import type { Admin, Kafka } from "@naru/client";
+import type { Admin, Kafka, NewTopic } from "@naru/client";
+import { isConfigRejected } from "@naru/client/tools";
 import { messageOf } from "@naru/runtime";
 import { partitionCountOf, replicaCountOf, type Settings } from "../goals/settings.ts";
 import { indexes } from "../statistics.ts";
@@ -46,11 +47,9 @@ export class LabTopics {
               ),
             ),
           };
-    // Latency is measured from the record timestamp, so the broker must not overwrite it.
-    const configs = { ...own, "message.timestamp.type": "CreateTime" };
     // Tracks the name first, because a request that times out may still create the topic.
     this.#topics.push(name);
-    await this.admin.createTopic({ name, ...placement, configs });
+    await this.#createWith({ name, ...placement }, own);
     return name;
   }
 
@@ -103,6 +102,23 @@ export class LabTopics {
   /** Closes the connections without deleting anything. */
   abandon(): Promise<void> {
     return this.#kafka.close({ timeoutMs: 0 });
+  }
+
+  /** A cluster that rejects the settings can still be measured if they are its defaults. */
+  async #createWith(topic: NewTopic, settings: Readonly<Record<string, string>>): Promise<void> {
+    // Latency is measured from the record timestamp, so the broker must not overwrite it.
+    const required = { "message.timestamp.type": "CreateTime" };
+    const configs = { ...settings, ...required };
+    try {
+      await this.admin.createTopic({ ...topic, configs });
+    } catch (error) {
+      if (!isConfigRejected(error)) throw error;
+
+      await this.admin.createTopic({ ...topic, configs: required });
+      const [actual] = await this.admin.describeConfigs([{ type: "topic", name: topic.name }]);
+      if (Object.entries(configs).some(([key, value]) => actual!.entries.get(key)?.value !== value))
+        throw error;
+    }
   }
 
   async #deleteAll(): Promise<void> {

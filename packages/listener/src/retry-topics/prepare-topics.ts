@@ -1,5 +1,6 @@
 import { PartialFailureError, type Kafka, type NewTopic } from "@naru/client";
-import { isErrorNamed, messageOf, toError } from "@naru/runtime";
+import { createWithFirstAccepted } from "@naru/client/parts";
+import { isErrorNamed, messageOf } from "@naru/runtime";
 import type { RetryableTopicOptions } from "./retryable-topic-options.ts";
 
 /** Poll interval while the metadata of a new topic propagates to the brokers. */
@@ -63,42 +64,37 @@ async function prepare(chain: TopicsToPrepare): Promise<Map<string, number>> {
       configs: { ...limits?.get(source), ...configs },
     }));
   if (missing.length === 0) return counts;
-  try {
-    await create(topicsWith(await sizeLimits(kafka, sources)));
-  } catch (error) {
-    // Hosted services cap max.message.bytes, and may reject the limit that was derived here.
-    if (!isConfigRejected(toError(error).cause)) throw error;
-    await create(topicsWith());
-  }
+
+  const choices = [...(await sizeLimits(kafka, sources)), undefined];
+  await createWithFirstAccepted(choices, (limits) => create(topicsWith(limits)));
   return counts;
 }
 
 type SizeLimits = ReadonlyMap<string, NewTopic["configs"]>;
 
-/** Returns, per source, a size limit that fits any forwarded record. Empty if the lookup fails. */
-async function sizeLimits(kafka: Kafka, sources: readonly string[]): Promise<SizeLimits> {
+/**
+ * Returns size limits by source, in order of preference: with space for the added headers, then the
+ * source's own, which may already be the cluster's maximum. Empty if the lookup fails.
+ */
+async function sizeLimits(kafka: Kafka, sources: readonly string[]): Promise<SizeLimits[]> {
   try {
     const resources = sources.map((name) => ({ type: "topic", name }) as const);
     const configs = await kafka.admin().describeConfigs(resources);
-    return new Map(
-      configs.map(({ name, entries }) => {
-        const bytes = Number(entries.get(SIZE_LIMIT)?.value) + ADDED_HEADER_BYTES;
-        return [name, bytes > 0 ? { [SIZE_LIMIT]: String(Math.min(bytes, 2 ** 31 - 1)) } : {}];
-      }),
-    );
+    const limitsWith = (addedBytes: number): SizeLimits =>
+      new Map(
+        configs.map(({ name, entries }) => {
+          const bytes = Number(entries.get(SIZE_LIMIT)?.value) + addedBytes;
+          return [name, bytes > 0 ? { [SIZE_LIMIT]: String(Math.min(bytes, 2 ** 31 - 1)) } : {}];
+        }),
+      );
+    return [limitsWith(ADDED_HEADER_BYTES), limitsWith(0)];
   } catch (error) {
     kafka.logger.info(
       `listener: new retry and dead-letter topics get the broker's default ${SIZE_LIMIT}, because ` +
         `that of ${sources.join(", ")} could not be read. ${messageOf(error)}`,
     );
-    return new Map();
+    return [];
   }
-}
-
-function isConfigRejected(error: unknown): boolean {
-  if (!isErrorNamed(error, "PartialFailureError")) return false;
-  const codes = [...failuresOf(error).values()].map(({ code }) => code);
-  return codes.includes("POLICY_VIOLATION") || codes.includes("INVALID_CONFIG");
 }
 
 /** Returns the partition counts of the topics that exist. */

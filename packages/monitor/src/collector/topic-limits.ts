@@ -1,16 +1,10 @@
-import { describeConfigsCall, describeLogDirsCall } from "@naru/client/tools";
+import { describeLogDirsCall, requestConfigs } from "@naru/client/tools";
 import { groupBy } from "@naru/runtime";
 import type { TopicLimits, TopicState } from "../state/topic-state.ts";
 import { byLeader } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
 
-const TOPIC_RESOURCE = 2;
-const configurationKeys = [
-  "cleanup.policy",
-  "retention.ms",
-  "retention.bytes",
-  "min.insync.replicas",
-];
+const keys = ["cleanup.policy", "retention.ms", "retention.bytes", "min.insync.replicas"];
 const byFirstLeader = {
   brokerOf: ({ logs }: TopicState): number =>
     logs.find(({ endOffset }) => endOffset !== null)?.view.leaderId ?? -1,
@@ -20,12 +14,10 @@ const byFirstLeader = {
 /** Fetches the retention settings of these topics. */
 export async function readTopicLimits(poll: Poll, topics: readonly TopicState[]): Promise<void> {
   await poll.byBroker(topics, byFirstLeader, async (nodeId, own) => {
-    const resources = own.map(({ name }) => ({
-      resourceType: TOPIC_RESOURCE,
-      resourceName: name,
-      configurationKeys,
-    }));
-    const response = await poll.send(nodeId, describeConfigsCall, { resources });
+    const resources = own.map(({ name }) => ({ type: "topic", name }) as const);
+    const response = await poll.run(nodeId, () =>
+      requestConfigs(poll.cluster, nodeId, resources, { keys }),
+    );
     for (const { resourceName, errorCode, configs } of response?.results ?? []) {
       const topic = poll.watched.topics.get(resourceName);
       if (

@@ -1,4 +1,6 @@
 import type { BrokerView, ClusterView, TopicView } from "@naru/client";
+import { isRecreated } from "@naru/client/tools";
+import { ZERO_UUID } from "@naru/protocol";
 import type { GroupState } from "./group-state.ts";
 import { unknownLimits, PartitionState, type TopicState } from "./topic-state.ts";
 
@@ -42,8 +44,9 @@ export class ClusterState {
     }
     this.clusterId = view.clusterId;
     this.brokers = view.brokers;
-    for (const { name, topicId } of this.topics.values()) {
-      if (view.topics.get(name)?.topicId === topicId) continue;
+    for (const topic of this.topics.values()) {
+      const { name, topicId } = topic;
+      if (isSameTopic(topic, view.topics.get(name))) continue;
       this.topics.delete(name);
       this.#deleted.set(name, topicId);
       if (this.#deleted.size > DELETED_TOPICS_KEPT)
@@ -51,6 +54,7 @@ export class ClusterState {
     }
     for (const described of view.topics.values()) {
       const topic = this.topics.get(described.name) ?? this.#add(described, nowMs);
+      if (topic.topicId === ZERO_UUID) topic.topicId = described.topicId;
       for (const partition of described.partitions) {
         (topic.logs[partition.index] ??= new PartitionState(topic, partition)).view = partition;
       }
@@ -63,4 +67,10 @@ export class ClusterState {
     this.topics.set(name, topic);
     return topic;
   }
+}
+
+/** Without topic ids, only a lower partition count shows that a topic was recreated. */
+function isSameTopic({ topicId, logs }: TopicState, now: TopicView | undefined): boolean {
+  if (now === undefined || isRecreated({ before: topicId, now: now.topicId })) return false;
+  return now.topicId !== ZERO_UUID || now.partitions.length >= logs.length;
 }

@@ -22,7 +22,7 @@ export const unknownLimits: TopicLimits = {
 /** The monitor's state for one topic id. A recreated topic has a new state. */
 export interface TopicState {
   readonly name: string;
-  readonly topicId: string;
+  topicId: string;
   /** When the topic was seen to replace a topic of the same name. */
   readonly recreatedMs: number | undefined;
   /** Indexed by partition number. */

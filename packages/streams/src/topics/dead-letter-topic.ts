@@ -1,4 +1,5 @@
 import type { Admin } from "@naru/client";
+import { createWithFirstAccepted } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import { codeOf } from "../streams-error.ts";
 import type { TaskHost } from "../task/task-host.ts";
@@ -21,8 +22,10 @@ export async function createDeadLetterTopic(
       inputs.map((each) => ({ type: "topic", name: each })),
     );
     const limit = Math.max(...found.map(({ entries }) => Number(entries.get(SIZE_LIMIT)?.value)));
-    const configs = { [SIZE_LIMIT]: String(Math.min(limit + ADDED_HEADER_BYTES, 2 ** 31 - 1)) };
-    await admin.createTopic({ name, replicationFactor, configs });
+    const limits = [Math.min(limit + ADDED_HEADER_BYTES, 2 ** 31 - 1), limit];
+    await createWithFirstAccepted(limits, (bytes) =>
+      admin.createTopic({ name, replicationFactor, configs: { [SIZE_LIMIT]: String(bytes) } }),
+    );
   } catch (error) {
     if (codeOf(error) === "TOPIC_ALREADY_EXISTS") return;
     // The broker may still create it at the first write.

@@ -6,6 +6,8 @@ import { topicsOf, type Plan, type SubTopology } from "../topology/plan.ts";
 export interface InternalTopic {
   readonly name: string;
   readonly configs: Readonly<Record<string, string>>;
+  /** Alternatives for a cluster that rejects `configs`. */
+  readonly fallbackConfigs?: readonly InternalTopic["configs"][];
   /** Set for a changelog, which has one partition per task of this sub-topology. */
   readonly changelogOf?: SubTopology;
 }
@@ -15,8 +17,9 @@ const ofRepartition = {
   ...common,
   "cleanup.policy": "delete",
   "retention.ms": "-1",
-  "segment.bytes": "52428800",
 };
+/** Frees the disk space of purged records sooner. MSK Serverless does not allow this key. */
+const smallSegments = { "segment.bytes": "52428800" };
 
 /** Returns the repartition and changelog topics, with Java's names and configuration. */
 export function internalTopics(plan: Plan, settings: StreamsSettings): InternalTopic[] {
@@ -25,7 +28,11 @@ export function internalTopics(plan: Plan, settings: StreamsSettings): InternalT
     ...topicsOf(
       applicationId,
       subTopology.sources.filter(({ isInternal }) => isInternal),
-    ).map((name) => ({ name, configs: { ...ofRepartition, ...settings.topic } })),
+    ).map((name) => ({
+      name,
+      configs: { ...ofRepartition, ...smallSegments, ...settings.topic },
+      fallbackConfigs: [{ ...ofRepartition, ...settings.topic }],
+    })),
     ...subTopology.stores
       .filter(({ name, logging }) => logging !== false && !plan.restoredFrom.has(name))
       .map((store) => ({

@@ -1,4 +1,5 @@
 import type { Admin, TopicDescription, TopicPartition } from "@naru/client";
+import { createWithFirstAccepted, isRecreated } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
 import { codeOf, invalid, StreamsError } from "../streams-error.ts";
@@ -59,10 +60,15 @@ export class TopicLayout {
     await this.#checkShiftedNames(missing);
     const { replicationFactor } = this.#host.settings;
     await Promise.all(
-      missing.map(({ name, configs }) =>
-        this.#admin
-          .createTopic({ name, configs, replicationFactor, numPartitions: counts.get(name) })
-          .catch(ignoring("TOPIC_ALREADY_EXISTS")),
+      missing.map(({ name, configs: preferred, fallbackConfigs = [] }) =>
+        createWithFirstAccepted([preferred, ...fallbackConfigs], (configs) =>
+          this.#admin.createTopic({
+            name,
+            configs,
+            replicationFactor,
+            numPartitions: counts.get(name),
+          }),
+        ).catch(ignoring("TOPIC_ALREADY_EXISTS")),
       ),
     );
     await this.refresh();
@@ -73,9 +79,10 @@ export class TopicLayout {
   /** Refreshes topic metadata and tasks. Throws if a topic was deleted or no longer matches. */
   async refresh(): Promise<void> {
     const { topics, counts } = await this.#inspect();
-    const replaced = [...this.#topics.values()].find(
-      ({ name, topicId }) => topics.get(name)?.topicId !== topicId,
-    );
+    const replaced = [...this.#topics.values()].find(({ name, topicId: before }) => {
+      const now = topics.get(name)?.topicId;
+      return now === undefined || isRecreated({ before, now });
+    });
     if (replaced !== undefined) {
       throw new StreamsError(
         "MISSING_SOURCE_TOPIC",

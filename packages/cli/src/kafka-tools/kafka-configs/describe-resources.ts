@@ -1,4 +1,4 @@
-import type { Admin, Cluster } from "@naru/client/tools";
+import { withFallback, type Admin, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { stringKeyOrder } from "@naru/protocol";
 import { scalaOrder } from "../framework/scala-order.ts";
@@ -78,7 +78,7 @@ async function namesOf(
       return admin.listConfigResources("clientMetrics");
     case "groups": {
       const groups = (await admin.listGroups()).map(({ groupId }) => groupId);
-      const configured = await admin.listConfigResources("group");
+      const configured = await withFallback(admin.listConfigResources("group"), () => []);
       return scalaOrder([...stringKeyOrder(groups), ...configured]);
     }
   }

@@ -1,14 +1,20 @@
 import { ProtocolError } from "@naru/protocol";
 
-/** Adds the API's name to an unsupported-version error, as Kafka's client does. */
+/** Adds the API's name to an unsupported-version error, in the words of Kafka's client. */
 export async function withApiName<Answer>(api: string, answer: Promise<Answer>): Promise<Answer> {
   try {
     return await answer;
   } catch (error) {
     if (!(error instanceof ProtocolError) || error.code !== "UNSUPPORTED_VERSION") throw error;
     const enumName = api.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "_").toUpperCase();
-    throw new ProtocolError("UNSUPPORTED_VERSION", `The node does not support ${enumName}`, {
-      cause: error,
-    });
+    // Every broker supports Metadata, so that node is a controller and its version is irrelevant.
+    const detail = api === "Metadata" ? "" : `. ${error.message}`;
+    throw new ProtocolError(
+      "UNSUPPORTED_VERSION",
+      `The node does not support ${enumName}${detail}`,
+      {
+        cause: error,
+      },
+    );
   }
 }

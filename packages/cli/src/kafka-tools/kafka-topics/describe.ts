@@ -1,9 +1,10 @@
-import type {
-  Admin,
-  Cluster,
-  PartitionDescription,
-  PartitionReassignment,
-  ResourceConfigs,
+import {
+  withFallback,
+  type Admin,
+  type Cluster,
+  type PartitionDescription,
+  type PartitionReassignment,
+  type ResourceConfigs,
 } from "@naru/client/tools";
 import { isUuid, ZERO_UUID } from "@naru/protocol";
 import type { Io } from "../../io.ts";
@@ -52,7 +53,7 @@ export async function describe(
   const [configs, view, reassignments] = await Promise.all([
     admin.describeConfigs(resources),
     cluster.refresh([]),
-    admin.listReassignments(),
+    withFallback(admin.listReassignments(), () => []),
   ]);
   const liveBrokers = new Set(view.brokers.keys());
   for (const topic of topics) {

@@ -1,5 +1,5 @@
 import { apiCall } from "@naru/connection";
-import { apis, type ProtocolError } from "@naru/protocol";
+import { apis, codeOf, type ProtocolError } from "@naru/protocol";
 import {
   decodeDescribeLogDirsResponse,
   encodeDescribeLogDirsRequest,
@@ -53,7 +53,11 @@ export function describeLogDirsOf(
     place: namedBroker,
     async ask(brokerId, asked) {
       const response = await cluster.requestNode(brokerId, describeLogDirsCall, { topics: null });
-      throwErrorOf(`log.dirs of broker ${brokerId}`, response);
+      // Before Kafka 3.2, the response has no error code, and is empty if authorization fails.
+      const isDenied = response.errorCode === 0 && response.results.length === 0;
+      const errorCode = isDenied ? codeOf("CLUSTER_AUTHORIZATION_FAILED") : response.errorCode;
+      throwErrorOf(`log.dirs of broker ${brokerId}`, { errorCode });
+
       const logDirs = response.results.map(descriptionOf);
       return asked.map(() => ({ brokerId, logDirs }));
     },

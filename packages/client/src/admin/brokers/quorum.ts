@@ -14,8 +14,10 @@ import {
   encodeRemoveRaftVoterRequest,
 } from "@naru/protocol/messages/remove-raft-voter";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { callAt } from "../calls/batched-call.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
-import { requestTimeoutMs, withOptions, type AdminCallOptions } from "../calls/call-options.ts";
+import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
+import { quorumLeader } from "../calls/routing.ts";
 
 const describeQuorumCall = apiCall(
   apis.DescribeQuorum,
@@ -86,7 +88,8 @@ export function describeMetadataQuorum(
   cluster: Cluster,
   options: AdminCallOptions,
 ): Promise<QuorumInfo> {
-  return withOptions(cluster, "admin: the quorum was not described", options, async () => {
+  const call = { failed: "the quorum was not described", place: quorumLeader };
+  return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(describeQuorumCall, {
       topics: [{ topicName: METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
     });
@@ -122,10 +125,11 @@ export function addRaftVoter(
   options: RaftVoterOptions,
 ): Promise<void> {
   const what = `controller ${voter.voterId}`;
-  return withOptions(cluster, `admin: ${what} was not added`, options, async () => {
+  const call = { failed: `${what} was not added`, place: quorumLeader };
+  return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(addRaftVoterCall, {
       clusterId: options.clusterId ?? null,
-      timeoutMs: requestTimeoutMs(options),
+      timeoutMs: requestTimeoutMs(cluster, options),
       voterId: voter.voterId,
       voterDirectoryId: voter.voterDirectoryId,
       listeners: voter.endpoints,
@@ -140,7 +144,8 @@ export function removeRaftVoter(
   options: RaftVoterOptions,
 ): Promise<void> {
   const what = `controller ${voter.voterId}`;
-  return withOptions(cluster, `admin: ${what} was not removed`, options, async () => {
+  const call = { failed: `${what} was not removed`, place: quorumLeader };
+  return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(removeRaftVoterCall, {
       clusterId: options.clusterId ?? null,
       ...voter,

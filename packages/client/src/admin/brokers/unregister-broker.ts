@@ -5,8 +5,10 @@ import {
   encodeUnregisterBrokerRequest,
 } from "@naru/protocol/messages/unregister-broker";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { callAt } from "../calls/batched-call.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
-import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
+import type { AdminCallOptions } from "../calls/call-options.ts";
+import { quorumLeader } from "../calls/routing.ts";
 
 const unregisterBrokerCall = apiCall(
   apis.UnregisterBroker,
@@ -21,7 +23,8 @@ export function unregisterBroker(
   options: AdminCallOptions,
 ): Promise<void> {
   const what = `broker ${brokerId}`;
-  return withOptions(cluster, `admin: ${what} was not unregistered`, options, async () => {
+  const call = { failed: `${what} was not unregistered`, place: quorumLeader };
+  return callAt(cluster, call, options, async () => {
     throwErrorOf(what, await cluster.requestAny(unregisterBrokerCall, { brokerId }));
   });
 }

@@ -39,6 +39,17 @@ export async function callForOne<Item, Value>(
   return outcome as Value;
 }
 
+/** Sends a request that succeeds or fails as a whole, and retries it as its route defines. */
+export function callAt<Value>(
+  cluster: Cluster,
+  call: Pick<BatchedCall<unknown, Value>, "failed" | "place">,
+  options: AdminCallOptions,
+  send: (nodeId: number) => Promise<Value>,
+): Promise<Value> {
+  const ask = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
+  return callForOne(cluster, undefined, { ...call, ask }, options);
+}
+
 export function valuesOf<Value>(failed: string, outcomes: readonly (Value | Error)[]): Value[] {
   const failures = new Map<number, Error>();
   for (const [index, outcome] of outcomes.entries()) {
@@ -88,7 +99,8 @@ export async function settleEach<Item, Value>(
         isRetriableAt(cluster, call.place, { item: asked[at]!, error: outcome, attempt: attempts });
       if (!isOpen) open.delete(index);
     };
-    await askBrokers(cluster, call, { items: asked, attempt: attempts, answered });
+    const lastError = outcomes[indexes[0]!];
+    await askBrokers(cluster, call, { items: asked, attempt: attempts, lastError, answered });
     const [first] = open;
     if (first !== undefined) throw outcomes[first] as Error;
   };
@@ -104,15 +116,16 @@ export async function settleEach<Item, Value>(
 interface Round<Item, Value> {
   readonly items: readonly Item[];
   readonly attempt: number;
+  readonly lastError: unknown;
   readonly answered: (at: number, outcome: Value | Error) => void;
 }
 
 async function askBrokers<Item, Value>(
   cluster: Cluster,
   { place, ask }: BatchedCall<Item, Value>,
-  { items, attempt, answered }: Round<Item, Value>,
+  { items, attempt, lastError, answered }: Round<Item, Value>,
 ): Promise<void> {
-  const nodes = await place.find(cluster, items, attempt);
+  const nodes = await place.find(cluster, items, attempt, lastError);
   const byNode = groupBy(items.keys(), (index) => nodes[index]!);
   const asked = Array.from(byNode, async ([node, indexes]) => {
     const answers = isError(node) ? indexes.map(() => node) : await answersOf(node, indexes);

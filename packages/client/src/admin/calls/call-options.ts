@@ -1,4 +1,5 @@
 import { TimeoutError } from "@naru/protocol";
+import { scheduleExpiry } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 
 /** Options accepted by every `Admin` call. */
@@ -12,15 +13,15 @@ export interface AdminCallOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-/** The default `request.timeout.ms`, which caps the timeout sent in a request. */
-const REQUEST_TIMEOUT_MS = 30_000;
-
 /**
  * Returns the timeout to send in a request, which limits how long the broker waits for completion.
  */
-export function requestTimeoutMs({ timeoutMs }: AdminCallOptions): number {
+export function requestTimeoutMs(
+  cluster: Cluster,
+  { timeoutMs = Infinity }: AdminCallOptions,
+): number {
   // A timeout derived from a deadline may be fractional.
-  return Math.ceil(Math.min(timeoutMs ?? REQUEST_TIMEOUT_MS, REQUEST_TIMEOUT_MS));
+  return Math.ceil(Math.min(timeoutMs, cluster.requestTimeoutMs));
 }
 
 /**
@@ -38,7 +39,7 @@ export async function withOptions<T>(
   const ended = new AbortController();
   const end = (): void => ended.abort(signal?.reason);
   signal?.addEventListener("abort", end, { once: true });
-  const timer = cluster.runtime.clock.schedule(timeoutMs, () =>
+  const timer = scheduleExpiry(cluster.runtime.clock, timeoutMs, () =>
     ended.abort(new TimeoutError(`${what}: timed out after ${timeoutMs} ms.`)),
   );
   const isEnded = new Promise<never>((_, reject) => {

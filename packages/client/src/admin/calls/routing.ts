@@ -1,5 +1,11 @@
 import type { ApiCall } from "@naru/connection";
-import { isProtocolError, ProtocolError, type ErrorName } from "@naru/protocol";
+import {
+  errors,
+  isProtocolError,
+  isRetriable as isTransient,
+  ProtocolError,
+  type ErrorName,
+} from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { CoordinatorKey } from "../../cluster/coordinators.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
@@ -13,6 +19,7 @@ export interface Route<Item> {
     cluster: Cluster,
     items: readonly Item[],
     attempt: number,
+    lastError?: unknown,
   ) => Promise<readonly (number | Error)[]>;
   /** Errors that are transient, or that another broker would not return. */
   readonly retriableErrors: ReadonlySet<ErrorName>;
@@ -63,10 +70,34 @@ export function requestAt<RequestDraft, Response>(
   return cluster.requestNode(nodeId, call, request);
 }
 
+/**
+ * Routes to any broker, and to the controller after NOT_CONTROLLER. A KRaft broker forwards requests
+ * to the controller, but a ZooKeeper broker and a former controller return that error.
+ */
 export const anyBroker: Route<unknown> = {
-  find: (_, items) => Promise.resolve(items.map(() => ANY_BROKER)),
+  find: (cluster, items, attempt, lastError) =>
+    isProtocolError(lastError) && lastError.code === "NOT_CONTROLLER"
+      ? controller.find(cluster, items, attempt)
+      : Promise.resolve(items.map(() => ANY_BROKER)),
   retriableErrors: new Set(["NOT_CONTROLLER", "LEADER_NOT_AVAILABLE"]),
   isFollower: true,
+};
+
+/** The errors that the protocol defines as retriable. */
+export const transientErrors: ReadonlySet<ErrorName> = new Set(
+  (Object.keys(errors) as ErrorName[]).filter(isTransient),
+);
+
+/**
+ * Routes to any node, which is the active controller if the client is connected to the controllers.
+ * A retry refreshes the metadata, because the quorum may have a new leader.
+ */
+export const quorumLeader: Route<unknown> = {
+  async find(cluster, items, attempt) {
+    if (attempt > 1) await cluster.refresh([]);
+    return items.map(() => ANY_BROKER);
+  },
+  retriableErrors: transientErrors,
 };
 
 /** Routes to the leader of each partition. */

@@ -1,5 +1,5 @@
 import type { ApiCall } from "@naru/connection";
-import { isProtocolError, type ProtocolError } from "@naru/protocol";
+import { isError } from "@naru/runtime";
 
 /**
  * Returns the result of a request, or of `fallback` if the broker is too old for the request. The
@@ -8,12 +8,13 @@ import { isProtocolError, type ProtocolError } from "@naru/protocol";
  */
 export async function withFallback<T>(
   result: Promise<T>,
-  fallback: (error: ProtocolError) => T | Promise<T>,
+  fallback: (error: Error) => T | Promise<T>,
 ): Promise<T> {
   try {
     return await result;
   } catch (error) {
-    if (isProtocolError(error) && error.code === "UNSUPPORTED_VERSION") return fallback(error);
+    if (isError(error) && "code" in error && error.code === "UNSUPPORTED_VERSION")
+      return fallback(error);
     throw error;
   }
 }

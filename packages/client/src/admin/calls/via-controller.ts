@@ -1,12 +1,10 @@
 import { isError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { settleEach, type BatchedCall } from "./batched-call.ts";
-import { anyBroker, controller, type Route } from "./routing.ts";
+import { anyBroker, type Route } from "./routing.ts";
 
-/** A KRaft broker forwards to the controller. A ZooKeeper broker returns NOT_CONTROLLER. */
-const anyBrokerThenController: Route<unknown> = {
-  find: (cluster, items, attempt) =>
-    (attempt === 1 ? anyBroker : controller).find(cluster, items, attempt),
+const place: Route<unknown> = {
+  find: anyBroker.find,
   retriableErrors: new Set(["NOT_CONTROLLER"]),
 };
 
@@ -19,7 +17,7 @@ export function settleViaController<Item, Value>(
   items: readonly Item[],
   call: Omit<BatchedCall<Item, Value>, "place">,
 ): Promise<(Value | Error)[]> {
-  return settleEach(cluster, items, { ...call, place: anyBrokerThenController }, (attempt) =>
+  return settleEach(cluster, items, { ...call, place }, (attempt) =>
     cluster.withRetries(call.failed, attempt, {
       mayRetry: ({ code }) => code === "NOT_CONTROLLER",
     }),

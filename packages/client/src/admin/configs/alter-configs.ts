@@ -10,6 +10,7 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestAt } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "../topics/create-topics.ts";
 import {
+  configEntriesOf,
   configOwner,
   nameOfResource,
   resourceTypes,
@@ -67,7 +68,7 @@ function changesOf(
   alteration: ConfigAlteration,
 ): { name: string; configOperation: number; value: string | null }[] {
   const withValues = (["set", "append", "subtract"] as const).flatMap((operation) =>
-    Object.entries(alteration[operation] ?? {}).map(([name, value]) => {
+    configEntriesOf(alteration, alteration[operation]).map(({ name, value }) => {
       return { name, configOperation: operations[operation], value };
     }),
   );

@@ -3,6 +3,7 @@ import { apis } from "@naru/protocol";
 import {
   decodeDescribeConfigsResponse,
   encodeDescribeConfigsRequest,
+  type DescribeConfigsResponse,
   type DescribeConfigsResponseDescribeConfigsResourceResult as DescribedConfig,
 } from "@naru/protocol/messages/describe-configs";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -84,6 +85,24 @@ export interface ConfigSynonym {
   readonly source: ConfigSource;
 }
 
+/** Sends DescribeConfigs to one broker, for the given `keys` or for all keys. */
+export function requestConfigs(
+  cluster: Cluster,
+  nodeId: number,
+  resources: readonly ConfigResource[],
+  options: DescribeConfigsOptions & { readonly keys?: readonly string[] },
+): Promise<DescribeConfigsResponse> {
+  return requestAt(cluster, nodeId, describeConfigsCall, {
+    resources: resources.map(({ type, name }) => ({
+      resourceType: resourceTypes[type],
+      resourceName: name,
+      configurationKeys: options.keys ?? null,
+    })),
+    includeSynonyms: options.includeSynonyms,
+    includeDocumentation: options.includeDocumentation,
+  });
+}
+
 export function describeConfigsOf(
   cluster: Cluster,
   options: DescribeConfigsOptions,
@@ -92,15 +111,7 @@ export function describeConfigsOf(
     failed: "configurations were not described",
     place: configOwner,
     async ask(nodeId, resources) {
-      const response = await requestAt(cluster, nodeId, describeConfigsCall, {
-        resources: resources.map(({ type, name }) => ({
-          resourceType: resourceTypes[type],
-          resourceName: name,
-          configurationKeys: null,
-        })),
-        includeSynonyms: options.includeSynonyms ?? false,
-        includeDocumentation: options.includeDocumentation ?? false,
-      });
+      const response = await requestConfigs(cluster, nodeId, resources, options);
       return valuesOrErrors(resources, {
         what: nameOfResource,
         answerTo: ({ type, name }) =>

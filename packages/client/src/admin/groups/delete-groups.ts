@@ -11,7 +11,7 @@ import type { Outcome } from "../outcome.ts";
 import { groupCoordinator } from "./consumer-groups.ts";
 import { withCoordinator } from "./coordinator.ts";
 
-const deleteGroupsCall = apiCall(
+export const deleteGroupsCall = apiCall(
   apis.DeleteGroups,
   encodeDeleteGroupsRequest,
   decodeDeleteGroupsResponse,

@@ -1,22 +1,14 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeLeaveGroupResponse,
-  encodeLeaveGroupRequest,
-} from "@naru/protocol/messages/leave-group";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { leaveCall } from "../../consumer/group/classic/leave-group.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import { callForEach, callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { coordinatorOf } from "../calls/routing.ts";
+import { fromVersion } from "../calls/version-fallback.ts";
 import { describeConsumerGroupsOf, groupKey } from "./consumer-groups.ts";
 
 /** Version 3 is the first that can remove several members in one request (KIP-345). */
-const leaveGroupCall = apiCall(
-  { ...apis.LeaveGroup, minVersion: 3 },
-  encodeLeaveGroupRequest,
-  decodeLeaveGroupResponse,
-);
+const leaveGroupCall = fromVersion(leaveCall, 3);
 
 /** Options of `removeMembersFromConsumerGroup`. */
 export interface RemoveMembersOptions extends AdminCallOptions {

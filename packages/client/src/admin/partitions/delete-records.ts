@@ -12,7 +12,7 @@ import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
 
-const deleteRecordsCall = apiCall(
+export const deleteRecordsCall = apiCall(
   apis.DeleteRecords,
   encodeDeleteRecordsRequest,
   decodeDeleteRecordsResponse,
@@ -43,7 +43,7 @@ export function deleteRecordsOf(
           partitionIndex: partition,
           offset: beforeOffset,
         })),
-        timeoutMs: requestTimeoutMs(options),
+        timeoutMs: requestTimeoutMs(cluster, options),
       });
       const answerTo = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {

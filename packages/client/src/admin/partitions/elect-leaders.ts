@@ -7,7 +7,7 @@ import {
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { errorOf, throwErrorOf } from "../calls/item-results.ts";
-import { callForOne, valuesOf } from "../calls/batched-call.ts";
+import { callAt, valuesOf } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
@@ -47,10 +47,9 @@ export async function electLeaders(
   options: AdminCallOptions,
 ): Promise<ElectedLeader[]> {
   const failed = "partitions did not elect a leader";
-  const ask = async (nodeId: number): Promise<Map<string, ElectedLeader | Error>[]> => [
-    await askForElections(cluster, nodeId, asked, options),
-  ];
-  const answers = await callForOne(cluster, undefined, { failed, place: controller, ask }, options);
+  const answers = await callAt(cluster, { failed, place: controller }, options, (nodeId) =>
+    askForElections(cluster, nodeId, asked, options),
+  );
   const partitions = asked.partitions ?? [];
   const inOrder =
     asked.partitions === undefined
@@ -76,7 +75,7 @@ export async function askForElections(
   const response = await requestAt(cluster, nodeId, electLeadersCall, {
     electionType: electionTypes[type],
     topicPartitions,
-    timeoutMs: requestTimeoutMs(options),
+    timeoutMs: requestTimeoutMs(cluster, options),
   });
   throwErrorOf("election of leaders", response);
   const answers = new Map<string, ElectedLeader | Error>();

@@ -132,7 +132,7 @@ async function askOnce(
   });
   const answerTo = await requestListOffsets(cluster, nodeId, queries, {
     isCommittedOnly: options.isolationLevel === "read_committed",
-    timeoutMs: requestTimeoutMs(options),
+    timeoutMs: requestTimeoutMs(cluster, options),
   });
   return valuesOrErrors(partitions, {
     what: nameOfPartition,

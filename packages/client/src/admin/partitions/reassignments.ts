@@ -11,17 +11,17 @@ import {
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
-import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
+import { callAt, type BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 
-const alterCall = apiCall(
+export const alterPartitionReassignmentsCall = apiCall(
   apis.AlterPartitionReassignments,
   encodeAlterPartitionReassignmentsRequest,
   decodeAlterPartitionReassignmentsResponse,
 );
-const listCall = apiCall(
+export const listPartitionReassignmentsCall = apiCall(
   apis.ListPartitionReassignments,
   encodeListPartitionReassignmentsRequest,
   decodeListPartitionReassignmentsResponse,
@@ -55,8 +55,8 @@ export function alterReassignmentsOf(
     failed: "partitions were not reassigned",
     place: controller,
     async ask(nodeId, partitions) {
-      const response = await requestAt(cluster, nodeId, alterCall, {
-        timeoutMs: requestTimeoutMs(options),
+      const response = await requestAt(cluster, nodeId, alterPartitionReassignmentsCall, {
+        timeoutMs: requestTimeoutMs(cluster, options),
         allowReplicationFactorChange: options.allowReplicationFactorChange ?? true,
         topics: byTopic(partitions, ({ partition, targetReplicas }) => ({
           partitionIndex: partition,
@@ -79,11 +79,10 @@ export function listPartitionReassignments(
   partitions: readonly TopicPartition[] | undefined,
   options: AdminCallOptions,
 ): Promise<PartitionReassignment[]> {
-  const ask = async (nodeId: number): Promise<PartitionReassignment[][]> => [
-    await askForReassignments(cluster, nodeId, partitions),
-  ];
-  const call = { failed: "reassignments were not listed", place: controller, ask };
-  return callForOne(cluster, undefined, call, options);
+  const call = { failed: "reassignments were not listed", place: controller };
+  return callAt(cluster, call, options, (nodeId) =>
+    askForReassignments(cluster, nodeId, partitions),
+  );
 }
 
 export async function askForReassignments(
@@ -91,8 +90,8 @@ export async function askForReassignments(
   nodeId: number,
   partitions?: readonly TopicPartition[],
 ): Promise<PartitionReassignment[]> {
-  const response = await requestAt(cluster, nodeId, listCall, {
-    timeoutMs: requestTimeoutMs({}),
+  const response = await requestAt(cluster, nodeId, listPartitionReassignmentsCall, {
+    timeoutMs: cluster.requestTimeoutMs,
     topics: partitions === undefined ? null : indexesByTopic(partitions),
   });
   throwErrorOf("reassignments", response);

@@ -17,13 +17,21 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { errorOf, throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
-import { anyBroker } from "../calls/routing.ts";
+import { anyBroker, requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
 import { aclOperations, type AclOperation } from "./acl-operations.ts";
 
-const createAclsCall = apiCall(apis.CreateAcls, encodeCreateAclsRequest, decodeCreateAclsResponse);
-const deleteAclsCall = apiCall(apis.DeleteAcls, encodeDeleteAclsRequest, decodeDeleteAclsResponse);
-const describeAclsCall = apiCall(
+export const createAclsCall = apiCall(
+  apis.CreateAcls,
+  encodeCreateAclsRequest,
+  decodeCreateAclsResponse,
+);
+export const deleteAclsCall = apiCall(
+  apis.DeleteAcls,
+  encodeDeleteAclsRequest,
+  decodeDeleteAclsResponse,
+);
+export const describeAclsCall = apiCall(
   apis.DescribeAcls,
   encodeDescribeAclsRequest,
   decodeDescribeAclsResponse,
@@ -76,8 +84,8 @@ export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
   return {
     failed: "ACLs were not created",
     place: anyBroker,
-    async ask(_, bindings) {
-      const response = await cluster.requestAny(createAclsCall, {
+    async ask(nodeId, bindings) {
+      const response = await requestAt(cluster, nodeId, createAclsCall, {
         creations: bindings.map(({ resourceName, principal, host, ...binding }) => ({
           resourceType: resourceTypes[binding.resourceType],
           resourceName,
@@ -103,8 +111,10 @@ export function deleteAclsOf(cluster: Cluster): BatchedCall<AclBindingFilter, Ac
   return {
     failed: "filters did not delete their ACLs",
     place: anyBroker,
-    async ask(_, filters) {
-      const response = await cluster.requestAny(deleteAclsCall, { filters: filters.map(draftOf) });
+    async ask(nodeId, filters) {
+      const response = await requestAt(cluster, nodeId, deleteAclsCall, {
+        filters: filters.map(draftOf),
+      });
       return response.filterResults.map((result) => {
         const failed = [result, ...result.matchingAcls].find(({ errorCode }) => errorCode !== 0);
         return errorOf("ACLs", failed ?? result) ?? result.matchingAcls.map(bindingOf);

@@ -11,7 +11,7 @@ import {
 import type { Cluster } from "../../cluster/cluster.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { anyBroker } from "../calls/routing.ts";
+import { anyBroker, requestAt } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "../topics/create-topics.ts";
 
 const describeCall = apiCall(
@@ -91,8 +91,8 @@ export function alterClientQuotasOf(
   return {
     failed: "quotas were not altered",
     place: anyBroker,
-    async ask(_, alterations) {
-      const response = await cluster.requestAny(alterCall, {
+    async ask(nodeId, alterations) {
+      const response = await requestAt(cluster, nodeId, alterCall, {
         entries: alterations.map(({ entity, quotas }) => ({
           entity: partsOf(entity),
           ops: Object.entries(quotas).map(([key, value]) => ({

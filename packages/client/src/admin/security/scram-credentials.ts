@@ -11,7 +11,7 @@ import {
 import { TextEncoder } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
-import { callForOne, valuesOf, type BatchedCall } from "../calls/batched-call.ts";
+import { callAt, valuesOf, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
@@ -66,11 +66,10 @@ export async function describeUserScramCredentials(
   options: AdminCallOptions,
 ): Promise<UserScramCredentials[]> {
   const failed = "users were not described";
-  const ask = async (nodeId: number): Promise<(UserScramCredentials | Error)[][]> => [
-    await askForCredentials(cluster, nodeId, users),
-  ];
-  const call = { failed, place: controller, ask };
-  return valuesOf(failed, await callForOne(cluster, undefined, call, options));
+  const results = await callAt(cluster, { failed, place: controller }, options, (nodeId) =>
+    askForCredentials(cluster, nodeId, users),
+  );
+  return valuesOf(failed, results);
 }
 
 export async function askForCredentials(

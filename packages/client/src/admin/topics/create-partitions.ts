@@ -11,7 +11,7 @@ import { requestTimeoutMs } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "./create-topics.ts";
 
-const createPartitionsCall = apiCall(
+export const createPartitionsCall = apiCall(
   apis.CreatePartitions,
   encodeCreatePartitionsRequest,
   decodeCreatePartitionsResponse,
@@ -41,7 +41,7 @@ export function createPartitionsOf(
           count: totalCount,
           assignments: newAssignments?.map((brokerIds) => ({ brokerIds })) ?? null,
         })),
-        timeoutMs: requestTimeoutMs(options),
+        timeoutMs: requestTimeoutMs(cluster, options),
         validateOnly: options.validateOnly ?? false,
       });
       return valuesOrErrors(topics, {

@@ -12,6 +12,7 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 import { fromVersion, withFallback } from "../calls/version-fallback.ts";
+import { configEntriesOf } from "../configs/config-resources.ts";
 import { describeConfigsOf } from "../configs/describe-configs.ts";
 
 /** The first version in which -1 selects a default of the broker (KIP-464, Kafka 2.4). */
@@ -65,7 +66,7 @@ export function createTopicsOf(
     const call = fromVersion(createTopicsCall, topics.some(needsDefaults) ? DEFAULTS_VERSION : 0);
     const response = await requestAt(cluster, nodeId, call, {
       topics,
-      timeoutMs: requestTimeoutMs(options),
+      timeoutMs: requestTimeoutMs(cluster, options),
       validateOnly: options.validateOnly ?? false,
     });
 
@@ -102,7 +103,7 @@ function draftOf(topic: NewTopic): TopicDraft {
     numPartitions: topic.numPartitions ?? topic.partitionCount ?? -1,
     replicationFactor: topic.replicationFactor ?? -1,
     assignments: assignments.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds })),
-    configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
+    configs: configEntriesOf({ type: "topic", name: topic.name }, topic.configs),
   };
 }
 

@@ -39,7 +39,7 @@ export function deleteTopicsOf(
       const call = fromVersion(deleteTopicsCall, hasTopicId(topics) ? TOPIC_ID_VERSION : 0);
       const response = await requestAt(cluster, nodeId, call, {
         topics,
-        timeoutMs: requestTimeoutMs(options),
+        timeoutMs: requestTimeoutMs(cluster, options),
       });
       return valuesOrErrors(topics, {
         what: nameOfTopic,

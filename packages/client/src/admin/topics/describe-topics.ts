@@ -9,7 +9,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { anyBroker } from "../calls/routing.ts";
+import { anyBroker, requestAt } from "../calls/routing.ts";
 import { fromVersion } from "../calls/version-fallback.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
 import { hasTopicId, nameOfTopic, type TopicRef } from "./topic-ref.ts";
@@ -53,10 +53,10 @@ export function describeTopicsOf(
   return {
     failed: "topics were not described",
     place: anyBroker,
-    async ask(_, topics) {
+    async ask(nodeId, topics) {
       // Versions 10 and 11 have a field for the topic id, but brokers ignore it.
       const call = hasTopicId(topics) ? fromVersion(metadataCall, 12) : metadataCall;
-      const response = await cluster.requestAny(call, {
+      const response = await requestAt(cluster, nodeId, call, {
         topics: topics.map((topic) =>
           typeof topic === "string" ? { name: topic } : { name: null, ...topic },
         ),
