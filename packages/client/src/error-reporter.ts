@@ -1,28 +1,72 @@
-import { messageOf } from "@naru/runtime";
-import type { Logger } from "@naru/runtime";
+import { isProtocolError } from "@naru/protocol";
+import { messageOf, type Clock, type Logger } from "@naru/runtime";
 
-/** Logs the first of consecutive retriable failures, and logs the recovery. */
+/** Leader elections, coordinator loads and topic creation normally take less than this. */
+const GRACE_MS = 10_000;
+/** An operation without an attempt for this long was abandoned, as when a partition is revoked. */
+const ABANDONED_MS = 120_000;
+
+interface Failure {
+  /** The first failure whose cause is not logged yet. Undefined if the last cause is logged. */
+  readonly sinceMs: number | undefined;
+  readonly lastMs: number;
+}
+
+/**
+ * Logs the failures of retried operations, once per cause, and logs when all have recovered.
+ *
+ * Error codes are routine, so a ProtocolError is logged only when its operation has been failing
+ * for `GRACE_MS`. Any other failure, such as a lost connection, is logged immediately.
+ */
 export class ErrorReporter {
   readonly #logger: Logger;
   readonly #what: string;
-  #hasBegun = false;
+  readonly #clock: Clock | undefined;
+  /** The failing operations, ordered by their last attempt. */
+  readonly #failing = new Map<string, Failure>();
+  readonly #loggedCauses = new Set<string>();
 
-  constructor(logger: Logger, what: string) {
+  constructor(logger: Logger, what: string, clock?: Clock) {
     this.#logger = logger;
     this.#what = what;
+    this.#clock = clock;
   }
 
-  /** Logs a warning, unless the previous attempt also failed. */
-  failed(error: unknown): void {
-    if (this.#hasBegun) return;
-    this.#hasBegun = true;
-    const reason = messageOf(error);
-    this.#logger.warn(`${this.#what}: ${reason} Retrying.`);
+  /** Records a failed attempt. `operation` names one of several, such as a partition. */
+  failed(error: unknown, operation = ""): void {
+    const lastMs = this.#nowMs();
+    const sinceMs = this.#failing.get(operation)?.sinceMs ?? lastMs;
+    const cause = this.#clock && isProtocolError(error) ? error.code : "other";
+
+    const isDue = cause === "other" || lastMs - sinceMs >= GRACE_MS;
+    if (isDue && !this.#loggedCauses.has(cause)) {
+      this.#loggedCauses.add(cause);
+      this.#logger.warn(`${this.#what}: ${messageOf(error)} Retrying.`);
+    }
+
+    this.#failing.delete(operation);
+    this.#failing.set(operation, {
+      sinceMs: this.#loggedCauses.has(cause) ? undefined : sinceMs,
+      lastMs,
+    });
   }
 
-  recovered(): void {
-    if (!this.#hasBegun) return;
-    this.#hasBegun = false;
-    this.#logger.warn(`${this.#what}: recovered.`);
+  /** Records a successful attempt. */
+  recovered(operation = ""): void {
+    if (this.#failing.size === 0) return;
+    this.#failing.delete(operation);
+
+    const nowMs = this.#nowMs();
+    for (const [other, { lastMs }] of this.#failing) {
+      if (nowMs - lastMs < ABANDONED_MS) return;
+      this.#failing.delete(other);
+    }
+
+    if (this.#loggedCauses.size > 0) this.#logger.warn(`${this.#what}: recovered.`);
+    this.#loggedCauses.clear();
+  }
+
+  #nowMs(): number {
+    return this.#clock?.monotonicMs() ?? 0;
   }
 }

@@ -1,5 +1,12 @@
 import type { ApiCall } from "@naru/connection";
-import { codeOf, errorByCode, ProtocolError } from "@naru/protocol";
+import {
+  codeOf,
+  errorByCode,
+  errors,
+  isProtocolError,
+  ProtocolError,
+  type ErrorName,
+} from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
 import { findCoordinatorCall } from "./find-coordinator-call.ts";
 import type { Metadata } from "./metadata.ts";
@@ -33,7 +40,18 @@ interface Brokers {
 interface AttemptOptions {
   readonly signal?: AbortSignal | undefined;
   readonly timeoutMs?: number;
+  /** Called with each retriable error, including those of the coordinator lookup. */
+  readonly onRetry?: (error: unknown) => void;
+  /** Returns whether an error code calls for a new lookup. Default: all but `BUSY_ERRORS`. */
+  readonly mayHaveMoved?: (error: ErrorName) => boolean;
 }
+
+/** Errors that only the current coordinator returns. */
+const BUSY_ERRORS: ReadonlySet<ErrorName> = new Set([
+  "COORDINATOR_LOAD_IN_PROGRESS",
+  "CONCURRENT_TRANSACTIONS",
+  "UNSTABLE_OFFSET_COMMIT",
+]);
 
 /** Finds coordinators, and caches each one until it moves or becomes unreachable. */
 export class Coordinators {
@@ -66,12 +84,14 @@ export class Coordinators {
     attempt: (coordinator: Coordinator) => Promise<T>,
     options: AttemptOptions = {},
   ): Promise<T> {
+    const { mayHaveMoved = (error) => !BUSY_ERRORS.has(error) } = options;
     const once = async (): Promise<T> => {
       try {
         return await attempt(await this.find(key));
       } catch (error) {
-        // Any retriable error may mean that the coordinator has moved.
-        if (isRetriable(error)) this.forget(key);
+        if (!isRetriable(error)) throw error;
+        if (!isProtocolError(error) || mayHaveMoved(error.code)) this.forget(key);
+        options.onRetry?.(error);
         throw error;
       }
     };
@@ -92,12 +112,21 @@ export class Coordinators {
       if (known !== undefined) metadata.learnBrokers([{ ...known, host, port }]);
       return { nodeId, host, port };
     }
-    const message = errorMessage === null || errorMessage === "" ? undefined : errorMessage;
+
+    const detail =
+      errorMessage === null || errorMessage === "" ? errors[error].description : errorMessage;
+    const advice = error === "COORDINATOR_NOT_AVAILABLE" ? ` ${adviceFor(type)}` : "";
     throw new ProtocolError(
       error,
-      message ?? `${type} ${id}: the coordinator was not found, ${error}.`,
+      `${type} ${id}: the coordinator was not found, ${error}. ${detail}${advice}`,
     );
   }
+}
+
+/** A cluster with too few brokers cannot create the coordinator's internal topic. */
+function adviceFor(type: CoordinatorKey["type"]): string {
+  const topic = type === "group" ? "offsets.topic" : "transaction.state.log";
+  return `Check that ${topic}.replication.factor does not exceed the number of running brokers.`;
 }
 
 function nameOf({ type, id }: CoordinatorKey): string {
@@ -110,5 +139,5 @@ const ABSENT = {
   host: "",
   port: -1,
   errorCode: codeOf("UNKNOWN_SERVER_ERROR"),
-  errorMessage: "it is missing from the broker's response.",
+  errorMessage: "It is missing from the broker's response.",
 };

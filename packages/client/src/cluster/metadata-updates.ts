@@ -1,4 +1,4 @@
-import { isError, type Clock, type Logger, type Timer } from "@naru/runtime";
+import { isError, messageOf, type Clock, type Logger, type Timer } from "@naru/runtime";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import type { Metadata } from "./metadata.ts";
@@ -60,7 +60,7 @@ export class MetadataUpdates {
 
   constructor(options: MetadataUpdatesOptions) {
     this.#options = options;
-    this.#errorReporter = new ErrorReporter(options.logger, "metadata");
+    this.#errorReporter = new ErrorReporter(options.logger, "metadata", options.clock);
   }
 
   follow(follower: MetadataFollower): void {
@@ -130,7 +130,8 @@ export class MetadataUpdates {
     } catch (error) {
       if (isRefusal(error)) this.refusal = error;
       this.#hasFailed = true;
-      if (!this.#isClosed) this.#errorReporter.failed(error);
+      // An error code here is not routine, because it comes from the connection setup.
+      if (!this.#isClosed) this.#errorReporter.failed(messageOf(error));
     }
     this.#isInFlight = false;
     round.resolve();

@@ -175,6 +175,7 @@ export class Reading implements MetadataFollower {
   close(): void {
     this.isClosed = true;
     this.#options.cluster.updates.unfollow(this);
+    this.#positions.close();
     this.#fetcher.close();
     this.changed();
   }

@@ -136,7 +136,10 @@ test("automatic commits repeat after auto.commit.interval.ms, and include offset
   failures.push(new Error("rebalancing"));
   await cluster.pass(4_000);
   assert.deepEqual(sent, ["1000: t 5, u 7", "2010: t 5, u 7"]);
-  assert.deepEqual(logged, ["debug consumer: offsets were not committed. rebalancing"]);
+  assert.deepEqual(logged, [
+    "warn consumer: auto-commit: rebalancing Retrying.",
+    "warn consumer: auto-commit: recovered.",
+  ]);
 });
 
 test("stop() ends the automatic commits, even while one is in flight", async () => {

@@ -3,6 +3,7 @@ import { toError, type Timer } from "@naru/runtime";
 import { abortable } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics } from "../diagnostics.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
@@ -21,12 +22,15 @@ export interface OffsetCommitsOptions {
 /** Commits processed offsets, on request and every `auto.commit.interval.ms`. */
 export class OffsetCommits {
   readonly #options: OffsetCommitsOptions;
+  readonly #errorReporter: ErrorReporter;
   #timer: Timer | undefined;
   #isStopped = false;
   #last: Promise<void> = Promise.resolve();
 
   constructor(options: OffsetCommitsOptions) {
+    const { logger, runtime } = options.cluster;
     this.#options = options;
+    this.#errorReporter = new ErrorReporter(logger, "consumer: auto-commit", runtime.clock);
     if (!this.#isAutoCommit) return;
     this.#arm();
     options.cluster.testHooks.committers.add(this.#commitEarly);
@@ -156,13 +160,14 @@ export class OffsetCommits {
   }
 
   async #autoCommit(): Promise<void> {
-    const { cluster, partitions } = this.#options;
+    const { partitions } = this.#options;
     this.#timer = undefined;
     try {
       await this.commitDone(this.#withoutDeleted(partitions()));
+      this.#errorReporter.recovered();
     } catch (error) {
       // Typically a rebalance or a coordinator change. The next auto-commit includes these offsets.
-      cluster.logger.debug(`consumer: offsets were not committed. ${toError(error).message}`);
+      if (!this.#isStopped) this.#errorReporter.failed(error);
     }
     if (!this.#isStopped) this.#arm();
   }

@@ -1,12 +1,20 @@
 import { toError } from "@naru/runtime";
-import { ProtocolError } from "@naru/protocol";
+import { isProtocolError, ProtocolError } from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
 import type { Cluster } from "../cluster/cluster.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
+import { actionFor, asRetriable, errorRules } from "./error-rules.ts";
 import { ofPartition } from "./partition-error.ts";
 import type { CommittedOffset } from "./group/committed-offsets.ts";
-import { EARLIEST, LATEST, offsetsFor } from "./list-offsets.ts";
+import {
+  EARLIEST,
+  LATEST,
+  offsetsFor,
+  type OffsetAndTimestamp,
+  type OffsetQuery,
+} from "./list-offsets.ts";
 import { indexByPartition } from "./topic-partition.ts";
 
 export interface PositionsOptions {
@@ -24,11 +32,15 @@ export interface PositionsOptions {
 /** Determines starting positions from the committed offsets, or else from `auto.offset.reset`. */
 export class Positions {
   readonly #options: PositionsOptions;
+  readonly #errorReporter: ErrorReporter;
   /** Partitions that are being looked up. */
   readonly #pending = new Set<AssignedPartition>();
+  #isClosed = false;
 
   constructor(options: PositionsOptions) {
+    const { logger, runtime } = options.cluster;
     this.#options = options;
+    this.#errorReporter = new ErrorReporter(logger, "consumer", runtime.clock);
   }
 
   /** Looks up the partitions that have no position. A concurrent seek takes precedence. */
@@ -70,6 +82,11 @@ export class Positions {
     });
   }
 
+  /** Stops retrying failed lookups. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
   #begin(partitions: readonly AssignedPartition[]): AssignedPartition[] {
     const fresh = partitions.filter((partition) => !this.#pending.has(partition));
     for (const partition of fresh) this.#pending.add(partition);
@@ -79,9 +96,10 @@ export class Positions {
   async #run(partitions: readonly AssignedPartition[], look: () => Promise<void>): Promise<void> {
     try {
       await look();
+      for (const { name } of partitions) this.#errorReporter.recovered(name);
     } catch (error) {
       const failure = toError(error);
-      if (isRetriable(failure)) this.#findLater(partitions);
+      if (isRetriable(failure)) this.#findLater(partitions, failure);
       else {
         for (const partition of partitions) {
           if (!partition.hasPosition) partition.retryAtMs = Number.POSITIVE_INFINITY;
@@ -93,23 +111,35 @@ export class Positions {
     this.#options.onChange();
   }
 
-  #findLater(partitions: readonly AssignedPartition[]): void {
+  #findLater(partitions: readonly AssignedPartition[], error: Error): void {
     const { cluster, settings } = this.#options;
+    if (this.#isClosed) return;
+
+    for (const { name, isGone } of partitions) if (!isGone) this.#errorReporter.failed(error, name);
     cluster.runtime.clock.schedule(settings.retryBackoffMs, () => {
       void this.find(partitions.filter(({ isGone }) => !isGone));
     });
   }
 
+  async #listOffsets(queries: readonly OffsetQuery[]): Promise<OffsetAndTimestamp[]> {
+    const { cluster, settings } = this.#options;
+    try {
+      return await offsetsFor(cluster, queries, {
+        isCommittedOnly: settings.isolationLevel === "read_committed",
+        timeoutMs: settings.defaultApiTimeoutMs,
+      });
+    } catch (error) {
+      const isRetried =
+        isProtocolError(error) && actionFor(errorRules.listOffsets, error.code) !== "fail";
+      throw isRetried ? asRetriable(error) : error;
+    }
+  }
+
   /** Moves to the log start offset if the position is below it, and otherwise to the log end. */
   async #moveToNearest(partition: AssignedPartition): Promise<boolean> {
-    const { cluster, settings } = this.#options;
     const { topic, partition: index, position } = partition;
-    const how = {
-      isCommittedOnly: settings.isolationLevel === "read_committed",
-      timeoutMs: settings.defaultApiTimeoutMs,
-    };
     for (const timestamp of [EARLIEST, LATEST]) {
-      const [found] = await offsetsFor(cluster, [{ topic, partition: index, timestamp }], how);
+      const [found] = await this.#listOffsets([{ topic, partition: index, timestamp }]);
       const isNearest = found !== undefined && (timestamp === LATEST || found.offset > position);
       if (!isNearest) continue;
       // A concurrent seek takes precedence.
@@ -123,7 +153,7 @@ export class Positions {
   /** Applies `auto.offset.reset`. Returns whether a reset took place. */
   async #reset(partitions: readonly AssignedPartition[], why: string): Promise<boolean> {
     const { cluster, settings, onError } = this.#options;
-    const { autoOffsetReset: reset, defaultApiTimeoutMs: timeoutMs } = settings;
+    const { autoOffsetReset: reset } = settings;
     const [first] = partitions;
     if (first === undefined) return false;
     if (reset === "none") {
@@ -140,7 +170,6 @@ export class Positions {
         : reset === "earliest"
           ? EARLIEST
           : LATEST;
-    const isCommittedOnly = settings.isolationLevel === "read_committed";
     const before = new Map(partitions.map((partition) => [partition, partition.position]));
     const look = async (at: number, asked: readonly AssignedPartition[]): Promise<void> => {
       const queries = asked.map(({ topic, partition }) => ({
@@ -149,7 +178,7 @@ export class Positions {
         timestamp: settings.earliestTopics?.has(topic) === true ? EARLIEST : at,
       }));
       const findAsked = indexByPartition(asked);
-      for (const found of await offsetsFor(cluster, queries, { isCommittedOnly, timeoutMs })) {
+      for (const found of await this.#listOffsets(queries)) {
         const partition = findAsked(found);
         // A concurrent seek takes precedence.
         const isWanted = partition !== undefined && partition.position === before.get(partition);

@@ -13,6 +13,7 @@ import {
 } from "@naru/protocol/messages/share-fetch";
 import type { Cluster } from "../cluster/cluster.ts";
 import { batch } from "../consumer/scripted-log.fixture.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AcquisitionLock } from "./acquisition-lock.ts";
@@ -151,6 +152,7 @@ export async function startFetcher({
   const buffer = new ShareBuffer({ clock, sink, decode: undefined, onDemand() {} });
   const monitor = new ShareMonitor("g", client.logger);
   const fetcher = new ShareFetcher(1, {
+    errorReporter: new ErrorReporter(client.logger, "share group g", client.runtime.clock),
     cluster: client,
     settings: shareSettings({ groupId: "g", topics: ["t"], ...options }),
     memberId: "m",

@@ -4,8 +4,9 @@ import { errors, ProtocolError, type ErrorName } from "@naru/protocol";
 export function unsupportedError(groupId: string, cause?: unknown): ProtocolError {
   return new ProtocolError(
     "UNSUPPORTED_VERSION",
-    `share group ${groupId}: the cluster does not support share groups. They need Naru or Apache ` +
-      "Kafka 4.2 or later, with the feature enabled: kafka-features.sh upgrade --feature share.version=1.",
+    `share group ${groupId}: the cluster does not support share groups. A share consumer ` +
+      "requires Apache Kafka 4.2 or later, or Naru," +
+      " with the feature enabled: kafka-features.sh upgrade --feature share.version=1.",
     { cause },
   );
 }

@@ -38,17 +38,17 @@ function effectsOn({ cluster, buffer }: FetcherRig): string[] {
 
 for (const [error, effects] of [
   ...leaderErrors.map((each) => [each, ["refreshes"]] as const),
-  ["KAFKA_STORAGE_ERROR", ["refreshes", "warns"]],
-  ["REPLICA_NOT_AVAILABLE", ["refreshes", "warns"]],
-  ["OFFSET_NOT_AVAILABLE", ["refreshes", "warns"]],
-  ["INCONSISTENT_TOPIC_ID", ["refreshes", "warns"]],
+  ["KAFKA_STORAGE_ERROR", ["refreshes"]],
+  ["REPLICA_NOT_AVAILABLE", ["refreshes"]],
+  ["OFFSET_NOT_AVAILABLE", ["refreshes"]],
+  ["INCONSISTENT_TOPIC_ID", ["refreshes"]],
   ["TOPIC_AUTHORIZATION_FAILED", ["throws TOPIC_AUTHORIZATION_FAILED"]],
-  ["UNKNOWN_SERVER_ERROR", ["warns"]],
-  ["UNKNOWN_LEADER_EPOCH", ["warns"]],
+  ["UNKNOWN_SERVER_ERROR", []],
+  ["UNKNOWN_LEADER_EPOCH", []],
   // Java throws this error to the application.
-  ["CORRUPT_MESSAGE", ["warns"]],
+  ["CORRUPT_MESSAGE", []],
 ] as const) {
-  test(`a partition's fetch error ${effects.join(" and ")}, and keeps the session: ${error}`, async () => {
+  test(`a partition's fetch error keeps the session: ${error}`, async () => {
     const rig = await startFetcher();
     const [lock] = await rig.acquire(0);
     await rig.fetch(failing(error), {});
@@ -61,10 +61,10 @@ for (const [error, effects] of [
 }
 
 for (const [error, effects] of [
-  ["SHARE_SESSION_NOT_FOUND", ["refreshes", "warns"]],
-  ["INVALID_SHARE_SESSION_EPOCH", ["refreshes", "warns"]],
-  ["SHARE_SESSION_LIMIT_REACHED", ["refreshes", "warns"]],
-  ["UNKNOWN_SERVER_ERROR", ["refreshes", "warns"]],
+  ["SHARE_SESSION_NOT_FOUND", []],
+  ["INVALID_SHARE_SESSION_EPOCH", []],
+  ["SHARE_SESSION_LIMIT_REACHED", []],
+  ["UNKNOWN_SERVER_ERROR", []],
   // Java logs these errors and retries.
   ["GROUP_AUTHORIZATION_FAILED", ["refreshes", "throws GROUP_AUTHORIZATION_FAILED"]],
   ["UNSUPPORTED_VERSION", ["refreshes", "throws UNSUPPORTED_VERSION"]],
@@ -175,7 +175,7 @@ test("failed fetches back off exponentially, and a success resets the backoff", 
   await cluster.pass(2_000);
   assert.deepEqual(intervalsOf(leader.arrivalsMs), [100, 200, 400, 500, 0, 100]);
   const logged = cluster.warnings.map((line) => line.split(" ").at(-1));
-  assert.deepEqual(logged, ["Retrying.", "recovered.", "Retrying.", "recovered."]);
+  assert.deepEqual(logged, ["Retrying.", "recovered."]);
 });
 
 test("an error in one partition does not delay a fetcher that acquires records from another", async () => {

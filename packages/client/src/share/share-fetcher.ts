@@ -28,7 +28,8 @@ import {
   type Deferred,
   type Timer,
 } from "@naru/runtime";
-import { ErrorReporter } from "../error-reporter.ts";
+import { actionFor, errorRules, type ErrorAction } from "../consumer/error-rules.ts";
+import type { ErrorReporter } from "../error-reporter.ts";
 import { isRetriable } from "../retry.ts";
 import type { Topic } from "../serdes/topic.ts";
 import { AcknowledgementLinger } from "./acknowledgement-linger.ts";
@@ -60,19 +61,14 @@ const STALE_METADATA_ERRORS: ReadonlySet<ErrorName> = new Set([
   "OFFSET_NOT_AVAILABLE",
   "INCONSISTENT_TOPIC_ID",
 ]);
-/** Errors that mean that the share coordinator's write failed. The records are still acquired. */
-const WRITE_ERRORS: ReadonlySet<ErrorName> = new Set([
-  "COORDINATOR_NOT_AVAILABLE",
-  "COORDINATOR_LOAD_IN_PROGRESS",
-  "NOT_COORDINATOR",
-  "REQUEST_TIMED_OUT",
-]);
 
 /** The parts of a share consumer that its fetchers use. */
 export interface ShareFetcherOptions extends SessionMember {
   readonly buffer: ShareBuffer;
   readonly sink: ShareSink | undefined;
   readonly monitor: ShareMonitor;
+  /** Shared by all fetchers, because a partition may recover at another leader. */
+  readonly errorReporter: ErrorReporter;
   readonly serdes: ReadonlyMap<string, Topic>;
 }
 
@@ -84,7 +80,6 @@ export class ShareFetcher implements LockSession {
   readonly #nodeId: number;
   readonly #lane: string;
   readonly #clock: Clock;
-  readonly #errorReporter: ErrorReporter;
   readonly #partitions = new Map<string, PartitionLocks>();
   readonly #linger: AcknowledgementLinger;
   #session: ShareSession | undefined;
@@ -95,13 +90,12 @@ export class ShareFetcher implements LockSession {
   #closing: Deferred<void> | undefined;
 
   constructor(nodeId: number, options: ShareFetcherOptions) {
-    const { cluster, settings, memberId } = options;
+    const { cluster, memberId } = options;
     this.#options = options;
     this.#nodeId = nodeId;
     this.#lane = `share-${memberId}-${nodeId}`;
     this.#clock = cluster.runtime.clock;
     this.#linger = new AcknowledgementLinger(this.#clock, () => this.wake());
-    this.#errorReporter = new ErrorReporter(cluster.logger, `share group ${settings.groupId}`);
   }
 
   get locks(): AcquisitionLock[] {
@@ -204,7 +198,7 @@ export class ShareFetcher implements LockSession {
   }
 
   async #fetch(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
-    const { buffer, settings, monitor, sink } = this.#options;
+    const { buffer, settings, monitor, sink, errorReporter } = this.#options;
     const isBusy = parts.some(({ partition }) => !partition.isEmpty);
     const maxWaitMs = Math.min(settings.fetchMaxWaitMs, isBusy ? BUSY_WAIT_MS : Infinity);
     const sentMs = this.nowMs();
@@ -223,23 +217,21 @@ export class ShareFetcher implements LockSession {
         errorMessage: data.acknowledgeErrorMessage,
       };
       if (hasRanges(part)) this.#acknowledged(part, result);
+      if ((data?.errorCode ?? 0) === 0) errorReporter.recovered(keyOf(part.partition.place));
       return data === undefined ? [] : this.#fetched(part.partition, data, term);
     });
     if (sink !== undefined && locks.length >= maxRecords) this.#linger.start(locks, fetchMs);
     const all = [...results.values()];
-    if (all.every(({ errorCode }) => errorCode === 0)) {
-      this.#failureCount = 0;
-      this.#errorReporter.recovered();
-    } else if (all.every(({ acquiredRecords }) => acquiredRecords.length === 0)) this.#backOff();
+    if (all.every(({ errorCode }) => errorCode === 0)) this.#failureCount = 0;
+    else if (all.every(({ acquiredRecords }) => acquiredRecords.length === 0)) this.#backOff();
   }
 
   #fetched(partition: PartitionLocks, data: PartitionData, term: LockTerm): AcquisitionLock[] {
     const { buffer, settings, monitor, serdes } = this.#options;
     const { place } = partition;
     const error = this.#handleError(partition, data);
-    if (error?.code === "TOPIC_AUTHORIZATION_FAILED") buffer.fail(error);
-    else if (error !== undefined && !LEADER_ERRORS.has(error.code))
-      this.#errorReporter.failed(error);
+    if (error !== undefined)
+      this.#report(error, actionFor(errorRules.shareFetchPartition, error.code), [partition]);
     if (data.acquiredRecords.length === 0) return [];
     monitor.fetches.received(data.records?.length ?? 0);
     const { checkCrcs, maxDecompressedBatchBytes } = settings;
@@ -267,13 +259,18 @@ export class ShareFetcher implements LockSession {
   }
 
   #acknowledged({ partition, locks }: PartitionRequest, result: PartitionResult | undefined): void {
+    const { settings, errorReporter } = this.#options;
+    const operation = `acknowledge ${keyOf(partition.place)}`;
     const error = this.#handleError(partition, result);
-    if (error === undefined || !WRITE_ERRORS.has(error.code)) {
+    if (error === undefined || !error.retriable || LEADER_ERRORS.has(error.code)) {
       partition.settle(locks, error);
+      if (error === undefined) errorReporter.recovered(operation);
       return;
     }
-    // The expiry of the locks limits the retries.
-    partition.requeue(locks, this.nowMs() + this.#options.settings.retryBackoffMs);
+
+    // The records are still acquired. The expiry of the locks limits the retries.
+    errorReporter.failed(error, operation);
+    partition.requeue(locks, this.nowMs() + settings.retryBackoffMs);
   }
 
   async #renew(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
@@ -281,16 +278,18 @@ export class ShareFetcher implements LockSession {
     const response = await session.acknowledge(parts, { isRenewAck: true });
     const results = byPartition(response.responses);
     const term = this.#termOf(response);
+
+    let failure: Error | undefined;
     for (const { partition, locks } of parts) {
       const error = this.#handleError(partition, results.get(keyOf(partition.place)));
       // If renewal is not allowed, the lock stays valid for the rest of its term.
       for (const lock of locks) lock.term = error ? { ...lock.term, renewAtMs: Infinity } : term;
       if (error === undefined) monitor.renewedCount += locks.length;
-      else
-        cluster.logger.warn(
-          `share group ${settings.groupId}: lock renewal failed. ${error.message}`,
-        );
+      failure ??= error;
     }
+
+    if (failure === undefined) return;
+    cluster.logger.warn(`share group ${settings.groupId}: lock renewal failed. ${failure.message}`);
   }
 
   /** Returns the error of a partition, after following a leader change that it reports. */
@@ -353,13 +352,23 @@ export class ShareFetcher implements LockSession {
   }
 
   #failed(error: Error): void {
-    const { cluster, buffer } = this.#options;
     this.#endSession(error);
     if (this.#closing !== undefined) return;
-    if (isTransient(error)) this.#errorReporter.failed(error);
-    else buffer.fail(error);
-    void cluster.updates.update();
+
+    const action = sessionActionFor(error);
+    this.#report(
+      error,
+      action,
+      this.#all.filter(({ isAssigned }) => isAssigned),
+    );
+    if (action !== "retry") void this.#options.cluster.updates.update();
     this.#backOff();
+  }
+
+  #report(error: Error, action: ErrorAction, partitions: readonly PartitionLocks[]): void {
+    const { buffer, errorReporter } = this.#options;
+    if (action === "fail") buffer.fail(error);
+    else for (const { place } of partitions) errorReporter.failed(error, keyOf(place));
   }
 
   #backOff(): void {
@@ -373,8 +382,9 @@ export class ShareFetcher implements LockSession {
   }
 }
 
-function isTransient(error: Error): boolean {
-  return isRetriable(error) || (isProtocolError(error) && error.code === "UNKNOWN_SERVER_ERROR");
+function sessionActionFor(error: Error): ErrorAction {
+  if (isProtocolError(error)) return actionFor(errorRules.shareSession, error.code);
+  return isRetriable(error) ? "refresh" : "fail";
 }
 
 function hasRanges({ ranges }: PartitionRequest): boolean {

@@ -3,8 +3,10 @@ import { groupBy, toError, waitAtMost } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { serdesOf, subscriptionOf } from "../consumer/consumer-options.ts";
 import type { Subscription } from "../consumer/group/group-member.ts";
+import { noLeaderError } from "../consumer/partition-error.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { diagnostics } from "../diagnostics.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
@@ -63,6 +65,7 @@ export class ShareReader {
       settings,
       buffer,
       monitor,
+      errorReporter: new ErrorReporter(cluster.logger, `share group ${settings.groupId}`, clock),
       serdes,
       sink,
       memberId: randomUuid(random),
@@ -133,6 +136,12 @@ export class ShareReader {
   #route(assignment: readonly SharePartition[]): void {
     const { metadata } = this.#parts.cluster;
     const byLeader = groupBy(assignment, (each) => metadata.leaderOf(each.topic, each.partition));
+
+    const { errorReporter } = this.#parts;
+    const [leaderless] = byLeader.get(undefined) ?? [];
+    if (leaderless === undefined) errorReporter.recovered("leaders");
+    else errorReporter.failed(noLeaderError(metadata, leaderless), "leaders");
+
     for (const nodeId of byLeader.keys()) {
       if (nodeId === undefined || this.#fetchers.has(nodeId)) continue;
       this.#fetchers.set(nodeId, new ShareFetcher(nodeId, this.#parts));

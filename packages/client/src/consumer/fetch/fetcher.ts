@@ -5,10 +5,8 @@ import type {
   FetchResponse,
   FetchResponsePartitionData as PartitionData,
 } from "@naru/protocol/messages/fetch";
-import { isRetriable } from "../../retry.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Topic } from "../../serdes/topic.ts";
-import { ErrorReporter } from "../../error-reporter.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
 import { FetchCounts } from "../consumer-metrics.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
@@ -44,6 +42,9 @@ export interface FetcherOptions {
   readonly onError: (error: Error) => void;
 }
 
+/** The partitions of a request, and their fetch offsets when it was sent. */
+type SentOffsets = ReadonlyMap<AssignedPartition, number>;
+
 /** The fetch state for one broker. */
 interface Source {
   readonly session: FetchSession;
@@ -61,7 +62,6 @@ export class Fetcher {
   readonly #sources = new Map<number, Source>();
   readonly #errors: PartitionErrors;
   readonly #validator: PositionValidator;
-  readonly #errorReporter: ErrorReporter;
   readonly counts = new FetchCounts();
   readonly #memory: FetchMemory;
   #freeBytes = 0;
@@ -71,7 +71,6 @@ export class Fetcher {
 
   constructor(options: FetcherOptions) {
     this.#options = options;
-    this.#errorReporter = new ErrorReporter(options.cluster.logger, "consumer");
     this.#memory = new FetchMemory(options.settings, options.partitions);
     this.#errors = new PartitionErrors(options);
     this.#validator = new PositionValidator(options.cluster.metadata, this.#errors);
@@ -118,7 +117,7 @@ export class Fetcher {
     if (this.#freeBytes <= 0) return this.#wakeAfter(nextMs - nowMs);
 
     const ready = new Map<number, AssignedPartition[]>();
-    let isLeaderMissing = false;
+    const leaderless: AssignedPartition[] = [];
     for (const partition of this.#options.partitions()) {
       if (!this.#isFetchable(partition)) continue;
       if (partition.retryAtMs > nowMs) {
@@ -127,14 +126,17 @@ export class Fetcher {
       }
       const nodeId = this.#sourceOf(partition, nowMs);
       const group = ready.get(nodeId);
-      if (nodeId === -1) isLeaderMissing = true;
+      if (nodeId === -1) leaderless.push(partition);
       else if (group === undefined) ready.set(nodeId, [partition]);
       else group.push(partition);
     }
     for (const [nodeId, partitions] of ready) {
       nextMs = Math.min(nextMs, this.#fetchFrom(nodeId, partitions, nowMs));
     }
-    if (isLeaderMissing) void this.#options.cluster.updates.update().then(() => this.wake());
+    if (leaderless.length > 0) {
+      this.#errors.leaderless(leaderless);
+      void this.#options.cluster.updates.update().then(() => this.wake());
+    }
     this.#wakeAfter(nextMs - nowMs);
   }
 
@@ -265,10 +267,9 @@ export class Fetcher {
       const call = hasIds ? fetchCall : fetchByNameCall;
       const timeoutMs = cluster.requestTimeoutMs + request.maxWaitMs;
       response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs });
-      this.#errorReporter.recovered();
       this.counts.fetched(this.#clock.monotonicMs() - askedMs);
     } catch (error) {
-      if (!this.#isClosed) this.#failedToSend(partitions, toError(error));
+      if (!this.#isClosed) this.#errors.unanswered(partitions, toError(error));
     }
     const nowMs = this.#clock.monotonicMs();
     for (const partition of partitions) {
@@ -277,27 +278,39 @@ export class Fetcher {
     }
     this.#options.watch?.ended(nodeId, nowMs - askedMs);
     if (response === undefined || this.#isClosed) return undefined;
-    cluster.metadata.learnBrokers(response.nodeEndpoints);
-    this.#handleResponse(response, sent);
+    this.#handleResponse(request, response, sent);
     return response;
   }
 
-  #handleResponse(response: FetchResponse, sent: ReadonlyMap<AssignedPartition, number>): void {
+  #handleResponse(request: FetchRequestDraft, response: FetchResponse, sent: SentOffsets): void {
+    this.#options.cluster.metadata.learnBrokers(response.nodeEndpoints);
+
+    const error = errorByCode(response.errorCode);
+    if (error === "NONE") this.#handlePartitions(response, sent);
+    else if (!isSessionLost(request, error)) {
+      for (const partition of sent.keys()) this.#errors.failed(partition, error, "fetch");
+    }
+  }
+
+  #handlePartitions(response: FetchResponse, sent: SentOffsets): void {
     const names = new Map(Array.from(sent.keys(), ({ topicId, topic }) => [topicId, topic]));
     const byName = new Map(Array.from(sent.keys(), (partition) => [partition.name, partition]));
+    const failed = new Set<AssignedPartition>();
     for (const { topic, topicId, partitions } of response.responses) {
       const name = topic === "" ? names.get(topicId) : topic;
       for (const data of partitions) {
         const partition = byName.get(`${name}-${data.partitionIndex}`);
         // Discard the data if the fetch offset changed while the request was in flight.
         if (partition === undefined || sent.get(partition) !== partition.fetchOffset) continue;
+        const { attempts } = partition;
         this.#handlePartition(partition, data);
+        if (partition.attempts > attempts) failed.add(partition);
       }
     }
-    const error = errorByCode(response.errorCode);
-    if (error !== "NONE" && !SESSION_ERRORS.has(error)) {
-      for (const partition of sent.keys()) this.#errors.failed(partition, error);
-    }
+
+    // An incremental response omits the partitions that are healthy and unchanged.
+    for (const partition of sent.keys())
+      if (!failed.has(partition)) this.#errors.succeeded(partition);
   }
 
   #handlePartition(partition: AssignedPartition, data: PartitionData): void {
@@ -305,7 +318,8 @@ export class Fetcher {
     const error = errorByCode(data.errorCode);
     if (error !== "NONE") {
       cluster.metadata.learnLeader(partition, data.currentLeader);
-      this.#errors.failed(partition, error);
+      if (error === "OFFSET_OUT_OF_RANGE") this.#errors.outOfRange(partition);
+      else this.#errors.failed(partition, error, "fetchPartition");
       return;
     }
     if (data.divergingEpoch.endOffset >= 0) {
@@ -320,7 +334,7 @@ export class Fetcher {
       partition.nearest = { nodeId: data.preferredReadReplica, untilMs };
       // Without a metadata refresh, the leader would keep redirecting to this unknown broker.
       if (!cluster.metadata.brokers.has(data.preferredReadReplica))
-        this.#errors.failed(partition, "REPLICA_NOT_AVAILABLE");
+        this.#errors.failed(partition, "REPLICA_NOT_AVAILABLE", "fetchPartition");
     }
     if ((data.records?.length ?? 0) === 0) return;
     this.counts.received(data.records?.length ?? 0);
@@ -333,16 +347,6 @@ export class Fetcher {
     });
     this.#memory.received(chunk.firstBatchBytes);
     partition.add(chunk);
-  }
-
-  #failedToSend(partitions: readonly AssignedPartition[], error: Error): void {
-    if (!isRetriable(error)) {
-      for (const partition of partitions) this.#errors.later(partition);
-      this.#options.onError(error);
-      return;
-    }
-    this.#errorReporter.failed(error);
-    for (const partition of partitions) this.#errors.failed(partition, "NETWORK_EXCEPTION");
   }
 
   #requested(partitions: readonly AssignedPartition[]): FetchedFrom[] {
@@ -387,9 +391,10 @@ const POLL_INTERVAL_MS = 500;
 /** Without `fetchesAhead`, there is no long poll while a slow reader has buffered records. */
 const SHORT_POLL_INTERVAL_MS = 100;
 
-/** The fetch session was evicted or is invalid, so the next request is a full fetch. */
-const SESSION_ERRORS: ReadonlySet<ErrorName> = new Set([
-  "FETCH_SESSION_ID_NOT_FOUND",
-  "INVALID_FETCH_SESSION_EPOCH",
-  "FETCH_SESSION_TOPIC_ID_ERROR",
-]);
+/** Returns whether the broker evicted the request's session. A full fetch follows immediately. */
+function isSessionLost({ sessionEpoch = -1 }: FetchRequestDraft, error: ErrorName): boolean {
+  return (
+    sessionEpoch > 0 &&
+    (error === "FETCH_SESSION_ID_NOT_FOUND" || error === "INVALID_FETCH_SESSION_EPOCH")
+  );
+}

@@ -1,9 +1,12 @@
-import { isRetriable, ProtocolError, type ErrorName } from "@naru/protocol";
+import { ProtocolError, type ErrorName } from "@naru/protocol";
 import { exponentialBackoffMs } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { ErrorReporter } from "../../error-reporter.ts";
+import { isRetriable } from "../../retry.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
-import { ofPartition } from "../partition-error.ts";
+import { actionFor, errorRules } from "../error-rules.ts";
+import { noLeaderError, ofPartition } from "../partition-error.ts";
 
 export interface PartitionErrorsOptions {
   readonly cluster: Cluster;
@@ -12,42 +15,75 @@ export interface PartitionErrorsOptions {
   readonly onError: (error: Error) => void;
 }
 
+/** The responses that can fail a partition, and their API names. */
+const apiNames = {
+  fetch: "Fetch",
+  fetchPartition: "Fetch",
+  offsetForLeaderEpoch: "OffsetForLeaderEpoch",
+} as const;
+
 /** Handles per-partition fetch errors. */
 export class PartitionErrors {
   readonly #options: PartitionErrorsOptions;
+  readonly #reporter: ErrorReporter;
 
   constructor(options: PartitionErrorsOptions) {
+    const { logger, runtime } = options.cluster;
     this.#options = options;
+    this.#reporter = new ErrorReporter(logger, "consumer", runtime.clock);
   }
 
-  failed(partition: AssignedPartition, error: ErrorName): void {
-    const { cluster, onError, onOutOfRange } = this.#options;
-    // A follower may lag or have a later log start offset, so retry on the leader before a reset.
-    const wasNear = partition.nearest !== undefined;
-    partition.nearest = undefined;
-    this.later(partition);
-    if (error === "OFFSET_OUT_OF_RANGE" && !wasNear) {
-      // Deliver the buffered records before resetting.
-      if (partition.position === partition.fetchOffset) onOutOfRange(partition);
-      return;
-    }
-    if (!isRetriable(error) && error !== "OFFSET_OUT_OF_RANGE") {
-      const text = `${partition.name}: Fetch failed with ${error}.`;
-      onError(
-        ofPartition(new ProtocolError(error, text, cluster.metadata.placeOf(partition)), partition),
-      );
-      return;
-    }
-    // Any other error may indicate a leader change.
+  /** Handles an error code according to the rules of the response that carried it. */
+  failed(partition: AssignedPartition, code: ErrorName, source: keyof typeof apiNames): void {
+    const { cluster, onError } = this.#options;
+    const action = actionFor(errorRules[source], code);
+    const text = `${partition.name}: ${apiNames[source]} failed with ${code}.`;
+    const error = new ProtocolError(code, text, cluster.metadata.placeOf(partition));
+
+    this.#backOff(partition);
+    if (action === "fail") onError(ofPartition(error, partition));
+    else this.#reporter.failed(error, partition.name);
+    if (action === "refresh") void cluster.updates.update();
+  }
+
+  /** Handles a request that got no response. */
+  unanswered(partitions: readonly AssignedPartition[], error: Error): void {
+    const { cluster, onError } = this.#options;
+    for (const partition of partitions) this.#backOff(partition);
+    if (!isRetriable(error)) return onError(error);
+
+    for (const { name } of partitions) this.#reporter.failed(error, name);
     void cluster.updates.update();
   }
 
-  /** Delays the next fetch of the partition with exponential backoff. */
-  later(partition: AssignedPartition): void {
+  /** Reports partitions that cannot be fetched because they have no leader. */
+  leaderless(partitions: readonly AssignedPartition[]): void {
+    const error = noLeaderError(this.#options.cluster.metadata, partitions[0]!);
+    for (const { name } of partitions) this.#reporter.failed(error, name);
+  }
+
+  succeeded({ name }: AssignedPartition): void {
+    this.#reporter.recovered(name);
+  }
+
+  outOfRange(partition: AssignedPartition): void {
+    const { cluster, onOutOfRange } = this.#options;
+    const wasFollower = partition.nearest !== undefined;
+    this.#backOff(partition);
+
+    // A follower may lag or have a later log start offset, so retry on the leader before a reset.
+    if (wasFollower) void cluster.updates.update();
+    // Deliver the buffered records before resetting.
+    else if (partition.position === partition.fetchOffset) onOutOfRange(partition);
+  }
+
+  /** Sends the partition's next fetch to the leader, after an exponential backoff. */
+  #backOff(partition: AssignedPartition): void {
     const { cluster, settings } = this.#options;
     const { retryBackoffMs, retryBackoffMaxMs } = settings;
     const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
     const waitMs = exponentialBackoffMs(partition.attempts, backoff);
+    partition.nearest = undefined;
     partition.attempts += 1;
     partition.retryAtMs = cluster.runtime.clock.monotonicMs() + waitMs;
   }

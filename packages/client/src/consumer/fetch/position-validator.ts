@@ -73,8 +73,9 @@ export class PositionValidator {
 
   #complete(partition: AssignedPartition, end: EpochEndOffset | undefined, epoch: number): void {
     const error = end === undefined ? "UNKNOWN_TOPIC_OR_PARTITION" : errorByCode(end.errorCode);
-    if (end === undefined || error !== "NONE") this.#errors.failed(partition, error);
-    else if (end.endOffset < 0) this.#errors.failed(partition, "OFFSET_OUT_OF_RANGE");
+    if (end === undefined || error !== "NONE")
+      this.#errors.failed(partition, error, "offsetForLeaderEpoch");
+    else if (end.endOffset < 0) this.#errors.outOfRange(partition);
     else if (end.endOffset < partition.fetchOffset)
       this.#errors.truncated(partition, end.endOffset);
     else partition.validatedEpoch = epoch;

@@ -8,6 +8,7 @@ import {
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
+import { errorRules } from "../error-rules.ts";
 import { topicIdOf } from "../topic-id.ts";
 import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupCoordinator } from "./group-coordinator.ts";
@@ -101,10 +102,8 @@ export class CommitCalls {
     const response = await this.#options.coordinator.askFor(call, request, {
       signal,
       timeoutMs,
-      errorsOf: (said) =>
-        outcomesOf(said, topicIds)
-          .map(({ errorCode }) => errorCode)
-          .filter((code) => errorByCode(code) !== "UNKNOWN_TOPIC_ID"),
+      rules: errorRules.offsetCommit,
+      errorsOf: (said) => outcomesOf(said, topicIds).map(({ errorCode }) => errorCode),
     });
     const failed = outcomesOf(response, topicIds).find(({ errorCode }) => errorCode !== 0);
     if (failed === undefined) return undefined;

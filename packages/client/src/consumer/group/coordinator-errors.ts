@@ -1,7 +1,7 @@
 import { errors, ProtocolError, type ErrorName } from "@naru/protocol";
 
-/** Returns the error for a coordinator response that cannot be retried. */
-export function fatalCoordinatorError(groupId: string, error: ErrorName): ProtocolError {
+/** Returns the error for the error code of a coordinator's response. */
+export function coordinatorError(groupId: string, error: ErrorName): ProtocolError {
   return new ProtocolError(
     error,
     `group ${groupId}: the coordinator returned ${error}. ${errors[error].description}`,
@@ -14,7 +14,7 @@ export function fatalCoordinatorError(groupId: string, error: ErrorName): Protoc
 export function unsupportedProtocolError(groupId: string, cause: Error): ProtocolError {
   return new ProtocolError(
     "UNSUPPORTED_VERSION",
-    `group ${groupId}: groupProtocol "consumer" needs Apache Kafka 4.0 or newer, with ` +
+    `group ${groupId}: groupProtocol "consumer" requires Apache Kafka 4.0 or later, with ` +
       'the feature group.version at 1. For this cluster, set groupProtocol to "classic".',
     { cause },
   );

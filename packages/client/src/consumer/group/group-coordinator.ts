@@ -1,10 +1,12 @@
 import type { ApiCall } from "@naru/connection";
-import { errorByCode, isRetriable as mayPass, ProtocolError } from "@naru/protocol";
+import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
-import { isRetriable } from "../../retry.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
+import { actionFor, asRetriable, errorRules, type ErrorRules } from "../error-rules.ts";
 
 interface AskOptions {
+  /** Default: `errorRules.coordinator`. */
+  readonly rules?: ErrorRules;
   /** How long the request is retried. Default: indefinitely. */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal | undefined;
@@ -33,6 +35,7 @@ export class GroupCoordinator {
     this.#errorReporter = new ErrorReporter(
       cluster.logger,
       `consumer: the coordinator of group ${groupId}`,
+      cluster.runtime.clock,
     );
     memberCount += 1;
     this.#lane = `member-${memberCount}`;
@@ -57,19 +60,26 @@ export class GroupCoordinator {
     options: AskOptions & { readonly errorsOf: (response: Response) => readonly number[] },
   ): Promise<Response> {
     const { waitsMs, timeoutMs = Number.POSITIVE_INFINITY, signal, errorsOf } = options;
+    const { rules = errorRules.coordinator } = options;
     const waits = { lane: `${this.#lane} joining`, timeoutMs: (waitsMs ?? 0) + MARGIN_MS };
     const how = waitsMs === undefined ? { lane: this.#lane } : waits;
+
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       // The heartbeats and offset fetches that follow a join use the other connection.
       if (waitsMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
       const response = await this.#cluster.requestNode(nodeId, call, request, how);
-      const error = errorsOf(response).map(errorByCode).find(mayPass);
-      if (error !== undefined) throw new ProtocolError(error);
-      this.#errorReporter.recovered();
+      const error = errorsOf(response)
+        .map(errorByCode)
+        .find((each) => each !== "NONE" && actionFor(rules, each) !== "fail");
+      if (error !== undefined) throw asRetriable(new ProtocolError(error));
+      this.#errorReporter.recovered(call.api.name);
       return response;
     };
+
     const key = { type: "group", id: this.#groupId } as const;
-    return this.#cluster.coordinators.with(key, this.#withErrorLogging(attempt), {
+    return this.#cluster.coordinators.with(key, attempt, {
+      mayHaveMoved: (error) => actionFor(rules, error) === "refresh",
+      onRetry: (error) => this.#errorReporter.failed(error, call.api.name),
       timeoutMs,
       signal,
     });
@@ -84,19 +94,6 @@ export class GroupCoordinator {
   /** Cancels the requests that wait for other members. */
   stopWaiting(): void {
     this.#cluster.closeLane(`${this.#lane} joining`);
-  }
-
-  #withErrorLogging<Argument, Result>(
-    attempt: (argument: Argument) => Promise<Result>,
-  ): (argument: Argument) => Promise<Result> {
-    return async (argument) => {
-      try {
-        return await attempt(argument);
-      } catch (error) {
-        if (isRetriable(error)) this.#errorReporter.failed(error);
-        throw error;
-      }
-    };
   }
 }
 

@@ -108,7 +108,10 @@ export class StandaloneMember implements GroupMember {
     const current = this.#watch.topics.flatMap(({ name, partitions }) =>
       partitions.map(({ index }) => ({ topic: name, partition: index })),
     );
-    const gone = this.#owned.without(current);
+    // A lost partition would restart according to auto.offset.reset.
+    const gone = this.#owned
+      .without(current)
+      .filter(({ topic }) => !(this.#watch.isUnavailable(topic) && this.#watch.includes(topic)));
     if (gone.length > 0) return { kind: "lose", partitions: gone };
     if (!this.#isLookedUp || !this.#watch.isAnswered) return { kind: "wait" };
     const added = current.filter((each) => !this.#owned.has(each));

@@ -1,9 +1,11 @@
-import { isRetriable, ProtocolError } from "@naru/protocol";
+import { ProtocolError } from "@naru/protocol";
 import type { Timer } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicView } from "../../cluster/cluster-view.ts";
 import type { MetadataFollower } from "../../cluster/metadata-updates.ts";
+import { ErrorReporter } from "../../error-reporter.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
+import { actionFor, errorRules } from "../error-rules.ts";
 import type { Subscription } from "./group-member.ts";
 
 export interface TopicWatchOptions {
@@ -24,6 +26,7 @@ const LOOKUPS_BEFORE_WARNING = 3;
 /** Follows the topics of a subscription in the cluster's metadata. */
 export class TopicWatch implements MetadataFollower {
   readonly #options: TopicWatchOptions;
+  readonly #errorReporter: ErrorReporter;
   #subscription: Subscription = { kind: "topics", topics: [] };
   #others: readonly string[] = [];
   #missing: Timer | undefined;
@@ -33,7 +36,9 @@ export class TopicWatch implements MetadataFollower {
   readonly #missed = new Map<string, number>();
 
   constructor(options: TopicWatchOptions) {
+    const { logger, runtime } = options.cluster;
     this.#options = options;
+    this.#errorReporter = new ErrorReporter(logger, "consumer", runtime.clock);
   }
 
   get followedTopics(): Iterable<string> | "all" {
@@ -79,6 +84,21 @@ export class TopicWatch implements MetadataFollower {
       : this.topics.map(({ name }) => name);
   }
 
+  /** Returns whether a topic is subscribed to by name or by RegExp, whether or not it exists. */
+  includes(topic: string): boolean {
+    const subscription = this.#subscription;
+    return subscription.kind === "regexp"
+      ? matches(subscription.pattern, topic)
+      : this.names.includes(topic);
+  }
+
+  /** Returns whether a topic's last lookup failed without showing that it is gone or forbidden. */
+  isUnavailable(topic: string): boolean {
+    const error = this.#options.cluster.metadata.errorOf(topic);
+    if (error === undefined || error === "UNKNOWN_TOPIC_OR_PARTITION") return false;
+    return actionFor(errorRules.metadataTopic, error) === "retry";
+  }
+
   /** Sets the subscription. If the watch is running, resolves after a metadata refresh. */
   async subscribe(subscription: Subscription): Promise<void> {
     this.#subscription = subscription;
@@ -107,14 +127,16 @@ export class TopicWatch implements MetadataFollower {
   metadataChanged(): void {
     if (!this.#isWatching) return;
     this.#options.onUpdate();
-    const { clock } = this.#options.cluster.runtime;
+    const { runtime, metadata } = this.#options.cluster;
     this.#missing?.cancel();
     const named = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
     const missing = named.filter((name) => !this.#exists(name));
-    for (const name of missing) this.#reportFatalError(name);
-    this.#warnOfMissing(new Set(missing));
+    for (const name of named) this.#reportError(name);
+    this.#warnOfMissing(
+      new Set(missing.filter((name) => metadata.errorOf(name) === "UNKNOWN_TOPIC_OR_PARTITION")),
+    );
     if (missing.length > 0 || !this.isAnswered) {
-      this.#missing = clock.schedule(MISSING_TOPIC_MS, () => void this.#refresh());
+      this.#missing = runtime.clock.schedule(MISSING_TOPIC_MS, () => void this.#refresh());
     }
   }
 
@@ -122,20 +144,20 @@ export class TopicWatch implements MetadataFollower {
     return this.#options.cluster.metadata.topic(name) !== undefined;
   }
 
-  /** Reports a non-retriable topic error, once per topic. */
-  #reportFatalError(name: string): void {
-    const error = this.#options.cluster.metadata.errorOf(name);
-    if (error === undefined || isRetriable(error) || this.#refused.has(name)) return;
-    this.#refused.add(name);
-    this.#options.onError(
-      new ProtocolError(
-        error,
-        `topic ${name}: the broker returned ${error}. The topic is not consumed.`,
-        {
-          topic: name,
-        },
-      ),
-    );
+  /** Logs a topic's lasting error, or passes on a fatal one, once per topic. */
+  #reportError(topic: string): void {
+    const error = this.#options.cluster.metadata.errorOf(topic);
+    if (error === undefined) return this.#errorReporter.recovered(topic);
+
+    const text = `topic ${topic}: the broker returned ${error}.`;
+    if (this.isUnavailable(topic))
+      this.#errorReporter.failed(new ProtocolError(error, text), topic);
+    else if (error !== "UNKNOWN_TOPIC_OR_PARTITION" && !this.#refused.has(topic)) {
+      this.#refused.add(topic);
+      this.#options.onError(
+        new ProtocolError(error, `${text} The topic is not consumed.`, { topic }),
+      );
+    }
   }
 
   /** Warns once for each missing topic, because its name may be misspelled. */

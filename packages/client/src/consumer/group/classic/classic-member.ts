@@ -13,6 +13,7 @@ import {
 import { toError } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../../consumer-settings.ts";
+import { errorRules } from "../../error-rules.ts";
 import { compareText } from "../assignors/partition-assignor.ts";
 import { CommitCalls } from "../commit-calls.ts";
 import { GroupCoordinator } from "../group-coordinator.ts";
@@ -31,6 +32,7 @@ import { ClassicRules, type ClassicStep } from "./classic-rules.ts";
 import { GroupLeader } from "./group-leader.ts";
 import { leaveGroup } from "./leave-group.ts";
 import { readAssignment, subscriptionBytes } from "./membership-codec.ts";
+import { RejoinBackoff } from "./rejoin-backoff.ts";
 
 export const joinCall = apiCall(apis.JoinGroup, encodeJoinGroupRequest, decodeJoinGroupResponse);
 export const syncCall = apiCall(apis.SyncGroup, encodeSyncGroupRequest, decodeSyncGroupResponse);
@@ -55,6 +57,7 @@ export class ClassicMember implements GroupMember {
   readonly #heartbeats: HeartbeatTimer;
   readonly #watch: TopicWatch;
   readonly #leader: GroupLeader;
+  readonly #backoff: RejoinBackoff;
   readonly #loop: MemberLoop<ClassicStep>;
   #joined: JoinGroupResponse | undefined;
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
@@ -85,6 +88,7 @@ export class ClassicMember implements GroupMember {
       onError: (error) => owner.membershipFailed(error),
     });
     this.#leader = new GroupLeader({ cluster, assignors, watch: this.#watch });
+    this.#backoff = new RejoinBackoff(cluster, settings.groupId);
     this.#loop = new MemberLoop({
       clock: cluster.testHooks.closeClock,
       next: () => this.#rules.next(),
@@ -153,7 +157,8 @@ export class ClassicMember implements GroupMember {
     const { owner } = this.#options;
     switch (step.kind) {
       case "join":
-        await this.#join(signal);
+        // After a backoff, the state machine may require another step first.
+        await (this.#backoff.isDue ? this.#backoff.wait(signal) : this.#join(signal));
         break;
       case "sync":
         await this.#syncUnlessLeaving(this.#joined!, signal);
@@ -218,6 +223,7 @@ export class ClassicMember implements GroupMember {
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       this.#rules.joinRefused(error, response.memberId);
+      this.#backoff.rejected(error);
       return;
     }
     this.#joined = response;
@@ -262,8 +268,10 @@ export class ClassicMember implements GroupMember {
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       this.#rules.syncRefused(error);
+      this.#backoff.rejected(error);
       return;
     }
+    this.#backoff.synced();
     this.#options.owner.synced?.(sentMs);
     const assignment = readAssignment(response.assignment);
     const { assignors } = this.#options.settings;
@@ -280,9 +288,13 @@ export class ClassicMember implements GroupMember {
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
     try {
-      const response = await this.#coordinator.ask(heartbeatCall, request, { timeoutMs });
+      const response = await this.#coordinator.ask(heartbeatCall, request, {
+        timeoutMs,
+        rules: errorRules.heartbeat,
+      });
       const error = errorByCode(response.errorCode);
       if (error !== "NONE") this.#rules.heartbeatRefused(error, generationId);
+      this.#backoff.heartbeatAnswered(error);
       owner.heartbeatAnswered?.(error, sentMs);
     } catch (error) {
       // The coordinator is unreachable. A later response will show whether the member was removed.
@@ -308,6 +320,7 @@ export class ClassicMember implements GroupMember {
     const { settings } = this.#options;
     const { memberId } = this.#rules;
     this.#leaveCount += 1;
+    this.#backoff.reset();
     this.#heartbeats.stop();
     this.#rules.ended();
     if (memberId === "" || (settings.groupInstanceId !== null && !isForGood)) return;

@@ -17,7 +17,7 @@
 import type { ErrorName } from "@naru/protocol";
 import type { TopicPartition } from "../../topic-partition.ts";
 import { OwnedPartitions } from "../owned-partitions.ts";
-import { fatalCoordinatorError } from "../coordinator-errors.ts";
+import { coordinatorError } from "../coordinator-errors.ts";
 
 export type ClassicStep =
   | { readonly kind: "join" | "sync" | "wait" | "leave" }
@@ -239,7 +239,7 @@ export class ClassicRules {
         this.#lose("the group had removed this member");
         return;
       default:
-        this.failed(fatalCoordinatorError(this.#groupId, error));
+        this.failed(coordinatorError(this.#groupId, error));
     }
   }
 

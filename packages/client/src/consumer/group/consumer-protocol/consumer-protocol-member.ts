@@ -1,5 +1,5 @@
 import { apiCall } from "@naru/connection";
-import { apis, errorByCode, randomUuid, type ErrorName } from "@naru/protocol";
+import { apis, errorByCode, ProtocolError, randomUuid, type ErrorName } from "@naru/protocol";
 import {
   decodeConsumerGroupHeartbeatResponse,
   encodeConsumerGroupHeartbeatRequest,
@@ -59,7 +59,11 @@ export class ConsumerProtocolMember implements GroupMember {
     const { cluster, settings, owner } = options;
     const { clock } = cluster.runtime;
     this.#options = options;
-    this.#errorReporter = new ErrorReporter(cluster.logger, `consumer: group ${settings.groupId}`);
+    this.#errorReporter = new ErrorReporter(
+      cluster.logger,
+      `consumer: group ${settings.groupId}`,
+      clock,
+    );
     this.#memberId = randomUuid(cluster.runtime.random);
     this.#rules = new ConsumerProtocolRules({
       groupId: settings.groupId,
@@ -198,6 +202,7 @@ export class ConsumerProtocolMember implements GroupMember {
           isAwaitingAssignment ? Math.min(FIRST_INTERVAL_MS, intervalMs) : intervalMs,
         );
         if (this.#rules.hasUnresolvedTopics) void this.#resolveTopicNames();
+        else this.#errorReporter.recovered("topic names");
       } else await this.#refused(error, request.memberEpoch);
     } catch (error) {
       if (isRetriable(error) || !this.#rules.needsHeartbeats) this.#rules.unanswered();
@@ -212,13 +217,14 @@ export class ConsumerProtocolMember implements GroupMember {
     const { clock } = cluster.runtime;
     if (error !== "UNRELEASED_INSTANCE_ID") {
       this.#rules.refused(error, memberEpoch);
+      if (!this.#rules.hasFailed) this.#errorReporter.failed(new ProtocolError(error));
       await clock.after(settings.retryBackoffMs);
       return;
     }
     // The error clears when the previous instance leaves or its session expires.
     this.#rules.unanswered();
     this.#errorReporter.failed(
-      `another member still has groupInstanceId ${settings.groupInstanceId}.`,
+      `another member still has groupInstanceId ${settings.groupInstanceId} (${error}).`,
     );
     await clock.after(FIRST_INTERVAL_MS);
   }
@@ -227,6 +233,10 @@ export class ConsumerProtocolMember implements GroupMember {
   async #resolveTopicNames(): Promise<void> {
     const names = this.#pattern === null ? this.#watch.names : null;
     await this.#options.cluster.refresh(names).catch(() => undefined);
+    if (this.#rules.hasUnresolvedTopics) {
+      const text = "an assigned topic is missing from the metadata (UNKNOWN_TOPIC_ID).";
+      this.#errorReporter.failed(new ProtocolError("UNKNOWN_TOPIC_ID", text), "topic names");
+    }
     this.#loop.wake();
   }
 

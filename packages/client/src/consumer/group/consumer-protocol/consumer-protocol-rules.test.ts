@@ -212,5 +212,5 @@ test("the error for a cluster without the consumer protocol names the option to 
   driver.rules.refused("UNSUPPORTED_VERSION", 0);
   const step = driver.rules.next();
   assert.ok(step.kind === "fail");
-  assert.match(step.error.message, /needs Apache Kafka 4\.0.*set groupProtocol to "classic"/);
+  assert.match(step.error.message, /requires Apache Kafka 4\.0.*set groupProtocol to "classic"/);
 });

@@ -19,7 +19,7 @@ import type {
 } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { indexByPartition, type TopicPartition } from "../../topic-partition.ts";
 import { OwnedPartitions } from "../owned-partitions.ts";
-import { fatalCoordinatorError, unsupportedProtocolError } from "../coordinator-errors.ts";
+import { coordinatorError, unsupportedProtocolError } from "../coordinator-errors.ts";
 
 /** A partition that the coordinator assigned to this member. */
 export interface OwnedPartition extends TopicPartition {
@@ -96,6 +96,10 @@ export class ConsumerProtocolRules {
 
   get owned(): readonly OwnedPartition[] {
     return this.#owned.all;
+  }
+
+  get hasFailed(): boolean {
+    return this.#error !== undefined;
   }
 
   /** Whether a heartbeat is due immediately. */
@@ -247,7 +251,7 @@ export class ConsumerProtocolRules {
     // The group may have been deleted or converted while this member was unreachable.
     const isGroupGone = error === "GROUP_ID_NOT_FOUND" && memberEpoch > 0;
     if (FENCED.has(error) || isGroupGone) this.#forget();
-    else this.failed(fatalCoordinatorError(this.#options.groupId, error));
+    else this.failed(coordinatorError(this.#options.groupId, error));
   }
 
   /** Records a fatal error. */
