@@ -39,6 +39,10 @@ const generatedPages: readonly GeneratedPage[] = [
     render: async () => (await errorsPage()).errorsPage(),
   },
   {
+    path: "docs/reference/error-handling.md",
+    render: async () => (await import("./error-handling-page.ts")).errorHandlingPage(),
+  },
+  {
     path: "packages/client/src/generated/options.ts",
     render: async () => (await clientOptions()).optionsSource(),
   },
