@@ -7,6 +7,12 @@ import type { TopicPartition } from "./topic-partition.ts";
 /** Maximum buffered fetches per partition: one being consumed, and one prefetched. */
 const BUFFERED_COUNT_MAX = 2;
 
+interface LastCommit {
+  readonly leaderEpoch: number | undefined;
+  readonly metadata: string | null | undefined;
+  readonly atMs: number;
+}
+
 /**
  * The consumer's state for one assigned partition.
  *
@@ -30,6 +36,8 @@ export class AssignedPartition implements TopicPartition {
   validatedEpoch = -1;
   /** The last committed offset, used to skip redundant commits. */
   committed = -1;
+  /** The other fields of that commit, and the monotonic time at which it was written or fetched. */
+  lastCommit: LastCommit | undefined;
   /** The metadata of the committed offset at which consumption started. Undefined without one. */
   metadata: string | null | undefined;
   /** -1 until the first response. */

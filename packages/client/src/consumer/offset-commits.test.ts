@@ -142,6 +142,12 @@ test("automatic commits repeat after auto.commit.interval.ms, and include offset
   ]);
 });
 
+test("an unchanged offset is committed again only every 10 minutes", async () => {
+  const { cluster, sent } = await start();
+  await cluster.pass(1_300_000);
+  assert.deepEqual(sent, ["1000: t 5, u 7", "601010: t 5, u 7", "1201020: t 5, u 7"]);
+});
+
 test("stop() ends the automatic commits, even while one is in flight", async () => {
   for (const [stopMs, count] of [
     [500, 0],

@@ -1,4 +1,4 @@
-import { ProtocolError } from "@naru/protocol";
+import { isProtocolError, ProtocolError } from "@naru/protocol";
 import { toError, type Timer } from "@naru/runtime";
 import { abortable } from "../abortable.ts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -11,6 +11,12 @@ import { topicIdOf } from "./topic-id.ts";
 import { indexByPartition, type TopicPartition } from "./topic-partition.ts";
 
 const commits = diagnostics["naru:client:commit"];
+
+/**
+ * Interval at which an unchanged offset is committed again. With a manual assignment, the broker
+ * counts `offsets.retention.minutes` from the last commit, even while the consumer is running.
+ */
+const RECOMMIT_MS = 600_000;
 
 export interface OffsetCommitsOptions {
   readonly cluster: Cluster;
@@ -36,21 +42,19 @@ export class OffsetCommits {
     options.cluster.testHooks.committers.add(this.#commitEarly);
   }
 
-  /** Commits the processed offsets of these partitions, skipping any that are already committed. */
+  /** Commits the processed offsets of these partitions, skipping any recently committed. */
   async commitDone(
     partitions: Iterable<AssignedPartition>,
     options: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<void> {
-    const open = [...partitions].filter(({ done, committed }) => done >= 0 && done !== committed);
-    await this.commit(
-      open.map(({ topic, partition, done: offset, doneEpoch: leaderEpoch }) => ({
-        topic,
-        partition,
-        offset,
-        leaderEpoch,
-      })),
-      { ...options, of: open },
-    );
+    const open = [...partitions].filter((partition) => this.#isDue(partition));
+    await this.commit(open.map(processedOffsetOf), { ...options, of: open });
+  }
+
+  #isDue({ done, committed, lastCommit }: AssignedPartition): boolean {
+    if (done < 0) return false;
+    const nowMs = this.#options.cluster.runtime.clock.monotonicMs();
+    return done !== committed || nowMs - (lastCommit?.atMs ?? nowMs) >= RECOMMIT_MS;
   }
 
   /** Commits are serialized, so that the retry of an older offset cannot overwrite a newer one. */
@@ -63,16 +67,25 @@ export class OffsetCommits {
     } = {},
   ): Promise<void> {
     if (offsets.length === 0) return Promise.resolve();
-    const readIds = new Map<string, string>();
+
+    const readIds = new Map<string, string | undefined>();
     for (const { topic, topicId } of this.#options.partitions()) {
-      if (topicId !== undefined) readIds.set(topic, topicId);
+      readIds.set(topic, topicId ?? readIds.get(topic));
     }
-    const commit = this.#last.then(() => {
+    const attempt = (): Promise<void> => {
       const moved = options.of?.find(({ isGone }) => isGone);
       if (moved !== undefined) throw movedBeforeCommit(moved);
       const deleted = offsets.find(({ topic }) => this.#isDeleted(topic, readIds.get(topic)));
       if (deleted !== undefined) throw deletedBeforeCommit(deleted);
       return this.#commit(offsets, options);
+    };
+
+    const unread = offsets.map(({ topic }) => topic).filter((topic) => !readIds.has(topic));
+    const commit = this.#last.then(attempt).catch(async (error: unknown) => {
+      if (!isUnknownTopic(error, unread)) throw error;
+      // The metadata of an unread topic is not kept fresh, and may predate the topic's creation.
+      await this.#options.cluster.updates.update(unread);
+      await attempt();
     });
     this.#last = commit.catch(() => {});
     return abortable(options, () => commit);
@@ -82,12 +95,16 @@ export class OffsetCommits {
     offsets: readonly OffsetToCommit[],
     options: { readonly signal?: AbortSignal | undefined },
   ): Promise<void> {
-    const { member, partitions } = this.#options;
+    const { cluster, member, partitions } = this.#options;
     await this.#traced(offsets, member.commit(offsets, options));
+
+    const atMs = cluster.runtime.clock.monotonicMs();
     const findSent = indexByPartition(offsets);
     for (const assigned of partitions()) {
       const sent = findSent(assigned);
-      if (sent !== undefined) assigned.committed = sent.offset;
+      if (sent === undefined) continue;
+      assigned.committed = sent.offset;
+      assigned.lastCommit = { leaderEpoch: sent.leaderEpoch, metadata: sent.metadata, atMs };
     }
   }
 
@@ -171,6 +188,24 @@ export class OffsetCommits {
     }
     if (!this.#isStopped) this.#arm();
   }
+}
+
+/** An unchanged offset keeps the leader epoch and the metadata of its last commit. */
+function processedOffsetOf(assigned: AssignedPartition): OffsetToCommit {
+  const { topic, partition, done: offset, committed, doneEpoch, lastCommit } = assigned;
+  if (offset !== committed) return { topic, partition, offset, leaderEpoch: doneEpoch };
+  return {
+    topic,
+    partition,
+    offset,
+    leaderEpoch: lastCommit?.leaderEpoch ?? -1,
+    metadata: lastCommit?.metadata ?? "",
+  };
+}
+
+function isUnknownTopic(error: unknown, topics: readonly string[]): boolean {
+  if (!isProtocolError(error) || !topics.some((topic) => topic === error.topic)) return false;
+  return error.code === "UNKNOWN_TOPIC_ID" || error.code === "UNKNOWN_TOPIC_OR_PARTITION";
 }
 
 function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {

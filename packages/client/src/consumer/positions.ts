@@ -49,12 +49,14 @@ export class Positions {
     if (unknown.length === 0) return;
     await this.#run(unknown, async () => {
       const committed = await this.#options.committed(unknown);
+      const atMs = this.#options.cluster.runtime.clock.monotonicMs();
       const findUnknown = indexByPartition(unknown);
       for (const { topic, partition, offset, leaderEpoch, metadata } of committed) {
         const found = findUnknown({ topic, partition });
         if (found === undefined || found.hasPosition) continue;
         found.seek(offset, leaderEpoch);
         found.committed = offset;
+        found.lastCommit = { leaderEpoch, metadata, atMs };
         found.metadata = metadata;
       }
       await this.#reset(
