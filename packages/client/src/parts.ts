@@ -74,3 +74,4 @@ export {
   smallerCopyForms,
   type CopyCompression,
 } from "./producer/oversized-copies.ts";
+export { ErrorReporter } from "./error-reporter.ts";

@@ -178,6 +178,14 @@ test("failed fetches back off exponentially, and a success resets the backoff", 
   assert.deepEqual(logged, ["Retrying.", "recovered."]);
 });
 
+test("the locks that one error invalidates in several partitions are logged in one line", async () => {
+  const { cluster, assign, fetch } = await startFetcher();
+  assign(0, 1);
+  await fetch({ partitions: { 0: acquired(0), 1: acquired(0) } });
+  await fetch({ errorCode: codeOf("SHARE_SESSION_NOT_FOUND") });
+  assert.match(cluster.warnings.join("\n"), /^.*lost 2 record lock\(s\) in 2 partitions.*$/);
+});
+
 test("an error in one partition does not delay a fetcher that acquires records from another", async () => {
   const { leader, assign, fetch } = await startFetcher();
   assign(0, 1);

@@ -24,6 +24,8 @@ export class ShareMonitor {
   #lostCount = 0;
   #acknowledgedCount = 0;
   #failedCount = 0;
+  /** The lost locks that the next warning reports, by partition name. */
+  readonly #unlogged = new Map<string, number>();
   #firstFailure: Error | undefined;
 
   constructor(groupId: string, logger: Logger) {
@@ -35,13 +37,28 @@ export class ShareMonitor {
   settled(place: TopicPartition, locks: readonly AcquisitionLock[], error?: Error): void {
     if (error !== undefined && locks.length > 0) {
       this.#lostCount += locks.length;
-      this.#logger.warn(
-        `share group ${this.#groupId}: lost ${locks.length} record lock(s) in ` +
-          `${place.topic}-${place.partition}. The records may be redelivered. ${error.message}`,
-      );
+      this.#logLoss(place, locks.length, error);
     }
     const acknowledged = locks.filter(({ type }) => type !== undefined);
     if (acknowledged.length > 0) this.acknowledged(place, acknowledged, error);
+  }
+
+  /** Logs one warning for all partitions that lose locks together, with the first cause. */
+  #logLoss({ topic, partition }: TopicPartition, count: number, error: Error): void {
+    const name = `${topic}-${partition}`;
+    const isFirst = this.#unlogged.size === 0;
+    this.#unlogged.set(name, (this.#unlogged.get(name) ?? 0) + count);
+    if (!isFirst) return;
+
+    void Promise.resolve().then(() => {
+      const total = [...this.#unlogged.values()].reduce((sum, each) => sum + each);
+      const where = this.#unlogged.size === 1 ? name : `${this.#unlogged.size} partitions`;
+      this.#unlogged.clear();
+      this.#logger.warn(
+        `share group ${this.#groupId}: lost ${total} record lock(s) in ${where}. ` +
+          `The records may be redelivered. ${error.message}`,
+      );
+    });
   }
 
   /** Records the result of acknowledgements. */

@@ -10,6 +10,8 @@ import { table } from "./consumer-table.ts";
 import type { ErrorRig, Operation, Scenario } from "./error-rig.ts";
 
 const classic = { groupId: "g" };
+/** After an injected UNKNOWN_MEMBER_ID, the next join waits for the old member to expire. */
+const shortSession = { ...classic, sessionTimeoutMs: 10_000 };
 const consumerProtocol = { groupId: "g", groupProtocol: "consumer" } as const;
 /** Two heartbeats of either protocol. */
 const HEARTBEATS_MS = 11_000;
@@ -59,7 +61,7 @@ function committing(options: ConsumerOptions): Scenario {
   });
 }
 
-const rebalancing = running(classic, (consumer) => {
+const rebalancing = running(shortSession, (consumer) => {
   consumer.enforceRebalance();
   return consumer.poll({ timeoutMs: 1_000 });
 });
@@ -149,7 +151,7 @@ checkReactions(table, {
   SyncGroup: rebalancing,
   // A rebalance may take as long as max.poll.interval.ms.
   Heartbeat: {
-    ...idle({ ...classic, sessionTimeoutMs: 10_000 }, HEARTBEATS_MS),
+    ...idle(shortSession, HEARTBEATS_MS),
     unreported: ["REBALANCE_IN_PROGRESS"],
   },
   LeaveGroup: {
