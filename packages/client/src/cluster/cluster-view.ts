@@ -80,14 +80,3 @@ export function isUnsettled(topic: TopicView | undefined): boolean {
   if (topic.error !== "NONE") return isRetriable(topic.error);
   return topic.partitions.some(({ leaderId }) => leaderId === -1);
 }
-
-/** Groups the partitions of a topic by leader id. */
-export function byLeader(topic: TopicView): Map<number, PartitionView[]> {
-  const leaders = new Map<number, PartitionView[]>();
-  for (const partition of topic.partitions) {
-    const led = leaders.get(partition.leaderId);
-    if (led === undefined) leaders.set(partition.leaderId, [partition]);
-    else led.push(partition);
-  }
-  return leaders;
-}

@@ -1,5 +1,6 @@
 import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/client";
 import { clusterBehind, type CopyCompression } from "@naru/client/parts";
+import { apis, ProtocolError } from "@naru/protocol";
 import { forwardingProducerOptions } from "../delivery/forwarding-producer.ts";
 import { HandlerTransaction } from "./handler-transaction.ts";
 
@@ -14,6 +15,8 @@ export interface ListenerTransactionsOptions {
 const COMMIT_TIMEOUT_MS = 5_000;
 /** Time allowed for aborts on close. The listener has already waited for its handlers. */
 const CLOSE_TIMEOUT_MS = 1_000;
+/** The first TxnOffsetCommit version that fences a former owner (KIP-447, Kafka 2.5). */
+const FENCED_COMMIT_VERSION = 3;
 
 /**
  * The pool of transactional producers of a listener, one per delivery in progress. Transactional
@@ -39,6 +42,7 @@ export class ListenerTransactions {
   async check(): Promise<void> {
     try {
       await using _transaction = await this.begin();
+      await this.#checkBrokerVersion();
     } catch (error) {
       if ((error as { readonly retriable?: boolean }).retriable !== true) throw error;
     }
@@ -90,6 +94,24 @@ export class ListenerTransactions {
     await Promise.all(producers.map((each) => each.close({ timeoutMs: CLOSE_TIMEOUT_MS })));
   }
 
+  get #newestId(): string {
+    return `${this.#idPrefix}-${this.#idCount}`;
+  }
+
+  /** On an older broker, every commit would fail, and the handler would be called indefinitely. */
+  async #checkBrokerVersion(): Promise<void> {
+    const cluster = clusterBehind(this.#options.kafka);
+    const key = { type: "transactional id", id: this.#newestId } as const;
+    const { versions } = await cluster.connection((await cluster.coordinators.find(key)).nodeId);
+    if ((versions.get(apis.TxnOffsetCommit.key)?.max ?? -1) >= FENCED_COMMIT_VERSION) return;
+
+    throw new ProtocolError(
+      "UNSUPPORTED_VERSION",
+      "a transactional listener requires Apache Kafka 2.5 or later. Upgrade the brokers, or " +
+        "remove the transactional option.",
+    );
+  }
+
   #newProducer(compression: CopyCompression | undefined): Producer {
     const { kafka, handlerTimeoutMs } = this.#options;
     const timeoutMs = handlerTimeoutMs + COMMIT_TIMEOUT_MS;
@@ -97,7 +119,7 @@ export class ListenerTransactions {
       kafka.defaults.producer ?? {};
     this.#idCount += 1;
     const producer = kafka.producer({
-      transactionalId: `${this.#idPrefix}-${this.#idCount}`,
+      transactionalId: this.#newestId,
       transactionTimeoutMs: timeoutMs,
       acks: "all",
       ...forwardingProducerOptions(compression),

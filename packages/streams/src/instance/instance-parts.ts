@@ -13,6 +13,8 @@ export interface InstanceParts {
   readonly timeSlicer: TimeSlicer;
   /** The restorations that are running or queued. */
   readonly restorations: Set<Restoration>;
+  /** Whether the brokers support `group.instance.id`. */
+  readonly hasStaticMembership: boolean;
 }
 
 /** The progress of one store's restoration. */

@@ -7,6 +7,7 @@ import { codeOf, StreamsError } from "../streams-error.ts";
 import { noMetrics, type TaskHost } from "../task/task-host.ts";
 import { TopicLayout } from "../topics/topic-layout.ts";
 import type { Plan } from "../topology/plan.ts";
+import { checkBrokerSupport } from "./broker-support.ts";
 import { GlobalTable } from "./global-table.ts";
 import { housekeeping } from "./housekeeping.ts";
 import type { InstanceParts, Restoration } from "./instance-parts.ts";
@@ -102,10 +103,14 @@ export class Instance implements QueriedInstance {
       await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
         unlessAborted(this.#prepareTopics(), signal),
       );
+      const support = await new Retries(kafka, PREPARE_TIMEOUT_MS, signal).run(() =>
+        unlessAborted(checkBrokerSupport(kafka, layout, host.settings), signal),
+      );
       await new Retries(kafka, host.settings.taskTimeoutMs, signal).run(() =>
         unlessAborted(prepareSerdes(host), signal),
       );
-      await this.#runParts({ kafka, host, layout, stateDirectory, timeSlicer, restorations });
+      const parts = { kafka, host, layout, stateDirectory, timeSlicer, restorations };
+      await this.#runParts({ ...parts, ...support });
     } catch (error) {
       this.#fail(error);
     }

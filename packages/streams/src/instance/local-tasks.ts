@@ -59,7 +59,7 @@ export class LocalTasks {
     this.consumer = consumerOf(parts, {
       topics: layout.tasks.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)),
       groupId: settings.applicationId,
-      groupInstanceId: groupInstanceId ?? this.instanceId,
+      groupInstanceId: groupInstanceId ?? (parts.hasStaticMembership ? this.instanceId : undefined),
       partitionAssignmentStrategy: this.assignor,
       onPartitionsAssigned: (partitions) => this.#assigned(partitions),
       onPartitionsRevoked: (partitions) => this.#revoke(partitions),
