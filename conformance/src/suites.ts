@@ -33,6 +33,8 @@ import { kafkajs } from "./clients/third-party/kafkajs.suite.ts";
 import { kcat } from "./clients/third-party/kcat.suite.ts";
 import { platformatic } from "./clients/third-party/platformatic.suite.ts";
 import { anyQuorum } from "./cluster/any-quorum.suite.ts";
+import { imitatedReleases } from "./older-brokers/imitated-releases.suite.ts";
+import { olderBrokers } from "./older-brokers/older-brokers.suite.ts";
 import { newerKafka } from "./newer-kafka/newer-kafka.suite.ts";
 import { clusterIncidents } from "./cluster/cluster-incidents.suite.ts";
 import { clusterKills } from "./cluster/cluster-kills.suite.ts";
@@ -123,6 +125,8 @@ import { transactionSwap } from "./transactions/transaction-swap.suite.ts";
 export const suites: readonly Suite[] = [
   client,
   clientOlderKafka,
+  imitatedReleases,
+  olderBrokers,
   clientPartitioners,
   clientShare,
   clientSticky,

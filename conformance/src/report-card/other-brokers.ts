@@ -45,7 +45,8 @@ export interface ClientResult {
   readonly wavering?: readonly string[];
 }
 
-const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
+/** Requires a build of kfake, the fake broker of franz-go. */
+export const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
   fs.cpSync(path.join(cardFolder, "kfake"), cwd, { recursive: true });
   await build("go", ["mod", "init", "brokers"], { cwd });
   // kfake's go.mod requires a franz-go version that is too old to build it.
@@ -83,6 +84,11 @@ async function startProgram(command: string, words: readonly string[] = []): Pro
   };
 }
 
+/** Starts three kfake brokers. */
+export function startKfake(): Promise<Started> {
+  return startProgram(path.join(kfake.folder, "brokers"));
+}
+
 export const otherBrokers: readonly OtherBroker[] = [
   apacheKafkaOf(kafkaVersion),
   apacheKafkaOf("4.2.1"),
@@ -97,7 +103,7 @@ export const otherBrokers: readonly OtherBroker[] = [
     title: "kfake of franz-go (2026-09-18)",
     need: kfake,
     reasons: { "admin: ": ANSWERS_OTHERWISE },
-    start: () => startProgram(path.join(kfake.folder, "brokers")),
+    start: startKfake,
   },
   {
     name: "client-on-librdkafka-mock",

@@ -4,7 +4,7 @@ import { calls } from "./calls.ts";
 import { type Address, WireConnection } from "./connection.ts";
 
 const START_LIMIT_MS = 45_000;
-const METADATA_VERSION = 8;
+const METADATA_VERSION = 7;
 
 /** Waits until the broker appears in its own metadata. Throws if its process exits. */
 export async function untilServing(address: Address, child: RunningProcess): Promise<void> {

@@ -1,0 +1,75 @@
+import { olderKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { startKafka } from "@naru/harness/apache-kafka/server";
+import {
+  startZooKeeperCluster,
+  zooKeeperKafka,
+} from "@naru/harness/apache-kafka/zookeeper-cluster";
+import { olderApacheKafka, type Need } from "@naru/harness/prerequisites";
+import { kfake, startKfake } from "../report-card/other-brokers.ts";
+import { SkipError, type Suite } from "../runner/suite.ts";
+import { brokerSettings } from "./imitated-cluster.ts";
+import { NEWEST } from "./releases.ts";
+import { runScenarios } from "./scenarios.ts";
+
+interface Cluster {
+  readonly title: string;
+  readonly release: string;
+  readonly need: Need;
+  /** Features that the brokers advertise but do not implement. */
+  readonly excluded?: readonly string[];
+  start(): Promise<AsyncDisposable & { readonly bootstrap: string }>;
+}
+
+function withZooKeeper(version: string): Cluster {
+  return {
+    title: `Apache Kafka ${version}, two brokers with ZooKeeper`,
+    release: releaseOf(version),
+    need: zooKeeperKafka(version),
+    start: () => startZooKeeperCluster(version, brokerSettings),
+  };
+}
+
+function releaseOf(version: string): string {
+  return version.split(".", 2).join(".");
+}
+
+const inEveryRun = withZooKeeper("2.8.2");
+
+const inLongRun: readonly Cluster[] = [
+  withZooKeeper("2.1.1"),
+  withZooKeeper("2.6.3"),
+  {
+    title: `Apache Kafka ${olderKafkaVersion}, one node in KRaft mode`,
+    release: releaseOf(olderKafkaVersion),
+    need: olderApacheKafka,
+    start: () => startKafka({ version: olderKafkaVersion, format: [] }),
+  },
+  {
+    title: "kfake, three brokers",
+    release: NEWEST,
+    need: kfake,
+    excluded: ["reassignments", "`broker rebalance`"],
+    start: startKfake,
+  },
+];
+
+/** Runs the scenarios on brokers other than Naru's. */
+export const olderBrokers: Suite = {
+  name: "older-brokers",
+  about: "the libraries and the CLI on Apache Kafka 2.8, and with --all on 2.1, 2.6, 3.9 and kfake",
+  targets: ["naru"],
+  needs: [inEveryRun.need],
+  limitMs: 1_200_000,
+  checkLimitMs: 600_000,
+  async run({ check, isLong }) {
+    for (const cluster of isLong ? [inEveryRun, ...inLongRun] : [inEveryRun]) {
+      await check(cluster.title, async () => {
+        const missing = await cluster.need.missing();
+        if (missing !== undefined) throw new SkipError(missing);
+
+        await using started = await cluster.start();
+        await runScenarios(started.bootstrap, [cluster.release], cluster.excluded);
+      });
+    }
+  },
+};

@@ -1,0 +1,96 @@
+import * as fs from "node:fs";
+import * as path from "node:path";
+import { startBrokerProcess } from "../brokers/broker-process.ts";
+import type { RunningBroker } from "../brokers/target.ts";
+import { freePort } from "../ports.ts";
+import type { Need } from "../prerequisites.ts";
+import { RunningProcess } from "../processes.ts";
+import { newFolder } from "../temp-directories.ts";
+import { until } from "../waiting.ts";
+import { calls } from "../wire/calls.ts";
+import { WireConnection } from "../wire/connection.ts";
+import { javaWords, librariesFolder } from "./installation.ts";
+import { kafkaNodeArguments } from "./launcher.ts";
+import { downloadJars } from "./maven.ts";
+
+const resources = path.join(import.meta.dirname, "../../zookeeper-kafka");
+const LOGGING = `-Dlog4j.configuration=file:${path.join(resources, "log4j.properties")}`;
+const BROKER_IDS = [1, 2];
+const TIMEOUT_MS = 40_000;
+
+type Settings = Readonly<Record<string, string | number>>;
+
+/** Requires the jars of an Apache Kafka 2.x version. */
+export function zooKeeperKafka(version: string): Need {
+  const jars = {
+    name: `Apache Kafka ${version}`,
+    pom: path.join(resources, "pom.xml"),
+    libraries: librariesFolder(version),
+    options: [`-Dkafka.version=${version}`],
+  };
+  return { missing: () => downloadJars(jars) };
+}
+
+/** Starts ZooKeeper and two brokers. `bootstrap` is the broker that is not the controller. */
+export async function startZooKeeperCluster(
+  version: string,
+  settings: Settings,
+): Promise<AsyncDisposable & { readonly bootstrap: string }> {
+  await using stack = new AsyncDisposableStack();
+  const port = await freePort();
+  stack.adopt(startZooKeeper(version, port), (zooKeeper) => zooKeeper.signal("SIGKILL"));
+
+  const shared = { ...settings, "zookeeper.connect": `127.0.0.1:${port}` };
+  const brokers = await Promise.all(
+    BROKER_IDS.map(async (id) => stack.use(await startBroker(version, id, shared))),
+  );
+
+  const [controllerId] = await Promise.all(brokers.map((broker) => untilComplete(broker)));
+  const { bootstrap } = brokers[BROKER_IDS.findIndex((id) => id !== controllerId)]!;
+  return Object.assign(stack.move(), { bootstrap });
+}
+
+function startZooKeeper(version: string, port: number): RunningProcess {
+  const properties = propertiesFile({
+    dataDir: newFolder("zookeeper"),
+    clientPortAddress: "127.0.0.1",
+    clientPort: port,
+    forceSync: "no",
+    "admin.enableServer": "false",
+  });
+  const main = [LOGGING, "org.apache.zookeeper.server.ZooKeeperServerMain", properties];
+  return new RunningProcess("java", javaWords(main, { version }));
+}
+
+async function startBroker(
+  version: string,
+  id: number,
+  settings: Settings,
+): Promise<RunningBroker> {
+  const [port, folder] = [await freePort(), newFolder("apache-kafka")];
+  const properties = propertiesFile({
+    "broker.id": id,
+    listeners: `PLAINTEXT://127.0.0.1:${port}`,
+    "log.dirs": folder,
+    "zookeeper.session.timeout.ms": TIMEOUT_MS,
+    ...settings,
+  });
+  const words = kafkaNodeArguments(properties, { version, jvmFlags: [LOGGING] });
+  return startBrokerProcess({ command: "java", words, port, folder });
+}
+
+/** Waits until a broker's metadata has all brokers and a controller. Returns the controller ID. */
+function untilComplete(broker: RunningBroker): Promise<number> {
+  return until("all brokers and a controller", TIMEOUT_MS, async () => {
+    using connection = await WireConnection.open(broker);
+    const { brokers, controllerId } = (await connection.ask(calls.metadata, 7, { topics: [] }))!;
+    return brokers.length === BROKER_IDS.length && controllerId >= 0 ? controllerId : undefined;
+  });
+}
+
+function propertiesFile(settings: Settings): string {
+  const file = path.join(newFolder("properties"), "server.properties");
+  const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
+  fs.writeFileSync(file, lines.join(""));
+  return file;
+}

@@ -1,0 +1,34 @@
+<!-- Downloads an Apache Kafka 2.x broker, which includes ZooKeeper, and a logger. -->
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>naru</groupId>
+  <artifactId>conformance-zookeeper-kafka</artifactId>
+  <version>1</version>
+  <packaging>pom</packaging>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.12</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <!-- Kafka 2.8's version. It replaces the older ZooKeeper of earlier releases. -->
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId>
+      <artifactId>zookeeper</artifactId>
+      <version>3.5.9</version>
+    </dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.6.1</version>
+        <configuration>
+          <includeScope>runtime</includeScope>
+          <outputDirectory>${libraries}</outputDirectory>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
