@@ -15,6 +15,7 @@ const registryPage = () => import("../packages/schema-registry/src/client/refere
 const commandLine = () => import("../packages/cli/src/cli-page.ts");
 const permissions = () => import("../packages/broker/src/apis/permissions-page.ts");
 const compatibility = () => import("../packages/broker/src/apis/compatibility-page.ts");
+const olderBrokers = () => import("../conformance/src/older-brokers/page.ts");
 
 /** All generated pages. `npm run gen` writes them, and tidy fails if one is stale. */
 const generatedPages: readonly GeneratedPage[] = [
@@ -24,7 +25,12 @@ const generatedPages: readonly GeneratedPage[] = [
   },
   {
     path: "docs/reference/compatibility.md",
-    render: async () => (await compatibility()).compatibilityPage(),
+    render: async () =>
+      [
+        "# Compatibility\n",
+        (await olderBrokers()).librariesSection(),
+        (await compatibility()).compatibilityPage(),
+      ].join("\n"),
   },
   {
     path: "docs/reference/permissions.md",

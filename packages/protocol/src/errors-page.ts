@@ -12,7 +12,7 @@ export function errorsPage(): string {
     "# Error codes",
     "",
     "All protocol errors, with Kafka's codes and names. *Retriable* means that the same request may",
-    "succeed later. Clients retry these errors automatically.",
+    "succeed later. The [reaction of a client](error-handling.md) also depends on the API.",
     "",
     "| code | name | retriable | meaning |",
     "| ---: | --- | --- | --- |",
