@@ -7,6 +7,7 @@ export const kafkajsScenarios: readonly Scenario[] = [
   { feature: "producer and consumer", since: "2.1", run: produceAndConsume },
   { feature: "transactions with offsets", since: "2.1", run: transaction },
   { feature: "admin for topics, configs and groups", since: "2.1", run: administer },
+  { feature: "`listPartitionReassignments`", since: "2.4", run: listReassignments },
 ];
 
 interface Connectable {
@@ -87,4 +88,10 @@ async function administer(context: ScenarioContext): Promise<void> {
 
   await admin.deleteGroups([groupId]);
   await admin.deleteTopics({ topics: [topic] });
+}
+
+async function listReassignments(context: ScenarioContext): Promise<void> {
+  const topics = [{ topic: await context.createTopic(), partitions: [0] }];
+  await using admin = await connected(kafkaOf(context).admin());
+  assert.deepEqual(await admin.listPartitionReassignments({ topics }), { topics: [] });
 }

@@ -1,5 +1,12 @@
 import type { SentRequest } from "@naru/connection";
-import { codeOf, errorByCode, errors, isProtocolError, type ErrorName } from "@naru/protocol";
+import {
+  codeOf,
+  errorByCode,
+  errors,
+  isProtocolError,
+  type ErrorName,
+  type ProtocolError,
+} from "@naru/protocol";
 import { isError, toError } from "@naru/runtime";
 import {
   KafkaJSError,
@@ -39,15 +46,7 @@ export function throwFirstError(entries: readonly { readonly errorCode: number }
 export function translate(thrown: unknown): Error {
   const error = toError(thrown);
   if (error instanceof KafkaJSError) return error;
-  if (isProtocolError(error)) {
-    const translated = protocolError(error.code);
-    // Naru's message names the partition or the group, which KafkaJS's does not.
-    translated.stack += `\n  Caused by: ${error.message}`;
-    // This is the client's own size limit, and KafkaJS's message would attribute it to the server.
-    if (error.code === "MESSAGE_TOO_LARGE" && isProtocolError(error.cause))
-      translated.message = error.message;
-    return translated;
-  }
+  if (isProtocolError(error)) return protocolErrorOf(error);
   switch (error.name) {
     case "TransactionError":
       return translate(error.cause);
@@ -80,6 +79,18 @@ export function requestFields(
   const { createdAtMs: createdAt, sentAtMs: sentAt, ...same } = request;
   const apiName = same.apiName === "FindCoordinator" ? "GroupCoordinator" : same.apiName;
   return { ...same, apiName, createdAt, sentAt, pendingDuration: sentAt - createdAt };
+}
+
+function protocolErrorOf(error: ProtocolError): Error {
+  const translated = protocolError(error.code);
+  // Naru's message names the partition or the group, which KafkaJS's does not.
+  translated.stack += `\n  Caused by: ${error.message}`;
+  // This is the client's own size limit, and KafkaJS's message would attribute it to the server.
+  if (error.code === "MESSAGE_TOO_LARGE" && isProtocolError(error.cause))
+    translated.message = error.message;
+  // Naru's message names the Kafka release that the request needs.
+  if (error.code === "UNSUPPORTED_VERSION") translated.message += `: ${error.message}`;
+  return translated;
 }
 
 function timeoutOf(error: Error & { request?: SentRequest }): Error {
