@@ -32,7 +32,8 @@ class Script {
   readonly #attempts: TransactionalAttempts;
 
   constructor(scene: ListenerScene, recordCount = 1) {
-    const kafka = scene.kafka({ producer: this.#producer.bind(this) });
+    const defaults = { producer: { requestTimeoutMs: 30_000 } };
+    const kafka = scene.kafka({ defaults, producer: this.#producer.bind(this) });
     const records = Array.from({ length: recordCount }, (_, offset) => recordOf({ offset }));
     const origin = { isOwned: () => this.isOwned, groupMetadata: () => group };
     this.worker.begin({ offset: 0, done: [] });
