@@ -7,7 +7,7 @@ import {
 
 const directory = new URL("../packages/client/test/error-tables/", import.meta.url);
 
-/** Generates `docs/reference/error-handling.md` from the tables that the clients are tested against. */
+/** Generates `docs/reference/error-handling.md` from the tables of the error tests. */
 export async function errorHandlingPage(): Promise<string> {
   const files = readdirSync(directory).filter((name) => name.endsWith("-table.ts"));
   const modules = await Promise.all(

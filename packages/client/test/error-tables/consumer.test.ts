@@ -11,7 +11,7 @@ import type { ErrorRig, Operation, Scenario } from "./error-rig.ts";
 
 const classic = { groupId: "g" };
 /** After an injected UNKNOWN_MEMBER_ID, the next join waits for the old member to expire. */
-const shortSession = { ...classic, sessionTimeoutMs: 10_000 };
+const shortSession = { ...classic, sessionTimeoutMs: 20_000 };
 const consumerProtocol = { groupId: "g", groupProtocol: "consumer" } as const;
 /** Two heartbeats of either protocol. */
 const HEARTBEATS_MS = 11_000;
