@@ -21,12 +21,12 @@ interface Failure {
 export class ErrorReporter {
   readonly #logger: Logger;
   readonly #what: string;
-  readonly #clock: Clock | undefined;
+  readonly #clock: Clock;
   /** The failing operations, ordered by their last attempt. */
   readonly #failing = new Map<string, Failure>();
   readonly #loggedCauses = new Set<string>();
 
-  constructor(logger: Logger, what: string, clock?: Clock) {
+  constructor(logger: Logger, what: string, clock: Clock) {
     this.#logger = logger;
     this.#what = what;
     this.#clock = clock;
@@ -36,7 +36,7 @@ export class ErrorReporter {
   failed(error: unknown, operation = ""): void {
     const lastMs = this.#nowMs();
     const sinceMs = this.#failing.get(operation)?.sinceMs ?? lastMs;
-    const cause = this.#clock && isProtocolError(error) ? error.code : "other";
+    const cause = isProtocolError(error) ? error.code : "other";
 
     const isDue = cause === "other" || lastMs - sinceMs >= GRACE_MS;
     if (isDue && !this.#loggedCauses.has(cause)) {
@@ -67,6 +67,6 @@ export class ErrorReporter {
   }
 
   #nowMs(): number {
-    return this.#clock?.monotonicMs() ?? 0;
+    return this.#clock.monotonicMs();
   }
 }

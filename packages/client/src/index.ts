@@ -42,6 +42,7 @@ export type { ConsumerRecord, RecordOf } from "./records/consumer-record.ts";
 export { recordHeaders } from "./records/headers.ts";
 export type { HeadersInit, RecordHeaders } from "./records/headers.ts";
 export type { SendOptions, SendRecords } from "./producer/send-records.ts";
+export type { SendError } from "./producer/send-error.ts";
 export type { BatchReport, PartitionReport, TopicReport } from "./producer/producer-report.ts";
 export { partitioners } from "./producer/partitioners/partitioner-names.ts";
 export type { PartitionerName } from "./producer/partitioners/partitioner-names.ts";

@@ -1,4 +1,5 @@
 import { NaruError } from "@naru/protocol";
+import type { SendError } from "./producer/send-error.ts";
 import { isRetriable } from "./retry.ts";
 
 /**
@@ -8,7 +9,9 @@ import { isRetriable } from "./retry.ts";
  */
 export class PartialFailureError extends NaruError {
   override readonly name = "PartialFailureError";
-  readonly failures: ReadonlyMap<number, Error>;
+  readonly failures: ReadonlyMap<number, SendError>;
+  /** Set by `send`. False if none of the records is in the log. */
+  declare readonly mayHaveBeenWritten?: boolean;
   override readonly abortable: boolean;
   override readonly fatal: boolean;
 

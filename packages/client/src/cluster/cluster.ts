@@ -1,10 +1,4 @@
-import {
-  apiCall,
-  type ApiCall,
-  type BrokerAddress,
-  type BrokerConnection,
-  type ConnectionOptions,
-} from "@naru/connection";
+import type { ApiCall, BrokerAddress, BrokerConnection, ConnectionOptions } from "@naru/connection";
 import {
   isErrorNamed,
   silentLogger,
@@ -12,8 +6,7 @@ import {
   type Runtime,
   type TlsOptions,
 } from "@naru/runtime";
-import { apis, ConnectionError, isConnectionError, ProtocolError } from "@naru/protocol";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { ConnectionError, isConnectionError, ProtocolError } from "@naru/protocol";
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
 import { clusterViewOf, isUnsettled, type ClusterView, type TopicView } from "./cluster-view.ts";
@@ -27,6 +20,7 @@ import {
   unsupportedByControllers,
 } from "./controllers.ts";
 import { Metadata } from "./metadata.ts";
+import { metadataCall } from "./metadata-call.ts";
 import { MetadataUpdates } from "./metadata-updates.ts";
 import { TestHooks, testHooksChannel } from "./test-hooks.ts";
 
@@ -79,8 +73,6 @@ export interface NodeRequestOptions {
 export interface Closable {
   close(options?: { readonly timeoutMs?: number }): Promise<void>;
 }
-
-const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 /** The connections and cached metadata that the clients of one cluster share. */
 export class Cluster {

@@ -150,7 +150,11 @@ test("a batch without a leader expires unsent, and the producer epoch is not bum
   const { cluster, leaders, client, send } = await start(shortTimeouts);
   cluster.topics.set("t", { leaders: [-1, 1] });
   await cluster.run(client.updates.update());
-  const expired = { message: /The records have expired\.$/, topic: "t", partition: 0 };
+  const expired = {
+    message: /The records have expired\. Last error: t-0: the partition has no leader/,
+    topic: "t",
+    partition: 0,
+  };
   await assert.rejects(cluster.run(send("b")), expired);
   cluster.topics.set("t", { leaders: [1, 1] });
   await cluster.run(send("c"));
@@ -160,7 +164,7 @@ test("a batch without a leader expires unsent, and the producer epoch is not bum
 test("the error of an expired batch names an unreachable leader", async () => {
   const { cluster, send } = await start(shortTimeouts);
   cluster.sim.links.crash("broker1");
-  await assert.rejects(cluster.run(send("b")), /expired\. Last error: .*broker1:9092/);
+  await assert.rejects(cluster.run(send("b")), /Last error: .*broker1:9092/);
 });
 
 for (const [late, next] of [
@@ -254,7 +258,7 @@ test("the buffer of a batch without a response is not reused, because a socket m
     settings,
     accumulator,
     identity: noIdentity,
-    errorReporter: new ErrorReporter(cluster.logger, "producer"),
+    errorReporter: new ErrorReporter(cluster.logger, "producer", cluster.runtime.clock),
     counts: new ProducerCounts(),
     onBufferAvailable() {},
   });
@@ -269,4 +273,19 @@ test("the buffer of a batch without a response is not reused, because a socket m
   const second = send();
   outcomes.failed([second], new Error("failed"));
   assert.equal(new Set([first, second, send()].map(({ builder }) => builder)).size, 3);
+});
+
+test("a lasting lack of a leader is logged once, and so is the recovery", async () => {
+  const [cluster] = await startLeaders([-1]);
+  const sent = new Producer(cluster.client()).send({ topic: "t", partition: 0, value: "v" });
+  await cluster.pass(5_000);
+  assert.equal(cluster.warnings.length, 0);
+
+  await cluster.pass(30_000);
+  cluster.topics.set("t", { leaders: [1] });
+  await cluster.run(sent);
+  assert.deepEqual(cluster.warnings, [
+    "producer: t-0: the partition has no leader (LEADER_NOT_AVAILABLE). Retrying.",
+    "producer: recovered.",
+  ]);
 });

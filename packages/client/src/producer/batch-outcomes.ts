@@ -17,6 +17,7 @@ import type { IdentitySource } from "./producer-identity.ts";
 import type { ProducerCounts } from "./producer-metrics.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
+import { REJECTED_BEFORE_APPEND } from "./send-error.ts";
 
 const ends = diagnostics["naru:client:batch"];
 
@@ -70,7 +71,10 @@ export class BatchOutcomes {
   }
 
   sent(batches: readonly ProducerBatch[], leaderId: number): void {
-    for (const batch of batches) batch.sentTo = leaderId;
+    for (const batch of batches) {
+      batch.sentTo = leaderId;
+      batch.possibleAppends += 1;
+    }
     this.#inFlight.push(batches);
   }
 
@@ -79,6 +83,7 @@ export class BatchOutcomes {
     this.#removeInFlight(batches);
     for (const batch of batches) {
       batch.isUnanswered = true;
+      this.#options.errorReporter.recovered(nameOf(batch.queue));
       this.#options.counts.delivered(batch);
       this.#done(batch, () => batch.complete(-1, -1));
     }
@@ -107,10 +112,10 @@ export class BatchOutcomes {
   /** Handles a request that failed without a response. Its batches may or may not be written. */
   failed(batches: readonly ProducerBatch[], error: unknown): void {
     const isTransient = isRetriable(error);
-    if (isTransient) this.unreachable(error);
     this.#removeInFlight(batches);
     for (const batch of batches) {
       batch.isUnanswered = true;
+      if (isTransient) this.delayed(batch.queue, error);
       if (batch.isSettled) this.#done(batch, () => {});
       else if (isTransient && this.#mayRetry(batch)) this.#retry(batch);
       else this.#giveUp(batch, toError(error));
@@ -118,10 +123,10 @@ export class BatchOutcomes {
     void this.#options.cluster.updates.update();
   }
 
-  /** Records and logs a connection error. The queued batches stay queued. */
-  unreachable(error: unknown): void {
+  /** Records and reports an error that delays a partition's batches. */
+  delayed(queue: PartitionQueue, error: unknown): void {
     this.#lastError = error;
-    this.#options.errorReporter.failed(error);
+    this.#options.errorReporter.failed(error, nameOf(queue));
   }
 
   /** Counts an attempt for the batches of a partition whose leader is missing or unreachable. */
@@ -175,6 +180,8 @@ export class BatchOutcomes {
   #handleResponse(batch: ProducerBatch, result: PartitionResponse): void {
     const queue = batch.queue;
     const error = errorByCode(result.errorCode);
+    if (REJECTED_BEFORE_APPEND.has(error)) batch.possibleAppends -= 1;
+
     const mayRetry = this.#mayRetry(batch);
     const outcome = outcomeOf(batch, queue.sequences, {
       error,
@@ -190,7 +197,9 @@ export class BatchOutcomes {
     }
     switch (outcome) {
       case "written":
+        this.#options.errorReporter.recovered(nameOf(queue));
         queue.logStartOffset = result.logStartOffset;
+        if (result.baseOffset >= 0) queue.lastOffset = result.baseOffset + batch.count - 1;
         queue.growth.accepted(batch.sizeBytes);
         queue.sequences.acknowledged(batch);
         this.#options.counts.delivered(batch);
@@ -203,10 +212,11 @@ export class BatchOutcomes {
         return;
       case "renumber":
         this.#renumbered.add(queue);
+        this.delayed(queue, produceError(this.#placeOf(batch), result));
         this.#retry(batch);
         return;
       case "retry":
-        this.#lastError = produceError(this.#placeOf(batch), result);
+        this.delayed(queue, produceError(this.#placeOf(batch), result));
         this.#retry(batch);
         return;
       case "failed":
@@ -215,8 +225,8 @@ export class BatchOutcomes {
   }
 
   /**
-   * Fails a batch after an error response. If it only ran out of retries, an attempt may still have
-   * been written. A definite rejection was not written.
+   * Fails a batch after an error response. A definite rejection leaves a sequence gap. If the batch
+   * only ran out of retries, the next batch shows whether there is one.
    */
   #failRejected(batch: ProducerBatch, result: PartitionResponse, isDefinite: boolean): void {
     const error = produceError(this.#placeOf(batch), result);
@@ -318,11 +328,12 @@ export class BatchOutcomes {
   #expiredError(batch: ProducerBatch): TimeoutError {
     const { topic, partition } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
+    const doubt = batch.mayHaveBeenWritten ? " They may have been written." : "";
     const last = this.#lastError === undefined ? "" : ` Last error: ${messageOf(this.#lastError)}`;
     return new TimeoutError(
       `${topic}-${partition}: ${batch.count} records were not delivered within ` +
         `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. The ` +
-        `records have expired.${last}`,
+        `records have expired.${doubt}${last}`,
       { ...this.#placeOf(batch), cause: this.#lastError },
     );
   }
@@ -338,9 +349,17 @@ const STALE_LEADER_ERRORS: ReadonlySet<number> = new Set(
       "UNKNOWN_TOPIC_ID",
       "KAFKA_STORAGE_ERROR",
       "LEADER_NOT_AVAILABLE",
+      "REPLICA_NOT_AVAILABLE",
+      "LISTENER_NOT_FOUND",
+      "INCONSISTENT_TOPIC_ID",
+      "NETWORK_EXCEPTION",
     ] as const
   ).map((error) => codeOf(error)),
 );
+
+function nameOf({ topic, partition }: PartitionQueue): string {
+  return `${topic}-${partition}`;
+}
 
 function missingResponse({ queue }: ProducerBatch): PartitionResponse {
   return {

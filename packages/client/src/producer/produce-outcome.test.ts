@@ -120,7 +120,7 @@ function outcomes(
   const sequences = new PartitionSequences();
   const identity = { producerId: 1, producerEpoch: 0 };
   const send = (): ProducerBatch => {
-    const batch = { count: 1, splitIndex: 0, isRenumbered } as ProducerBatch;
+    const batch = { count: 1, splitIndex: 0, isRenumbered, queue: {} } as ProducerBatch;
     sequences.number(batch, identity);
     return batch;
   };

@@ -62,7 +62,10 @@ function outcomeOfUnknownProducer(
 ): ProduceOutcome {
   // The partition moved while the response was built, or the error is for the batch's old sequence.
   if (logStartOffset === -1 || batch.isRenumbered) return "retry";
-  return isTransactional ? "failed" : "renumber";
+
+  // A transaction may continue only if its earlier records were deleted, and not lost.
+  const { lastOffset = Number.POSITIVE_INFINITY } = batch.queue;
+  return !isTransactional || lastOffset < logStartOffset ? "renumber" : "failed";
 }
 
 /** Handles OUT_OF_ORDER_SEQUENCE_NUMBER. */

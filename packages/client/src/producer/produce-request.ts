@@ -1,5 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError, type ErrorPlace } from "@naru/protocol";
+import { apiCall, type ApiCall } from "@naru/connection";
+import { apis, errorByCode, ProtocolError, ZERO_UUID, type ErrorPlace } from "@naru/protocol";
 import {
   decodeProduceResponse,
   encodeProduceRequest,
@@ -10,17 +10,22 @@ import {
 import type { Metadata } from "../cluster/metadata.ts";
 import type { ProducerBatch } from "./producer-batch.ts";
 
-export const produceCall = apiCall(apis.Produce, encodeProduceRequest, decodeProduceResponse);
+type ProduceCall = ApiCall<ProduceRequestDraft, ProduceResponse>;
 
-/**
- * Produce up to version 11. From version 12, the broker implicitly adds partitions to the
- * transaction (KIP-890).
- */
-export const olderProduceCall = apiCall(
-  { ...apis.Produce, maxStableVersion: 11 },
-  encodeProduceRequest,
-  decodeProduceResponse,
-);
+const produceCall = apiCall(apis.Produce, encodeProduceRequest, decodeProduceResponse);
+/** From version 12, the broker implicitly adds partitions to the transaction (KIP-890). */
+const explicitAdditionCall = { ...produceCall, api: { ...apis.Produce, maxStableVersion: 11 } };
+/** Version 13 needs topic ids, which the metadata from an older broker lacks. */
+const byNameCall = { ...produceCall, api: { ...apis.Produce, maxStableVersion: 12 } };
+
+/** Returns the call with the newest version that suits the request and the producer. */
+export function produceCallFor(
+  { topicData }: ProduceRequestDraft,
+  { addsPartitions }: { readonly addsPartitions: boolean },
+): ProduceCall {
+  if (addsPartitions) return explicitAdditionCall;
+  return topicData.some(({ topicId }) => topicId === ZERO_UUID) ? byNameCall : produceCall;
+}
 
 export interface ProduceOptions {
   readonly acks: -1 | 0 | 1;

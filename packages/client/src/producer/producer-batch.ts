@@ -15,7 +15,7 @@ import type { NumberedBatch, PartitionSequences, ProducerIdentity } from "./part
 export interface SendCall {
   /** `logAppendTimeMs` is -1 unless the topic uses LogAppendTime. `offset` is -1 if unknown. */
   delivered(index: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void;
-  failed(index: number, error: Error): void;
+  failed(index: number, error: Error, mayHaveBeenWritten: boolean): void;
 }
 
 /** Per-write settings of a `PartitionProducer`, which override the producer's settings. */
@@ -63,6 +63,8 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   probe: ProducerBatch | undefined;
   /** The log start offset from the last successful response. */
   logStartOffset?: number;
+  /** The offset of the last record that a response has acknowledged. */
+  lastOffset?: number;
 }
 
 /** The producer id and epoch of a non-idempotent batch. */
@@ -83,6 +85,8 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   closedBy: ClosedBy | undefined;
   /** Number of failed attempts. */
   attempts = 0;
+  /** Number of requests with its records, except those that were rejected before the append. */
+  possibleAppends = 0;
   /** Earliest time of the next retry. A leader change skips the backoff. */
   retryAtMs = 0;
   /** The node id of the broker that it was last sent to, or -1. */
@@ -150,6 +154,10 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   /** Whether none of its records was ever sent. */
   get isNew(): boolean {
     return this.sentTo === -1 && !this.isHalf;
+  }
+
+  get mayHaveBeenWritten(): boolean {
+    return this.possibleAppends > 0;
   }
 
   get count(): number {
@@ -231,7 +239,11 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     if (this.#isSettled) return;
     this.#isSettled = true;
     for (let index = 0; index < this.#calls.length; index += 1) {
-      this.#calls[index]!.failed(this.#indexes[index]!, errorOf(index) ?? error);
+      this.#calls[index]!.failed(
+        this.#indexes[index]!,
+        errorOf(index) ?? error,
+        this.mayHaveBeenWritten,
+      );
     }
     this.#calls.length = 0;
     this.#settled?.resolve();
@@ -276,6 +288,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
       }
       batch.closedBy = "full";
       batch.isHalf = true;
+      batch.possibleAppends = this.possibleAppends;
       batch.hasGrown = this.hasGrown;
       return batch;
     };

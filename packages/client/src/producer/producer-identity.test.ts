@@ -66,8 +66,8 @@ test("InitProducerId is retried after retriable errors, and can be requested aga
   assert.equal(identity.current?.producerId, requestCount());
 });
 
-test("CLUSTER_AUTHORIZATION_FAILED is fatal, and no further id is requested", async () => {
-  const code = "CLUSTER_AUTHORIZATION_FAILED";
+test("an unexpected error is fatal, and no further id is requested", async () => {
+  const code = "UNKNOWN_SERVER_ERROR";
   const { cluster, client, identity, call, requestCount } = await start([code, code, code]);
   await call("acquire");
   await call("acquire");

@@ -1,11 +1,12 @@
 import { toError } from "@naru/runtime";
 import { apiCall } from "@naru/connection";
-import { apis, errorByCode, producerIdOf, ProtocolError } from "@naru/protocol";
+import { apis, errorByCode, isProtocolError, producerIdOf, ProtocolError } from "@naru/protocol";
 import {
   decodeInitProducerIdResponse,
   encodeInitProducerIdRequest,
   type InitProducerIdResponse,
 } from "@naru/protocol/messages/init-producer-id";
+import { ErrorReporter } from "../error-reporter.ts";
 import { isRetriable } from "../retry.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
@@ -26,6 +27,8 @@ export function identityIn(
 
 /** The epoch is an int16. After the maximum, the producer requests a new producer id. */
 const EPOCH_MAX = 32_767;
+/** Not fatal, as in Java, because an operator can add the missing ACL. */
+const UNAUTHORIZED = "CLUSTER_AUTHORIZATION_FAILED";
 
 /** Supplies the producer id and epoch for batches, and the transaction state if there is one. */
 export interface IdentitySource {
@@ -58,6 +61,7 @@ export class IdempotentIdentity implements IdentitySource {
   readonly addsPartitions = false;
   readonly #cluster: Cluster;
   readonly #onChange: () => void;
+  readonly #errorReporter: ErrorReporter;
   #current: ProducerIdentity | undefined;
   #error: Error | undefined;
   #isRequesting = false;
@@ -66,6 +70,7 @@ export class IdempotentIdentity implements IdentitySource {
   constructor(cluster: Cluster, onChange: () => void) {
     this.#cluster = cluster;
     this.#onChange = onChange;
+    this.#errorReporter = new ErrorReporter(cluster.logger, "producer", cluster.runtime.clock);
   }
 
   get current(): ProducerIdentity | undefined {
@@ -119,6 +124,10 @@ export class IdempotentIdentity implements IdentitySource {
     }
     this.#isRequesting = false;
     this.#onChange();
+
+    // The sender fails the queued batches in this iteration. The next send tries again.
+    if (isProtocolError(this.#error) && this.#error.code === UNAUTHORIZED)
+      this.#cluster.runtime.clock.atEndOfTurn(() => (this.#error = undefined));
   }
 
   async #request(): Promise<ProducerIdentity> {
@@ -127,9 +136,15 @@ export class IdempotentIdentity implements IdentitySource {
       transactionTimeoutMs: 0,
     });
     const error = errorByCode(response.errorCode);
-    if (error === "NONE") return identityIn(response);
+    if (error === "NONE") {
+      this.#errorReporter.recovered();
+      return identityIn(response);
+    }
+
     const message = `could not get a producer id, the broker returned ${error}.`;
-    throw new ProtocolError(error, message, { fatal: true });
+    const failure = new ProtocolError(error, message, { fatal: error !== UNAUTHORIZED });
+    if (failure.retriable) this.#errorReporter.failed(failure);
+    throw failure;
   }
 }
 

@@ -25,6 +25,12 @@ export interface ProducerOptions extends Omit<KeyOptions, "partitionerClass"> {
    */
   readonly splitRejectedBatches?: boolean | undefined;
   /**
+   * After the `transactionalId` has expired, fails only the next transaction and then continues. A
+   * fenced producer would continue too, so the id must be unique to this producer. Default: false,
+   * as in Java.
+   */
+  readonly recoverExpiredTransactionalId?: boolean | undefined;
+  /**
    * @deprecated Only `new Producer(cluster)` accepts this option. Use `compressionGzipLevel` or
    * `compressionZstdLevel`.
    */
@@ -38,6 +44,7 @@ export interface ProducerSettings extends Omit<Values, "acks" | "lingerMs" | "pa
   readonly partitioner: PartitionerFactory;
   readonly fence: ProducerOptions["fence"];
   readonly splitRejectedBatches: boolean;
+  readonly recoverExpiredTransactionalId: boolean;
   /** -1 is "all". */
   readonly acks: -1 | 0 | 1;
   /**
@@ -65,7 +72,7 @@ export function producerSettings(
   options: ProducerOptions,
   sharedTimeoutMs: number = REQUEST_TIMEOUT_MS,
 ): ProducerSettings {
-  const { fence, splitRejectedBatches, ...allKeys } = options;
+  const { fence, splitRejectedBatches, recoverExpiredTransactionalId, ...allKeys } = options;
   checkFence(fence);
 
   // A long shared timeout is no error. It is shortened below to fit the delivery timeout.
@@ -95,6 +102,7 @@ export function producerSettings(
     requestTimeoutMs,
     fence,
     splitRejectedBatches: splitRejectedBatches === true,
+    recoverExpiredTransactionalId: recoverExpiredTransactionalId === true,
     compressionLevel: levelOf(values),
     deliveryTimeoutMs: Math.max(values.deliveryTimeoutMs, (lingerMs ?? 0) + requestTimeoutMs),
     partitioner:

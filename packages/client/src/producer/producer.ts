@@ -21,6 +21,7 @@ import { ProducerTopics } from "./producer-topics.ts";
 import { RecordAccumulator } from "./record-accumulator.ts";
 import { RecordIntake } from "./record-intake.ts";
 import type { RecordSource } from "./send-all.ts";
+import { sendError } from "./send-error.ts";
 import type { AnyRecords, SendOptions, SendRecords } from "./send-records.ts";
 import { Sender } from "./sender.ts";
 
@@ -262,17 +263,22 @@ export class Producer implements MetadataFollower {
   #failLate(timeoutMs: number): void {
     const { isBrokerClosed } = this.#cluster.testHooks;
     const when = isBrokerClosed ? "before the test broker was closed" : `within ${timeoutMs} ms`;
-    const error = new ClosedError(
-      `the producer was closed, and this record was not delivered ${when}.`,
-    );
-    this.#intake.waiting.fail(error);
-    for (const batch of this.#accumulator.incomplete) batch.fail(error);
+    const message = `the producer was closed, and this record was not delivered ${when}.`;
+    const unwritten = new ClosedError(message);
+    const inDoubt = new ClosedError(`${message} It may have been written.`);
+
+    this.#intake.waiting.fail(unwritten);
+    for (const batch of this.#accumulator.incomplete)
+      batch.fail(batch.mayHaveBeenWritten ? inDoubt : unwritten);
+    // The failed batches are still queued, and must not be sent.
+    this.#sender.halt();
     this.#isLate.resolve();
   }
 }
 
-function outsideTransaction(): TypeError {
-  return new TypeError(
+function outsideTransaction(): Error {
+  const error = new TypeError(
     "this producer has a transactionalId. Begin a transaction and call its `send` method.",
   );
+  return sendError(error, false);
 }

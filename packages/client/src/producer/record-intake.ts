@@ -20,6 +20,7 @@ import type { RecordAccumulator } from "./record-accumulator.ts";
 import { recordBytes, recordBytesAtMost } from "./record-bytes.ts";
 import { sendAllOf, type RecordSource } from "./send-all.ts";
 import { ManySend, SingleSend } from "./send-calls.ts";
+import { sendError } from "./send-error.ts";
 import type { AnyRecords, SendOptions } from "./send-records.ts";
 import { failWaitingRecord, WaitingRecords, type WaitingRecord } from "./waiting-records.ts";
 
@@ -63,7 +64,7 @@ export class RecordIntake {
 
   send(given: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords> {
     const signal = options?.signal;
-    if (signal?.aborted === true) return Promise.reject(toError(signal.reason));
+    if (signal?.aborted === true) return Promise.reject(sendError(toError(signal.reason), false));
     // The waiting records are tracked only if a signal can cancel them.
     const waiting: WaitingRecord[] | undefined = signal === undefined ? undefined : [];
     const sent = isMany(given) ? this.#sendMany(given, waiting) : this.#sendOne(given, waiting);
@@ -138,7 +139,7 @@ export class RecordIntake {
         this.#requestMetadata(topic);
       }
     } catch (error) {
-      context.call.failed(context.index, toError(error));
+      context.call.failed(context.index, toError(error), false);
     }
   }
 
@@ -200,7 +201,7 @@ export class RecordIntake {
       const known = this.#options.topics.get(topic);
       return known !== undefined && this.#append(known, record);
     } catch (error) {
-      record.call.failed(record.index, toError(error));
+      record.call.failed(record.index, toError(error), false);
       return true;
     }
   }

@@ -1,7 +1,8 @@
-import { toError } from "@naru/runtime";
+import { isError, toError } from "@naru/runtime";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { SendCall } from "./producer-batch.ts";
+import { sendError } from "./send-error.ts";
 
 /** Maximum number of unacknowledged records. At this limit, reading from the source pauses. */
 const OUTSTANDING_COUNT_MAX = 10_000;
@@ -15,6 +16,7 @@ export type RecordSource<T extends string | Topic> =
 export class StreamSend implements SendCall {
   #sentCount = 0;
   #openCount = 0;
+  #unwrittenCount = 0;
   #failure: Error | undefined;
   #wake: (() => void) | undefined;
   /** Cancels the pending read from the source, which may be idle for a long time. */
@@ -23,6 +25,11 @@ export class StreamSend implements SendCall {
   /** Number of records submitted so far. */
   get sentCount(): number {
     return this.#sentCount;
+  }
+
+  /** Whether any submitted record is, or may later be, in the log. */
+  get mayHaveBeenWritten(): boolean {
+    return this.#unwrittenCount < this.#sentCount;
   }
 
   get failure(): Error | undefined {
@@ -43,7 +50,8 @@ export class StreamSend implements SendCall {
     this.#settled();
   }
 
-  failed(_: number, error: Error): void {
+  failed(_: number, error: Error, mayHaveBeenWritten: boolean): void {
+    if (!mayHaveBeenWritten) this.#unwrittenCount += 1;
     this.#failure ??= error;
     this.stopReading?.();
     this.#settled();
@@ -85,13 +93,16 @@ export async function sendAllOf<T extends string | Topic>(
   signal?.addEventListener("abort", stop);
   try {
     await submitAll(source, call, { isEnded, send: (record) => send(record, call) });
+    await call.waitForPending(0);
+
+    if (call.failure !== undefined) throw call.failure;
+    if (signal?.aborted === true) throw toError(signal.reason);
+    return call.sentCount;
+  } catch (error) {
+    throw isError(error) ? sendError(error, call.mayHaveBeenWritten) : error;
   } finally {
     signal?.removeEventListener("abort", stop);
   }
-  await call.waitForPending(0);
-  if (call.failure !== undefined) throw call.failure;
-  if (signal?.aborted === true) throw toError(signal.reason);
-  return call.sentCount;
 }
 
 async function submitAll<T extends string | Topic>(

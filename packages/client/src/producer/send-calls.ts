@@ -2,6 +2,7 @@ import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { PartialFailureError } from "../partial-failure-error.ts";
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
 import type { SendCall } from "./producer-batch.ts";
+import { sendError } from "./send-error.ts";
 
 /** A `send` of one record. */
 export class SingleSend implements SendCall {
@@ -19,8 +20,8 @@ export class SingleSend implements SendCall {
     this.#reject = reject;
   }
 
-  failed(_: number, error: Error): void {
-    this.#reject(error);
+  failed(_: number, error: Error, mayHaveBeenWritten: boolean): void {
+    this.#reject(sendError(error, mayHaveBeenWritten));
   }
 
   delivered(_: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void {
@@ -40,6 +41,7 @@ export class ManySend implements SendCall, SentRecords {
   readonly #resolve: (sent: SentRecords) => void;
   readonly #reject: (error: Error) => void;
   #openCount: number;
+  #unwrittenCount = 0;
 
   constructor(
     timestamps: number[],
@@ -62,8 +64,9 @@ export class ManySend implements SendCall, SentRecords {
     this.#settled();
   }
 
-  failed(index: number, error: Error): void {
-    this.#failures.set(index, error);
+  failed(index: number, error: Error, mayHaveBeenWritten: boolean): void {
+    this.#failures.set(index, sendError(error, mayHaveBeenWritten));
+    if (!mayHaveBeenWritten) this.#unwrittenCount += 1;
     this.#settled();
   }
 
@@ -87,7 +90,9 @@ export class ManySend implements SendCall, SentRecords {
     this.#openCount -= 1;
     if (this.#openCount > 0) return;
     if (this.#failures.size === 0) this.#resolve(this);
-    else
-      this.#reject(new PartialFailureError("records were not sent", this.length, this.#failures));
+    else {
+      const error = new PartialFailureError("records were not sent", this.length, this.#failures);
+      this.#reject(sendError(error, this.#unwrittenCount < this.length));
+    }
   }
 }

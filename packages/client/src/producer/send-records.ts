@@ -14,7 +14,8 @@ export type AnyRecords = ProducerRecord<string | Topic> | readonly ProducerRecor
 /**
  * Sends a record or an array of records, and resolves when they are acknowledged according to
  * `acks`. An array settles after all its records have. If some fail, it rejects with a
- * PartialFailureError whose `failures` are by index. The other records remain written.
+ * PartialFailureError whose `failures` are by index. The other records remain written. Every
+ * error is a `SendError`.
  */
 export interface SendRecords {
   <T extends string | Topic>(

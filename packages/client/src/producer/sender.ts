@@ -1,22 +1,19 @@
-import { apiCall, BrokerConnection } from "@naru/connection";
-import { apis, ProtocolError } from "@naru/protocol";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { BrokerConnection } from "@naru/connection";
+import { ProtocolError } from "@naru/protocol";
 import { toError, type Clock, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
+import { metadataCall } from "../cluster/metadata-call.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import { BatchOutcomes } from "./batch-outcomes.ts";
 import { GrowthBudget } from "./growth-budget.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
-import { olderProduceCall, produceCall, produceRequest } from "./produce-request.ts";
+import { produceCallFor, produceRequest } from "./produce-request.ts";
 import type { ClosedBy, PartitionQueue, ProducerBatch } from "./producer-batch.ts";
 import type { IdentitySource } from "./producer-identity.ts";
 import type { ProducerCounts } from "./producer-metrics.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
-
-/** Used as a barrier in `stop`. Any request with a response would work. */
-const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 export interface SenderOptions {
   readonly cluster: Cluster;
@@ -44,12 +41,12 @@ const BUSY_LINGER_MS = 5;
 export class Sender {
   readonly #options: SenderOptions;
   readonly #outcomes: BatchOutcomes;
-  readonly #errorReporter: ErrorReporter;
   readonly #inFlight = new Map<number, number>();
   readonly #connecting = new Set<number>();
   readonly #budgets = new WeakMap<BrokerConnection, GrowthBudget>();
   #isWoken = false;
   #isStopped = false;
+  #isFindingLeaders = false;
   #hasSentUnanswered = false;
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -58,8 +55,8 @@ export class Sender {
 
   constructor(options: SenderOptions) {
     this.#options = options;
-    this.#errorReporter = new ErrorReporter(options.cluster.logger, "producer");
-    this.#outcomes = new BatchOutcomes({ ...options, errorReporter: this.#errorReporter });
+    const errorReporter = new ErrorReporter(options.cluster.logger, "producer", this.#clock);
+    this.#outcomes = new BatchOutcomes({ ...options, errorReporter });
   }
 
   /** Schedules a check for ready batches at the end of this event-loop iteration. */
@@ -77,9 +74,7 @@ export class Sender {
    * connection closed now. A response to a later request proves that the broker has read them.
    */
   async stop(): Promise<void> {
-    this.#isStopped = true;
-    this.#timer?.cancel();
-    this.#alive?.cancel();
+    this.halt();
     const { cluster, lane } = this.#options;
     if (!this.#hasSentUnanswered) return;
     const asked = Array.from(this.#inFlight.keys(), (leaderId) =>
@@ -87,6 +82,13 @@ export class Sender {
       cluster.requestNode(leaderId, metadataCall, { topics: [] }, { lane }).catch(() => undefined),
     );
     await Promise.all(asked);
+  }
+
+  /** Sends no further request. */
+  halt(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+    this.#alive?.cancel();
   }
 
   /** Fails the queued batches, and disables retries of in-flight batches. */
@@ -115,7 +117,7 @@ export class Sender {
   }
 
   #sendWhatIsDue(): void {
-    const { accumulator, identity, cluster, settings } = this.#options;
+    const { accumulator, identity, settings } = this.#options;
     const nowMs = this.#clock.monotonicMs();
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     this.#wakeAt(this.#outcomes.expire(nowMs));
@@ -128,7 +130,25 @@ export class Sender {
     const current = this.#outcomes.identity();
     if (current === undefined) return;
     const isLeaderMissing = this.#sendReady(nowMs, current);
-    if (isLeaderMissing) void cluster.updates.update().then(() => this.wake());
+    if (isLeaderMissing) void this.#findLeaders();
+  }
+
+  /** Refreshes the metadata, and reports the partitions that still have no leader. */
+  async #findLeaders(): Promise<void> {
+    if (this.#isFindingLeaders) return;
+    const { cluster, accumulator } = this.#options;
+    this.#isFindingLeaders = true;
+    await cluster.updates.update();
+    this.#isFindingLeaders = false;
+
+    for (const queue of accumulator.waiting.toArray()) {
+      const { topic, partition } = queue;
+      if ((cluster.metadata.leaderOf(topic, partition) ?? -1) !== -1) continue;
+      const code = cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
+      const message = `${topic}-${partition}: the partition has no leader (${code}).`;
+      this.#outcomes.delayed(queue, new ProtocolError(code, message, { topic, partition }));
+    }
+    this.wake();
   }
 
   /** Sends the ready batches. Returns whether a ready partition has no known leader. */
@@ -253,7 +273,7 @@ export class Sender {
       },
       (error: unknown) => {
         this.#connecting.delete(leaderId);
-        this.#outcomes.unreachable(error);
+        for (const queue of queues) this.#outcomes.delayed(queue, error);
         this.#notSent(queues, leaderId, error);
         // The leader may have changed. If not, the reconnect backoff delays the next attempt.
         void cluster.updates.update().then(() => this.wake());
@@ -319,9 +339,8 @@ export class Sender {
       for (const batch of batches) accumulator.built(batch);
       const isUnanswered = acks === 0;
       this.#hasSentUnanswered ||= isUnanswered;
-      const call = identity.addsPartitions ? olderProduceCall : produceCall;
+      const call = produceCallFor(request, identity);
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
-      this.#errorReporter.recovered();
       const bytes = batches.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       const durationMs = (this.#clock.monotonicMs() - sentMs) / inFlightCount;
       this.#budgetOf(connection).responded(bytes, durationMs);

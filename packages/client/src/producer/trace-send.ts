@@ -44,9 +44,9 @@ class TracedSend implements SendCall {
     this.#call.delivered(index, where, offset, logAppendTimeMs);
   }
 
-  failed(index: number, error: Error): void {
+  failed(index: number, error: Error, mayHaveBeenWritten: boolean): void {
     this.#settled({ partition: -1, offset: -1, error });
-    this.#call.failed(index, error);
+    this.#call.failed(index, error, mayHaveBeenWritten);
   }
 
   #settled(outcome: Omit<SendOutcome, "durationMs">): void {

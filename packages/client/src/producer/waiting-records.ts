@@ -136,5 +136,5 @@ export class WaitingRecords {
 export function failWaitingRecord(waiting: WaitingRecord, error: Error): void {
   if (waiting.isOver) return;
   waiting.isOver = true;
-  waiting.record.call.failed(waiting.record.index, error);
+  waiting.record.call.failed(waiting.record.index, error, false);
 }

@@ -27,6 +27,7 @@ const openTransactionErrors: Table = {
   ...coordinatorErrors,
   TRANSACTION_ABORTABLE: "transient",
   UNKNOWN_PRODUCER_ID: "transient",
+  INVALID_PRODUCER_ID_MAPPING: "fatal",
 };
 
 const asInJava: Readonly<Record<string, Table>> = {
@@ -77,14 +78,13 @@ const asInJava: Readonly<Record<string, Table>> = {
 
 /** These errors are fatal in Java 4. Naru aborts, and the abort reveals a fenced producer. */
 const unlikeJava: Readonly<Record<string, Table>> = {
-  AddPartitionsToTxn: { INVALID_TXN_STATE: "transient", INVALID_PRODUCER_ID_MAPPING: "transient" },
+  AddPartitionsToTxn: { INVALID_TXN_STATE: "transient" },
   TxnOffsetCommit: {
     INVALID_PRODUCER_EPOCH: "transient",
     FENCED_MEMBER_EPOCH: "transient",
     REBALANCE_IN_PROGRESS: "transient",
   },
-  Produce: { INVALID_PRODUCER_ID_MAPPING: "transient" },
-  EndTxn: { INVALID_TXN_STATE: "transient", INVALID_PRODUCER_ID_MAPPING: "transient" },
+  EndTxn: { INVALID_TXN_STATE: "transient" },
 };
 
 function errorFor(handling: Handling, error: string): object {

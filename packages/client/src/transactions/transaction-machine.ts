@@ -7,6 +7,7 @@
  *   transaction.version 2      Brokers add them on the first write, and every EndTxn bumps the
  *                              epoch (KIP-890).
  */
+import { ProtocolError } from "@naru/protocol";
 import { assert } from "@naru/runtime";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { GroupMetadata, OffsetToCommit } from "../consumer/group/group-member.ts";
@@ -37,6 +38,11 @@ export interface TransactionAnswer {
   readonly isVersion2?: boolean;
 }
 
+export interface BeginOptions {
+  /** Whether an expired transactional id only aborts the transaction, instead of being fatal. */
+  readonly recoversExpiredId?: boolean;
+}
+
 export class TransactionMachine {
   readonly #name: string;
   #state: TransactionState = "Uninitialized";
@@ -46,6 +52,7 @@ export class TransactionMachine {
   /** The coordinator has an open transaction, or may have one. */
   #isOpen = false;
   #isCommit = false;
+  #recoversExpiredId = false;
   /** Whether a leader has a sequence number gap, which requires a new epoch. */
   #hasGap = false;
   /** Partitions and groups that are part of the transaction. */
@@ -84,12 +91,13 @@ export class TransactionMachine {
     if (this.#state === "Uninitialized" || this.#state === "Unresolved") this.#initialize();
   }
 
-  begin(): void {
+  begin({ recoversExpiredId = false }: BeginOptions = {}): void {
     if (this.#state === "FatalError" || this.#state === "Uninitialized") throw this.#error!;
     if (this.#state !== "Ready") {
       throw new TypeError(`${this.#name}: a transaction is open: commit or abort it first.`);
     }
     this.#error = undefined;
+    this.#recoversExpiredId = recoversExpiredId;
     this.#enter("InTransaction");
   }
 
@@ -115,7 +123,7 @@ export class TransactionMachine {
 
   /** Fails the transaction. It must then be aborted, unless the error is fatal. */
   fail(error: Error): void {
-    const failure = new TransactionError("open", error);
+    const failure = new TransactionError("open", this.#fatalIfExpired(error));
     if (failure.fatal) this.#failFatally(failure);
     else if (this.#state === "InTransaction") this.#mustAbort(failure);
   }
@@ -239,7 +247,7 @@ export class TransactionMachine {
       this.#complete();
       return;
     }
-    const failure = new TransactionError("ending", error);
+    const failure = new TransactionError("ending", this.#fatalIfExpired(error));
     if (failure.fatal) {
       this.#failFatally(failure);
     } else if (isTimeout(error)) {
@@ -254,6 +262,21 @@ export class TransactionMachine {
       // The abort was rejected. InitProducerId ends any transaction that is still open.
       this.#initialize();
     }
+  }
+
+  /**
+   * When a transactional id expires, the coordinator forgets which producers were fenced. Any of
+   * them could acquire a new producer id and commit again.
+   */
+  #fatalIfExpired(error: Error): Error {
+    const code = "INVALID_PRODUCER_ID_MAPPING";
+    if (this.#recoversExpiredId || !("code" in error) || error.code !== code) return error;
+    return new ProtocolError(
+      code,
+      `${this.#name}: it has expired or belongs to another producer (${code}). If no other ` +
+        "producer ever uses this id, set recoverExpiredTransactionalId.",
+      { fatal: true, cause: error },
+    );
   }
 
   #mustAbort(error: TransactionError): void {

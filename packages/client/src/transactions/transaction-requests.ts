@@ -18,6 +18,7 @@ import { describeFeatures } from "../admin/features.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { CoordinatorKey } from "../cluster/coordinators.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import { identityIn, initProducerIdCall } from "../producer/producer-identity.ts";
 import type { GroupOffsets, TransactionAnswer, TransactionRequest } from "./transaction-machine.ts";
@@ -38,15 +39,17 @@ const addOffsetsCall = apiCall(
   decodeAddOffsetsToTxnResponse,
 );
 const endCall = apiCall(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
-// Version 3 added the generation and member id (KIP-447). Version 6 requires topic ids.
+// Version 6 requires topic ids. Below version 3, the encoder rejects a generation (KIP-447).
 const commitOffsetsCall = apiCall(
-  { ...apis.TxnOffsetCommit, minVersion: 3, maxStableVersion: 5 },
+  { ...apis.TxnOffsetCommit, maxStableVersion: 5 },
   encodeTxnOffsetCommitRequest,
   decodeTxnOffsetCommitResponse,
 );
 
 /** Retry backoff while the previous transaction is completing, as in the Java producer. */
 const CONCURRENT_BACKOFF_MS = 20;
+/** After this many such retries, `retry.backoff.ms` applies. */
+const QUICK_RETRIES = 25;
 /** Backoffs while the JoinGroup response with the next generation is in flight. */
 const GENERATION_BACKOFFS_MS = [10, 100, 500];
 
@@ -75,10 +78,13 @@ interface Signature extends ProducerIdentity {
 export class TransactionRequests {
   readonly #options: TransactionRequestsOptions;
   readonly #key: CoordinatorKey;
+  readonly #errorReporter: ErrorReporter;
 
   constructor(options: TransactionRequestsOptions) {
     this.#options = options;
     this.#key = { type: "transactional id", id: options.transactionalId };
+    const { logger, runtime } = options.cluster;
+    this.#errorReporter = new ErrorReporter(logger, "producer", runtime.clock);
   }
 
   async send(request: TransactionRequest, context: ProducerContext): Promise<TransactionAnswer> {
@@ -191,7 +197,7 @@ export class TransactionRequests {
   }
 
   /** Sends a request, and retries it until it succeeds, fails permanently or times out. */
-  #ask<Draft, Response>(
+  async #ask<Draft, Response>(
     key: CoordinatorKey,
     call: ApiCall<Draft, Response>,
     draft: Draft,
@@ -200,21 +206,32 @@ export class TransactionRequests {
     const { cluster, maxBlockMs: timeoutMs, signal } = this.#options;
     const { clock } = cluster.runtime;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
+    const onRetry = (error: unknown): void => this.#errorReporter.failed(error);
+
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
-      for (;;) {
+      for (let count = 1; ; count += 1) {
         const response = await cluster.requestNode(nodeId, call, draft);
         const error = decisive(errorsOf(response));
         if (error === "NONE") return response;
-        if (error !== "CONCURRENT_TRANSACTIONS") throw refusalOf(key, call.api.name, error);
+
+        const failure = refusalOf(key, call.api.name, error);
+        if (error !== "CONCURRENT_TRANSACTIONS") throw failure;
+        onRetry(failure);
         if (clock.monotonicMs() >= deadlineMs) {
           throw new TimeoutError(
             `${key.type} ${key.id}: its last transaction was not completed within ${timeoutMs} ms.`,
           );
         }
-        await clock.after(CONCURRENT_BACKOFF_MS, signal);
+        await clock.after(
+          count <= QUICK_RETRIES ? CONCURRENT_BACKOFF_MS : cluster.retry.backoffMs,
+          signal,
+        );
       }
     };
-    return cluster.coordinators.with(key, attempt, { timeoutMs, signal });
+
+    const response = await cluster.coordinators.with(key, attempt, { timeoutMs, signal, onRetry });
+    this.#errorReporter.recovered();
+    return response;
   }
 }
 
@@ -243,7 +260,7 @@ function refusalOf({ type, id }: CoordinatorKey, api: string, error: ErrorName):
     "PRODUCER_FENCED",
     `${type} ${id}: this producer was fenced. Another producer uses the same id, or a ` +
       "transaction was open for longer than transaction.timeout.ms.",
-    { fatal: true },
+    { fatal: true, cause: new ProtocolError(error) },
   );
 }
 

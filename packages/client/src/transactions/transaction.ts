@@ -2,6 +2,7 @@ import { ProtocolError } from "@naru/protocol";
 import { messageOf, toError, type Logger } from "@naru/runtime";
 import { abortable, type CallOptions } from "../abortable.ts";
 import type { GroupMetadata, OffsetToCommit } from "../consumer/group/group-member.ts";
+import { sendError } from "../producer/send-error.ts";
 import type { AnyRecords, SendOptions, SendRecords } from "../producer/send-records.ts";
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
 import type { TransactionalIdentity } from "./transactional-identity.ts";
@@ -47,10 +48,13 @@ export class Transaction implements AsyncDisposable {
 
   /** Sends records like `Producer.send`. A failed send that is not awaited fails the commit. */
   readonly send = ((given: AnyRecords, options?: SendOptions) => {
-    if (this.#isClosed) return Promise.reject(this.#closedError());
+    if (this.#isClosed) return Promise.reject(sendError(this.#closedError(), false));
     const { identity, records } = this.#options;
     const { error: failure } = this;
-    const sent = failure === undefined ? records.send(given, options) : Promise.reject(failure);
+    const sent =
+      failure === undefined
+        ? records.send(given, options)
+        : Promise.reject(sendError(failure, false));
     sent.catch((error: unknown) => identity.fail(toError(error)));
     return sent;
   }) as SendRecords;

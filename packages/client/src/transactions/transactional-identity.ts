@@ -4,7 +4,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import type { IdentitySource } from "../producer/producer-identity.ts";
-import { TransactionMachine, type GroupOffsets } from "./transaction-machine.ts";
+import { TransactionMachine, type BeginOptions, type GroupOffsets } from "./transaction-machine.ts";
 import { TransactionRequests } from "./transaction-requests.ts";
 import type { TransactionState } from "./transaction-state.ts";
 
@@ -76,9 +76,9 @@ export class TransactionalIdentity implements IdentitySource {
     if (state === "Uninitialized" || state === "FatalError") throw error!;
   }
 
-  async begin(signal?: AbortSignal): Promise<void> {
+  async begin(signal?: AbortSignal, options?: BeginOptions): Promise<void> {
     await this.initialize(signal);
-    this.#machine.begin();
+    this.#machine.begin(options);
   }
 
   /** Fails the transaction, so that it can only be aborted. */

@@ -260,8 +260,11 @@ test("redelivery backs off exponentially, and a committed batch resets the backo
     timesMs.push(cluster.nowMs);
   }
   assert.deepEqual(intervalsOf(timesMs), [100, 200, 400, 500, 0, 100]);
-  assert.equal(cluster.warnings.length, 5);
-  assert.match(cluster.warnings[0]!, /UNKNOWN_MEMBER_ID.* The batch will be redelivered\.$/);
+  assert.deepEqual(
+    cluster.warnings.map((line) => line.includes("recovered")),
+    [false, true, false],
+  );
+  assert.match(cluster.warnings[0]!, /UNKNOWN_MEMBER_ID.* The batch will be redelivered\./);
 });
 
 test("a batch is redelivered if its transaction cannot begin yet, unless the producer is fenced", async () => {
@@ -284,3 +287,27 @@ test("a batch is redelivered after a transient failure, even if the callback wra
   );
   assert.equal(await cluster.run(committed), false);
 });
+
+for (const [logStartOffset, expected] of [
+  [1, "committed"],
+  [0, "UNKNOWN_PRODUCER_ID"],
+] as const) {
+  test(`a leader that has forgotten the producer and starts at ${logStartOffset}: ${expected}`, async () => {
+    const [cluster, , leaders] = await startCoordinator(1);
+    const producer = new Producer(cluster.client(), options);
+    const commit = () =>
+      cluster.run(producer.transaction((tx) => tx.send({ topic: "t", partition: 0, value: "v" })));
+    await commit();
+
+    leaders.forgetProducers();
+    leaders.partitionFields = { logStartOffset };
+    leaders.errors.push("UNKNOWN_PRODUCER_ID");
+    assert.equal(
+      await commit().then(
+        () => "committed",
+        ({ code }) => code,
+      ),
+      expected,
+    );
+  });
+}

@@ -1,6 +1,7 @@
-import { exponentialBackoffMs, messageOf, toError } from "@naru/runtime";
+import { exponentialBackoffMs, toError } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "../consumer/consumer-batch.ts";
+import { ErrorReporter } from "../error-reporter.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
 import { isRetriable } from "../retry.ts";
 import { batchOffsets } from "./batch-offsets.ts";
@@ -17,6 +18,7 @@ export interface TransactionsOptions {
   readonly cluster: Cluster;
   readonly identity: TransactionalIdentity;
   readonly records: TransactionRecords;
+  readonly recoverExpiredTransactionalId: boolean;
   readonly retryBackoffMs: number;
   readonly retryBackoffMaxMs: number;
 }
@@ -24,17 +26,21 @@ export interface TransactionsOptions {
 /** Runs the transactions of one producer, one at a time. */
 export class Transactions {
   readonly #options: TransactionsOptions;
+  readonly #errorReporter: ErrorReporter;
   #open: Transaction | undefined;
   /** Number of consecutive batch transactions that failed, for the backoff. */
   #failedCount = 0;
 
   constructor(options: TransactionsOptions) {
     this.#options = options;
+    const { logger, runtime } = options.cluster;
+    this.#errorReporter = new ErrorReporter(logger, "producer", runtime.clock);
   }
 
-  async begin(signal?: AbortSignal): Promise<Transaction> {
-    const { identity, records, cluster } = this.#options;
-    await identity.begin(signal);
+  async begin(signal?: AbortSignal, { isFencedByGroup = false } = {}): Promise<Transaction> {
+    const { identity, records, cluster, recoverExpiredTransactionalId } = this.#options;
+    const recoversExpiredId = recoverExpiredTransactionalId || isFencedByGroup;
+    await identity.begin(signal, { recoversExpiredId });
     this.#open = new Transaction({ identity, records, logger: cluster.logger });
     return this.#open;
   }
@@ -55,7 +61,9 @@ export class Transactions {
     const offsets = batchOffsets(batch);
     let tx: Transaction | undefined;
     try {
-      tx = await this.begin();
+      // The group rejects the offsets of a former member, whatever its producer id.
+      const isFencedByGroup = origin.groupMetadata().memberId !== "";
+      tx = await this.begin(undefined, { isFencedByGroup });
       await work(tx);
       if (origin.isOwned()) {
         // Use the current generation, in which this member still owns the partition.
@@ -63,6 +71,7 @@ export class Transactions {
         await this.#commit(tx);
         if ("committed" in origin) (origin as ConsumerOrigin).committed();
         this.#failedCount = 0;
+        this.#errorReporter.recovered();
         return true;
       }
       await tx[Symbol.asyncDispose]();
@@ -97,7 +106,7 @@ export class Transactions {
         return;
       } catch (error) {
         if (tx.error !== undefined) throw error;
-        this.#options.cluster.logger.warn(`producer: ${messageOf(error)} Retrying.`);
+        this.#errorReporter.failed(error);
       }
     }
   }
@@ -105,7 +114,7 @@ export class Transactions {
   /** Backs off before the batch is redelivered, so that the cause of the failure can clear. */
   async #backOff(reason: Error): Promise<void> {
     const { cluster, retryBackoffMs, retryBackoffMaxMs } = this.#options;
-    cluster.logger.warn(`producer: ${reason.message} The batch will be redelivered.`);
+    this.#errorReporter.failed(`${reason.message} The batch will be redelivered.`);
     const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
     const backoffMs = exponentialBackoffMs(this.#failedCount, backoff);
     this.#failedCount += 1;

@@ -120,6 +120,7 @@ export class ListenerTransactions {
     this.#idCount += 1;
     const producer = kafka.producer({
       transactionalId: this.#newestId,
+      recoverExpiredTransactionalId: true,
       transactionTimeoutMs: timeoutMs,
       acks: "all",
       ...forwardingProducerOptions(compression),

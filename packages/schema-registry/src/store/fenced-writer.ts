@@ -82,6 +82,8 @@ export class FencedWriter {
   async #attempt<Result>(write: Write<Result>): Promise<{ result: Result } | undefined> {
     this.#producer ??= this.#kafka.producer({
       transactionalId: `naru-schema-registry-${this.#topic}`,
+      // Any instance may take over the id, and each write checks that it has the latest state.
+      recoverExpiredTransactionalId: true,
       transactionTimeoutMs: TRANSACTION_TIMEOUT_MS,
       lingerMs: 0,
     });
