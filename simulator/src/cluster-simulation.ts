@@ -7,6 +7,7 @@ import { operator } from "./operator.ts";
 import { differingReplicas } from "./replica-logs.ts";
 import { BROKERS, CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 import { Commits } from "./workloads/commits.ts";
+import { FailedSends } from "./workloads/failed-sends.ts";
 import { Jobs } from "./workloads/jobs.ts";
 import { Numbers } from "./workloads/numbers.ts";
 import { Prices } from "./workloads/prices.ts";
@@ -79,6 +80,7 @@ export async function simulateCluster({
     : runWorkloads(cluster, {
         hasMoves,
         hasShareGroup,
+        hasFailedSends: faults === undefined && seed % 3 === 2,
         cancelsMoves: hasMoves && faults === undefined && seed % 9 !== 4,
         faults,
         report: (line) => report(`${Math.round(clock.monotonicMs())} ms: ${line}`),
@@ -95,9 +97,10 @@ async function runWorkloads(
   {
     hasMoves,
     hasShareGroup,
+    hasFailedSends,
     ...given
   }: Pick<Stage, "report" | "faults" | "cancelsMoves"> &
-    Record<"hasMoves" | "hasShareGroup", boolean>,
+    Record<"hasMoves" | "hasShareGroup" | "hasFailedSends", boolean>,
 ): Promise<Findings> {
   const { clock } = cluster.sim;
   const [calm, over, settled] = [
@@ -114,6 +117,7 @@ async function runWorkloads(
     new Commits(stage),
     new Prices(stage),
     ...(hasShareGroup ? [new Jobs(stage)] : []),
+    ...(hasFailedSends ? [new FailedSends(stage)] : []),
   ];
   const topics = workloads.flatMap((workload) => workload.topics);
   const kafka = cluster.kafka("judge", patient);

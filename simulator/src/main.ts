@@ -7,12 +7,14 @@
 //   npm run simulate -- --streams            run a @naru/streams application on the cluster
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
 //   npm run simulate -- --retention          check what four weeks of retention and expiry delete
+//   npm run simulate -- --endurance          run every kind of client for 48 hours without faults
 import { parseArgs } from "node:util";
 import {
   simulateCluster,
   type SimulationOptions,
   type SimulationResult,
 } from "./cluster-simulation.ts";
+import { simulateEndurance } from "./endurance/endurance-simulation.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
 import { simulateRetention } from "./retention/retention-simulation.ts";
 import { simulateStreams } from "./streams/streams-simulation.ts";
@@ -28,13 +30,15 @@ const { values } = parseArgs({
     from: { type: "string" },
     seed: { type: "string" },
     "job-queue": { type: "boolean", default: false },
+    endurance: { type: "boolean", default: false },
     retention: { type: "boolean", default: false },
     streams: { type: "boolean", default: false },
     "no-hidden-damage": { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
   },
 });
-const isOne = values.seed !== undefined;
+// One seed of the endurance simulation already takes longer than the watchdog allows.
+const isOne = values.seed !== undefined || values.endurance;
 const first = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
 const isBounded = values.seconds !== undefined || values.hours !== undefined;
 const countMax = isOne ? 1 : Number(values.seeds ?? (isBounded ? Infinity : 10));
@@ -45,6 +49,7 @@ const logger = values.verbose ? { error: log, warn: log, info: log, debug: () =>
 
 function simulate(options: SimulationOptions): Promise<SimulationResult> {
   if (values["job-queue"]) return simulateJobQueues(options);
+  if (values.endurance) return simulateEndurance(options);
   if (values.retention) return simulateRetention(options);
   return values.streams ? simulateStreams(options) : simulateCluster(options);
 }
@@ -60,9 +65,9 @@ const printSummary = (): void =>
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
   if (count > 0 && count % SEEDS_PER_LINE === 0) printSummary();
   const seed = first + count;
-  const flags = (["streams", "job-queue", "retention", "no-hidden-damage"] as const).filter(
-    (name) => values[name],
-  );
+  const flags = (
+    ["streams", "job-queue", "retention", "endurance", "no-hidden-damage"] as const
+  ).filter((name) => values[name]);
   const command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
   begin(command);
   const { findings, simulatedMs } = await simulate({

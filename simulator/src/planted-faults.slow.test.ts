@@ -19,6 +19,7 @@ import { ReplicaFetchers } from "../../packages/broker/src/replication/replica-f
 import { BrokerLifecycle } from "../../packages/broker/src/server/broker-lifecycle.ts";
 import { ClusterShareState } from "../../packages/broker/src/server/share/cluster-share-state.ts";
 import { SharePartitionState } from "../../packages/broker/src/share-partition/share-partition-state.ts";
+import { ProducerBatch } from "../../packages/client/src/producer/producer-batch.ts";
 import { BrokerConnection } from "../../packages/connection/src/broker-connection.ts";
 import { SimulatedDiskFile } from "../../packages/runtime/src/simulated/simulated-disk-file.ts";
 import { simulateCluster } from "./cluster-simulation.ts";
@@ -31,7 +32,7 @@ const LOSS = /unsafe replica|lost write|inconsistent offset|taken back/;
 async function assertFound(
   context: TestContext,
   expected: RegExp,
-  showing: RegExp,
+  showing: RegExp | undefined,
   { firstSeed = 1, hasShareGroup = false } = {},
 ): Promise<void> {
   const faults = process.env["NARU_ALL_FAULTS"] === undefined ? showing : undefined;
@@ -47,6 +48,11 @@ describe("the simulator detects an injected bug", () => {
   test("a leader acknowledges before its followers have the records", async (context) => {
     plant(context, [InSyncReplicas.prototype, "highWatermark"], () => (own) => own);
     await assertFound(context, LOSS, /slow disk/);
+  });
+
+  test("a producer reports every failed record as not written", async (context) => {
+    plant(context, [ProducerBatch.prototype, "mayHaveBeenWritten"], () => false);
+    await assertFound(context, /denied write/, undefined, { firstSeed: 2 });
   });
 
   test("a follower truncates to its high watermark", async (context) => {
