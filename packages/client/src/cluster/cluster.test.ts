@@ -25,7 +25,7 @@ test("a request without a common API version fails locally, and the error has bo
   await assert.rejects(cluster.run(cluster.client().refresh(null)), {
     code: "UNSUPPORTED_VERSION",
     message:
-      /supports Metadata versions 0-13, but the broker supports 90-95\. The request was not sent/,
+      /requires Metadata version 13 or earlier\. The broker supports versions 90-95\. The request was not sent/,
   });
 });
 
