@@ -1,7 +1,9 @@
-import { errorByCode, ProtocolError } from "@naru/protocol";
+import { errorByCode, isProtocolError, ProtocolError } from "@naru/protocol";
 import { groupBy } from "@naru/runtime";
 import { requestListOffsets } from "../admin/partitions/list-offsets.ts";
 import type { Cluster } from "../cluster/cluster.ts";
+import { actionFor, asRetriable, errorRules } from "./error-rules.ts";
+import { noLeaderError } from "./partition-error.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
 /** The special timestamps for the start and the end of the log. */
@@ -42,7 +44,7 @@ export async function offsetsFor(
       open = outcome.open;
       if (outcome.error === undefined) return;
       await cluster.updates.update(open.map(({ topic }) => topic));
-      throw cluster.updates.refusal ?? outcome.error;
+      throw cluster.updates.refusal ?? markedByRules(outcome.error);
     },
     options,
   );
@@ -67,7 +69,8 @@ export async function askLeaders(
   );
   const outcomes = await Promise.all(
     Array.from(byLeader, async ([leaderId, asked]): Promise<Outcome> => {
-      if (leaderId === -1) return { found: [], open: asked, error: noLeader(cluster, asked[0]!) };
+      if (leaderId === -1)
+        return { found: [], open: asked, error: noLeaderError(cluster.metadata, asked[0]!) };
       try {
         return await askLeader(cluster, asked, { leaderId, isCommittedOnly });
       } catch (error) {
@@ -120,10 +123,8 @@ async function askLeader(
   return { found, open, error: failure };
 }
 
-function noLeader(cluster: Cluster, { topic, partition }: OffsetQuery): ProtocolError {
-  const error = cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
-  return new ProtocolError(error, `${topic}-${partition}: no leader is known, ${error}.`, {
-    topic,
-    partition,
-  });
+function markedByRules(error: Error): Error {
+  const isRetried =
+    isProtocolError(error) && actionFor(errorRules.listOffsets, error.code) !== "fail";
+  return isRetried ? asRetriable(error) : error;
 }

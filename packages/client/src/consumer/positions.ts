@@ -1,11 +1,10 @@
 import { toError } from "@naru/runtime";
-import { isProtocolError, ProtocolError } from "@naru/protocol";
+import { ProtocolError } from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
-import { actionFor, asRetriable, errorRules } from "./error-rules.ts";
 import { ofPartition } from "./partition-error.ts";
 import type { CommittedOffset } from "./group/committed-offsets.ts";
 import {
@@ -123,18 +122,12 @@ export class Positions {
     });
   }
 
-  async #listOffsets(queries: readonly OffsetQuery[]): Promise<OffsetAndTimestamp[]> {
+  #listOffsets(queries: readonly OffsetQuery[]): Promise<OffsetAndTimestamp[]> {
     const { cluster, settings } = this.#options;
-    try {
-      return await offsetsFor(cluster, queries, {
-        isCommittedOnly: settings.isolationLevel === "read_committed",
-        timeoutMs: settings.defaultApiTimeoutMs,
-      });
-    } catch (error) {
-      const isRetried =
-        isProtocolError(error) && actionFor(errorRules.listOffsets, error.code) !== "fail";
-      throw isRetried ? asRetriable(error) : error;
-    }
+    return offsetsFor(cluster, queries, {
+      isCommittedOnly: settings.isolationLevel === "read_committed",
+      timeoutMs: settings.defaultApiTimeoutMs,
+    });
   }
 
   /** Moves to the log start offset if the position is below it, and otherwise to the log end. */

@@ -1,5 +1,7 @@
+import { isProtocolError } from "@naru/protocol";
 import { groupBy, isError, toError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { asRetriable } from "../../consumer/error-rules.ts";
 import { PartialFailureError } from "../../partial-failure-error.ts";
 import { withOptions, type AdminCallOptions } from "./call-options.ts";
 import { isRetriableAt, type Route } from "./routing.ts";
@@ -102,7 +104,11 @@ export async function settleEach<Item, Value>(
     const lastError = outcomes[indexes[0]!];
     await askBrokers(cluster, call, { items: asked, attempt: attempts, lastError, answered });
     const [first] = open;
-    if (first !== undefined) throw outcomes[first] as Error;
+    if (first === undefined) return;
+
+    // A route may retry an error that is not retriable in general.
+    const error = outcomes[first] as Error;
+    throw isProtocolError(error) ? asRetriable(error) : error;
   };
   if (items.length === 0) return outcomes;
   try {

@@ -1,5 +1,5 @@
 import { TimeoutError } from "@naru/protocol";
-import { scheduleExpiry } from "@naru/runtime";
+import { messageOf, scheduleExpiry } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 
 /** Options accepted by every `Admin` call. */
@@ -39,14 +39,23 @@ export async function withOptions<T>(
   const ended = new AbortController();
   const end = (): void => ended.abort(signal?.reason);
   signal?.addEventListener("abort", end, { once: true });
-  const timer = scheduleExpiry(cluster.runtime.clock, timeoutMs, () =>
-    ended.abort(new TimeoutError(`${what}: timed out after ${timeoutMs} ms.`)),
-  );
+
+  let cause: unknown;
+  const recorded = (): Promise<T> =>
+    attempt().catch((error: unknown) => {
+      cause = error;
+      throw error;
+    });
+  const timer = scheduleExpiry(cluster.runtime.clock, timeoutMs, () => {
+    const last = cause === undefined ? "" : ` Last error: ${messageOf(cause)}`;
+    ended.abort(new TimeoutError(`${what}: timed out after ${timeoutMs} ms.${last}`, { cause }));
+  });
+
   const isEnded = new Promise<never>((_, reject) => {
     ended.signal.addEventListener("abort", () => reject(ended.signal.reason as Error));
   });
   try {
-    const done = cluster.withRetries(what, attempt, { signal: ended.signal, timeoutMs });
+    const done = cluster.withRetries(what, recorded, { signal: ended.signal, timeoutMs });
     return await Promise.race([done, isEnded]);
   } finally {
     timer.cancel();

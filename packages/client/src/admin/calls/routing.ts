@@ -31,6 +31,11 @@ export interface Route<Item> {
   readonly isKnown?: (cluster: Cluster, item: Item) => boolean;
 }
 
+/** Returns a route that also retries these errors. */
+export function alsoRetrying<Item>(route: Route<Item>, ...more: ErrorName[]): Route<Item> {
+  return { ...route, retriableErrors: new Set([...route.retriableErrors, ...more]) };
+}
+
 export function isKnownPartition(
   { metadata }: Cluster,
   { topic, partition }: TopicPartition,
@@ -79,8 +84,7 @@ export const anyBroker: Route<unknown> = {
     isProtocolError(lastError) && lastError.code === "NOT_CONTROLLER"
       ? controller.find(cluster, items, attempt)
       : Promise.resolve(items.map(() => ANY_BROKER)),
-  retriableErrors: new Set(["NOT_CONTROLLER", "LEADER_NOT_AVAILABLE"]),
-  isFollower: true,
+  retriableErrors: new Set(["NOT_CONTROLLER"]),
 };
 
 /** The errors that the protocol defines as retriable. */
@@ -115,14 +119,7 @@ export const leader: Route<TopicPartition> = {
       return leaderId ?? leaderless(cluster, item);
     });
   },
-  retriableErrors: new Set([
-    "NOT_LEADER_OR_FOLLOWER",
-    "LEADER_NOT_AVAILABLE",
-    "FENCED_LEADER_EPOCH",
-    "UNKNOWN_LEADER_EPOCH",
-    "KAFKA_STORAGE_ERROR",
-    "OFFSET_NOT_AVAILABLE",
-  ]),
+  retriableErrors: transientErrors,
   isFollower: true,
   isKnown: isKnownPartition,
 };
@@ -156,8 +153,6 @@ export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Rout
       "COORDINATOR_LOAD_IN_PROGRESS",
       "COORDINATOR_NOT_AVAILABLE",
       "NOT_COORDINATOR",
-      // The previous transaction of this transactional id is still completing.
-      "CONCURRENT_TRANSACTIONS",
     ]),
   };
 }

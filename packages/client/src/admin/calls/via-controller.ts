@@ -1,12 +1,7 @@
 import { isError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { settleEach, type BatchedCall } from "./batched-call.ts";
-import { anyBroker, type Route } from "./routing.ts";
-
-const place: Route<unknown> = {
-  find: anyBroker.find,
-  retriableErrors: new Set(["NOT_CONTROLLER"]),
-};
+import { anyBroker } from "./routing.ts";
 
 /**
  * Returns the controller's value or error for each item. Only NOT_CONTROLLER is retried, so that a
@@ -17,7 +12,7 @@ export function settleViaController<Item, Value>(
   items: readonly Item[],
   call: Omit<BatchedCall<Item, Value>, "place">,
 ): Promise<(Value | Error)[]> {
-  return settleEach(cluster, items, { ...call, place }, (attempt) =>
+  return settleEach(cluster, items, { ...call, place: anyBroker }, (attempt) =>
     cluster.withRetries(call.failed, attempt, {
       mayRetry: ({ code }) => code === "NOT_CONTROLLER",
     }),

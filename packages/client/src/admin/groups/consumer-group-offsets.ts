@@ -15,7 +15,7 @@ import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { coordinatorOf, isKnownPartition, type Route } from "../calls/routing.ts";
+import { alsoRetrying, coordinatorOf, isKnownPartition, type Route } from "../calls/routing.ts";
 import { groupKey } from "./consumer-groups.ts";
 import { requestGroupOffsets, type FetchedGroup, type GroupOffsetsSpec } from "./offset-fetch.ts";
 
@@ -60,10 +60,7 @@ export function listConsumerGroupOffsetsOf(
   return {
     failed: "groups did not return their offsets",
     // An offset is unstable until the transaction that commits it has completed.
-    place: {
-      ...place,
-      retriableErrors: new Set([...place.retriableErrors, "UNSTABLE_OFFSET_COMMIT"]),
-    },
+    place: alsoRetrying(place, "UNSTABLE_OFFSET_COMMIT"),
     async ask(nodeId, specs) {
       const groups = await requestGroupOffsets(cluster, nodeId, { groups: specs, requireStable });
       return valuesOrErrors(specs, {
@@ -133,9 +130,11 @@ export function alterConsumerGroupOffsetsOf(
 ): BatchedCall<OffsetToAlter, void> {
   const hasRetention = retentionMs !== undefined;
   const commitCall = hasRetention ? retentionCommitCall : offsetCommitCall;
+  const place = { ...inGroup(groupId), isKnown: isKnownPartition };
   return {
     failed: `offsets of group ${groupId} were not altered`,
-    place: { ...inGroup(groupId), isKnown: isKnownPartition },
+    // A member's generation ends with the rebalance, so its commit is not retried.
+    place: member === undefined ? alsoRetrying(place, "REBALANCE_IN_PROGRESS") : place,
     async ask(nodeId, offsets) {
       const response = await cluster.requestNode(nodeId, commitCall, {
         groupId,

@@ -19,7 +19,7 @@ import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, comparePartitions, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
-import { coordinatorOf, leader } from "../calls/routing.ts";
+import { alsoRetrying, coordinatorOf, transientErrors, type Route } from "../calls/routing.ts";
 import type { GroupOffsetsSpec } from "./offset-fetch.ts";
 import { groupKey } from "./consumer-groups.ts";
 import { missingGroupError } from "./coordinator.ts";
@@ -56,9 +56,7 @@ export interface ShareGroupOffset extends ShareStartOffset {
 export function listShareGroupOffsetsOf(
   cluster: Cluster,
 ): BatchedCall<GroupOffsetsSpec, ShareGroupOffset[]> {
-  const { find, retriableErrors } = coordinatorOf<GroupOffsetsSpec>(({ groupId }) =>
-    groupKey(groupId),
-  );
+  const { find } = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
   const list = async (nodeId: number, spec: GroupOffsetsSpec): Promise<ShareGroupOffset[]> => {
     const topics = spec.partitions && byTopicName(spec.partitions, ({ partition }) => partition);
     const groups = [{ groupId: spec.groupId, topics: topics ?? null }];
@@ -70,7 +68,7 @@ export function listShareGroupOffsetsOf(
   return {
     failed: "share groups did not return their offsets",
     // The coordinator passes on the errors of the leaders that it queries for the lag.
-    place: { find, retriableErrors: new Set([...retriableErrors, ...leader.retriableErrors]) },
+    place: { find, retriableErrors: transientErrors },
     ask: (nodeId, specs) => Promise.all(specs.map((spec) => list(nodeId, spec).catch(toError))),
   };
 }
@@ -106,7 +104,7 @@ export function alterShareGroupOffsetsOf(
 ): BatchedCall<ShareStartOffset, void> {
   return {
     failed: `offsets of share group ${groupId} were not altered`,
-    place: { ...coordinatorOf(() => groupKey(groupId)), isFollower: true },
+    place: { ...inGroup(groupId), isFollower: true },
     async ask(nodeId, offsets) {
       const topics = byTopicName(offsets, ({ partition, startOffset }) => ({
         partitionIndex: partition,
@@ -132,7 +130,7 @@ export function deleteShareGroupOffsetsOf(
 ): BatchedCall<string, void> {
   return {
     failed: `offsets of share group ${groupId} were not deleted`,
-    place: coordinatorOf(() => groupKey(groupId)),
+    place: inGroup(groupId),
     async ask(nodeId, names) {
       const topics = names.map((topicName) => ({ topicName }));
       const response = await cluster.requestNode(nodeId, deleteCall, { groupId, topics });
@@ -144,6 +142,13 @@ export function deleteShareGroupOffsetsOf(
       });
     },
   };
+}
+
+function inGroup(groupId: string): Route<unknown> {
+  return alsoRetrying(
+    coordinatorOf(() => groupKey(groupId)),
+    "REBALANCE_IN_PROGRESS",
+  );
 }
 
 function byTopicName<Item extends TopicPartition, Entry>(

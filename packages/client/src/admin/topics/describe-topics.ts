@@ -52,7 +52,7 @@ export function describeTopicsOf(
 ): BatchedCall<TopicRef, TopicDescription> {
   return {
     failed: "topics were not described",
-    place: anyBroker,
+    place: { ...anyBroker, retriableErrors: new Set(["LEADER_NOT_AVAILABLE"]), isFollower: true },
     async ask(nodeId, topics) {
       // Versions 10 and 11 have a field for the topic id, but brokers ignore it.
       const call = hasTopicId(topics) ? fromVersion(metadataCall, 12) : metadataCall;

@@ -10,7 +10,7 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import { nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { leader } from "../calls/routing.ts";
+import { alsoRetrying, leader } from "../calls/routing.ts";
 
 const writeTxnMarkersCall = apiCall(
   apis.WriteTxnMarkers,
@@ -38,7 +38,7 @@ export function abortTransaction(
 ): Promise<void> {
   const call: BatchedCall<AbortTransactionSpec, void> = {
     failed: "the transaction was not aborted",
-    place: leader,
+    place: alsoRetrying(leader, "BROKER_NOT_AVAILABLE"),
     async ask(nodeId, [where]) {
       const { topic, partition, ...producer } = where!;
       const marker = {

@@ -52,7 +52,8 @@ export function describeProducersOf(
     Promise.resolve(items.map(() => brokerId!));
   return {
     failed: "partitions did not return their producers",
-    place: brokerId === undefined ? leader : { ...leader, find },
+    // A named broker without the replica would return NOT_LEADER_OR_FOLLOWER until the timeout.
+    place: brokerId === undefined ? leader : { ...leader, find, retriableErrors: new Set() },
     async ask(nodeId, partitions) {
       const response = await cluster.requestNode(nodeId, describeProducersCall, {
         topics: indexesByTopic(partitions),

@@ -8,7 +8,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { errorOf } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { transactionCoordinator } from "../calls/routing.ts";
+import { alsoRetrying, transactionCoordinator } from "../calls/routing.ts";
 
 const initProducerIdCall = apiCall(
   apis.InitProducerId,
@@ -35,7 +35,8 @@ export interface FencedProducer {
 export function fenceProducersOf(cluster: Cluster): BatchedCall<string, FencedProducer> {
   return {
     failed: "producers were not fenced",
-    place: transactionCoordinator,
+    // The previous transaction of this transactional id may still be completing.
+    place: alsoRetrying(transactionCoordinator, "CONCURRENT_TRANSACTIONS"),
     ask: (nodeId, transactionalIds) =>
       Promise.all(
         transactionalIds.map(async (transactionalId) => {
