@@ -6,6 +6,7 @@ import {
   type SimulatedNode,
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
+import { imitating, type Imitation } from "./imitated-brokers.ts";
 
 /** Host name of the broker's simulated machine. */
 export const BROKER = "broker";
@@ -15,8 +16,10 @@ const PORT = 9092;
 export function startBrokerOn(
   machine: SimulatedNode,
   config: BrokerOptions["config"] = {},
+  imitation?: Imitation,
 ): Promise<Broker> {
   return startBroker({
+    ...(imitation && imitating(imitation)),
     runtime: machine,
     dataDir: "/data",
     host: BROKER,
@@ -38,10 +41,11 @@ export function clientOn(machine: SimulatedNode, logger: Logger = silentLogger):
 export async function besideBroker(
   numPartitions: number,
   program: (sim: SimulatedRuntime, kafka: Kafka) => Promise<void>,
+  imitation?: Imitation,
 ): Promise<void> {
   const sim = simulatedRuntime({ seed: 1 });
   const run = async (): Promise<void> => {
-    await startBrokerOn(sim.node(BROKER));
+    await startBrokerOn(sim.node(BROKER), {}, imitation);
     const kafka = clientOn(sim.node("client"));
     await kafka.admin().createTopic({ name: "t", numPartitions });
     await program(sim, kafka);

@@ -2,6 +2,7 @@
 // terminal. It uses no real ports, files or clock.
 import assert from "node:assert/strict";
 import { startBroker, startController, type Broker, type BrokerOptions } from "@naru/broker";
+import type { HookedBrokerOptions } from "@naru/broker/tools";
 import { clusterOf, Kafka, PublicAdmin } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
@@ -43,7 +44,10 @@ export class CommandRig {
    * Starts a controller and one broker per letter of `racks`. Broker 1 listens on port 9092, broker
    * 2 on 9094, and so on.
    */
-  static async startCluster(racks: string): Promise<CommandRig> {
+  static async startCluster(
+    racks: string,
+    hooks: Pick<HookedBrokerOptions, "testHooks"> = {},
+  ): Promise<CommandRig> {
     const rig = new CommandRig(simulatedRuntime({ seed: 7 }));
     const { sim } = rig;
     const place = { runtime: sim, host: "localhost" };
@@ -59,6 +63,7 @@ export class CommandRig {
       };
       const broker = startBroker({
         ...place,
+        ...hooks,
         port: 9092 + 2 * index,
         dataDir: `/broker-${index + 1}`,
         config,

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, type Admin } from "@naru/client";
+import { mskServerless } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER, besideBroker, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import type { OwnBrokers } from "../src/cluster/lab-cluster.ts";
@@ -148,3 +149,20 @@ for (const [name, commits, acknowledged, starts] of guarded) {
       assert.equal(guard.recordCountMax, starts[0] === 0 ? 100 : acknowledged + 98);
     }));
 }
+
+test("on MSK Serverless, the lab accepts a fixed topic setting only with the cluster's value", () =>
+  besideBroker(
+    1,
+    async (sim, kafka) => {
+      const lab = labOn(sim);
+      const create = (value: string) =>
+        lab.create({ ...settings, topic: { ...settings.topic, "min.insync.replicas": value } });
+
+      await create("1");
+      await assert.rejects(create("2"), { code: "INVALID_CONFIG" });
+
+      await lab.close();
+      assert.equal((await kafka.admin().listTopics()).length, 1);
+    },
+    mskServerless("INVALID_CONFIG"),
+  ));

@@ -37,6 +37,8 @@ export async function beginMoves(
   if (throttle !== undefined) {
     if (throttle < 1)
       throw new Error(`--throttle: found ${throttle}, expected at least 1 byte per second.`);
+    // Fails on Kafka 2.3, which would keep the throttles of a reassignment that it cannot start.
+    await admin.listPartitionReassignments([]);
     await setThrottles(
       admin,
       moves.map((move) => copyOf(move, move.targetReplicas)),

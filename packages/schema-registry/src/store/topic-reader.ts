@@ -4,7 +4,7 @@ import {
   type Cluster,
   type FetchedBatches,
 } from "@naru/client/tools";
-import { ProtocolError, readRecords, type RecordBatch } from "@naru/protocol";
+import { ProtocolError, readRecords, ZERO_UUID, type RecordBatch } from "@naru/protocol";
 import { messageOf, TextDecoder } from "@naru/runtime";
 import { RegistryState } from "./registry-state.ts";
 
@@ -85,8 +85,10 @@ export class TopicReader {
   /** Offsets and ids start over in a recreated topic, so the replayed state would be wrong. */
   #checkTopicId(): void {
     const id = this.#cluster.metadata.topic(this.#topic)?.topicId;
+    // During an upgrade to Kafka 2.8, only some brokers report an id.
+    if (id === undefined || id === ZERO_UUID) return;
     this.#topicId ??= id;
-    if (id !== undefined && id !== this.#topicId)
+    if (id !== this.#topicId)
       throw new Error("The topic was deleted and recreated. Restart the registry.");
   }
 

@@ -26,7 +26,7 @@ export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise
       io.out(`Request succeeded for deleting offsets from group ${groupId}.`);
     }
   } catch (error) {
-    if (!(error instanceof ProtocolError)) throw error;
+    if (!(error instanceof ProtocolError) || error.code === "UNSUPPORTED_VERSION") throw error;
     // A group-level error applies to every partition.
     outcomes = partitions.map((partition) => ({ ...partition, error: error.code }));
     io.out("");

@@ -76,8 +76,8 @@ export function requestAt<RequestDraft, Response>(
 }
 
 /**
- * Routes to any broker, and to the controller after NOT_CONTROLLER. A KRaft broker forwards requests
- * to the controller, but a ZooKeeper broker and a former controller return that error.
+ * Routes to any broker, and to the controller after NOT_CONTROLLER. A KRaft broker forwards
+ * requests to the controller, but a ZooKeeper broker and a former controller return that error.
  */
 export const anyBroker: Route<unknown> = {
   find: (cluster, items, attempt, lastError) =>

@@ -19,7 +19,7 @@ export async function withFallback<T>(
   }
 }
 
-/** Restricts a call to `minVersion` and later, for a request that earlier versions would misread. */
+/** Restricts a call to `minVersion` and later, for a request that older versions would misread. */
 export function fromVersion<Request, Response>(
   call: ApiCall<Request, Response>,
   minVersion: number,
