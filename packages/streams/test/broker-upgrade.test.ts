@@ -11,21 +11,16 @@ test("an application keeps running when an upgrade gives its topics ids", async 
   const [machine, kafka] = [sim.node(BROKER), clientOn(sim.node("client"))];
   const config = { "offsets.topic.num.partitions": 1 };
   const withoutIds = withMaxVersions({ Metadata: 9, Produce: 8, Fetch: 12, OffsetCommit: 8 });
-  const create = (): KafkaStreams =>
-    new KafkaStreams(kafka, counting().builder, { applicationId: "app" });
 
   await sim.run(async () => {
     const older = await startBrokerOn(machine, config, withoutIds);
     await kafka.admin().createTopics([{ name: "t" }, { name: "out" }]);
-    await using first = create();
-    await first.start();
+    await using streams = new KafkaStreams(kafka, counting().builder, { applicationId: "app" });
+    await streams.start();
 
     await older.close();
     await startBrokerOn(machine, config);
-    // A rebalance makes the first instance check its topics.
-    await using second = create();
-    await second.start();
-    await sim.clock.after(20_000);
-    assert.equal(first.state(), "RUNNING");
+    await Promise.race([streams.ended, sim.clock.after(90_000)]);
+    assert.equal(streams.state(), "RUNNING");
   });
 });

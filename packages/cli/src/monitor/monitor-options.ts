@@ -102,7 +102,7 @@ export const monitorDeclaration = {
   takesUnknownArguments: true,
   summary: "Export lag metrics, send alerts, serve the Burrow API.",
   details:
-    "Works with Kafka 3.0 and later. The monitor does not join groups, commit offsets or create topics.",
+    "Works with Kafka 2.1 and later. The monitor does not join groups, commit offsets or create topics.",
   arguments: [],
   options,
   examples: [
