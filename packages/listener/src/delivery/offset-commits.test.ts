@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { GroupMetadata, OffsetToCommit, TopicPartition } from "@naru/client";
 import type { TestHooks } from "@naru/client/parts";
+import { ProtocolError } from "@naru/protocol";
 import { deliveriesOf } from "./example-deliveries.fixture.ts";
 import { errorWithCode, ListenerScene } from "./listener-scene.fixture.ts";
 import { OffsetCommits } from "./offset-commits.ts";
@@ -92,17 +93,23 @@ test("a partition is committed if its offset or metadata has changed, or it has 
     }
   }));
 
-test("a failed commit is logged and retried after commitIntervalMs", () =>
+test("a failed commit is retried after commitIntervalMs, and is logged if the failure lasts", () =>
   ListenerScene.run(async (scene) => {
     const { a, commits, errors, requestsAfter } = setUp(scene);
-    errors.set("a", errorWithCode("NOT_COORDINATOR"));
+    errors.set("a", new ProtocolError("OFFSET_METADATA_TOO_LARGE"));
     processOne(a);
     commits.soon();
     assert.deepEqual(await requestsAfter(1_500), ["a@1"]);
-    assert.match(scene.logs().join(), /^debug .* will be retried\. NOT_COORDINATOR$/);
+    assert.deepEqual(scene.logs(), []);
+
+    await requestsAfter(20_000);
     errors.clear();
     assert.deepEqual(await requestsAfter(1_000), ["a@1"]);
     assert.deepEqual(await requestsAfter(100_000), []);
+    assert.match(
+      scene.logs().join("\n"),
+      /^warn .*OFFSET_METADATA_TOO_LARGE.*\nwarn .*recovered\.$/,
+    );
   }));
 
 for (const [code, isOfTopic] of Object.entries({

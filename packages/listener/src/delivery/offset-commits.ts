@@ -1,5 +1,5 @@
 import type { Consumer, GroupMetadata, OffsetToCommit, TopicPartition } from "@naru/client";
-import type { TestHooks } from "@naru/client/parts";
+import { ErrorReporter, type TestHooks } from "@naru/client/parts";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
 import type { PartitionWorker, Progress } from "./partition-worker.ts";
 
@@ -35,6 +35,7 @@ interface PendingCommit {
 /** Commits the progress of partitions, either after the commit interval or immediately. */
 export class OffsetCommits {
   readonly #options: OffsetCommitsOptions;
+  readonly #errorReporter: ErrorReporter;
   #timer: Timer | undefined;
   /** Whether the timer is for a pending commit rather than for the idle check. */
   #isSoon = false;
@@ -42,6 +43,11 @@ export class OffsetCommits {
 
   constructor(options: OffsetCommitsOptions) {
     this.#options = options;
+    this.#errorReporter = new ErrorReporter(
+      options.logger,
+      "listener: offset commit",
+      options.clock,
+    );
     this.#scheduleCommit(IDLE_CHECK_MS);
     options.testHooks.committers.add(this.#commitEarly);
   }
@@ -59,18 +65,19 @@ export class OffsetCommits {
 
   #scheduleCommit(delayMs: number): void {
     if (this.#isStopped) return;
-    const { clock, logger, workers } = this.#options;
+    const { clock, workers } = this.#options;
     this.#timer?.cancel();
     this.#timer = clock.schedule(delayMs, () => {
       this.#isSoon = false;
       void this.now(workers()).then((error) => {
-        if (error !== undefined) {
-          // Expected during a rebalance or a coordinator change.
-          logger.debug(
-            `listener: offsets were not committed. The commit will be retried. ${error.message}`,
-          );
+        if (this.#isStopped) return;
+        if (error === undefined) {
+          this.#errorReporter.recovered();
+          if (!this.#isSoon) this.#scheduleCommit(IDLE_CHECK_MS);
+        } else {
+          this.#errorReporter.failed(error);
           this.soon();
-        } else if (!this.#isSoon) this.#scheduleCommit(IDLE_CHECK_MS);
+        }
       });
     });
   }
