@@ -1,6 +1,12 @@
 import assert from "node:assert/strict";
 import { Kafka, logLevel } from "@naru/kafkajs";
-import { eventually, VALUES, type Scenario, type ScenarioContext } from "./scenario.ts";
+import {
+  eventually,
+  VALUES,
+  WAIT_LIMIT_MS,
+  type Scenario,
+  type ScenarioContext,
+} from "./scenario.ts";
 
 /** Scenarios of the KafkaJS drop-in. */
 export const kafkajsScenarios: readonly Scenario[] = [
@@ -17,7 +23,12 @@ interface Connectable {
 
 function kafkaOf({ bootstrapServers }: ScenarioContext): Kafka {
   const retry = { initialRetryTime: 50, retries: 12 };
-  return new Kafka({ brokers: bootstrapServers.split(","), logLevel: logLevel.NOTHING, retry });
+  return new Kafka({
+    brokers: bootstrapServers.split(","),
+    logLevel: logLevel.NOTHING,
+    connectionTimeout: WAIT_LIMIT_MS,
+    retry,
+  });
 }
 
 async function connected<Client extends Connectable>(
@@ -67,9 +78,11 @@ async function administer(context: ScenarioContext): Promise<void> {
   const { name: topic, name: groupId } = context;
   await using admin = await connected(kafkaOf(context).admin());
   assert.ok((await admin.describeCluster()).brokers.length > 0);
-  assert.ok(
-    await admin.createTopics({ topics: [{ topic, numPartitions: 2, replicationFactor: 1 }] }),
-  );
+
+  // The default of five seconds is too short for a ZooKeeper controller on a busy machine.
+  const timeout = WAIT_LIMIT_MS;
+  const topics = [{ topic, numPartitions: 2, replicationFactor: 1 }];
+  assert.ok(await admin.createTopics({ topics, timeout }));
   await eventually(async () => assert.equal((await admin.fetchTopicOffsets(topic)).length, 2));
 
   const configEntries = [{ name: "retention.ms", value: "7654321" }];
@@ -87,7 +100,7 @@ async function administer(context: ScenarioContext): Promise<void> {
   assert.partialDeepStrictEqual(await admin.describeGroups([groupId]), { groups: [{ groupId }] });
 
   await admin.deleteGroups([groupId]);
-  await admin.deleteTopics({ topics: [topic] });
+  await admin.deleteTopics({ topics: [topic], timeout });
 }
 
 async function listReassignments(context: ScenarioContext): Promise<void> {
