@@ -80,7 +80,7 @@ export async function simulateCluster({
     : runWorkloads(cluster, {
         hasMoves,
         hasShareGroup,
-        hasFailedSends: faults === undefined && seed % 3 === 2,
+        hasFailedSends: seed % 3 === 2,
         cancelsMoves: hasMoves && faults === undefined && seed % 9 !== 4,
         faults,
         report: (line) => report(`${Math.round(clock.monotonicMs())} ms: ${line}`),
@@ -117,7 +117,7 @@ async function runWorkloads(
     new Commits(stage),
     new Prices(stage),
     ...(hasShareGroup ? [new Jobs(stage)] : []),
-    ...(hasFailedSends ? [new FailedSends(stage)] : []),
+    ...(hasFailedSends && stage.faults === undefined ? [new FailedSends(stage)] : []),
   ];
   const topics = workloads.flatMap((workload) => workload.topics);
   const kafka = cluster.kafka("judge", patient);

@@ -8,6 +8,7 @@
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
 //   npm run simulate -- --retention          check what four weeks of retention and expiry delete
 //   npm run simulate -- --endurance          run every kind of client for 48 hours without faults
+//     --long-intervals                       with fewer empty fetches and heartbeats, for speed
 import { parseArgs } from "node:util";
 import {
   simulateCluster,
@@ -31,6 +32,7 @@ const { values } = parseArgs({
     seed: { type: "string" },
     "job-queue": { type: "boolean", default: false },
     endurance: { type: "boolean", default: false },
+    "long-intervals": { type: "boolean", default: false },
     retention: { type: "boolean", default: false },
     streams: { type: "boolean", default: false },
     "no-hidden-damage": { type: "boolean", default: false },
@@ -49,7 +51,8 @@ const logger = values.verbose ? { error: log, warn: log, info: log, debug: () =>
 
 function simulate(options: SimulationOptions): Promise<SimulationResult> {
   if (values["job-queue"]) return simulateJobQueues(options);
-  if (values.endurance) return simulateEndurance(options);
+  if (values.endurance)
+    return simulateEndurance({ ...options, hasLongIntervals: values["long-intervals"] });
   if (values.retention) return simulateRetention(options);
   return values.streams ? simulateStreams(options) : simulateCluster(options);
 }
@@ -65,9 +68,7 @@ const printSummary = (): void =>
 for (; count < countMax && hours < hoursMax && performance.now() < endMs; count += 1) {
   if (count > 0 && count % SEEDS_PER_LINE === 0) printSummary();
   const seed = first + count;
-  const flags = (
-    ["streams", "job-queue", "retention", "endurance", "no-hidden-damage"] as const
-  ).filter((name) => values[name]);
+  const flags = Object.entries(values).flatMap(([name, value]) => (value === true ? [name] : []));
   const command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
   begin(command);
   const { findings, simulatedMs } = await simulate({

@@ -8,16 +8,17 @@ import { Deployment } from "./deployment.ts";
 import { programs } from "./programs.ts";
 
 const HOUR_MS = 3_600_000;
-/** Allows for compiled code, and for the varying size of the broker's logs. */
-const GROWTH_BYTES_MAX = 2_000_000;
+/** Allows for compiled code, bounded statistics, and the varying size of the broker's logs. */
+const GROWTH_BYTES_MAX = 3_000_000;
 
-/** The broker's disk is in memory, so its logs must stay small. */
+/** The broker's disk is in memory, so its logs and caches must stay small. */
 const brokerConfig = {
   "log.roll.ms": HOUR_MS,
   "log.retention.ms": 2 * HOUR_MS,
   "log.cleaner.backoff.ms": 600_000,
   "log.cleaner.delete.retention.ms": HOUR_MS,
   "log.cleaner.min.cleanable.ratio": 0,
+  "naru.hot.tail.bytes": 0,
   "naru.journal.bytes": 0,
   "offsets.topic.num.partitions": 1,
   "transaction.state.log.num.partitions": 1,

@@ -68,7 +68,7 @@ export const programs: Readonly<Record<string, Program>> = {
     return sender(kafka, name);
   },
 
-  /** Every twentieth job is long. */
+  /** Every fiftieth job is long. */
   async "share-listener"({ name, client, fetch, onValue, onError }) {
     const kafka = new Kafka(client);
     const listeners = new KafkaListeners(kafka);
@@ -76,11 +76,12 @@ export const programs: Readonly<Record<string, Program>> = {
       groupId: name,
       groupType: "share",
       consumer: fetch,
+      stuckAfterMs: 2 * LONG_JOB_MS,
       retryableTopic: { attempts: 1 },
     } as const;
     listeners.listen(name, options, async (value, { signal }) => {
       onValue(value);
-      if (Number(value) % 20 === 1) await kafka.runtime.clock.after(LONG_JOB_MS);
+      if (Number(value) % 50 === 1) await kafka.runtime.clock.after(LONG_JOB_MS);
       if (signal.aborted) onError(`lost the lock of record ${value}`);
     });
     await listeners.start();

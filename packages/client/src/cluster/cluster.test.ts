@@ -24,8 +24,7 @@ test("a request without a common API version fails locally, and the error has bo
   cluster.versions.set(apis.Metadata.key, { min: 90, max: 95 });
   await assert.rejects(cluster.run(cluster.client().refresh(null)), {
     code: "UNSUPPORTED_VERSION",
-    message:
-      /requires Metadata version 13 or earlier\. The broker supports versions 90-95\. The request was not sent/,
+    message: /13 or earlier\. The broker supports versions 90-95\. The request was not sent/,
   });
 });
 

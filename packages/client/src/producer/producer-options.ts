@@ -84,13 +84,7 @@ export function producerSettings(
     checks: checksOf(options),
   });
 
-  const limitMs = given.has("deliveryTimeoutMs")
-    ? values.deliveryTimeoutMs - values.lingerMs
-    : Infinity;
-  const requestTimeoutMs =
-    options.requestTimeoutMs === undefined
-      ? Math.min(sharedTimeoutMs, limitMs)
-      : values.requestTimeoutMs;
+  const requestTimeoutMs = requestTimeoutOf(options, values, sharedTimeoutMs);
   const lingerMs = given.has("lingerMs") ? values.lingerMs : undefined;
   const acks = values.acks === "all" ? -1 : (Number(values.acks) as -1 | 0 | 1);
   return {
@@ -110,6 +104,12 @@ export function producerSettings(
         ? partitionerNamed(values.partitionerClass)!
         : () => new CustomPartitioner(own),
   };
+}
+
+function requestTimeoutOf(options: ProducerOptions, values: Values, sharedMs: number): number {
+  if (options.requestTimeoutMs !== undefined) return values.requestTimeoutMs;
+  if (options.deliveryTimeoutMs === undefined) return sharedMs;
+  return Math.min(sharedMs, values.deliveryTimeoutMs - values.lingerMs);
 }
 
 function checkFence(fence: unknown): void {

@@ -37,7 +37,7 @@ export class ListenerScene {
   }
 
   /** Returns a client without a cluster. It can create only the given clients. */
-  kafka(clients: Partial<Record<"admin" | "producer", unknown>> = {}): Kafka {
+  kafka(clients: Partial<Record<"admin" | "producer" | "defaults", unknown>> = {}): Kafka {
     const { clock, random, logger } = this;
     return { runtime: { clock, random }, logger, defaults: {}, ...clients } as unknown as Kafka;
   }
