@@ -206,7 +206,7 @@ export class TransactionRequests {
     const { cluster, maxBlockMs: timeoutMs, signal } = this.#options;
     const { clock } = cluster.runtime;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    const onRetry = (error: unknown): void => this.#errorReporter.failed(error);
+    const onRetry = (error: unknown): void => this.#errorReporter.failed(error, call.api.name);
 
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       for (let count = 1; ; count += 1) {
@@ -230,7 +230,7 @@ export class TransactionRequests {
     };
 
     const response = await cluster.coordinators.with(key, attempt, { timeoutMs, signal, onRetry });
-    this.#errorReporter.recovered();
+    this.#errorReporter.recovered(call.api.name);
     return response;
   }
 }

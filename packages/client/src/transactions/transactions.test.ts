@@ -311,3 +311,16 @@ for (const [logStartOffset, expected] of [
     );
   });
 }
+
+test("the abort after a lasting TxnOffsetCommit error is not logged as a recovery", async () => {
+  const [cluster, coordinator] = await startCoordinator(2);
+  const producer = new Producer(cluster.client(), { ...options, maxBlockMs: 15_000 });
+  coordinator.fail(
+    "TxnOffsetCommit",
+    ...Array.from({ length: 200 }, () => "COORDINATOR_LOAD_IN_PROGRESS" as const),
+  );
+
+  assert.equal(await cluster.run(producer.transaction(batchOf().batch, () => {})), false);
+  assert.match(cluster.warnings[0]!, /COORDINATOR_LOAD_IN_PROGRESS/);
+  assert.doesNotMatch(cluster.warnings.join(), /recovered/);
+});
