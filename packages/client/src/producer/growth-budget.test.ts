@@ -8,8 +8,8 @@ function startBacklog(fastestResponseMs: number, requestTimeoutMs = 30_000) {
   return budget;
 }
 
-test("a request grows to the size that would take a thirtieth of the request timeout", () => {
-  const budget = startBacklog(40, 6_000);
+test("a request grows to the size that would take a tenth of a short request timeout", () => {
+  const budget = startBacklog(40, 2_000);
   budget.responded(16_000, 50);
   assert.equal(budget.forBacklog(50), 64_000);
 });

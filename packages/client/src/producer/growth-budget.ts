@@ -1,5 +1,7 @@
-/** A grown request should take at most this fraction of `request.timeout.ms`: 1 s by default. */
-const TIMEOUT_FRACTION = 1 / 30;
+/** The time that a grown request should take at most. */
+const TARGET_MS = 1_000;
+/** Lowers the target, so that five requests in flight take half of `request.timeout.ms`. */
+const TIMEOUT_FRACTION = 1 / 10;
 /** A backlog ends when no batch has waited behind another for this long. */
 const BACKLOG_GAP_MS = 1_000;
 /** Below this round-trip time, growth saves a short burst only milliseconds. */
@@ -22,7 +24,7 @@ export class GrowthBudget {
 
   constructor(connection: { readonly fastestResponseMs: number }, requestTimeoutMs: number) {
     this.#connection = connection;
-    this.#targetMs = requestTimeoutMs * TIMEOUT_FRACTION;
+    this.#targetMs = Math.min(TARGET_MS, requestTimeoutMs * TIMEOUT_FRACTION);
   }
 
   /** Returns the budget of the next request. Called only while there is a backlog. */
