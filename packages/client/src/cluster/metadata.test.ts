@@ -67,6 +67,16 @@ describe("merged metadata", () => {
     });
   }
 
+  test("ignores a response without brokers", () => {
+    const brokers = new Map([[1, { nodeId: 1, host: "a", port: 9092, rack: null }]]);
+    const known = new Metadata();
+    known.merge({ ...response({ leaders: [[1, 3]] }), brokers });
+
+    known.merge(response({ error: "UNKNOWN_TOPIC_OR_PARTITION" }));
+    known.mergeAll(response());
+    assert.deepEqual([known.brokers, known.leaderOf("orders", 0)], [brokers, 1]);
+  });
+
   test("counts only consecutive responses with a lower epoch", () => {
     const known = metadata({ leaders: [[1, 3]] });
     for (const epoch of [2, 2, 2, 2, 3, 2]) known.merge(response({ leaders: [[1, epoch]] }));

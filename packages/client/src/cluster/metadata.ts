@@ -84,6 +84,8 @@ export class Metadata {
 
   /** Merges a Metadata response into the cache. */
   merge(view: ClusterView): void {
+    if (this.#isFromStartingBroker(view)) return;
+
     if (this.#view.clusterId !== null && this.#view.clusterId !== view.clusterId) this.#clear();
     this.#view = view;
     for (const topic of view.topics.values()) {
@@ -94,6 +96,8 @@ export class Metadata {
 
   /** Merges the response to a request for all topics. Topics that it omits have been deleted. */
   mergeAll(view: ClusterView): void {
+    if (this.#isFromStartingBroker(view)) return;
+
     this.merge(view);
     for (const name of this.#topics.keys()) {
       if (!view.topics.has(name)) this.#recordError({ name, error: "UNKNOWN_TOPIC_OR_PARTITION" });
@@ -130,6 +134,11 @@ export class Metadata {
     if (topic !== undefined) this.#names.delete(topic.topicId);
     this.#topics.delete(name);
     this.#errors.delete(name);
+  }
+
+  /** A broker that has not received the metadata yet lists no brokers. Java ignores it too. */
+  #isFromStartingBroker(view: ClusterView): boolean {
+    return view.brokers.size === 0 && this.brokers.size > 0;
   }
 
   #mergeTopic(topic: TopicView): void {
