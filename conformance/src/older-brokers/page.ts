@@ -25,8 +25,8 @@ Older brokers also provide fewer protections:
   is out of range.
 - **Before 2.5**, a consumer that fetches committed offsets does not wait for pending transactional
   commits, as in Java.
-- **Before 2.8**, topics have no IDs, so clients cannot reliably detect a recreated topic. If you
-  delete a changelog topic, also delete the state directories of its application.
+- **Before 2.8**, topics have no IDs, so clients cannot reliably detect a recreated topic. A streams
+  instance may therefore keep its local state after the changelog topic was recreated.
   When topics gain IDs, streams restore their stores from the changelogs once.
 
 ## Tested brokers

@@ -5,7 +5,7 @@ export const SCHEMAS_TOPIC = "_schemas";
 
 export const serverDeclaration = {
   words: "schema-registry",
-  summary: "Run a schema registry for any Kafka cluster.",
+  summary: "Run a schema registry for a Kafka cluster.",
   details:
     "Serves Confluent's REST API and stores schemas in a Kafka topic. Several instances can share the topic.",
   arguments: [],
