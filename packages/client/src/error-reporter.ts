@@ -2,7 +2,7 @@ import { isProtocolError } from "@naru/protocol";
 import { messageOf, type Clock, type Logger } from "@naru/runtime";
 
 /** Leader elections, coordinator loads and topic creation normally take less than this. */
-const GRACE_MS = 10_000;
+export const GRACE_MS = 10_000;
 /** An operation without an attempt for this long was abandoned, as when a partition is revoked. */
 const ABANDONED_MS = 120_000;
 

@@ -75,3 +75,4 @@ export {
   type CopyCompression,
 } from "./producer/oversized-copies.ts";
 export { ErrorReporter } from "./error-reporter.ts";
+export { OutageLog } from "./outage-log.ts";

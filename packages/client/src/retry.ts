@@ -51,8 +51,8 @@ export async function withRetries<T>(
       if (clock.monotonicMs() + waitMs >= deadlineMs) {
         const last = isError(error) ? error.message : error.code;
         throw new TimeoutError(
-          `${what}: timed out after ${policy.timeoutMs} ms and ${attempts} attempts. Last ` +
-            `error: ${last}`,
+          `${what}: timed out after ${Math.round(policy.timeoutMs)} ms and ${attempts} ` +
+            `attempts. Last error: ${last}`,
           { cause: error },
         );
       }

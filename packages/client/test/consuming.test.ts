@@ -243,6 +243,7 @@ test("a missing topic is logged once, and consumed when it is created", async ()
     await kafka.admin().createTopic({ name: "u", numPartitions: 1 });
     await kafka.producer().send({ topic: "u", value: "x" });
     assert.equal((await consumer.poll({ timeoutMs: 10_000 })).length, 1);
+    assert.deepEqual(told.slice(1), ["consumer: topic u: recovered."]);
   });
 });
 

@@ -49,6 +49,15 @@ test("a lasting auto-commit failure and its recovery are logged once", async () 
   assert.match(warnings.join("\n"), /^.*auto-commit.*TOPIC_AUTHORIZATION_FAILED.*\n.*recovered\.$/);
 });
 
+test("a failing lookup of the starting offsets is logged long before the API timeout", async () => {
+  const warnings = await warningsOf({}, async (kafka, cluster) => {
+    cluster.failNext({ api: "ListOffsets", error: "OFFSET_NOT_AVAILABLE", times: 50 });
+    await kafka.consumer(fromStart).poll({ timeoutMs: 45_000 });
+  });
+
+  assert.match(warnings.join("\n"), /^.*OFFSET_NOT_AVAILABLE.*\n.*recovered\.$/);
+});
+
 test("a consumer without a group keeps its position after a metadata error", async () => {
   const warnings = await warningsOf({}, async (kafka, cluster) => {
     await cluster.send({ topic: "t", value: "v" });

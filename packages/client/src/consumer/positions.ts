@@ -2,7 +2,7 @@ import { toError } from "@naru/runtime";
 import { ProtocolError } from "@naru/protocol";
 import { isRetriable } from "../retry.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import { ErrorReporter } from "../error-reporter.ts";
+import { ErrorReporter, GRACE_MS } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import { ofPartition } from "./partition-error.ts";
@@ -126,7 +126,8 @@ export class Positions {
     const { cluster, settings } = this.#options;
     return offsetsFor(cluster, queries, {
       isCommittedOnly: settings.isolationLevel === "read_committed",
-      timeoutMs: settings.defaultApiTimeoutMs,
+      // A lookup that times out is logged and repeated.
+      timeoutMs: Math.min(settings.defaultApiTimeoutMs, GRACE_MS),
     });
   }
 

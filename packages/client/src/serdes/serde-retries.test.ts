@@ -17,3 +17,26 @@ test("a serde is retried with exponential backoff until the timeout", async () =
   await assert.rejects(clock.run(result), error);
   assert.deepEqual(intervalsOf(attemptsMs), [50, 100, 200, 400, 800, 1_000, 1_000]);
 });
+
+for (const [outageMs, expected] of [
+  [5_000, []],
+  [30_000, ["serde: No registry. Retrying.", "serde: recovered."]],
+  [90_000, ["serde: No registry. Retrying."]],
+] as const) {
+  test(`concurrent calls log ${expected.length} lines for an outage of ${outageMs} ms`, async () => {
+    const clock = new SimulatedClock();
+    const lines: string[] = [];
+    const logger = { ...silentLogger, warn: (line: string) => void lines.push(line) };
+    const options = { clock, logger, timeoutMs: 60_000, isCancelled: () => false };
+    const error = Object.assign(new Error("No registry."), { retriable: true });
+
+    const calls = [1, 2, 3].map(() =>
+      new SerdeRetries(options).after(error, () => {
+        if (clock.monotonicMs() < outageMs) throw error;
+      }),
+    );
+    await clock.run(Promise.allSettled(calls).then(() => clock.after(60_000)));
+
+    assert.deepEqual(lines, expected);
+  });
+}

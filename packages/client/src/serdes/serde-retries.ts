@@ -5,8 +5,12 @@ import {
   type Clock,
   type Logger,
 } from "@naru/runtime";
+import { GRACE_MS } from "../error-reporter.ts";
 
 const BACKOFF = { initialMs: 50, maxMs: 1_000 };
+
+/** The calls that have been failing for `GRACE_MS`. All those of a logger share one warning. */
+const stalledCalls = new WeakMap<Logger, Set<() => unknown>>();
 
 export interface SerdeRetriesOptions {
   readonly clock: Clock;
@@ -28,12 +32,30 @@ export class SerdeRetries {
 
   /** Repeats a call that has failed with `error`. Rejects with the serde's last error. */
   async after<Result>(error: unknown, call: () => Result): Promise<Awaited<Result>> {
-    const { clock, logger, timeoutMs, isCancelled } = this.#options;
+    const { clock, logger } = this.#options;
     if (!isMarkedRetriable(error)) throw error;
-    if (this.#deadlineMs === undefined) {
-      this.#deadlineMs = clock.monotonicMs() + timeoutMs;
-      logger.debug(`A serde failed and is retried for up to ${timeoutMs} ms: ${messageOf(error)}`);
+
+    const stalled = stalledCalls.get(logger) ?? new Set();
+    stalledCalls.set(logger, stalled);
+    const grace = clock.schedule(GRACE_MS, () => {
+      if (stalled.size === 0) logger.warn(`serde: ${messageOf(error)} Retrying.`);
+      stalled.add(call);
+    });
+
+    try {
+      const result = await this.#retry(error, call);
+      if (stalled.delete(call) && stalled.size === 0) logger.warn("serde: recovered.");
+      return result;
+    } finally {
+      grace.cancel();
+      stalled.delete(call);
     }
+  }
+
+  async #retry<Result>(error: unknown, call: () => Result): Promise<Awaited<Result>> {
+    const { clock, timeoutMs, isCancelled } = this.#options;
+    this.#deadlineMs ??= clock.monotonicMs() + timeoutMs;
+
     let last = error;
     for (let retry = 0; ; retry += 1) {
       const backoffMs = exponentialBackoffMs(retry, BACKOFF);

@@ -162,13 +162,22 @@ export class TopicWatch implements MetadataFollower {
 
   /** Warns once for each missing topic, because its name may be misspelled. */
   #warnOfMissing(missing: ReadonlySet<string>): void {
-    for (const name of this.#missed.keys()) if (!missing.has(name)) this.#missed.delete(name);
+    const { logger } = this.#options.cluster;
+    for (const [name, count] of this.#missed) {
+      if (missing.has(name)) continue;
+      const wasLogged = count >= LOOKUPS_BEFORE_WARNING;
+      // A new topic can have another error, such as LEADER_NOT_AVAILABLE, before it is usable.
+      if (wasLogged && this.includes(name) && !this.#exists(name)) continue;
+      this.#missed.delete(name);
+      if (wasLogged && this.includes(name)) logger.warn(`consumer: topic ${name}: recovered.`);
+    }
+
     for (const name of missing) {
       const count = (this.#missed.get(name) ?? 0) + 1;
       this.#missed.set(name, count);
       if (count !== LOOKUPS_BEFORE_WARNING || this.#refused.has(name)) continue;
       const text = `consumer: topic ${name} does not exist. It will be consumed once it is created.`;
-      this.#options.cluster.logger.warn(text);
+      logger.warn(text);
     }
   }
 
