@@ -41,15 +41,15 @@ export class RecordProcessing {
   of(work: Work): Process {
     const { transactions } = this;
     if (transactions === undefined) return this.plain(work);
-    const policy = withSerdeOutages(work.policy, this.#kafka);
-    const call = work.isBatch ? (work.call as RecordsCall) : one(work.call);
+    const { call: handle, policy } = withSerdeOutages(work, this.#kafka);
+    const call = work.isBatch ? (handle as RecordsCall) : one(handle);
     return new TransactionalAttempts({ kafka: this.#kafka, call, policy, transactions }).process;
   }
 
   /** Creates a processing function that uses no transactions. */
-  plain({ call, isBatch, policy: configured }: Work): PlainProcess {
-    const policy = withSerdeOutages(configured, this.#kafka);
-    return isBatch
+  plain(work: Work): PlainProcess {
+    const { call, policy } = withSerdeOutages(work, this.#kafka);
+    return work.isBatch
       ? batchAttempts(call as RecordsCall, policy, this.#copies)
       : recordAttempts(call, policy, this.#copies);
   }

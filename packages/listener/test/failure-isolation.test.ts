@@ -57,7 +57,7 @@ test("a corrupt batch stops only its own partition, until it can be read", async
     while (logged() === "") await sim.clock.after(10);
     assert.match(logged(), /t-0 cannot be read\. Retrying in 30000 ms.*CRC/);
     await sim.clock.after(100_000);
-    assert.equal(logged().match(/cannot be read/g)?.length, 4, "an error each time");
+    assert.equal(logged().match(/cannot be read/g)?.length, 1);
     flip();
     while (seen.length < 5) await sim.clock.after(100);
     assert.equal(seen.at(-1), "b");

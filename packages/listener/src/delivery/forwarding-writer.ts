@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { messageOf } from "@naru/runtime";
-import { isTooLarge } from "@naru/client/parts";
+import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { ForwardingProducer, hasCode, tooLargeAdvice } from "./forwarding-producer.ts";
 import type { Copy, Delivery } from "./delivery.ts";
 import type { Verdict } from "./work-queue.ts";
@@ -9,18 +9,16 @@ import type { Verdict } from "./work-queue.ts";
 const RETRY_BACKOFF_MS = 1_000;
 /** A copy that is too large waits for an operator, and each attempt compresses it again. */
 const TOO_LARGE_BACKOFF_MS = 10_000;
-/** Minimum interval between log messages about a topic that rejects records. */
-const LOG_INTERVAL_MS = 30_000;
 
 /** Writes copies of failed records to retry and dead-letter topics, with retries. */
 export class ForwardingWriter {
   readonly #kafka: Kafka;
-  /** When each topic may next be logged, in monotonic milliseconds. */
-  readonly #nextLogAtMs = new Map<string, number>();
+  readonly #outages: OutageLog;
   readonly #producer: ForwardingProducer;
 
   constructor(kafka: Kafka) {
     this.#kafka = kafka;
+    this.#outages = new OutageLog(kafka.logger);
     this.#producer = new ForwardingProducer(kafka);
   }
 
@@ -29,14 +27,19 @@ export class ForwardingWriter {
    */
   async write(delivery: Delivery, copy: Copy): Promise<Verdict> {
     const { logger, runtime } = this.#kafka;
+    const { topic } = copy.record;
+    const subject = `listener: writing to ${topic}`;
+    const isRetry = delivery.failureOutcome === copy;
     delivery.failureOutcome = copy;
+
     try {
       copy.written(await this.#producer.send([copy, ...(copy.smaller ?? [])]));
+      // A topic may accept other records while it rejects a large one.
+      if (isRetry) this.#outages.recovered(subject);
       return "done";
     } catch (error) {
-      const [{ topic }, nowMs] = [copy.record, runtime.clock.monotonicMs()];
-      if (!hasCode(error, "CLOSED") && nowMs >= (this.#nextLogAtMs.get(topic) ?? 0)) {
-        this.#nextLogAtMs.set(topic, nowMs + LOG_INTERVAL_MS);
+      const nowMs = runtime.clock.monotonicMs();
+      if (!hasCode(error, "CLOSED") && this.#outages.isNew(subject, error)) {
         const advice = isTooLarge(error) ? tooLargeAdvice(topic) : "";
         logger.error(
           `listener: a failed record could not be written to ${topic} yet. Retrying. ` +

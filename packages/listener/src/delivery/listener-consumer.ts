@@ -5,7 +5,7 @@ import type {
   PartitionError,
   TopicPartition,
 } from "@naru/client";
-import { clusterBehind, type FlowControl } from "@naru/client/parts";
+import { clusterBehind, OutageLog, type FlowControl } from "@naru/client/parts";
 import { deferred, exponentialBackoffMs, toError, type Clock, type Logger } from "@naru/runtime";
 import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 import { Delivery, type RawRecord } from "./delivery.ts";
@@ -36,8 +36,10 @@ export class ListenerConsumer {
   /** The error that closed this consumer. */
   failure: Error | undefined;
   readonly #options: ContainerOptions;
+  readonly #name: string;
   readonly #hasGroup: boolean;
   readonly #logger: Logger;
+  readonly #outages: OutageLog;
   readonly #clock: Clock;
   readonly #consumer: Consumer;
   readonly #workers: PartitionWorkers;
@@ -57,7 +59,9 @@ export class ListenerConsumer {
     const { clock } = kafka.runtime;
     const { testHooks } = clusterBehind(kafka);
     this.#options = options;
+    this.#name = `listener ${options.name}`;
     this.#logger = kafka.logger;
+    this.#outages = new OutageLog(kafka.logger);
     this.#clock = clock;
     this.#queue = new WorkQueue({
       clock,
@@ -144,9 +148,7 @@ export class ListenerConsumer {
   }
 
   async #close(timeoutMs: number): Promise<void> {
-    this.#started.reject(
-      new Error(`listener ${this.#options.name}: closed before it had started.`),
-    );
+    this.#started.reject(new Error(`${this.#name}: closed before it had started.`));
     this.#ending.abort();
     this.#onDeliveryDone?.();
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
@@ -221,6 +223,8 @@ export class ListenerConsumer {
         : records.map((record) => new Delivery(record, batch, record.offset + 1)),
     );
     this.#failureCount = 0;
+    this.#outages.recovered(this.#name);
+    this.#outages.recovered(`${this.#name}: ${nameOf(worker)}`);
     this.#workers.applyBackpressure(worker);
     this.#queue.wake(worker);
     // Records that the previous member already processed advance the offset without a handler call.
@@ -255,16 +259,12 @@ export class ListenerConsumer {
   async #handleError(failure: Error & Partial<PartitionError> & ErrorTraits): Promise<void> {
     if (this.isClosing) return;
     const { code, topicPartition, message } = failure;
-    const name = `listener ${this.#options.name}`;
+    const name = this.#name;
     const worker = topicPartition === undefined ? undefined : this.#workers.find(topicPartition);
     // A missing offset with autoOffsetReset "none" must fail the start instead of being retried.
     const isWithoutOffset = code === "OFFSET_OUT_OF_RANGE" && !this.#hasStarted;
     if (worker !== undefined && !isWithoutOffset) {
-      this.#logger.error(
-        `${name}: ${nameOf(worker)} cannot be read. Retrying in ${PARTITION_BACKOFF_MS} ms. Other ` +
-          `partitions are not affected. ${message}`,
-      );
-      this.#workers.backOff(worker, PARTITION_BACKOFF_MS, message);
+      this.#backOffPartition(worker, failure);
       return;
     }
     const isOver = code === "CLOSED" || code === "FENCED_INSTANCE_ID";
@@ -277,10 +277,27 @@ export class ListenerConsumer {
       void this.close(LEAVING_MS_MAX);
       return;
     }
-    this.#logger.error(`${name}: cannot consume records. Retrying. ${message}`);
+    await this.#backOff(failure);
+  }
+
+  async #backOff(error: Error): Promise<void> {
+    if (this.#outages.isNew(this.#name, error))
+      this.#logger.error(`${this.#name}: cannot consume records. Retrying. ${error.message}`);
+
     const backoffMs = exponentialBackoffMs(this.#failureCount, BACKOFF);
     await this.#clock.after(backoffMs, this.#ending.signal).catch(() => {});
     this.#failureCount += 1;
+  }
+
+  #backOffPartition(worker: PartitionWorker, error: Error): void {
+    const subject = `${this.#name}: ${nameOf(worker)}`;
+    if (this.#outages.isNew(subject, error)) {
+      this.#logger.error(
+        `${subject} cannot be read. Retrying in ${PARTITION_BACKOFF_MS} ms. Other ` +
+          `partitions are not affected. ${error.message}`,
+      );
+    }
+    this.#workers.backOff(worker, PARTITION_BACKOFF_MS, error.message);
   }
 }
 

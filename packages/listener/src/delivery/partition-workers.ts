@@ -1,4 +1,5 @@
 import type { Consumer, TopicPartition } from "@naru/client";
+import { OutageLog } from "@naru/client/parts";
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { batchLimits, recordLimits, type BufferLimits } from "./buffer-limits.ts";
@@ -21,7 +22,7 @@ export interface PartitionWorkersOptions {
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly handOverMs: number;
   readonly isPaused: (place: TopicPartition) => boolean;
-  /** Called when the first commit of new partitions fails with a different error than last time. */
+  /** Called when the first commit of new partitions fails, once per cause. */
   readonly onFirstCommitFailed: (error: Error) => void;
 }
 
@@ -174,8 +175,10 @@ export class PartitionWorkers {
    * member would start at the log end and skip the records that were in progress.
    */
   async #release(workers: readonly PartitionWorker[]): Promise<void> {
-    const { clock, onFirstCommitFailed } = this.#options;
-    let lastMessage: string | undefined;
+    const { clock, logger, onFirstCommitFailed } = this.#options;
+    const outages = new OutageLog(logger);
+    const subject = "listener: starting offset commit";
+
     for (let open = workers; ;) {
       const error = await this.commits?.now(
         open.filter(({ committed }) => committed === undefined),
@@ -185,9 +188,9 @@ export class PartitionWorkers {
         if (isReady) this.#releaseHold(worker, "starting");
         return !isReady && !worker.isClosed && worker.hasBegun;
       });
+      if (error === undefined) outages.recovered(subject);
       if (open.length === 0) return;
-      if (error !== undefined && error.message !== lastMessage) onFirstCommitFailed(error);
-      lastMessage = error?.message;
+      if (error !== undefined && outages.isNew(subject, error)) onFirstCommitFailed(error);
       await clock.after(COMMIT_RETRY_MS);
     }
   }

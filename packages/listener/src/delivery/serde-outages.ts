@@ -1,28 +1,58 @@
 import type { Kafka } from "@naru/client";
 import { isMarkedRetriable, messageOf } from "@naru/runtime";
 import { isSerdeUnavailable } from "../hold-and-reject.ts";
-import type { FailurePolicy } from "./attempts.ts";
+import type { Call, FailurePolicy } from "./attempts.ts";
+import { recordsOf, type Delivery, type RawRecord } from "./delivery.ts";
 
 const RETRY_DELAY_MS = 500;
-const WARNING_INTERVAL_MS = 10_000;
+
+interface Handling {
+  readonly call: Call;
+  readonly policy: FailurePolicy;
+}
 
 /**
  * Retries a record in place while its serde is unavailable. These attempts do not count, because
  * a registry outage would otherwise move valid records to the dead-letter topic.
  */
-export function withSerdeOutages(policy: FailurePolicy, { runtime, logger }: Kafka): FailurePolicy {
-  let warnedMs = -Infinity;
-  return {
-    failed(delivery, thrown) {
-      if (!isSerdeUnavailable(thrown) || !isMarkedRetriable((thrown as Error).cause))
-        return policy.failed(delivery, thrown);
-      delivery.attempt -= 1;
-      const nowMs = runtime.clock.monotonicMs();
-      if (nowMs >= warnedMs + WARNING_INTERVAL_MS) {
-        warnedMs = nowMs;
-        logger.warn(`listener: retrying until the serde is available. ${messageOf(thrown)}`);
-      }
-      return { retryAtMs: nowMs + RETRY_DELAY_MS };
-    },
+export function withSerdeOutages({ call, policy }: Handling, { runtime, logger }: Kafka): Handling {
+  // Only this record shows a recovery, because the schemas of other records may be cached.
+  let lastFailed: RawRecord | undefined;
+
+  const failed: FailurePolicy["failed"] = (delivery, thrown) => {
+    if (!isOutage(thrown)) return policy.failed(delivery, thrown);
+    if (lastFailed === undefined)
+      logger.warn(`listener: retrying until the serde is available. ${messageOf(thrown)}`);
+
+    lastFailed = delivery.record;
+    delivery.attempt -= 1;
+    return { retryAtMs: runtime.clock.monotonicMs() + RETRY_DELAY_MS };
   };
+
+  const hasLastFailed = (delivery: Delivery): boolean =>
+    lastFailed !== undefined && recordsOf(delivery).includes(lastFailed);
+
+  const retry = async (delivery: Delivery): Promise<unknown> => {
+    let isAvailable = true;
+    try {
+      return await call(delivery);
+    } catch (thrown) {
+      isAvailable = !isOutage(thrown);
+      throw thrown;
+    } finally {
+      if (isAvailable && hasLastFailed(delivery)) {
+        lastFailed = undefined;
+        logger.warn("listener: serde: recovered.");
+      }
+    }
+  };
+
+  return {
+    call: (delivery) => (hasLastFailed(delivery) ? retry(delivery) : call(delivery)),
+    policy: { failed },
+  };
+}
+
+function isOutage(thrown: unknown): boolean {
+  return isSerdeUnavailable(thrown) && isMarkedRetriable((thrown as Error).cause);
 }

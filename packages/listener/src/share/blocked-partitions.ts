@@ -1,4 +1,5 @@
 import type { TopicPartition } from "@naru/client";
+import { ErrorReporter } from "@naru/client/parts";
 import { groupBy, type Timer } from "@naru/runtime";
 import { nameOf } from "../delivery/partition-workers.ts";
 import type { StoppedPartition } from "../listener-state.ts";
@@ -17,11 +18,15 @@ export class BlockedPartitions {
   /** The partitions that have delivered a record since the last check. */
   readonly #active = new Set<string>();
   readonly #logged = new WeakSet<Job>();
+  readonly #errorReporter: ErrorReporter;
   #blockers: readonly Job[] = [];
   #timer: Timer | undefined;
   #isClosed = false;
 
   constructor(options: ShareContainerOptions, deliveries: ShareDeliveries) {
+    const { logger, runtime } = options.kafka;
+    const what = `listener ${options.name}: checking for blocked partitions`;
+    this.#errorReporter = new ErrorReporter(logger, what, runtime.clock);
     this.#options = options;
     this.#deliveries = deliveries;
   }
@@ -49,7 +54,11 @@ export class BlockedPartitions {
     if (this.#isClosed) return;
     this.#timer ??= this.#options.kafka.runtime.clock.schedule(CHECK_INTERVAL_MS, () => {
       // If the end offsets cannot be listed, the previous result is kept.
-      void Promise.allSettled([this.#check()]).finally(() => {
+      void Promise.allSettled([this.#check()]).then(([result]) => {
+        if (this.#isClosed) return;
+        if (result.status === "rejected") this.#errorReporter.failed(result.reason);
+        else this.#errorReporter.recovered();
+
         this.#timer = undefined;
         if (this.#deliveries.jobs.size > 0) this.#schedule();
       });

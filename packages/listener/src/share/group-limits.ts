@@ -1,4 +1,5 @@
 import type { Kafka } from "@naru/client";
+import { OutageLog } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import type { Call } from "../delivery/attempts.ts";
 import { Reject } from "../hold-and-reject.ts";
@@ -14,12 +15,13 @@ export class GroupLimits {
   lockWindow = 2_000;
   readonly #kafka: Kafka;
   readonly #groupId: string;
+  readonly #outages: OutageLog;
   #readAtMs = -Infinity;
-  #hasWarned = false;
 
   constructor(kafka: Kafka, groupId: string) {
     this.#kafka = kafka;
     this.#groupId = groupId;
+    this.#outages = new OutageLog(kafka.logger);
   }
 
   /** Reads the group's configuration, unless it was read recently. Never rejects. */
@@ -28,6 +30,8 @@ export class GroupLimits {
     const [name, nowMs] = [this.#groupId, runtime.clock.monotonicMs()];
     if (nowMs < this.#readAtMs + MAX_AGE_MS) return;
     this.#readAtMs = nowMs;
+
+    const subject = `listener: reading ${KEY} of group ${name}`;
     try {
       const [config] = await this.#kafka.admin().describeConfigs([{ type: "group", name }]);
       const limit = Number(config?.entries.get(KEY)?.value);
@@ -36,9 +40,9 @@ export class GroupLimits {
       this.lockWindow = Number(
         config?.entries.get("share.partition.max.record.locks")?.value ?? this.lockWindow,
       );
+      this.#outages.recovered(subject);
     } catch (error) {
-      if (this.#hasWarned) return;
-      this.#hasWarned = true;
+      if (!this.#outages.isNew(subject, error)) return;
       logger.warn(
         `listener: cannot read ${KEY} of group ${name}, assuming ${this.deliveryCountLimit}. With a lower limit, ` +
           `a record can be archived without a dead letter or an event. ${messageOf(error)}`,

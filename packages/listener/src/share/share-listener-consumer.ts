@@ -1,5 +1,5 @@
 import type { TopicPartition } from "@naru/client";
-import { clusterBehind, ShareReader } from "@naru/client/parts";
+import { clusterBehind, OutageLog, ShareReader } from "@naru/client/parts";
 import { ClosedError } from "@naru/protocol";
 import {
   deferred,
@@ -39,6 +39,7 @@ export class ShareListenerConsumer {
   /** The error that closed this consumer. */
   failure: Error | undefined;
   readonly #options: ShareContainerOptions;
+  readonly #outages: OutageLog;
   readonly #clock: Clock;
   readonly #reader: ShareReader;
   readonly #keepAlive: Timer;
@@ -61,6 +62,7 @@ export class ShareListenerConsumer {
     const { kafka, limits } = options;
     const cluster = clusterBehind(kafka);
     this.#options = options;
+    this.#outages = new OutageLog(kafka.logger);
     this.#clock = kafka.runtime.clock;
     const reader = (this.#reader = new ShareReader(
       cluster,
@@ -146,6 +148,7 @@ export class ShareListenerConsumer {
     const take = (): AcquiredRecord[] => buffer.take(settings.maxPollRecords) as AcquiredRecord[];
     for (let records = take(); records.length > 0; records = take()) {
       this.#failureCount = 0;
+      this.#outages.recovered(`listener ${this.#options.name}`);
       this.blocked.delivered(records[0]!);
       this.deliveries.add(records);
     }
@@ -165,7 +168,8 @@ export class ShareListenerConsumer {
       this.failure = error;
       return void this.close(CLOSE_TIMEOUT_MS);
     }
-    kafka.logger.error(`listener ${name}: cannot consume records. Retrying. ${error.message}`);
+    if (this.#outages.isNew(`listener ${name}`, error))
+      kafka.logger.error(`listener ${name}: cannot consume records. Retrying. ${error.message}`);
     this.#backoff ??= this.#clock.schedule(
       exponentialBackoffMs(this.#failureCount, BACKOFF),
       () => {

@@ -6,6 +6,7 @@ import type {
   SendRecords,
   Transaction,
 } from "@naru/client";
+import { OutageLog } from "@naru/client/parts";
 import { isErrorNamed, messageOf, toError } from "@naru/runtime";
 import { asyncContext } from "@naru/runtime/node";
 
@@ -124,13 +125,17 @@ export class HandlerTransaction implements AsyncDisposable {
    */
   async #commit(): Promise<void> {
     const { transaction, kafka } = this.#options;
+    const outages = new OutageLog(kafka.logger);
+    const subject = "listener: transaction commit";
+
     for (;;) {
       try {
         await transaction.commit();
-        return;
+        return outages.recovered(subject);
       } catch (error) {
         if (transaction.error !== undefined) throw error;
-        kafka.logger.warn(`listener: ${messageOf(error)} Retrying.`);
+        if (outages.isNew(subject, error))
+          kafka.logger.warn(`${subject}: ${messageOf(error)} Retrying.`);
       }
     }
   }

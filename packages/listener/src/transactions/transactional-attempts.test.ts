@@ -214,10 +214,11 @@ test("an oversized dead letter is retried in one smaller form per transaction, w
       [tooLarge, "send dlt", false],
       [fenced, "send form-0 gzip", false],
       [tooLarge, "send form-0 gzip", true],
-      [tooLarge, "send form-1 zstd", true],
-      [tooLarge, "send form-2 gzip", true],
+      // The advice is logged only once.
+      [tooLarge, "send form-1 zstd", false],
+      [tooLarge, "send form-2 gzip", false],
       [tooLarge, "send dlt", false],
-      [tooLarge, "send form-0 gzip", true],
+      [tooLarge, "send form-0 gzip", false],
       [fenced, "send form-1 zstd", false],
       [fenced, "send form-2 gzip", false],
     ] as const) {

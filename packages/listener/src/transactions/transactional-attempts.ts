@@ -1,6 +1,6 @@
 import type { Kafka, RecordMetadata } from "@naru/client";
 import { exponentialBackoffMs, messageOf } from "@naru/runtime";
-import { isTooLarge } from "@naru/client/parts";
+import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
 import { recordsOf, type Copy, type Delivery } from "../delivery/delivery.ts";
 import {
@@ -52,10 +52,12 @@ interface Judged {
  */
 export class TransactionalAttempts {
   readonly #options: TransactionalAttemptsOptions;
+  readonly #outages: OutageLog;
   #abortedInRow = 0;
 
   constructor(options: TransactionalAttemptsOptions) {
     this.#options = options;
+    this.#outages = new OutageLog(options.kafka.logger);
   }
 
   readonly process: Process = async (delivery, worker) => {
@@ -68,7 +70,7 @@ export class TransactionalAttempts {
       failed = await this.#call(inProgress);
     } catch (error) {
       delivery.attempt -= 1;
-      return this.#backOff(error);
+      return this.#backOff(worker, error);
     }
     return this.#settle(inProgress, await Promise.all(failed.map((each) => this.#judge(each))));
   };
@@ -109,7 +111,7 @@ export class TransactionalAttempts {
       try {
         await this.#forward(inProgress, { decided, left });
       } catch (error) {
-        const verdict = this.#backOff(error);
+        const verdict = this.#backOff(inProgress.worker, error);
         return combinedOutcome(
           inProgress.delivery,
           judged.map(({ delivery }) => ({ delivery, verdict })),
@@ -159,19 +161,28 @@ export class TransactionalAttempts {
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
     worker.committed = progress;
     this.#abortedInRow = 0;
+    this.#outages.recovered(subjectOf(worker));
   }
 
   /** Backs off, because the cause of an aborted transaction takes time to clear. */
-  #backOff(error: unknown): Verdict {
+  #backOff(worker: PartitionWorker, error: unknown): Verdict {
     const { clock } = this.#options.kafka.runtime;
     const delayMs = exponentialBackoffMs(this.#abortedInRow, BACKOFF);
     this.#abortedInRow += 1;
-    this.#options.kafka.logger.warn(
-      "listener: a transaction was aborted, and its records will be redelivered. " +
-        messageOf(error),
-    );
+
+    // A revoked partition is not retried, so no recovery follows.
+    if (worker.isClosed || this.#outages.isNew(subjectOf(worker), error)) {
+      this.#options.kafka.logger.warn(
+        "listener: a transaction was aborted, and its records will be redelivered. " +
+          messageOf(error),
+      );
+    }
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }
+}
+
+function subjectOf({ topic, partition }: PartitionWorker): string {
+  return `listener: transactions of ${topic}-${partition}`;
 }
 
 /** A rejected copy aborts its transaction, so each transaction tries one form of it. */
