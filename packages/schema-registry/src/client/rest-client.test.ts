@@ -108,19 +108,23 @@ test("concurrent lookups share a request, and cached calls are synchronous", asy
 
 test("the latest version is refreshed in the background, and stays cached during an outage", async () => {
   const latest = (id: number): [number, object] => [200, { id, schema: '"int"' }];
+  const lines: string[] = [];
+  const logger = { ...silentLogger, warn: (line: string) => void lines.push(line) };
   const { runtime, serde } = scripted(
-    { url: "http://a", latestCacheTtlSec: 5, maxRetries: 0 },
+    { url: "http://a", latestCacheTtlSec: 5, maxRetries: 0, logger },
     latest(1),
+    [503],
     [503],
     latest(2),
   );
   await serde.serialize("1", context);
   const ids = [];
-  for (const ms of [5_000, 1, 5_000, 1]) {
+  for (const ms of [5_000, 1, 5_000, 1, 5_000, 1]) {
     await runtime.clock.advance(ms);
     ids.push((serde.serialize("1", context) as Buffer)[4]);
   }
-  assert.deepEqual(ids, [1, 1, 1, 2]);
+  assert.deepEqual(ids, [1, 1, 1, 1, 1, 2]);
+  assert.match(lines.join("\n"), /^Cannot refresh.*\n.*recovered\.$/);
 });
 
 test("a producer stops when the refreshed version has an encryption rule", async () => {

@@ -32,6 +32,7 @@ export interface WriterSchema {
   /** If set, every send fails. Unlike a failed lookup, it replaces the old version on refresh. */
   readonly ruleError: Error | undefined;
   isExpired: boolean;
+  hasRefreshFailed?: boolean;
 }
 
 /** Serializes either keys or values. Only the first call for a topic is asynchronous. */
@@ -119,13 +120,17 @@ export class Serializer {
    * Refreshes in the background and keeps the old version, so an outage does not stop a producer.
    */
   #refresh(topic: string, old: WriterSchema): void {
+    const { logger } = this.#parts.settings;
     old.isExpired = false;
     this.#select(topic).then(
-      (latest) => this.#byTopic.set(topic, latest),
+      (latest) => {
+        if (old.hasRefreshFailed) logger.warn(`Refreshing subject ${old.subject}: recovered.`);
+        this.#byTopic.set(topic, latest);
+      },
       (error: unknown) => {
-        this.#parts.settings.logger.warn(
-          `Cannot refresh subject ${old.subject}. ${messageOf(error)}`,
-        );
+        if (!old.hasRefreshFailed)
+          logger.warn(`Cannot refresh subject ${old.subject}. ${messageOf(error)}`);
+        old.hasRefreshFailed = true;
         this.#expireLater(old);
       },
     );

@@ -10,6 +10,7 @@
 // does not protect against an unclean leader election, or against a registry that writes to the
 // same topic without this protocol.
 import type { Kafka, Producer, Transaction } from "@naru/client";
+import { OutageLog } from "@naru/client/parts";
 import { abortable } from "@naru/client/tools";
 import { exponentialBackoffMs, isMarkedRetriable, messageOf } from "@naru/runtime";
 import { isRejection } from "../registry-error.ts";
@@ -19,6 +20,8 @@ import type { TopicReader } from "./topic-reader.ts";
 const RETRY_BACKOFF = { initialMs: 50, maxMs: 2_000 };
 const REPLAY_BACKOFF = { initialMs: 1, maxMs: 100 };
 const TRANSACTION_TIMEOUT_MS = 30_000;
+/** Instances fence each other routinely, so a failing write is logged only after this time. */
+const WARN_AFTER_MS = 10_000;
 
 /** The records that a request writes, and its response once they are committed. */
 export interface Change<Result> {
@@ -41,6 +44,7 @@ export class FencedWriter {
   readonly #kafka: Kafka;
   readonly #topic: string;
   readonly #reader: TopicReader;
+  readonly #outages: OutageLog;
   #producer: Producer | undefined;
   /** The duration of the last write that had to fence another writer first. */
   #takeoverMs = 0;
@@ -49,26 +53,33 @@ export class FencedWriter {
     this.#kafka = kafka;
     this.#topic = topic;
     this.#reader = reader;
+    this.#outages = new OutageLog(kafka.logger);
   }
 
   /** Retries until the change is committed or rejected, or until the signal aborts. */
   async write<Result>(decide: Decide<Result>, signal: AbortSignal): Promise<Result> {
     const { runtime, logger } = this.#kafka;
     const write: Write<Result> = { decide, signal };
+    const subject = `Writing to ${this.#topic}`;
+    const warnAtMs = runtime.clock.monotonicMs() + WARN_AFTER_MS;
+
     for (let retryIndex = 0; ; retryIndex += 1) {
       try {
         const isTakeover = this.#producer === undefined;
         const startMs = runtime.clock.monotonicMs();
         const outcome = await abortable({ signal }, () => this.#attempt(write));
         if (isTakeover) this.#takeoverMs = runtime.clock.monotonicMs() - startMs;
-        if (outcome !== undefined) return outcome.result;
+        if (outcome !== undefined) {
+          this.#outages.recovered(subject);
+          return outcome.result;
+        }
       } catch (error) {
         if (isRejection(error) && !signal.aborted) throw error;
         void this.#producer?.close({ timeoutMs: 0 }).catch(() => undefined);
         this.#producer = undefined;
-        if (!isMarkedRetriable(error) && (error as { code?: string }).code !== "PRODUCER_FENCED")
-          throw error;
-        logger.debug(`Retrying a write to ${this.#topic}: ${messageOf(error)}`);
+        if (runtime.clock.monotonicMs() >= warnAtMs && this.#outages.isNew(subject, error))
+          logger.warn(`${subject} failed: ${messageOf(error)}`);
+        if (!isRetried(error)) throw error;
       }
       // Gives the other instance time to complete its write, so that a busy instance cannot starve
       // it.
@@ -137,4 +148,8 @@ export class FencedWriter {
       await this.#reader.catchUp();
     }
   }
+}
+
+function isRetried(error: unknown): boolean {
+  return isMarkedRetriable(error) || (error as { code?: string }).code === "PRODUCER_FENCED";
 }

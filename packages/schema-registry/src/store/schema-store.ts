@@ -103,7 +103,7 @@ export class SchemaStore {
       void this.#reader
         .catchUp()
         .then(
-          () => (this.#outage = undefined),
+          () => this.#endOutage(),
           () => this.refresh(),
         )
         .then(() => this.#schedulePoll());
@@ -114,6 +114,11 @@ export class SchemaStore {
     const message = `The registry cannot read topic ${this.#topic}. ${reason}`;
     if (this.#outage === undefined && !this.#isClosed) this.#kafka.logger.warn(message);
     return (this.#outage = new RegistryError("STORE_FAILED", message));
+  }
+
+  #endOutage(): void {
+    if (this.#outage !== undefined) this.#kafka.logger.warn(`Reading ${this.#topic}: recovered.`);
+    this.#outage = undefined;
   }
 
   #timeoutError(): RegistryError {

@@ -230,3 +230,19 @@ for (const seed of seedsOfTest({ first: 1, count: 3 })) {
     { brokers: 3, seed },
   );
 }
+
+for (const [api, error, expected] of [
+  ["Fetch", "KAFKA_STORAGE_ERROR", /^.*cannot read.*\nWriting.*\nReading _schemas: recovered/],
+  ["Produce", "INVALID_PRODUCER_EPOCH", /^Writing to _schemas failed.*\n.*recovered\.$/],
+] as const) {
+  registryTest(`a lasting ${api} failure and its recovery are logged`, async (r, cluster) => {
+    const { clock } = r.kafka.runtime;
+    const fault = cluster.failNext({ api, error, times: Infinity });
+    const response = r.send("POST /subjects/s/versions", record("R"));
+    await clock.after(20_000);
+    fault.clear();
+    await Promise.all([response, clock.after(10_000)]);
+
+    assert.match(r.warnings.filter((line) => !line.startsWith("producer")).join("\n"), expected);
+  });
+}

@@ -13,6 +13,7 @@ import { SchemaStore } from "../../src/store/schema-store.ts";
 export class SimulatedRegistry {
   readonly kafka: Kafka;
   readonly kill: () => void;
+  warnings: string[] = [];
   headers: Record<string, string> = {};
   readonly #app: Hono;
 
@@ -22,16 +23,19 @@ export class SimulatedRegistry {
     options?: AccessOptions,
   ): Promise<SimulatedRegistry> {
     const machine = cluster.clientMachine(name);
+    const warnings: string[] = [];
     const kafka = new Kafka({
       ...cluster.clientOptions(),
       runtime: machine.runtime,
-      logger: silentLogger,
+      logger: { ...silentLogger, warn: (line) => void warnings.push(line) },
     });
     const store = await SchemaStore.open(kafka, "_schemas");
-    return new SimulatedRegistry(kafka, registryApp(kafka, store, options), () => {
+    const registry = new SimulatedRegistry(kafka, registryApp(kafka, store, options), () => {
       machine.kill();
       store.close();
     });
+    registry.warnings = warnings;
+    return registry;
   }
 
   private constructor(kafka: Kafka, app: Hono, kill: () => void) {
