@@ -1,4 +1,5 @@
-import { isRetriable, type GroupMember, type OffsetToCommit } from "@naru/client/parts";
+import { isRetriable, OutageLog, type GroupMember, type OffsetToCommit } from "@naru/client/parts";
+import { isProtocolError } from "@naru/protocol";
 import type { ConsumerRunConfig, Offsets } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { numberOf } from "../cluster/cluster-options.ts";
@@ -6,6 +7,8 @@ import { protocolError, translate } from "../errors/translate.ts";
 import { meansRejoin } from "./failures.ts";
 import type { HeldPartition } from "./assigned-partition.ts";
 import { flatOffsets, nameOf, offsetLists, type OffsetList } from "./offset-lists.ts";
+
+const SUBJECT = "Offset commits";
 
 /**
  * The offset commits of one run. They are serialized, so an older offset never follows a newer one.
@@ -15,6 +18,7 @@ export class Commits {
   /** Whether the last auto-commit failed, and no other has started since. */
   hasFailed = false;
   readonly #link: ClusterLink;
+  readonly #outages: OutageLog;
   readonly #member: GroupMember;
   readonly #held: ReadonlyMap<string, HeldPartition>;
   /** The topics with `fromBeginning`. */
@@ -33,6 +37,7 @@ export class Commits {
   ) {
     this.#earliestTopics = config.earliestTopics;
     this.#link = link;
+    this.#outages = new OutageLog(link.logger);
     this.#member = member;
     this.#held = held;
     this.isAutomatic = config.autoCommit ?? true;
@@ -103,6 +108,8 @@ export class Commits {
     } catch (error) {
       if (!meansRejoin(error) && !isRetriable(error)) throw error;
       this.hasFailed = true;
+      if (!meansRejoin(error) && !this.#outages.isNew(SUBJECT, error)) return;
+
       const { groupId } = this.#member.metadata;
       this.#link.logger.warn("Offsets were not committed, their messages may come again", {
         groupId,
@@ -149,7 +156,8 @@ export class Commits {
   async #request(offsets: readonly OffsetToCommit[]): Promise<void> {
     await this.#member
       .commit(offsets, this.#ending)
-      .catch((error: unknown) => Promise.reject(translate(error)));
+      .catch((error: unknown) => Promise.reject(commitError(error)));
+    this.#outages.recovered(SUBJECT);
     this.note(this.#member.metadata.groupId, offsets);
   }
 
@@ -167,4 +175,10 @@ export class Commits {
     }
     this.#committedMs = this.#link.clock.monotonicMs();
   }
+}
+
+/** KafkaJS's version of OffsetCommit reports a deleted group as ILLEGAL_GENERATION, and rejoins. */
+function commitError(error: unknown): Error {
+  const isGroupGone = isProtocolError(error) && error.code === "GROUP_ID_NOT_FOUND";
+  return isGroupGone ? protocolError("ILLEGAL_GENERATION") : translate(error);
 }

@@ -123,5 +123,5 @@ test("a topic check rebalances only after a change, and warns once of repeated f
     "streams: checking the topics failed and will be retried. No broker.",
   ]);
   layout.refresh = () => (local.assignor.layout = "new");
-  assert.deepEqual(await pass(60_000), ["rebalance"]);
+  assert.deepEqual(await pass(60_000), ["rebalance", "streams: checking the topics: recovered."]);
 });

@@ -25,6 +25,7 @@ export function housekeeping(
       await parts.kafka.runtime.clock.after(Math.max(intervalMs, INTERVAL_MS_MIN), signal);
       try {
         await job();
+        if (lastError !== undefined) logger.warn(`streams: ${subject}: recovered.`);
         lastError = undefined;
       } catch (error) {
         signal.throwIfAborted();

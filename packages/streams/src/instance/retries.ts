@@ -1,4 +1,5 @@
 import type { Kafka } from "@naru/client";
+import { OutageLog } from "@naru/client/parts";
 import { exponentialBackoffMs, messageOf, toError } from "@naru/runtime";
 import { codeOf, StreamsError } from "../streams-error.ts";
 
@@ -9,6 +10,7 @@ import { codeOf, StreamsError } from "../streams-error.ts";
 const MIGRATION_CODES: ReadonlySet<unknown> = new Set([
   "ILLEGAL_GENERATION",
   "UNKNOWN_MEMBER_ID",
+  "GROUP_ID_NOT_FOUND",
   "REBALANCE_IN_PROGRESS",
   "PRODUCER_FENCED",
   "INVALID_PRODUCER_EPOCH",
@@ -34,21 +36,24 @@ export class Retries {
   readonly #kafka: Kafka;
   readonly #timeoutMs: number;
   readonly #signal: AbortSignal;
+  readonly #outages: OutageLog;
   #sinceMs = 0;
   #count = 0;
-  #lastWarning = "";
 
   constructor(kafka: Kafka, timeoutMs: number, signal: AbortSignal = new AbortController().signal) {
     this.#kafka = kafka;
     this.#timeoutMs = timeoutMs;
     this.#signal = signal;
+    this.#outages = new OutageLog(kafka.logger);
   }
 
   /** Runs `work`, and retries it after recoverable errors. */
   async run<Result>(work: () => Promise<Result>): Promise<Result> {
     for (;;) {
       try {
-        return await work();
+        const result = await work();
+        this.succeeded();
+        return result;
       } catch (error) {
         this.#signal.throwIfAborted();
         if (!isRecoverable(error)) throw error;
@@ -73,14 +78,14 @@ export class Retries {
         { cause },
       );
     }
-    if (this.#count === 0 || warning !== this.#lastWarning) logger.warn(`streams: ${warning}`);
-    this.#lastWarning = warning;
+    if (this.#outages.isNew("streams", cause)) logger.warn(`streams: ${warning}`);
     this.#count += 1;
     await clock.after(exponentialBackoffMs(this.#count - 1, BACKOFF), this.#signal);
   }
 
   succeeded(): void {
     this.#count = 0;
+    this.#outages.recovered("streams");
   }
 }
 

@@ -155,7 +155,7 @@ test("records are fetched again after a serde outage, and each outage gets its o
       assert.equal(script.consumer.positions.get("a"), offset);
       assert.match(script.takeEvents().join(), /^streams: .*503/);
       await script.process("a", ["1"]);
-      assert.deepEqual(script.takeEvents(), ["send out 1"]);
+      assert.deepEqual(script.takeEvents(), ["streams: recovered.", "send out 1"]);
       await script.clock.after(2_000);
     }
   });
