@@ -9,7 +9,7 @@ const DENIED = "TOPIC_AUTHORIZATION_FAILED";
 const share = { groupType: "share", retryableTopic: { attempts: 1 } } as const;
 const transactional = { transactional: true } as const;
 
-/** The expected message, the listener's options, and the failing API. Without one, a serde fails. */
+/** The message, the listener's options, and the failing API. Without one, a serde fails. */
 const failures = [
   ["cannot be read", {}, { api: "Fetch", error: DENIED }],
   ["cannot consume", {}, { api: "Heartbeat", error: "GROUP_AUTHORIZATION_FAILED" }],

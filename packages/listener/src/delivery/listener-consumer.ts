@@ -280,9 +280,9 @@ export class ListenerConsumer {
     await this.#backOff(failure);
   }
 
-  async #backOff(error: Error): Promise<void> {
-    if (this.#outages.isNew(this.#name, error))
-      this.#logger.error(`${this.#name}: cannot consume records. Retrying. ${error.message}`);
+  async #backOff(failure: Error): Promise<void> {
+    if (this.#outages.isNew(this.#name, failure))
+      this.#logger.error(`${this.#name}: cannot consume records. Retrying. ${failure.message}`);
 
     const backoffMs = exponentialBackoffMs(this.#failureCount, BACKOFF);
     await this.#clock.after(backoffMs, this.#ending.signal).catch(() => {});
