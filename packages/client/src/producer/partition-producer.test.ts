@@ -202,7 +202,7 @@ for (const allowAutoTopicCreation of [true, false]) {
       script(decodeMetadataRequest, encodeMetadataResponse, (request) => {
         if (request.allowAutoTopicCreation) creatable.add(request.topics![0]!.name);
         return {
-          brokers: [],
+          brokers: [{ nodeId: 1, host: "broker1", port: 9092 }],
           clusterId: "scripted",
           topics: [{ name: "t", errorCode, partitions: [] }],
         };

@@ -5,6 +5,8 @@ import type { Call, FailurePolicy } from "./attempts.ts";
 import { recordsOf, type Delivery, type RawRecord } from "./delivery.ts";
 
 const RETRY_DELAY_MS = 500;
+/** Without a failure for this long, an outage is over, even if its record was never retried. */
+const OUTAGE_GAP_MS = 120_000;
 
 interface Handling {
   readonly call: Call;
@@ -18,15 +20,18 @@ interface Handling {
 export function withSerdeOutages({ call, policy }: Handling, { runtime, logger }: Kafka): Handling {
   // Only this record shows a recovery, because the schemas of other records may be cached.
   let lastFailed: RawRecord | undefined;
+  let lastFailedMs = 0;
 
   const failed: FailurePolicy["failed"] = (delivery, thrown) => {
     if (!isOutage(thrown)) return policy.failed(delivery, thrown);
-    if (lastFailed === undefined)
+    const nowMs = runtime.clock.monotonicMs();
+    if (lastFailed === undefined || nowMs - lastFailedMs > OUTAGE_GAP_MS)
       logger.warn(`listener: retrying until the serde is available. ${messageOf(thrown)}`);
 
     lastFailed = delivery.record;
+    lastFailedMs = nowMs;
     delivery.attempt -= 1;
-    return { retryAtMs: runtime.clock.monotonicMs() + RETRY_DELAY_MS };
+    return { retryAtMs: nowMs + RETRY_DELAY_MS };
   };
 
   const hasLastFailed = (delivery: Delivery): boolean =>

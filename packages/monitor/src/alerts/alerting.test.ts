@@ -21,12 +21,13 @@ function inbox(failures = 0): Receiver & { messages: AlertMessage[] } {
   };
 }
 
-/** Simulates one monitor run of ten minutes with a stalled group. */
+/** Simulates one monitor run of ten minutes with a stalled group, and returns its warnings. */
 async function run(
   receivers: Receiver[],
   options: MonitorOptions = {},
   history?: HistoryFile,
-): Promise<void> {
+): Promise<string[]> {
+  const warnings: string[] = [];
   const model = new ModelledGroup({ retentionMs: Infinity });
   model.simulate(1, KEEPING_UP);
   model.simulate(3, { in: 100, out: 0 });
@@ -37,7 +38,7 @@ async function run(
     settings: settingsOf(options),
     receivers,
     clock: sim.clock,
-    logger: silentLogger,
+    logger: { ...silentLogger, warn: (line) => void warnings.push(line) },
   });
   alerting.attachHistory(history);
   await sim.run(async () => {
@@ -47,7 +48,15 @@ async function run(
     }
     await alerting.close();
   });
+  return warnings;
 }
+
+test("a receiver's failures are logged once, and so is its recovery", async () => {
+  assert.deepEqual(await run([inbox(3), inbox()]), [
+    "inbox: away The alert will be retried.",
+    "inbox: recovered.",
+  ]);
+});
 
 test("a failing receiver is retried, and does not block other receivers", async () => {
   const receivers = [inbox(Infinity), inbox(3), inbox()];

@@ -153,6 +153,7 @@ export class Alerting {
     for (let tries = 0; tries < RETRY.tries && !signal.aborted; tries += 1) {
       try {
         await receiver.send(message, signal);
+        if (tries > 0) logger.warn(`${receiver.name}: recovered.`);
         return true;
       } catch (error) {
         if (tries === 0)

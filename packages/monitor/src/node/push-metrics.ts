@@ -21,7 +21,7 @@ interface Push {
 /**
  * Returns a function that pushes the metrics of a poll to Datadog and OTLP, if configured. A poll
  * is skipped while the previous push is in flight. Only the first of consecutive failures is
- * logged.
+ * logged, and then the recovery.
  */
 export function metricsPusher(
   settings: MonitorSettings,
@@ -45,6 +45,7 @@ export function metricsPusher(
     const failure = await target.send({ view, settings, clock, signal }).catch(messageOf);
     if (failure !== undefined && !target.isFailing && !signal.aborted)
       logger.warn(`cannot send metrics to ${target.name}: ${failure}`);
+    if (failure === undefined && target.isFailing) logger.warn(`${target.name}: recovered.`);
     target.isFailing = failure !== undefined;
     target.isBusy = false;
   };
