@@ -39,8 +39,10 @@ const { values } = parseArgs({
     verbose: { type: "boolean", default: false },
   },
 });
-// One seed of the endurance simulation already takes longer than the watchdog allows.
-const isOne = values.seed !== undefined || values.endurance;
+if (values["long-intervals"] && !values.endurance)
+  throw new Error("--long-intervals requires --endurance.");
+
+const isOne = values.seed !== undefined;
 const first = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
 const isBounded = values.seconds !== undefined || values.hours !== undefined;
 const countMax = isOne ? 1 : Number(values.seeds ?? (isBounded ? Infinity : 10));
@@ -57,8 +59,9 @@ function simulate(options: SimulationOptions): Promise<SimulationResult> {
   return values.streams ? simulateStreams(options) : simulateCluster(options);
 }
 
-// A single seed has no watchdog, because it may be paused in a debugger.
-const begin = isOne ? () => {} : startWatchdog();
+// A single seed has no watchdog, because it may be paused in a debugger. An endurance seed takes
+// longer than the watchdog allows.
+const begin = isOne || values.endurance ? () => {} : startWatchdog();
 
 let [count, failed, hours] = [0, 0, 0];
 const printSummary = (): void =>

@@ -63,7 +63,9 @@ export const packedPackages: Suite = {
       await check(`are-the-types-wrong finds nothing in ${name}`, async () => {
         const program = toolFile("@arethetypeswrong/cli/dist/index.js");
         const internal = ["--exclude-entrypoints", ...internalEntries];
-        await output(process.execPath, [program, tarball, "--no-color", ...internal]);
+        await output(process.execPath, [program, tarball, "--no-color", ...internal], {
+          limitMs: 300_000,
+        });
       });
     }
     await check("the ESM and CommonJS types compile without skipLibCheck", async () => {
