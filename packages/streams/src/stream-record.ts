@@ -1,4 +1,5 @@
 import { recordHeaders, type Payload, type RecordHeaders } from "@naru/client";
+import type { Bytes } from "./bytes/bytes.ts";
 
 /** The position of a record in its topic. */
 export interface RecordMetadata {
@@ -21,7 +22,15 @@ export interface InputRecord extends RecordMetadata {
 export interface Origin extends RecordMetadata {
   /** Retained only if a dead-letter topic is configured. */
   readonly input: InputRecord | undefined;
+  /**
+   * Set if the input record only closed the window of a join's unmatched record. Failures are then
+   * attributed to the unmatched record, whose own position is not stored.
+   */
+  readonly unmatched?: { readonly key: Bytes; readonly value: Bytes; readonly timestamp: number };
 }
+
+/** Stands for the position of a punctuator's record where a position is required. */
+export const NO_POSITION: RecordMetadata = { topic: "", partition: -1, offset: -1 };
 
 /** A record passed between nodes. Keys and values may be null, but never undefined. */
 export interface StreamRecord {

@@ -6,7 +6,7 @@
  *   [prior value] [old value, or length -2 if equal to the prior value] [new value] window end(8)
  */
 import { recordHeaders } from "@naru/client";
-import type { StreamRecord } from "../stream-record.ts";
+import { NO_POSITION, type StreamRecord } from "../stream-record.ts";
 import { BytesReader } from "./bytes-reader.ts";
 import { bufferOf, bytesOf, int32, int64, sized, type Bytes } from "./bytes.ts";
 
@@ -23,7 +23,7 @@ const AS_PRIOR = -2;
 
 export function encodeBufferedChange(change: BufferedChange, windowEnd: number): Bytes {
   const { timestamp, headers, priorValue, oldValue, newValue } = change;
-  const { topic, partition, offset } = change.origin ?? { topic: "", partition: -1, offset: -1 };
+  const { topic, partition, offset } = change.origin ?? NO_POSITION;
   return [
     int64(timestamp) + int64(offset) + sized(topic) + int32(partition) + int32(headers.length),
     ...headers.map(([name, value]) => sized(bytesOf(name)) + sized(value && bytesOf(value))),

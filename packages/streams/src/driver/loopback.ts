@@ -1,12 +1,15 @@
 import type { RecordHeaders } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
+import { nodeRuntime } from "@naru/runtime/node";
 import { asBuffer } from "../bytes/bytes.ts";
 import { isPromise } from "../bytes/codec.ts";
+import type { WaitingSteps } from "../state/steps.ts";
 import { MemoryStorage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
 import { TaskMarks } from "../state/task-marks.ts";
 import { NO_HEADERS, type OutputRecord } from "../stream-record.ts";
+import { CallSlots } from "../task/call-slots.ts";
 import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
 import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
@@ -36,6 +39,9 @@ export class Loopback {
   readonly written = new Map<string, LoopedRecord[]>();
   readonly #sent: OutputRecord[] = [];
   readonly #nextOffsets = new Map<string, number>();
+  /** The work that waits for a `mapValuesAsync` call, oldest first. */
+  readonly #unsettled: WaitingSteps[] = [];
+  #awaitedCall: Promise<void> | undefined;
 
   constructor(options: Pick<TaskHost, "plan" | "settings" | "nowMs" | "wrapSerde">) {
     const { plan, settings } = options;
@@ -46,6 +52,7 @@ export class Loopback {
       logger: silentLogger,
       metrics: noMetrics(),
       globalStores: new Map(),
+      callSlots: new CallSlots(nodeRuntime().clock),
     };
     const marks = new TaskMarks();
     const open = (spec: StoreSpec): Store => {
@@ -89,27 +96,62 @@ export class Loopback {
     this.settle(() => this.#append(topic, record));
   }
 
-  /** Runs `work`, then processes all records that result from it. */
+  /** Runs `work` and processes all records that result from it, up to the first pending call. */
   settle(work: () => void): void {
+    if (this.#unsettled.push(this.#stepsOf(work)) === 1) this.#resume();
+  }
+
+  /** Completes the work that waits for calls. */
+  async settled(): Promise<void> {
+    const alive = this.host.callSlots.clock.keepAlive();
     try {
-      work();
-      this.#flush();
-      while (this.task.process() !== undefined) {
-        this.#flush();
-        this.host.metrics["commit-total"] += 1;
+      while (this.#unsettled.length > 0) {
+        await this.#awaitedCall;
+        this.#resume();
       }
     } finally {
-      // After a failure, the pending records include its dead letter.
-      for (const output of this.#sent.splice(0)) this.#keep(output);
+      alive.cancel();
     }
   }
 
+  /** Throws if results are incomplete, so that a test cannot pass by reading them too early. */
+  checkSettled(): void {
+    if (this.#awaitedCall === undefined) return;
+    throw new Error("A mapValuesAsync call is in flight. Call 'await driver.settled()' first.");
+  }
+
   recordsOf(topic: string): LoopedRecord[] {
+    this.checkSettled();
     return this.written.get(topic) ?? [];
   }
 
-  #flush(): void {
-    Array.from(this.task.flush());
+  #resume(): void {
+    this.#awaitedCall = undefined;
+    try {
+      while (this.#unsettled.length > 0 && this.#awaitedCall === undefined) {
+        const step = this.#unsettled[0]!.next();
+        if (step.done === true) this.#unsettled.shift();
+        else this.#awaitedCall = step.value ?? undefined;
+      }
+    } catch (error) {
+      this.#unsettled.length = 0;
+      // The pending records include the failure's dead letter.
+      for (const output of this.#sent.splice(0)) this.#keep(output);
+      throw error;
+    }
+  }
+
+  *#stepsOf(work: () => void): WaitingSteps {
+    work();
+    yield* this.#flush();
+    while (this.task.process() !== undefined) {
+      yield* this.#flush();
+      this.host.metrics["commit-total"] += 1;
+    }
+  }
+
+  *#flush(): WaitingSteps {
+    yield* this.task.pipeline.flush({ awaitsCalls: true });
     for (const output of this.#sent.splice(0)) this.#append(output.topic, this.#keep(output));
   }
 

@@ -18,8 +18,8 @@ export function topicsRead({ plan }: Topology): { sources: string[]; repartition
 
 /**
  * Returns the key and value bytes that these records write to repartition topics. `foreach`,
- * `peek`, `print` and processors are not called, and failing records are dropped. Modifies the
- * topology, which cannot be used afterwards.
+ * `peek`, `print`, `mapValuesAsync` and processors are not called, and failing records are dropped.
+ * Modifies the topology, which cannot be used afterwards.
  */
 export async function repartitionBytes(
   { plan }: Topology,
@@ -28,7 +28,11 @@ export async function repartitionBytes(
   const sources = [...plan.nodes.values()].filter((node) => node.kind === "source");
   for (const node of plan.nodes.values()) {
     if (node.kind === "processor")
-      plan.nodes.set(node.name, { ...node, create: node.withoutEffects ?? node.create });
+      plan.nodes.set(node.name, {
+        ...node,
+        mapping: undefined,
+        create: node.withoutEffects ?? node.create,
+      });
     // Remove sinks: their serdes may register schemas, and a topic that is also read has its own
     // sample.
     if (node.kind === "sink" && !node.isInternal) plan.nodes.delete(node.name);

@@ -93,8 +93,17 @@ export class TopologyTestDriver implements Disposable {
    * Advances the wall clock and calls the punctuators that become due. Stream time is unchanged.
    */
   advanceWallClockTime(ms: number): void {
+    this.#loopback.checkSettled();
     this.#nowMs += forward(ms);
-    this.#loopback.settle(() => this.#loopback.task.wallClock.run(this.#nowMs));
+    this.#loopback.settle(() => this.#loopback.task.pipeline.advanceWallClock(this.#nowMs));
+  }
+
+  /**
+   * Resolves when all piped records are processed, or rejects with a StreamsError. Needed only for
+   * `mapValuesAsync`, before reading results. Its `timeoutMs` uses real time.
+   */
+  settled(): Promise<void> {
+    return this.#loopback.settled();
   }
 
   /** Returns the topics that have received a record, including internal topics. */
@@ -173,6 +182,7 @@ export class TopologyTestDriver implements Disposable {
     kind?: StoreShape["kind"],
     options?: { isTimestamped: boolean },
   ): unknown {
+    this.#loopback.checkSettled();
     const name = storeNameFor(handle);
     const { stores } = this.#loopback;
     const store = stores.get(name) ?? unknownStore(name, stores.keys());

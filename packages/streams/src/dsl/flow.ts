@@ -4,6 +4,7 @@ import type { Lookup, NodeFactory } from "../processors/node-context.ts";
 import type { StoreShape, StoreSpec } from "../state/store-spec.ts";
 import { invalid, notYet } from "../streams-error.ts";
 import { checkedName, type Graph, type GraphNode } from "../topology/graph.ts";
+import type { ProcessorNode } from "../topology/plan.ts";
 import type { Stored } from "./options.ts";
 
 /** The untyped internal representation of a `KStream`. */
@@ -54,16 +55,13 @@ export function addProcessor(
   graph: Graph,
   node: Omit<GraphNode, "write">,
   create: NodeFactory,
-  {
-    stores = [],
-    withoutEffects,
-  }: { stores?: readonly StoreSpec[]; withoutEffects?: NodeFactory | undefined } = {},
+  more: Partial<Pick<ProcessorNode, "stores" | "mapping" | "withoutEffects">> = {},
 ): GraphNode {
   const { name } = node;
   return graph.add({
     ...node,
     write: ({ plan, parents }) =>
-      plan.add({ kind: "processor", name, parents, stores, create, withoutEffects }),
+      plan.add({ kind: "processor", name, parents, stores: [], create, ...more }),
   });
 }
 

@@ -17,6 +17,7 @@ import {
 import type { KStream, KTable } from "./kstream.ts";
 import type { Named, Suppressed, Windows } from "./options.ts";
 import {
+  mapValuesAsync,
   merge,
   processWith,
   repartition,
@@ -50,6 +51,8 @@ export function kstream(flow: StreamFlow): object {
     map: plain("map"),
     flatMap: plain("flatMap"),
     mapValues: plain("mapValues"),
+    mapValuesAsync: (mapper: UserFunction, options?: SerdeOptions) =>
+      kstream(mapValuesAsync(flow, mapper, options)),
     flatMapValues: plain("flatMapValues"),
     peek: plain("peek"),
     foreach: (action: UserFunction, options?: Named) =>

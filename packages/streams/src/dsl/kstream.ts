@@ -6,6 +6,7 @@ import type {
   ProcessorSupplier,
 } from "../processors/user-processor.ts";
 import type {
+  AsyncMapped,
   Grouped,
   Joined,
   Keyed,
@@ -70,6 +71,15 @@ export interface KStream<K, V> {
   ): KStream<L, R>;
   /** Replaces each record's value. The key is unchanged, so no repartitioning is needed. */
   mapValues<R>(mapper: (value: V, key: K) => Now<R>, options?: WithValue<R>): KStream<K, R>;
+  /**
+   * Like `mapValues`, but awaits each result, as for a database lookup. Calls run concurrently, and
+   * results keep their partition's order. A call can be repeated after a restart or rebalance, even
+   * with exactly-once. `signal` aborts when the call times out or its task closes.
+   */
+  mapValuesAsync<R>(
+    mapper: (value: V, key: K, call: { readonly signal: AbortSignal }) => PromiseLike<R> | R,
+    options?: AsyncMapped<R>,
+  ): KStream<K, R>;
   /** Like `mapValues`, but replaces each record with any number of records. */
   flatMapValues<R>(
     mapper: (value: V, key: K) => Iterable<Now<R>>,

@@ -37,6 +37,17 @@ export interface WithValue<V> extends Named {
   readonly value?: SerdeFor<V>;
 }
 
+/** Options of `mapValuesAsync`. */
+export interface AsyncMapped<V> extends WithValue<V> {
+  /** Maximum calls in flight in one instance, across all its partitions. Default: 10. */
+  readonly concurrency?: number;
+  /**
+   * Maximum duration of one call, after which it fails with a `TimeoutError`. Default: 30,000. With
+   * exactly-once and a stateful operator upstream, the default is half the transaction timeout.
+   */
+  readonly timeoutMs?: number;
+}
+
 /** Java's `Grouped`: name and serdes of the repartition topic. */
 export interface Grouped<K, V> extends WithKey<K>, WithValue<V> {}
 

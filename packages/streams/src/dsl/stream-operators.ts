@@ -1,13 +1,18 @@
 import { serdes as builtIn, type Topic } from "@naru/client";
 import { defaultJson, type Serdes } from "../bytes/codec.ts";
 import type { NodeFactory, Process, UserFunction } from "../processors/node-context.ts";
-import { synchronous, userProcessor, type AnySupplier } from "../processors/user-processor.ts";
+import {
+  checkFunction,
+  synchronous,
+  userProcessor,
+  type AnySupplier,
+} from "../processors/user-processor.ts";
 import { derive, type StreamRecord } from "../stream-record.ts";
 import { invalid } from "../streams-error.ts";
 import { checkedName, type GraphNode } from "../topology/graph.ts";
 import { passThrough, repartitionNode, type Repartition } from "../topology/repartition-node.ts";
 import { addProcessor, serdesOf, checkedInteger, type StreamFlow } from "./flow.ts";
-import type { Named, Processed } from "./options.ts";
+import type { AsyncMapped, Named, Processed } from "./options.ts";
 
 export type SerdeOptions = Named & Partial<Serdes>;
 type Pair = readonly [key: unknown, value: unknown];
@@ -22,6 +27,8 @@ interface Stateless {
 }
 
 export const NEW_SERDES: Serdes = { key: builtIn.string, value: defaultJson };
+
+const DEFAULT_CONCURRENCY = 10;
 
 const selectKey: Stateless = {
   prefix: "KEY-SELECT",
@@ -107,6 +114,29 @@ export function stateless(
   return streamAt(
     from,
     addProcessor(from.graph, node, create, { withoutEffects: hasEffects && passThrough }),
+  );
+}
+
+export function mapValuesAsync(
+  from: StreamFlow,
+  mapper: UserFunction,
+  options: SerdeOptions & Omit<AsyncMapped<unknown>, "value"> = {},
+): StreamFlow {
+  const { concurrency = DEFAULT_CONCURRENCY, timeoutMs } = options;
+  checkFunction(mapper);
+  checkedInteger("concurrency", concurrency, 1);
+  if (timeoutMs !== undefined) checkedInteger("timeoutMs", timeoutMs, 1);
+
+  // The node is named like that of mapValues, so either operator can replace the other.
+  const node = nodeBelow(
+    from,
+    { ...statelessOperators.mapValues, operator: "mapValuesAsync" },
+    options,
+  );
+  const mapping = { mapper, concurrency, timeoutMs };
+  return streamAt(
+    from,
+    addProcessor(from.graph, node, passThrough, { mapping, withoutEffects: () => () => {} }),
   );
 }
 

@@ -15,7 +15,7 @@ const CHECKPOINT_SHARE_MAX = 0.1;
 /**
  * Decides when to flush the record cache and when to commit. Correctness depends on this order:
  *
- *   1. flush the caches to changelogs and output topics
+ *   1. complete the records that have changed state, and flush the caches
  *   2. wait until all records are acknowledged
  *   3. commit the offsets, within the transaction for exactly-once
  *   4. commit each store's rows together with its changelog offset
@@ -55,7 +55,8 @@ export class Committer {
    */
   async commit({ isLast }: { readonly isLast: boolean }): Promise<void> {
     const tasks = this.#local.running;
-    for (const task of tasks) await this.#flush(task);
+    for (const each of tasks)
+      await this.flush(each, { awaitsCalls: each.task.pipeline.hasStateAhead });
     const changed = tasks
       .filter(({ needsCommit }) => needsCommit)
       .map((task) => ({ task, offsets: task.offsets() }));
@@ -80,11 +81,11 @@ export class Committer {
    * Flushes the tasks that have no backlog, and evicts entries until the cache is within its limit.
    */
   async maintainCaches(tasks: readonly RunningTask[]): Promise<void> {
-    const idle = tasks.filter(({ hasBacklog }) => !hasBacklog);
+    const idle = tasks.filter(({ hasBacklog, task }) => !hasBacklog && task.pipeline.acceptsInput);
     for (const task of idle.filter(({ hasDirtyCache }) => hasDirtyCache)) {
       const expectsMore = task.readsRepartition && idle.length < tasks.length;
       if (!expectsMore || this.#nowMs >= task.flushedMs + BUSY_FLUSH_INTERVAL_MS)
-        await this.#flush(task);
+        await this.flush(task, { awaitsCalls: false });
     }
     const stores = tasks.flatMap(({ task }) => task.stores);
     while (
@@ -92,23 +93,26 @@ export class Committer {
       this.#parts.host.settings.statestoreCacheMaxBytes
     ) {
       const largest = stores.reduce((a, b) => (cachedBytesOf(a) >= cachedBytesOf(b) ? a : b));
+      const { pipeline } = tasks.find(({ task }) => task.stores.includes(largest))!.task;
       // Evict clean entries first, a quarter of the store's cache at a time.
       const steps =
         largest.logged.cleanBytes > 0
           ? largest.logged.shrink(cachedBytesOf(largest) * 0.75 - largest.dirtyBytes)
-          : largest.flush();
+          : pipeline.flushStore(largest);
       await this.#parts.timeSlicer.run(steps, () => this.#collector.drain());
     }
   }
 
-  get #nowMs(): number {
-    return this.#parts.kafka.runtime.clock.monotonicMs();
+  /** Flushes a task's caches. `awaitsCalls` also completes the records that are in flight. */
+  async flush(running: RunningTask, options: { readonly awaitsCalls: boolean }): Promise<void> {
+    const { pipeline } = running.task;
+    if (!running.hasDirtyCache && pipeline.isIdle) return;
+    await this.#parts.timeSlicer.run(pipeline.flush(options), () => this.#collector.drain());
+    running.flushedMs = this.#nowMs;
   }
 
-  async #flush(running: RunningTask): Promise<void> {
-    if (!running.hasDirtyCache) return;
-    await this.#parts.timeSlicer.run(running.task.flush(), () => this.#collector.drain());
-    running.flushedMs = this.#nowMs;
+  get #nowMs(): number {
+    return this.#parts.kafka.runtime.clock.monotonicMs();
   }
 }
 

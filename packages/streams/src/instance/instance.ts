@@ -4,6 +4,7 @@ import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
 import { warningOfJsonLoss } from "../bytes/internal-serdes.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import { codeOf, StreamsError } from "../streams-error.ts";
+import { CallSlots } from "../task/call-slots.ts";
 import { noMetrics, type TaskHost } from "../task/task-host.ts";
 import { TopicLayout } from "../topics/topic-layout.ts";
 import type { Plan } from "../topology/plan.ts";
@@ -71,6 +72,7 @@ export class Instance implements QueriedInstance {
       send,
       metrics: noMetrics(),
       globalStores: new Map(),
+      callSlots: new CallSlots(clock),
       nowMs: () => clock.nowMs(),
       wrapSerde: (serde, use) => (use === "output" ? serde : warningOfJsonLoss(serde, logger)),
     };

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { topic, type OffsetToCommit } from "@naru/client";
 import type { StreamsBuilder } from "../index.ts";
 import { TaskMarks } from "../state/task-marks.ts";
+import { StageContext } from "../task/stage-context.ts";
 import { a, b, out, ScriptedTasks, START_OFFSET, text } from "./scripted-tasks.fixture.ts";
 
 const define = (builder: StreamsBuilder): void => builder.stream([a, b]).to(out);
@@ -40,9 +41,11 @@ test("a commit covers the processed records and skipped offsets, but no queued r
   }));
 
 test("a wall-clock punctuation sets needsCommit, and committing clears its commit request", () =>
-  ScriptedTasks.run({ define }, async ({ tasks: [running], clock }) => {
+  ScriptedTasks.run({ define }, async ({ tasks: [running], clock, parts }) => {
     const { task } = running!;
-    task.schedule(50, "wallClockTime", () => task.requestCommit());
+    new StageContext(parts.host, task, task.pipeline.last).schedule(50, "wallClockTime", () =>
+      task.requestCommit(),
+    );
     for (const isDue of [false, true, false]) {
       running!.committed(running!.offsets());
       await clock.after(30);

@@ -31,6 +31,8 @@ export class RunningTask {
   readonly #inputs: readonly Input[];
   /** Whether the task may have written without advancing an offset, as a processor's `init` can. */
   #isTouched = true;
+  /** Set from a wall-clock punctuation to the next record, so that it cannot starve input. */
+  #hasPunctuated = false;
 
   constructor(parts: InstanceParts, consumer: Consumer, restored: RestoredTask) {
     this.#parts = parts;
@@ -62,11 +64,13 @@ export class RunningTask {
     );
   }
 
-  /** Returns the queued and unfetched records of each input that has been fetched at least once. */
+  /** Returns the unprocessed records of each input that has been fetched at least once. */
   lags(): { topic: string; partition: number; lag: number }[] {
     return this.#inputs.flatMap(({ topic, partition, queue }) => {
       const unfetched = this.#consumer.currentLag({ topic, partition });
-      return unfetched === undefined ? [] : { topic, partition, lag: unfetched + queue.size };
+      return unfetched === undefined
+        ? []
+        : { topic, partition, lag: unfetched + queue.size + queue.inFlight.length };
     });
   }
 
@@ -74,11 +78,13 @@ export class RunningTask {
     return this.task.stores.some(({ dirtyBytes }) => dirtyBytes > 0);
   }
 
+  /** Whether a record was completed since the last commit. */
+  get hasAdvanced(): boolean {
+    return this.#inputs.some((input) => this.#nextOffset(input) !== input.committedOffset);
+  }
+
   get needsCommit(): boolean {
-    return (
-      this.#isTouched ||
-      this.#inputs.some((input) => this.#nextOffset(input) !== input.committedOffset)
-    );
+    return this.#isTouched || this.hasAdvanced;
   }
 
   get committedOffsets(): OffsetToCommit[] {
@@ -115,14 +121,25 @@ export class RunningTask {
    */
   process(): boolean {
     const { task } = this;
-    if (task.wallClock.run(task.nowMs())) this.#isTouched = true;
-    if (!this.#mayProcess()) return false;
+    const { pipeline } = task;
+    this.#hasPunctuated ||= pipeline.advanceWallClock(this.#parts.host.nowMs());
+    this.#isTouched ||= this.#hasPunctuated;
+
     const paused = this.#inputs.filter((input) => this.#isFull(input));
-    for (let queue = task.process(); queue !== undefined; queue = task.process()) {
-      if (this.#parts.timeSlicer.isSpent() || (queue.size === 0 && !this.#mayProcess())) break;
-    }
+    let hasInput = this.#mayProcess();
+    let hasWorked = false;
+    do {
+      if (!pipeline.step()) {
+        this.#hasPunctuated = false;
+        const queue = hasInput ? task.process() : undefined;
+        if (queue === undefined) break;
+        if (queue.size === 0) hasInput = this.#mayProcess();
+      }
+      hasWorked = true;
+    } while (!this.#parts.timeSlicer.isSpent());
+
     if (paused.length > 0) this.#consumer.resume(...paused.filter((input) => !this.#isFull(input)));
-    return true;
+    return hasWorked;
   }
 
   /** Returns the offsets to commit, with the task's metadata. The caches must be flushed first. */
@@ -132,7 +149,7 @@ export class RunningTask {
         topic: input.topic,
         partition: input.partition,
         offset: this.#nextOffset(input),
-        partitionTime: input.queue.partitionTime,
+        partitionTime: (input.queue.inFlight[0] ?? input.queue).partitionTime,
       })),
     );
   }
@@ -164,7 +181,7 @@ export class RunningTask {
   #nextOffset(input: Input): number {
     const position = this.#consumer.position(input);
     if (position === undefined) throw tasksLost();
-    return input.queue.firstOffset ?? position;
+    return input.queue.inFlight[0]?.offset ?? input.queue.firstOffset ?? position;
   }
 
   #isFull({ queue }: Input): boolean {

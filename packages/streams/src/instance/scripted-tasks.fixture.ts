@@ -6,6 +6,7 @@ import { streamsSettings, type StreamsOptions } from "../options/streams-options
 import { MemoryStorage, type Checkpoint } from "../state/storage.ts";
 import { TaskMarks } from "../state/task-marks.ts";
 import { NO_HEADERS } from "../stream-record.ts";
+import { CallSlots } from "../task/call-slots.ts";
 import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
 import type { InstanceParts } from "./instance-parts.ts";
@@ -61,6 +62,7 @@ export class ScriptedTasks {
       logger: { ...silentLogger, warn: (line) => void this.events.push(line) },
       metrics: noMetrics(),
       globalStores: new Map(),
+      callSlots: new CallSlots(clock),
       nowMs: () => clock.monotonicMs(),
       send: (record) => this.events.push(`send ${record.topic} ${record.key as string}`),
       wrapSerde: (serde) => serde,

@@ -32,6 +32,8 @@ export class StreamLoop {
   readonly #retries: Retries;
   readonly #stop: AbortSignal;
   #woken = new AbortController();
+  /** Whether a poll is waiting for records. Interrupting other polls would starve input. */
+  #isWaiting = false;
   #needsRestart = true;
   /** Whether a record was processed since the last restart. */
   #hasProcessed = false;
@@ -48,6 +50,10 @@ export class StreamLoop {
     this.#retries = new Retries(parts.kafka, parts.host.settings.taskTimeoutMs, stop);
     this.#stop = stop;
     stop.addEventListener("abort", wake);
+    parts.host.callSlots.onRelease = () => {
+      if (this.#isWaiting) wake();
+      this.#isWaiting = false;
+    };
   }
 
   /** Runs until stopped, then commits. `onTasks` is called whenever the tasks may have changed. */
@@ -89,14 +95,16 @@ export class StreamLoop {
   async #runOnce(): Promise<void> {
     const tasks = this.local.running;
     const hasProcessed = this.#process(tasks);
-    this.#hasProcessed ||= hasProcessed;
+    this.#hasProcessed ||= hasProcessed && tasks.some(({ hasAdvanced }) => hasAdvanced);
     await this.#committer.maintainCaches(tasks);
     await this.#collector.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
       await this.#committer.commit({ isLast: false });
       // The first commit after an abort may precede the failing records, so it alone is not
       // progress.
-      const hasProgress = this.#hasProcessed || !tasks.some(({ hasBacklog }) => hasBacklog);
+      const hasProgress =
+        this.#hasProcessed ||
+        tasks.every(({ hasBacklog, task }) => !hasBacklog && task.pipeline.isIdle);
       if (hasProgress && this.local.areAllRunning) this.#retries.succeeded();
     }
     if (tasks.length === 0 && this.local.areAllRunning) this.#retries.succeeded();
@@ -104,9 +112,11 @@ export class StreamLoop {
       ? POLL_MS_MIN
       : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);
     await this.#parts.timeSlicer.pause();
-    await this.#poll(
-      hasProcessed && tasks.some(({ hasQueued }) => hasQueued) ? 0 : this.#pollMs(tasks),
+    const hasWork = tasks.some(
+      ({ hasQueued, task: { pipeline } }) =>
+        pipeline.canStep || (hasProcessed && hasQueued && pipeline.acceptsInput),
     );
+    await this.#poll(hasWork ? 0 : this.#pollMs(tasks));
   }
 
   /** Processes one time slice. Returns whether any task had a record. */
@@ -116,15 +126,18 @@ export class StreamLoop {
       this.#nextIndex = (this.#nextIndex + 1) % tasks.length;
       if (!tasks[this.#nextIndex]!.process()) continue;
       hasProcessed = true;
-      if (this.#parts.timeSlicer.isSpent()) break;
+      if (this.#parts.timeSlicer.isSpent()) return true;
     }
+    // The first task takes all free call slots, so the next slice starts with another one.
+    if (hasProcessed) this.#nextIndex += 1;
     return hasProcessed;
   }
 
   #pollMs(tasks: readonly RunningTask[]): number {
     const isWaiting = tasks.some(({ hasQueued, hasDirtyCache }) => hasQueued || hasDirtyCache);
     const punctuateInMs =
-      Math.min(...tasks.map(({ task }) => task.wallClock.nextTime)) - this.#parts.host.nowMs();
+      Math.min(...tasks.map(({ task }) => task.pipeline.nextPunctuationMs)) -
+      this.#parts.host.nowMs();
     return Math.ceil(
       Math.min(
         isWaiting ? this.#waitingPollMs : IDLE_POLL_MS,
@@ -140,7 +153,9 @@ export class StreamLoop {
     const { timeSlicer } = this.#parts;
     try {
       for (let timeoutMs = firstTimeoutMs; ; timeoutMs = 0) {
+        this.#isWaiting = timeoutMs > 0;
         const records = await this.local.consumer.poll({ lazy: true, timeoutMs, signal });
+        this.#isWaiting = false;
         if (records.length === 0) return;
         await this.local.taskOf(records[0]!)?.add(records);
         if (timeSlicer.isSpent()) return;
@@ -172,8 +187,11 @@ export class StreamLoop {
     }
     try {
       // A record that failed to deserialize changed no state, so earlier records can be committed.
-      if (code === "DESERIALIZATION_FAILED") await this.#committer.commit({ isLast: true });
-      else if (!isExactlyOnce && !this.#needsRestart) await this.#collector.flushResults();
+      if (code === "DESERIALIZATION_FAILED") {
+        for (const task of this.local.running)
+          await this.#committer.flush(task, { awaitsCalls: true });
+        await this.#committer.commit({ isLast: true });
+      } else if (!isExactlyOnce && !this.#needsRestart) await this.#collector.flushResults();
     } catch (cause) {
       this.#warnOfLastCommit(cause);
     }

@@ -1,5 +1,5 @@
 import type { Clock } from "@naru/runtime";
-import type { Steps } from "../state/steps.ts";
+import type { WaitingSteps } from "../state/steps.ts";
 
 /** The event loop should run every 10 ms. Sending a slice's results takes as long as the slice. */
 const SLICE_MS = 2;
@@ -33,10 +33,11 @@ export class TimeSlicer {
     return new Promise((resolve) => this.#clock.atEndOfTurn(resolve));
   }
 
-  async run(steps: Steps, afterSlice?: () => Promise<void>): Promise<void> {
-    while (steps.next().done !== true) {
-      if (!this.isSpent()) continue;
+  async run(steps: WaitingSteps, afterSlice?: () => Promise<void>): Promise<void> {
+    for (let step = steps.next(); step.done !== true; step = steps.next()) {
+      if (step.value === undefined && !this.isSpent()) continue;
       await afterSlice?.();
+      if (step.value !== undefined) await step.value;
       await this.pause();
     }
   }

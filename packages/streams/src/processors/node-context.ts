@@ -1,3 +1,4 @@
+import type { Steps } from "../state/steps.ts";
 import type { RowVersion, Store, Timestamped } from "../state/store.ts";
 import type { Mark } from "../state/task-marks.ts";
 import type { StreamRecord } from "../stream-record.ts";
@@ -52,8 +53,12 @@ export interface NodeContext {
   readonly children: ReadonlyMap<string, Process>;
   /** Counts a record in `dropped-records-total`. */
   readonly drop: (record: StreamRecord, reason: string) => void;
-  /** Wraps `work` so that its errors go to the `processingExceptionHandler`. */
+  /** Passes an error to the `processingExceptionHandler`. */
+  readonly fail: (record: StreamRecord, error: unknown) => void;
+  /** Wraps `work` so that its errors go to `fail`, and so that it runs after unfinished steps. */
   readonly guard: (work: Process) => Process;
+  /** Runs the work of a record that has any number of results. May return before it completes. */
+  readonly inSteps: (record: StreamRecord, steps: Steps) => void;
 }
 
 /**

@@ -1,31 +1,44 @@
 import { decodeBufferedChange, encodeBufferedChange } from "../bytes/buffered-change.ts";
 import { int64, int64At, type Bytes } from "../bytes/bytes.ts";
+import type { Steps } from "../state/steps.ts";
+import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
 import type { Change } from "../stream-record.ts";
 import type { Lookup, NodeFactory } from "./node-context.ts";
 
 /** Buffers a window's changes until `closeAfterMs` after its end, then forwards the last one. */
 export function suppressUntilClosed(storeName: string, closeAfterMs: number): NodeFactory {
-  return ({ task, forward }) => {
+  return ({ task, forward, fail, inSteps }) => {
     const store = task.store(storeName);
     const time = task.mark(`${storeName} time`);
     const encode = (value: unknown): Bytes | null =>
       value === null ? null : store.values.encode(value);
     /** A lower bound on the end time of all buffered windows. */
     let firstEnd = 0;
-    const emitUpTo = (lastEnd: number): void => {
+
+    const emit = (row: Row): void => {
+      const { timestamp, headers, origin, newValue, oldValue } = decodeBufferedChange(row.value);
+      const cause = { timestamp, headers, origin };
+      try {
+        const value = { newValue: decode(store, newValue), oldValue: decode(store, oldValue) };
+        // Downstream nodes never received the window, so its deletion is not forwarded.
+        if (newValue !== null)
+          forward({ key: store.keyOf(row.key), value, timestamp, headers, origin });
+      } catch (error) {
+        fail({ key: null, value: null, ...cause }, error);
+      }
+      store.write(row.key, null, cause);
+    };
+
+    function* emitUpTo(lastEnd: number): Steps {
       for (const row of store.scan({ from: int64(firstEnd) })) {
         firstEnd = int64At(row.key, 0);
         if (firstEnd > lastEnd) return;
-        const { timestamp, headers, origin, newValue, oldValue } = decodeBufferedChange(row.value);
-        const value = { newValue: decode(store, newValue), oldValue: decode(store, oldValue) };
-        const record = { key: store.keyOf(row.key), value, timestamp, headers, origin };
-        // Downstream nodes never received the window, so its deletion is not forwarded.
-        if (newValue !== null) forward(record);
-        store.write(row.key, null, record);
+        yield emit(row);
       }
       firstEnd = Infinity;
-    };
+    }
+
     return (record) => {
       const change = record.value as Change;
       const key = store.rowKey(record.key);
@@ -42,7 +55,8 @@ export function suppressUntilClosed(storeName: string, closeAfterMs: number): No
       );
       time.value = Math.max(time.value, record.timestamp);
       firstEnd = Math.min(firstEnd, end);
-      if (firstEnd + closeAfterMs <= time.value) emitUpTo(time.value - closeAfterMs);
+      if (firstEnd + closeAfterMs <= time.value)
+        inSteps(record, emitUpTo(time.value - closeAfterMs));
     };
   };
 }

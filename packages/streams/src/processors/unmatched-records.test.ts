@@ -42,8 +42,14 @@ function open(waitMs: Record<Side, number>, store = new ObservedStore(), marks =
     marks,
     unmatched,
     add: (side: Side, timestamp: number) => unmatched.add(side, recordAt(timestamp), "v"),
-    closedAt: (side: Side, streamTime: number) =>
-      Array.from(unmatched.takeClosed(side, recordAt(streamTime)), ({ timestamp }) => timestamp),
+    closedAt: (side: Side, streamTime: number) => {
+      const times: number[] = [];
+      if (unmatched.isScanDue(side, streamTime))
+        Array.from(
+          unmatched.emitClosed(recordAt(streamTime), ({ timestamp }) => times.push(timestamp)),
+        );
+      return times;
+    },
   };
 }
 

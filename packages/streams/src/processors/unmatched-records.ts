@@ -6,6 +6,7 @@
  */
 import { BytesReader } from "../bytes/bytes-reader.ts";
 import { int32, int64, int64At, sized, type Bytes } from "../bytes/bytes.ts";
+import type { Steps } from "../state/steps.ts";
 import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
 import type { Mark } from "../state/task-marks.ts";
@@ -16,7 +17,7 @@ export type Side = "left" | "right";
 
 export interface Unmatched {
   readonly side: Side;
-  readonly key: unknown;
+  readonly key: Bytes;
   readonly timestamp: number;
   readonly value: Bytes;
 }
@@ -62,17 +63,18 @@ export class UnmatchedRecords {
     if (this.#store.row(key) !== undefined) this.#store.write(key, null, partner);
   }
 
-  /**
-   * Removes and yields the records whose windows `newest` has closed. `newest` is a record of
-   * `side` whose timestamp is the stream time.
-   */
-  *takeClosed(side: Side, newest: StreamRecord): Generator<Unmatched, void> {
+  /** Returns whether a record of `side` at the stream time may have closed any windows. */
+  isScanDue(side: Side, streamTime: number): boolean {
     const { value } = this.#scannedTo;
-    const isDue = value === NONE || value + this.#waitMs[side] < newest.timestamp;
-    if (isDue && this.#noScanUntil < newest.timestamp) yield* this.#scan(newest);
+    const isDue = value === NONE || value + this.#waitMs[side] < streamTime;
+    return isDue && this.#noScanUntil < streamTime;
   }
 
-  *#scan(newest: StreamRecord): Generator<Unmatched, void> {
+  /** Emits and removes the records whose windows `newest` has closed, one in each step. */
+  *emitClosed(
+    newest: StreamRecord,
+    emit: (closed: Unmatched, newest: StreamRecord) => void,
+  ): Steps {
     const closes = { left: NONE, right: NONE };
     let openCount = 0;
     let oldest = newest.timestamp;
@@ -90,8 +92,8 @@ export class UnmatchedRecords {
         if (values.length > 1 && Math.max(closes.left, closes.right) < NONE) break;
         continue;
       }
-      const key = this.#store.keys.decode(row.key.slice(9));
-      for (const value of values) yield { side, key, timestamp, value };
+      const key = row.key.slice(9);
+      for (const value of values) yield emit({ side, key, timestamp, value }, newest);
       this.#store.write(row.key, null, newest);
     }
     this.#oldest = oldest;

@@ -3,7 +3,13 @@ import { headersOf } from "../bytes/bytes.ts";
 import { isPromise } from "../bytes/codec.ts";
 import { stateStoreOf } from "../state/state-stores.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
-import { derive, NO_HEADERS, type RecordMetadata, type StreamRecord } from "../stream-record.ts";
+import {
+  derive,
+  NO_HEADERS,
+  NO_POSITION,
+  type RecordMetadata,
+  type StreamRecord,
+} from "../stream-record.ts";
 import { invalid, StreamsError } from "../streams-error.ts";
 import type { Cancellable, NodeFactory, PunctuationType, UserFunction } from "./node-context.ts";
 
@@ -119,10 +125,8 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
         return task.schedule(intervalMs, type, (timestamp) => run(punctuation(timestamp)));
       },
       recordMetadata() {
-        const origin = current?.origin;
-        return (
-          origin && { topic: origin.topic, partition: origin.partition, offset: origin.offset }
-        );
+        const { topic, partition, offset } = current?.origin ?? NO_POSITION;
+        return offset < 0 ? undefined : { topic, partition, offset };
       },
       currentStreamTimeMs: () => task.streamTime,
       currentSystemTimeMs: () => task.nowMs(),
@@ -176,16 +180,22 @@ function forwarded(
 
 /** Wraps a user's function so that returning a promise throws, which types alone cannot enforce. */
 export function synchronous<Result>(given: UserFunction<Result>): UserFunction<Result> {
+  checkFunction(given);
+  return (...values) => rejectPromise(given(...values));
+}
+
+/** Throws INVALID_TOPOLOGY unless an operator's argument is a function. */
+export function checkFunction(given: unknown): void {
   if (typeof given !== "function")
     invalid(`An operator got a value of type ${typeof given}, expected a function.`);
-  return (...values) => rejectPromise(given(...values));
 }
 
 function rejectPromise<Result>(result: Result): Result {
   if (!isPromise(result)) return result;
   result.then(undefined, () => {});
   throw new TypeError(
-    "the function returned a promise, expected a value: functions in a topology are synchronous.",
+    "the function returned a promise, expected a value: functions in a topology are synchronous. " +
+      "To await a result, use mapValuesAsync.",
   );
 }
 

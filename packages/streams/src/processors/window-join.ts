@@ -1,6 +1,6 @@
 import type { SegmentedStore } from "../state/segmented-store.ts";
 import type { Row } from "../state/storage.ts";
-import { derive } from "../stream-record.ts";
+import { derive, NO_HEADERS, NO_POSITION, type StreamRecord } from "../stream-record.ts";
 import { NULL_KEY_OR_VALUE } from "./aggregates.ts";
 import {
   observedStreamTime,
@@ -10,7 +10,7 @@ import {
   type TaskContext,
   type UserFunction,
 } from "./node-context.ts";
-import { UnmatchedRecords, type Side } from "./unmatched-records.ts";
+import { UnmatchedRecords, type Side, type Unmatched } from "./unmatched-records.ts";
 
 export type JoinKind = "join" | "leftJoin" | "outerJoin";
 
@@ -52,10 +52,11 @@ export class WindowJoin {
 
   join(side: Side): NodeFactory {
     return (context) => {
-      const { task, forward, drop } = context;
+      const { task, forward, drop, guard, inSteps } = context;
       const time = observedStreamTime(task, this.#store(task, "left"));
       const unmatched = this.#unmatchedOf(task);
-      const findMatches = this.#findMatches(side, context);
+      const findMatches = guard(this.#findMatches(side, context));
+      const emit = this.#emitUnmatched.bind(this, context);
       return (record) => {
         time.value = Math.max(time.value, record.timestamp);
         if (record.key === null || record.value === null) {
@@ -63,19 +64,8 @@ export class WindowJoin {
             return drop(record, NULL_KEY_OR_VALUE);
           return forward(derive(record, null, this.#joined(side, null, record.value, null)));
         }
-        if (unmatched !== undefined && record.timestamp === time.value) {
-          for (const closed of unmatched.takeClosed(side, record)) {
-            const value = this.#store(task, closed.side).values.decode(closed.value);
-            forward(
-              derive(
-                record,
-                closed.key,
-                this.#joined(closed.side, closed.key, value, null),
-                closed.timestamp,
-              ),
-            );
-          }
-        }
+        if (record.timestamp === time.value && unmatched?.isScanDue(side, time.value) === true)
+          inSteps(record, unmatched.emitClosed(record, emit));
         findMatches(record);
       };
     };
@@ -112,6 +102,27 @@ export class WindowJoin {
         );
       };
     };
+  }
+
+  /** As in Java, the result has the headers and position of the record that closed its window. */
+  #emitUnmatched(
+    { task, forward, fail }: NodeContext,
+    unmatched: Unmatched,
+    newest: StreamRecord,
+  ): void {
+    const { side, timestamp } = unmatched;
+    const { topic, partition, offset } = newest.origin ?? NO_POSITION;
+    const origin = { topic, partition, offset, input: undefined, unmatched };
+    let key: unknown = null;
+    let value: unknown = null;
+    try {
+      key = task.store(this.#options.storeNames.unmatched).keys.decode(unmatched.key);
+      value = this.#store(task, side).values.decode(unmatched.value);
+      const joined = this.#joined(side, key, value, null) ?? null;
+      forward({ key, value: joined, timestamp, headers: newest.headers, origin });
+    } catch (error) {
+      fail({ key, value, timestamp, headers: NO_HEADERS, origin }, error);
+    }
   }
 
   #findMatches(side: Side, { task, forward }: NodeContext): Process {

@@ -1,6 +1,9 @@
 /** Long-running work, split into steps so that the caller can yield to the event loop. */
 export type Steps<Result = void> = Generator<void, Result>;
 
+/** Steps that may yield a promise, which the caller awaits before the next step. */
+export type WaitingSteps = Generator<Promise<void> | void, void>;
+
 /** The number of items that one step sorts or merges. */
 const STEP_ITEM_COUNT = 512;
 

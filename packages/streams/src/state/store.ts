@@ -63,6 +63,8 @@ export class Store {
   listener:
     | { readonly sendsOldValues: boolean; readonly forward: (record: StreamRecord) => void }
     | undefined;
+  /** Initially `options.send`. A task replaces it to send changelog records after their results. */
+  sendToChangelog: StoreOptions["send"];
   protected readonly isCached: boolean;
   readonly #dirty = new WriteLayer<CachedWrite>();
   readonly #checkKey: (key: Bytes) => void;
@@ -71,6 +73,7 @@ export class Store {
   constructor(options: StoreOptions) {
     const { spec, topic, wrapSerde } = options;
     this.options = options;
+    this.sendToChangelog = options.send;
     this.#checkKey = keyCheckOf(spec, options.marks);
     this.keys = codecOf(wrapSerde(spec.key), { topic, isKey: true });
     this.values = codecOf(wrapSerde(spec.value), { topic, isKey: false });
@@ -82,6 +85,10 @@ export class Store {
 
   get dirtyBytes(): number {
     return this.#dirty.sizeBytes;
+  }
+
+  get dirtyCount(): number {
+    return this.#dirty.size;
   }
 
   get(key: unknown, version: RowVersion = "latest"): Timestamped | undefined {
@@ -231,8 +238,8 @@ export class Store {
     timestamp?: number,
     headers?: Cause["headers"],
   ): void {
-    const { topic, partition, send } = this.options;
-    send?.({
+    const { topic, partition } = this.options;
+    this.sendToChangelog?.({
       topic,
       partition,
       key: payloadOf(key),

@@ -1,7 +1,13 @@
 import { describeThrown, toError } from "@naru/runtime";
-import { headersOf } from "../bytes/bytes.ts";
+import { bufferOf, headersOf } from "../bytes/bytes.ts";
 import type { ErrorHandlerContext, FailureKind } from "../options/streams-options.ts";
-import type { StreamRecord } from "../stream-record.ts";
+import {
+  NO_HEADERS,
+  type InputRecord,
+  type Origin,
+  type RecordMetadata,
+  type StreamRecord,
+} from "../stream-record.ts";
 import { isStreamsError, StreamsError } from "../streams-error.ts";
 import type { TaskHost } from "./task-host.ts";
 
@@ -18,8 +24,11 @@ export class TaskErrorHandler {
   readonly #host: TaskHost;
   readonly #taskId: string;
   readonly #warnedMs = new Map<string, number>();
+  readonly #sendSkipped: TaskHost["send"];
 
-  constructor(host: TaskHost, taskId: string) {
+  /** `sendSkipped` sends the dead letter of a record for which the handler returns "continue". */
+  constructor(host: TaskHost, taskId: string, sendSkipped = host.send) {
+    this.#sendSkipped = sendSkipped;
     this.#host = host;
     this.#taskId = taskId;
   }
@@ -38,15 +47,19 @@ export class TaskErrorHandler {
     if (isStreamsError(thrown)) throw thrown;
     let error = toError(thrown);
     const handler = this.#host.settings[`${kind}ExceptionHandler`];
-    this.#sendDeadLetter(record, thrown);
+    let response: unknown;
     try {
-      const response =
+      response =
         typeof handler === "string" ? handler : handler(error, this.#contextOf(node, record));
-      if (response === "continue")
-        return this.drop(node, record, `${kind} failed: ${describeThrown(thrown).message}`);
     } catch (ofHandler) {
       error = toError(ofHandler);
     }
+
+    if (response === "continue") {
+      this.#sendDeadLetter(record, thrown, this.#sendSkipped);
+      return this.drop(node, record, `${kind} failed: ${describeThrown(thrown).message}`);
+    }
+    this.#sendDeadLetter(record, thrown, this.#host.send);
     throw new StreamsError(
       codes[kind],
       `node ${node}: ${kind} of ${subjectOf(record)} failed: ` +
@@ -58,21 +71,16 @@ export class TaskErrorHandler {
   }
 
   #contextOf(processorNodeId: string, { origin, ...record }: StreamRecord): ErrorHandlerContext {
-    const place = origin && {
-      topic: origin.topic,
-      partition: origin.partition,
-      offset: origin.offset,
-    };
-    return { ...record, ...place, processorNodeId, taskId: this.#taskId };
+    return { ...record, ...placeOf(origin), processorNodeId, taskId: this.#taskId };
   }
 
   /** Sends the bytes that the sub-topology read, with the error in headers (KIP-1034). */
-  #sendDeadLetter(record: StreamRecord, thrown: unknown): void {
+  #sendDeadLetter(record: StreamRecord, thrown: unknown, send: TaskHost["send"]): void {
     const { origin, timestamp } = record;
     const topic = this.#host.settings.errorsDeadLetterQueueTopicName;
     if (topic === null) return;
     const error = describeThrown(thrown);
-    const place = origin ?? { topic: null, partition: -1, offset: -1, input: undefined };
+    const place = placeOf(origin) ?? { topic: null, partition: -1, offset: -1 };
     const ofError = Object.entries({
       "__streams.errors.exception": error.name,
       "__streams.errors.message": error.message,
@@ -81,9 +89,9 @@ export class TaskErrorHandler {
       "__streams.errors.partition": String(place.partition),
       "__streams.errors.offset": String(place.offset),
     });
-    const { key, value, headers: own } = place.input ?? { key: null, value: null, headers: [] };
+    const { key, value, headers: own } = bytesAt(origin);
     const headers = headersOf([...own, ...ofError]);
-    this.#host.send({
+    send({
       topic,
       partition: undefined,
       key,
@@ -96,7 +104,21 @@ export class TaskErrorHandler {
   }
 }
 
+function placeOf(origin: Origin | undefined): RecordMetadata | undefined {
+  if (origin === undefined || origin.unmatched !== undefined) return undefined;
+  return { topic: origin.topic, partition: origin.partition, offset: origin.offset };
+}
+
+function bytesAt(origin: Origin | undefined): Pick<InputRecord, "key" | "value" | "headers"> {
+  if (origin?.unmatched === undefined)
+    return origin?.input ?? { key: null, value: null, headers: NO_HEADERS };
+  const { key, value } = origin.unmatched;
+  return { key: bufferOf(key), value: bufferOf(value), headers: NO_HEADERS };
+}
+
 function subjectOf({ origin }: StreamRecord): string {
   if (origin === undefined) return "a punctuator's record";
+  if (origin.unmatched !== undefined)
+    return `the unmatched record of a join with timestamp ${origin.unmatched.timestamp}`;
   return `the record of topic ${origin.topic}, partition ${origin.partition}, offset ${origin.offset}`;
 }

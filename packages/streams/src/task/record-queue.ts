@@ -10,6 +10,8 @@ export class RecordQueue {
   time = -1;
   /** The highest timestamp taken from the queue so far. */
   partitionTime: number;
+  /** For each record that awaits `mapValuesAsync`, the position from which to reprocess it. */
+  readonly inFlight: { readonly offset: number; readonly partitionTime: number }[] = [];
   /** Records are kept in their fetched batches, each released when its last record is taken. */
   #batches: (readonly InputRecord[])[] = [];
   #index = 0;
@@ -47,6 +49,11 @@ export class RecordQueue {
       this.#shift();
     }
     return false;
+  }
+
+  /** Holds back commits at the first record, until its entry is removed from `inFlight`. */
+  markInFlight(): void {
+    this.inFlight.push({ offset: this.firstOffset!, partitionTime: this.partitionTime });
   }
 
   take(): StreamRecord {

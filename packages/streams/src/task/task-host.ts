@@ -7,6 +7,7 @@ import { Store, type StoreOptions } from "../state/store.ts";
 import { SuppressStore } from "../state/suppress-store.ts";
 import type { OutputRecord } from "../stream-record.ts";
 import type { Plan } from "../topology/plan.ts";
+import type { CallSlots } from "./call-slots.ts";
 
 /** Totals for all tasks since startup, with the names of Java's metrics. */
 export interface StreamsMetrics {
@@ -29,6 +30,7 @@ export interface TaskHost {
   readonly logger: Logger;
   readonly metrics: StreamsMetrics;
   readonly globalStores: Map<string, Store>;
+  readonly callSlots: CallSlots;
   readonly nowMs: () => number;
   readonly send: (record: OutputRecord) => void;
   /** Wraps a serde to check each written value. Values of an output topic are never read back. */

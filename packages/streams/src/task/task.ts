@@ -1,22 +1,18 @@
 import { messageOf } from "@naru/runtime";
-import type {
-  Cancellable,
-  Process,
-  PunctuationType,
-  TaskContext,
-} from "../processors/node-context.ts";
-import type { Steps } from "../state/steps.ts";
+import type { Process } from "../processors/node-context.ts";
 import type { Store } from "../state/store.ts";
-import type { Mark, TaskMarks } from "../state/task-marks.ts";
-import type { InputRecord } from "../stream-record.ts";
-import { topicName, type PlanNode, type SourceNode, type SubTopology } from "../topology/plan.ts";
+import type { TaskMarks } from "../state/task-marks.ts";
+import type { InputRecord, OutputRecord } from "../stream-record.ts";
+import { topicName, type SourceNode, type SubTopology } from "../topology/plan.ts";
+import { stageNumbers } from "../topology/stage-numbers.ts";
 import { TaskErrorHandler } from "./error-handler.ts";
 import { Heap } from "./heap.ts";
-import { Punctuations } from "./punctuations.ts";
+import { Pipeline } from "./pipeline.ts";
 import { RecordQueue } from "./record-queue.ts";
-import { createSink } from "./sink.ts";
 import { SourceReader } from "./source-reader.ts";
+import type { Stage } from "./stage.ts";
 import type { TaskHost } from "./task-host.ts";
+import { TaskNodes } from "./task-nodes.ts";
 
 export interface TaskOptions {
   readonly id: string;
@@ -27,34 +23,37 @@ export interface TaskOptions {
 }
 
 /** Runs one sub-topology on one partition of each of its topics. All methods are synchronous. */
-export class Task implements TaskContext {
+export class Task {
   readonly id: string;
-  readonly applicationId: string;
   readonly stores: readonly Store[];
   readonly marks: TaskMarks;
   /** The input queues, by full topic name. */
   readonly queues = new Map<string, RecordQueue>();
-  readonly wallClock = new Punctuations();
-  /** The highest timestamp that was processed; -1 before the first. */
-  streamTime: number;
+  readonly pipeline: Pipeline;
   isCommitRequested = false;
   readonly #host: TaskHost;
-  readonly #failures: TaskErrorHandler;
   readonly #storesByName: ReadonlyMap<string, Store>;
   readonly #ready = new Heap<RecordQueue>();
-  readonly #streamClock = new Punctuations();
+  readonly #endRecord: (queue: RecordQueue) => void;
   readonly #closers: (() => void)[] = [];
 
   constructor(host: TaskHost, { id, subTopology, stores, marks }: TaskOptions) {
     this.id = id;
-    this.applicationId = host.settings.applicationId;
     this.stores = stores;
     this.marks = marks;
-    this.streamTime = Math.max(-1, ...marks.partitionTimes.values());
     this.#host = host;
-    this.#failures = new TaskErrorHandler(host, id);
     this.#storesByName = new Map(stores.map((store) => [store.options.spec.name, store]));
-    this.#connect(subTopology.nodes);
+
+    const numbers = stageNumbers(subTopology.nodes);
+    this.pipeline = new Pipeline(host, {
+      stageCount: Math.max(0, ...numbers.values()) + 1,
+      streamTime: Math.max(-1, ...marks.partitionTimes.values()),
+      stores,
+    });
+    this.#endRecord = recordEnd(this.pipeline.first);
+
+    const nodes = new TaskNodes(host, this, numbers);
+    for (const source of subTopology.sources) this.#addQueues(source, nodes.forwardOf(source));
     host.metrics["task-created-total"] += 1;
   }
 
@@ -64,28 +63,29 @@ export class Task implements TaskContext {
     if (queue.advance()) this.#ready.push(queue);
   }
 
-  /** Processes the queued record with the lowest timestamp. Returns its queue, if there was one. */
+  /**
+   * Starts to process the queued record with the lowest timestamp, and returns its queue. Returns
+   * undefined if there is no record, or if the pipeline must first continue earlier work.
+   */
   process(): RecordQueue | undefined {
-    const queue = this.#ready.pop();
+    const { first, last, acceptsInput } = this.pipeline;
+    const queue = acceptsInput ? this.#ready.pop() : undefined;
     if (queue === undefined) return undefined;
+
+    if (first !== last) queue.markInFlight();
     const record = queue.take();
-    this.streamTime = Math.max(this.streamTime, record.timestamp);
+    first.streamTime = Math.max(first.streamTime, record.timestamp);
     this.#host.metrics["process-total"] += 1;
     queue.forward(record);
-    this.#streamClock.run(this.streamTime);
+    this.#endRecord(queue);
+    first.endStep();
+
     if (queue.advance()) this.#ready.push(queue);
     return queue;
   }
 
-  /** Flushes the record caches in topological order. */
-  *flush(): Steps {
-    // Repeat, because a processor may write to a store that it shares with an upstream one.
-    while (this.stores.some(({ dirtyBytes }) => dirtyBytes > 0)) {
-      for (const store of this.stores) yield* store.flush();
-    }
-  }
-
   close(): void {
+    this.pipeline.isClosed = true;
     for (const close of this.#closers.splice(0)) {
       try {
         close();
@@ -97,33 +97,8 @@ export class Task implements TaskContext {
     }
   }
 
-  nowMs(): number {
-    return this.#host.nowMs();
-  }
-
   store(name: string): Store {
     return this.#storesByName.get(name) ?? this.#host.globalStores.get(name)!;
-  }
-
-  mark(name: string, initial?: number): Mark {
-    return this.marks.get(name, initial);
-  }
-
-  schedule(
-    intervalMs: number,
-    type: PunctuationType,
-    punctuate: (timestamp: number) => void,
-  ): Cancellable {
-    if (type === "wallClockTime")
-      return this.wallClock.add(this.nowMs() + intervalMs, intervalMs, punctuate);
-    if (type !== "streamTime")
-      throw new TypeError(
-        `a punctuator's type is ${String(type)}, expected streamTime or wallClockTime.`,
-      );
-    // A restored task has already punctuated up to its stream time, so it keeps its schedule.
-    const isRestored = this.queues.size === 0;
-    const first = isRestored ? (Math.floor(this.streamTime / intervalMs) + 1) * intervalMs : 0;
-    return this.#streamClock.add(first, intervalMs, punctuate);
   }
 
   requestCommit(): void {
@@ -134,29 +109,12 @@ export class Task implements TaskContext {
     this.#closers.push(close);
   }
 
-  #connect(nodes: readonly PlanNode[]): void {
-    const outlets = new Map(nodes.map(({ name }) => [name, new Outlet()]));
-    for (const node of nodes) {
-      if (node.kind === "source") continue;
-      const { name } = node;
-      const { forward, children } = outlets.get(name)!;
-      const guard = (work: Process): Process => this.#guard(name, work);
-      const drop = this.#failures.drop.bind(this.#failures, name);
-      const work =
-        node.kind === "sink"
-          ? createSink(node, this.#host, this.#failures)
-          : node.create({ name, task: this, forward, children, guard, drop });
-      for (const parent of node.parents) outlets.get(parent)!.add(name, guard(work));
-    }
-    for (const node of nodes)
-      if (node.kind === "source") this.#addQueues(node, outlets.get(node.name)!.forward);
-  }
-
   #addQueues(source: SourceNode, forward: Process): void {
     const keepsInput = this.#host.settings.errorsDeadLetterQueueTopicName !== null;
+    const failures = new TaskErrorHandler(this.#host, this.id, (letter) => this.#skip(letter));
     for (const topic of source.topics) {
-      const name = topicName(this.applicationId, source, topic);
-      const reader = new SourceReader({ source, topic, failures: this.#failures, keepsInput });
+      const name = topicName(this.#host.settings.applicationId, source, topic);
+      const reader = new SourceReader({ source, topic, failures, keepsInput });
       this.queues.set(
         name,
         new RecordQueue(reader, forward, this.marks.partitionTimes.get(name) ?? -1),
@@ -164,28 +122,25 @@ export class Task implements TaskContext {
     }
   }
 
-  #guard(node: string, work: Process): Process {
-    return (record) => {
-      try {
-        work(record);
-      } catch (error) {
-        this.#failures.handle("processing", node, record, error);
-      }
-    };
+  /** Sends the dead letter of a queue's first record, in the same commit that skips the record. */
+  #skip(deadLetter: OutputRecord): void {
+    const { first, last } = this.pipeline;
+    const queue = this.queues.get(deadLetter.record!.origin!.topic)!;
+    queue.markInFlight();
+    first.route(last, (record: OutputRecord) => {
+      this.#host.send(record);
+      queue.inFlight.shift();
+    })(deadLetter);
+    first.endStep();
   }
 }
 
-/** The children of a node. */
-class Outlet {
-  readonly children = new Map<string, Process>();
-  readonly #inOrder: Process[] = [];
-
-  readonly forward: Process = (record) => {
-    for (const child of this.#inOrder) child(record);
-  };
-
-  add(name: string, child: Process): void {
-    this.children.set(name, child);
-    this.#inOrder.push(child);
-  }
+/** Returns the work that follows each input record through the stages. */
+function recordEnd(stage: Stage): (queue: RecordQueue) => void {
+  const onward = stage.next && stage.route(stage.next, recordEnd(stage.next));
+  return stage.agenda.ordered((queue) => {
+    stage.streamClock.run(stage.streamTime);
+    if (onward === undefined) queue.inFlight.shift();
+    else onward(queue);
+  });
 }

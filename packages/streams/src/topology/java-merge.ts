@@ -109,7 +109,14 @@ export const KEEPS_RECORDS: ReadonlySet<string> = new Set([
  * The operators that may move downstream of the topic. A join here is one with a global table.
  * `mapValues` can occur on the second input of a `merge`, where Java does not check for it.
  */
-const MOVABLE = new Set([...KEEPS_RECORDS, "join", "leftJoin", "mapValues", "flatMapValues"]);
+const MOVABLE = new Set([
+  ...KEEPS_RECORDS,
+  "join",
+  "leftJoin",
+  "mapValues",
+  "mapValuesAsync",
+  "flatMapValues",
+]);
 
 /** Returns the first matching node, searching depth first from `node` upstream. */
 function findAbove(

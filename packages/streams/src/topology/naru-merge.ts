@@ -16,7 +16,7 @@ import { KEEPS_RECORDS } from "./java-merge.ts";
 import { repartitionNode, withoutNullKeys } from "./repartition-node.ts";
 import { ALONE, mergedWith, notMerged, type MergeOutcomes, type Wiring } from "./wiring.ts";
 
-const KEEPS_KEYS = new Set([...KEEPS_RECORDS, "mapValues", "flatMapValues"]);
+const KEEPS_KEYS = new Set([...KEEPS_RECORDS, "mapValues", "mapValuesAsync", "flatMapValues"]);
 const STATELESS = new Set([
   ...KEEPS_KEYS,
   "selectKey",

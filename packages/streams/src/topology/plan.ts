@@ -16,12 +16,21 @@ export interface SourceNode {
   readonly autoOffsetReset?: "earliest" | "latest" | undefined;
 }
 
+/** The function and limits of a `mapValuesAsync`. */
+export interface AsyncMapping {
+  readonly mapper: UserFunction;
+  readonly concurrency: number;
+  readonly timeoutMs: number | undefined;
+}
+
 export interface ProcessorNode {
   readonly kind: "processor";
   readonly name: string;
   readonly parents: readonly string[];
   readonly stores: readonly StoreSpec[];
   readonly create: NodeFactory;
+  /** Replaces the value of each record before the node receives it. */
+  readonly mapping?: AsyncMapping | undefined;
   /** Replaces a node that may have side effects, when the topology is run only to count bytes. */
   readonly withoutEffects?: NodeFactory | undefined;
 }
@@ -149,7 +158,7 @@ export function topicsOf(applicationId: string, sources: readonly SourceNode[]):
   );
 }
 
-function storesOf(node: PlanNode): readonly StoreSpec[] {
+export function storesOf(node: PlanNode): readonly StoreSpec[] {
   return node.kind === "processor" ? node.stores : [];
 }
 

@@ -5,6 +5,7 @@ import { mergeAsJava } from "./java-merge.ts";
 import { mergeBelowCommonNode } from "./naru-merge.ts";
 import { parseOptimizations, wrongOptimization } from "./optimizations.ts";
 import { Plan, type SourceNode } from "./plan.ts";
+import { stageNumbers } from "./stage-numbers.ts";
 import { notMerged, Wiring, type MergeOutcome } from "./wiring.ts";
 
 /** A repartition topic of the unoptimized topology, and how each optimizer handles it. */
@@ -46,6 +47,8 @@ export class Topology {
           parts.has("single.store.self.join") && wiring.parents(join).length === 1,
       });
     }
+    // Rejects a topology that cannot be divided into stages before any task is created.
+    stageNumbers([...this.plan.nodes.values()]);
   }
 
   /** Returns the same text as Java's `describe()`, with nodes in creation order. */

@@ -4,6 +4,7 @@ import {
   stores,
   StreamsBuilder,
   windowedSerdes,
+  type KStream,
   type ProcessorSupplier,
   type Windowed,
 } from "@naru/streams";
@@ -21,7 +22,10 @@ const valueSerdes: Record<Step["value"], Serde<unknown>> = {
   long: serdes.long,
 };
 
-export function buildSteps(steps: readonly Step[]): StreamsBuilder {
+/** Appends operators to the stream that a step has created. */
+export type Extend = (stream: KStream<unknown, unknown>, step: Step) => KStream<unknown, unknown>;
+
+export function buildSteps(steps: readonly Step[], extend?: Extend): StreamsBuilder {
   const builder = new StreamsBuilder();
   const made: Made[] = [];
   for (const step of steps) {
@@ -41,6 +45,8 @@ export function buildSteps(steps: readonly Step[]): StreamsBuilder {
         }),
       );
     else made.push(call(step, steps[from], parent, options));
+    if (extend !== undefined && step.kind === "stream")
+      made.push(extend(made.pop() as never, step) as never);
   }
   return builder;
 }

@@ -1,0 +1,97 @@
+import type { Cancellable, PunctuationType, TaskContext } from "../processors/node-context.ts";
+import type { Store } from "../state/store.ts";
+import type { Mark, TaskMarks } from "../state/task-marks.ts";
+import type { Pipeline } from "./pipeline.ts";
+import type { Stage } from "./stage.ts";
+import type { TaskHost } from "./task-host.ts";
+
+/** The parts of a task that all its stages share. */
+export interface StagedTask extends Pick<
+  TaskContext,
+  "id" | "store" | "requestCommit" | "onClose"
+> {
+  readonly pipeline: Pipeline;
+  readonly marks: TaskMarks;
+  /** Empty until all nodes are created. */
+  readonly queues: ReadonlyMap<string, unknown>;
+}
+
+/** A task as the nodes of one stage use it, with that stage's stream time. */
+export class StageContext implements TaskContext {
+  readonly id: string;
+  readonly applicationId: string;
+  readonly #host: TaskHost;
+  readonly #task: StagedTask;
+  readonly #stage: Stage;
+
+  constructor(host: TaskHost, task: StagedTask, stage: Stage) {
+    this.id = task.id;
+    this.applicationId = host.settings.applicationId;
+    this.#host = host;
+    this.#task = task;
+    this.#stage = stage;
+  }
+
+  get streamTime(): number {
+    return this.#stage.streamTime;
+  }
+
+  nowMs(): number {
+    return this.#host.nowMs();
+  }
+
+  store(name: string): Store {
+    return this.#task.store(name);
+  }
+
+  mark(name: string, initial?: number): Mark {
+    return this.#task.marks.get(name, initial);
+  }
+
+  schedule(
+    intervalMs: number,
+    type: PunctuationType,
+    punctuate: (timestamp: number) => void,
+  ): Cancellable {
+    const stage = this.#stage;
+    const { pipeline, queues } = this.#task;
+    pipeline.hasStateAhead ||= stage !== pipeline.last;
+
+    if (type === "wallClockTime")
+      return stage.wallClock.add(this.nowMs() + intervalMs, intervalMs, punctuate);
+    if (type !== "streamTime")
+      throw new TypeError(
+        `a punctuator's type is ${String(type)}, expected streamTime or wallClockTime.`,
+      );
+    return queues.size === 0
+      ? this.#scheduleAtStart(intervalMs, punctuate)
+      : stage.streamClock.add(0, intervalMs, punctuate);
+  }
+
+  requestCommit(): void {
+    this.#task.requestCommit();
+  }
+
+  onClose(close: () => void): void {
+    this.#task.onClose(close);
+  }
+
+  /** Uses the first stage's clock, so that stages do not change the order of punctuators. */
+  #scheduleAtStart(intervalMs: number, punctuate: (timestamp: number) => void): Cancellable {
+    const { first } = this.#task.pipeline;
+    let isCancelled = false;
+    const routed = first.route(this.#stage, (timestamp: number) => {
+      if (!isCancelled) punctuate(timestamp);
+    });
+
+    // A restored task has already punctuated up to its stream time, so it keeps its schedule.
+    const time = (Math.floor(this.streamTime / intervalMs) + 1) * intervalMs;
+    const schedule = first.streamClock.add(time, intervalMs, routed);
+    return {
+      cancel() {
+        isCancelled = true;
+        schedule.cancel();
+      },
+    };
+  }
+}

@@ -1,0 +1,149 @@
+import type { Process } from "../processors/node-context.ts";
+import type { Steps } from "../state/steps.ts";
+import type { StreamRecord } from "../stream-record.ts";
+import { isStreamsError } from "../streams-error.ts";
+import type { PlanNode, ProcessorNode, SourceNode } from "../topology/plan.ts";
+import { AsyncMapper } from "./async-mapper.ts";
+import { TaskErrorHandler } from "./error-handler.ts";
+import { createSink } from "./sink.ts";
+import { StageContext, type StagedTask } from "./stage-context.ts";
+import type { Stage } from "./stage.ts";
+import type { TaskHost } from "./task-host.ts";
+
+const CALL_TIMEOUT_MS = 30_000;
+
+type Fail = (record: StreamRecord, error: unknown) => void;
+
+/** Instantiates the nodes of a task in their stages, and connects them. */
+export class TaskNodes {
+  readonly #host: TaskHost;
+  readonly #task: StagedTask;
+  readonly #failures: TaskErrorHandler;
+  readonly #contexts: ReadonlyMap<Stage, StageContext>;
+  readonly #outlets = new Map<string, Outlet>();
+
+  /** `stageNumbers` lists parents before their children. */
+  constructor(host: TaskHost, task: StagedTask, stageNumbers: ReadonlyMap<PlanNode, number>) {
+    const { stages, first } = task.pipeline;
+    this.#host = host;
+    this.#task = task;
+    this.#failures = new TaskErrorHandler(host, task.id);
+    this.#contexts = new Map(stages.map((stage) => [stage, new StageContext(host, task, stage)]));
+
+    for (const [node, number] of stageNumbers) {
+      if (node.kind === "source") this.#outlets.set(node.name, new Outlet(first));
+      else this.#add(node, stages[number]!);
+    }
+  }
+
+  /** Returns the function that processes the records of a source. */
+  forwardOf({ name }: SourceNode): Process {
+    return this.#outlets.get(name)!.forward;
+  }
+
+  #add(node: Exclude<PlanNode, SourceNode>, stage: Stage): void {
+    const work =
+      node.kind === "sink"
+        ? createSink(node, this.#host, this.#failures)
+        : this.#processor(node, stage);
+    const process = guarded(stage, work, this.#failIn(stage, node.name));
+    for (const parent of node.parents) this.#outlets.get(parent)!.add(node.name, stage, process);
+  }
+
+  #processor(node: ProcessorNode, stage: Stage): Process {
+    const { mapping } = node;
+    if (mapping === undefined) return this.#create(node, stage);
+
+    const { isExactlyOnce, transactionTimeoutMs } = this.#host.settings;
+    const mapper = new AsyncMapper({
+      mapping,
+      stage,
+      slots: this.#host.callSlots,
+      forward: this.#create(node, stage.next!),
+      fail: this.#failIn(stage.next!, node.name),
+      // A call that outlasts the transaction would abort it again on every retry.
+      defaultTimeoutMs: () =>
+        isExactlyOnce && this.#task.pipeline.hasStateAhead
+          ? transactionTimeoutMs / 2
+          : CALL_TIMEOUT_MS,
+    });
+    stage.mappers.push(mapper);
+    this.#task.onClose(() => mapper.close());
+    return mapper.process;
+  }
+
+  #create({ name, stores, create }: ProcessorNode, stage: Stage): Process {
+    const { pipeline } = this.#task;
+    const task = this.#contexts.get(stage)!;
+    for (const store of stores.map((spec) => task.store(spec.name))) {
+      stage.stores.add(store);
+      store.sendToChangelog &&= stage.log;
+      pipeline.hasStateAhead ||= stage !== pipeline.last;
+    }
+
+    const outlet = new Outlet(stage);
+    const fail = this.#failIn(stage, name);
+    this.#outlets.set(name, outlet);
+    return create({
+      name,
+      task,
+      forward: outlet.forward,
+      children: outlet.children,
+      drop: this.#failures.drop.bind(this.#failures, name),
+      fail,
+      guard: (work) => guarded(stage, work, fail),
+      inSteps: (record, steps) => stage.agenda.start(guardedSteps(record, steps, fail)),
+    });
+  }
+
+  /** Failures reach the exception handler in the last stage, after earlier results. */
+  #failIn(stage: Stage, node: string): Fail {
+    const handle = stage.route(this.#task.pipeline.last, ([record, error]: Parameters<Fail>) =>
+      this.#failures.handle("processing", node, record, error),
+    );
+    return (record, error) => {
+      if (isStreamsError(error)) throw error;
+      handle([record, error]);
+    };
+  }
+}
+
+function guarded({ agenda }: Stage, work: Process, fail: Fail): Process {
+  return function process(record) {
+    if (agenda.isSuspended) return agenda.defer(process, record);
+    try {
+      work(record);
+    } catch (error) {
+      fail(record, error);
+    }
+  };
+}
+
+function* guardedSteps(record: StreamRecord, steps: Steps, fail: Fail): Steps {
+  try {
+    yield* steps;
+  } catch (error) {
+    fail(record, error);
+  }
+}
+
+/** The children of a node. */
+class Outlet {
+  readonly children = new Map<string, Process>();
+  readonly #stage: Stage;
+  readonly #inOrder: Process[] = [];
+
+  constructor(stage: Stage) {
+    this.#stage = stage;
+  }
+
+  readonly forward: Process = (record) => {
+    for (const child of this.#inOrder) child(record);
+  };
+
+  add(name: string, stage: Stage, process: Process): void {
+    const child = this.#stage.route(stage, process);
+    this.children.set(name, child);
+    this.#inOrder.push(child);
+  }
+}

@@ -1,0 +1,288 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { serdes, topic } from "@naru/client";
+import { stores, StreamsBuilder, type AsyncMapped, type KStream } from "@naru/streams";
+import { TopologyTestDriver } from "@naru/streams/testing";
+import { exactlyOnce, input, output, Stage, text } from "./test-cluster.ts";
+
+type Texts = KStream<string | null, string | null>;
+
+const deadLetters = {
+  deserializationExceptionHandler: "continue",
+  processingExceptionHandler: "continue",
+  errorsDeadLetterQueueTopicName: "dead",
+} as const;
+
+/** A topology whose lookup takes as many milliseconds as the record's value. */
+class Lookups {
+  readonly builder = new StreamsBuilder();
+  readonly signals: AbortSignal[] = [];
+  inFlightMax = 0;
+  #inFlightCount = 0;
+
+  constructor(
+    { sim }: Stage,
+    options: AsyncMapped<string> = {},
+    source = (builder: StreamsBuilder): Texts => builder.stream(input),
+  ) {
+    source(this.builder)
+      .mapValuesAsync(async (value, _key, { signal }) => {
+        this.signals.push(signal);
+        if (value === "bad") throw new Error("no such row");
+        this.inFlightMax = Math.max(this.inFlightMax, (this.#inFlightCount += 1));
+        await sim.clock.after(Number(value));
+        this.#inFlightCount -= 1;
+        return value!;
+      }, options)
+      .to(output);
+  }
+
+  get aborted(): boolean[] {
+    return this.signals.map(({ aborted }) => aborted);
+  }
+}
+
+function deduplicated(builder: StreamsBuilder): Texts {
+  const seen = stores.keyValue("seen");
+  return builder.stream(input).processValues(
+    (context) => ({
+      process(record) {
+        if (context.getStateStore(seen).putIfAbsent(record.key!, 1) === null)
+          context.forward(record);
+      },
+    }),
+    { stores: [seen] },
+  );
+}
+
+/** Returns records whose keys are their indexes. */
+function numbered(...values: (number | string)[]): [string, string][] {
+  return values.map((value, index) => [String(index), String(value)]);
+}
+
+function repeated(length: number, value: number): number[] {
+  return Array.from({ length }, () => value);
+}
+
+async function committedOffset({ kafka }: Stage): Promise<number | undefined> {
+  return (await kafka.admin().listConsumerGroupOffsets("app"))[0]?.offset;
+}
+
+async function keysOf(stage: Stage, name: string = output.name): Promise<string> {
+  return (await stage.records(name)).map(({ key }) => String(key)).join();
+}
+
+test("all partitions share the concurrency, and a free slot is used at once", () =>
+  Stage.run(3, async (stage) => {
+    const lookups = new Lookups(stage, { concurrency: 4 });
+    await stage.start(lookups.builder);
+    await stage.send(numbered(...repeated(180, 40)));
+    assert.deepEqual([lookups.signals.length, lookups.inFlightMax], [180, 4]);
+  }));
+
+test("a slow call limits the read-ahead and the committed offset, and outlasts transactions", () =>
+  Stage.run(1, async (stage) => {
+    const lookups = new Lookups(stage, { concurrency: 2 });
+    const records = numbered(1, 25_000, ...repeated(30, 1));
+    await stage.start(lookups.builder, exactlyOnce);
+    await stage.send(records);
+    assert.deepEqual(
+      [await keysOf(stage), await committedOffset(stage), lookups.signals.length],
+      ["0", 1, 9],
+    );
+
+    await stage.sim.clock.after(25_000);
+    assert.deepEqual(
+      await stage.results(),
+      records.map((record) => record.join("=")),
+    );
+    assert.deepEqual([await committedOffset(stage), stage.warnings], [32, []]);
+  }));
+
+test("close aborts the calls in flight, and the next start repeats them with their stream time", () =>
+  Stage.run(1, async (stage) => {
+    const times: number[] = [];
+    const lookups = new Lookups(stage, { concurrency: 1 }, (builder) => {
+      builder
+        .stream(input)
+        .process((context) => ({ process: () => times.push(context.currentStreamTimeMs()) }));
+      return builder.stream(input);
+    });
+    const streams = await stage.start(lookups.builder, exactlyOnce);
+    await stage.send([
+      ["a", "1", 10],
+      ["b", "5000", 20],
+      ["c", "1", 30],
+    ]);
+    await streams.close();
+    assert.deepEqual(lookups.aborted, [false, true]);
+
+    await stage.start(lookups.builder, exactlyOnce);
+    await stage.sim.clock.after(6_000);
+    assert.deepEqual([await keysOf(stage), times], ["a,b,c", [10, 20, 30]]);
+  }));
+
+test("a rebalance aborts only the calls of the task that moves", () =>
+  Stage.run(2, async (stage) => {
+    const [first, second] = [new Lookups(stage), new Lookups(stage)];
+    await stage.start(first.builder, exactlyOnce);
+    await stage.send(numbered(...repeated(8, 20_000)));
+    await stage.start(second.builder, exactlyOnce, "two");
+    await stage.sim.clock.after(25_000);
+
+    assert.deepEqual(new Set(first.aborted), new Set([true, false]));
+    assert.equal(second.signals.length, first.aborted.filter(Boolean).length);
+    assert.equal((await keysOf(stage)).split(",").sort().join(""), "01234567");
+  }));
+
+test("a rejection and a timeout go to the exception handler in the order of their records", () =>
+  Stage.run(1, async (stage) => {
+    const lookups = new Lookups(stage, { timeoutMs: 500 });
+    await stage.start(lookups.builder, deadLetters);
+    await stage.send(numbered(1_000, "bad", 1));
+    assert.deepEqual([await keysOf(stage), await keysOf(stage, "dead")], ["2", "0,1"]);
+    assert.deepEqual(lookups.aborted, [true, false, false]);
+    assert.match(stage.warnings[0]!, /offset 0.*within 500 ms/);
+  }));
+
+test("by default, a rejection stops the instance after the results of earlier records", () =>
+  Stage.run(1, async (stage) => {
+    const streams = await stage.start(new Lookups(stage).builder);
+    const ended = assert.rejects(streams.ended, { code: "PROCESSING_FAILED", message: /offset 1/ });
+    await stage.send(numbered(100, "bad", 1));
+    await ended;
+    assert.equal(await keysOf(stage), "0");
+  }));
+
+const parsed = (builder: StreamsBuilder): Texts =>
+  builder
+    .stream(topic(input.name, { ...text, value: serdes.json() }))
+    .mapValues<string | null>(String);
+
+test("an unreadable record behind a call is dead-lettered once, although it is read twice", () =>
+  Stage.run(1, async (stage) => {
+    const { builder } = new Lookups(stage, {}, parsed);
+    const streams = await stage.start(builder, { ...exactlyOnce, ...deadLetters });
+    await stage.send(numbered(1, 3_000, "{", 1));
+    await streams.close();
+    await stage.start(builder, { ...exactlyOnce, ...deadLetters });
+    await stage.sim.clock.after(4_000);
+    assert.deepEqual(
+      [await keysOf(stage), await keysOf(stage, "dead"), await committedOffset(stage)],
+      ["0,1,3", "2", 4],
+    );
+  }));
+
+test("the records before an unreadable one are committed when it stops the instance", () =>
+  Stage.run(1, async (stage) => {
+    const streams = await stage.start(new Lookups(stage, {}, parsed).builder, exactlyOnce);
+    const ended = assert.rejects(streams.ended, { code: "DESERIALIZATION_FAILED" });
+    await stage.send(numbered(100, "{", 1));
+    await ended;
+    assert.deepEqual([await keysOf(stage), await committedOffset(stage)], ["0", 1]);
+  }));
+
+test("with at-least-once, upstream state is not logged before the result of its record", () =>
+  Stage.run(1, async (stage) => {
+    const { builder } = new Lookups(stage, {}, deduplicated);
+    await stage.start(builder);
+    await stage.send(numbered(4_000));
+    stage.kill();
+    await stage.start(builder);
+    await stage.sim.clock.after(5_000);
+    assert.equal(await keysOf(stage), "0");
+  }));
+
+for (const [timeoutMs, expected] of [
+  [5_000, "0"],
+  [500, ""],
+] as const) {
+  test(`with upstream state, close waits up to ${timeoutMs} ms for a call`, () =>
+    Stage.run(1, async (stage) => {
+      const lookups = new Lookups(stage, {}, deduplicated);
+      const streams = await stage.start(lookups.builder, deadLetters);
+      await stage.send(numbered(4_000));
+      await streams.close({ timeoutMs });
+      assert.deepEqual(
+        [await keysOf(stage), await keysOf(stage, "dead"), lookups.aborted],
+        [expected, "", [expected === ""]],
+      );
+      assert.equal((await committedOffset(stage)) ?? 0, expected.length);
+    }));
+}
+
+test("with upstream state, a call times out before its transaction does", () =>
+  Stage.run(1, async (stage) => {
+    await stage.start(new Lookups(stage, {}, deduplicated).builder, {
+      ...exactlyOnce,
+      ...deadLetters,
+    });
+    await stage.send(numbered(1, 60_000, 1));
+    await stage.sim.clock.after(5_000);
+    assert.deepEqual([await keysOf(stage), await keysOf(stage, "dead")], ["0,2", "1"]);
+  }));
+
+test("an upstream cache does not collect more calls than fit into a transaction", () =>
+  Stage.run(1, async (stage) => {
+    const lookups = new Lookups(stage, { concurrency: 2 }, (builder) =>
+      builder.table(input, { store: "rows" }).toStream((key): string | null => key),
+    );
+    await stage.send(numbered(...repeated(60, 1_000)));
+    await stage.start(lookups.builder, exactlyOnce);
+    await stage.sim.clock.after(45_000);
+    assert.deepEqual([(await stage.results()).length, stage.warnings], [60, []]);
+  }));
+
+test("a wall-clock punctuator upstream is subject to backpressure", () =>
+  Stage.run(1, async (stage) => {
+    let count = 0;
+    const lookups = new Lookups(stage, { concurrency: 1 }, (builder) =>
+      builder.stream(input).process<string | null, string | null>((context) => {
+        context.schedule(10, "wallClockTime", () =>
+          context.forward({ key: String(count++), value: "1000" }),
+        );
+        return { process() {} };
+      }),
+    );
+    await stage.start(lookups.builder);
+    await stage.sim.clock.after(3_500);
+    assert.deepEqual([count, await keysOf(stage)], [5, "0,1,2"]);
+  }));
+
+test("the test driver rejects an early read, and continues after a failure", async () => {
+  const builder = new StreamsBuilder();
+  builder
+    .stream(input)
+    .mapValuesAsync((value) => Promise.resolve(value!.toUpperCase()))
+    .to(output);
+  using driver = new TopologyTestDriver(builder);
+
+  driver.inputTopic(input).pipeValueList(["a", null]);
+  assert.throws(() => driver.outputTopic(output).isEmpty(), /await driver.settled/);
+  await assert.rejects(driver.settled(), { code: "PROCESSING_FAILED" });
+
+  driver.inputTopic(input).pipeInput("b");
+  await driver.settled();
+  assert.deepEqual(driver.outputTopic(output).readValuesToList(), ["A", "B"]);
+});
+
+test("invalid limits are rejected, and so is a store on both sides of a call", () => {
+  const stream = new StreamsBuilder().stream(input);
+  assert.throws(() => stream.mapValuesAsync(String, { concurrency: 0 }), /concurrency is 0/);
+  assert.throws(() => stream.mapValuesAsync(String, { timeoutMs: 0.5 }), /timeoutMs is 0.5/);
+
+  const build = (between: (mapped: KStream<string, string>) => typeof mapped): string => {
+    const builder = new StreamsBuilder();
+    const rows = builder.table(input, { store: "rows" });
+    between(rows.toStream().mapValuesAsync(String)).join(rows, String);
+    return builder.build().describe();
+  };
+  assert.throws(() => build((mapped) => mapped), {
+    code: "INVALID_TOPOLOGY",
+    message: /store rows/,
+  });
+  assert.match(
+    build((mapped) => mapped.repartition()),
+    /KSTREAM-JOIN/,
+  );
+});
