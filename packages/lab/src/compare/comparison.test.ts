@@ -12,7 +12,7 @@ import { compare } from "./comparison.ts";
 import { goalLineup } from "./candidates.ts";
 import { planOf, type Plan } from "./plan.ts";
 import { runPlan, type Findings } from "./run-plan.ts";
-import { rules } from "./verdict.ts";
+import { rules, verdictOf } from "./verdict.ts";
 
 const stage = { isSimulated: false, impossible: { "power cut": "no switch" } };
 
@@ -55,7 +55,7 @@ function findingsOf(speeds: readonly number[], noise = () => 1): Findings {
 }
 
 for (const [speed, kind] of [
-  [100, "same"],
+  [100, "same or inconclusive"],
   [120, "better"],
   [80, "worse"],
 ] as const) {
@@ -69,7 +69,7 @@ for (const [speed, kind] of [
         plan,
         findingsOf([100, speed, 100], () => 1 + 0.05 * normal()),
       );
-      return rows[0]!.figures[1]!.verdict?.kind === kind;
+      return kind.includes(String(rows[0]!.figures[1]!.verdict?.kind));
     });
     t.diagnostic(`${found.length} seeds`);
     assert.ok(found.length >= 950);
@@ -86,7 +86,15 @@ test("a verdict needs a 5% speed difference in all rounds, or a failure result t
     rules.durability([0, 0.002], [0, 0]),
     rules.latency([9, 9], [10, 10]),
   ].map(({ kind }) => kind);
-  assert.deepEqual(kinds, ["same", "same", "same", "same", "worse", "worse", "better"]);
+  assert.deepEqual(kinds, [
+    "same",
+    "inconclusive",
+    "inconclusive",
+    "same",
+    "worse",
+    "worse",
+    "better",
+  ]);
 });
 
 test("reports results without verdicts on a noisy machine and with --quick", () => {
@@ -116,7 +124,7 @@ test("--why names the setting that improved throughput, and flags one that loses
   assert.match(text, /power cut +not measured.*power cut: no switch/s);
   assert.match(
     text,
-    /acks=1 brought nothing and loses records: leave it at all\. .* batch\.size did the rest\.$/,
+    /acks=1 brought nothing and loses records: leave it at all\. .* batch\.size helped\.$/,
   );
   assert.match(text, /fetch\.min\.bytes made no difference/);
   // acks=1 disables idempotence, and reverting acks enables it again.
@@ -133,7 +141,7 @@ test("--why gives no credit to a setting that helps only another goal", () => {
   for (const round of findings.latency) round[candidateIndex] = latencyTurn(9);
   const conclusion = compare(plan, findings).explanation.at(-1)!;
   assert.match(conclusion, /^throughput: acks=1 helps only latency\. /);
-  assert.doesNotMatch(conclusion, / did /);
+  assert.doesNotMatch(conclusion, / helped/);
 });
 
 test("a run discards the warm-up round, measures latency at half the lowest rate, and survives an outage", async () => {
@@ -158,4 +166,39 @@ test("a run discards the warm-up round, measures latency at half the lowest rate
   const page = reportPage(compare(plan, findings), { command: "naru lab", facts: [], limits: [] });
   assert.match(page, /at least 150.*not back/s);
   assert.doesNotMatch(page, /<script|NaN|Infinity|undefined|https?:/);
+});
+
+test("a lower bound is never rated as the smaller value, or as the same", () => {
+  const result = (text: string) => ({
+    values: [Number.parseInt(text)],
+    isAtLeast: text.endsWith("+"),
+  });
+  for (const [goal, candidate, baseline, kind] of [
+    ["throughput", "20+", "30", "inconclusive"],
+    ["throughput", "30+", "30", "inconclusive"],
+    ["throughput", "30", "30+", "inconclusive"],
+    ["throughput", "40", "30+", "inconclusive"],
+    ["throughput", "40+", "30", "better"],
+    ["throughput", "20", "30+", "worse"],
+    ["latency", "20+", "30", "inconclusive"],
+    ["availability", "120+", "10", "worse"],
+  ] as const) {
+    assert.equal(
+      verdictOf(goal, result(candidate), result(baseline)).kind,
+      kind,
+      `${goal} ${candidate} ${baseline}`,
+    );
+  }
+});
+
+test("rounds that disagree are inconclusive in the table and in --why, and their range is shown", () => {
+  const plan = planWith({ why: true });
+  const findings = findingsOf([...plan.contestants.map(() => 40), 40]);
+  for (const [index, round] of findings.throughput.entries())
+    round[1] = throughputTurn(index === 0 ? 35 : 80);
+
+  const text = comparisonLines(compare(plan, findings)).join("\n");
+  assert.match(text, /40 +80 +inconclusive\n.* 40 to 40 +35 to 80/);
+  assert.match(text, /The effect of batch.size, .* is inconclusive\.$/);
+  assert.doesNotMatch(text, /no difference|brought nothing/);
 });

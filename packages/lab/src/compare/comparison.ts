@@ -2,7 +2,7 @@ import { explain } from "./explain.ts";
 import type { Plan } from "./plan.ts";
 import { rowsOf, type Row } from "./rows.ts";
 import type { Findings } from "./run-plan.ts";
-import { ROUND_COUNT, rules, type Rule } from "./verdict.ts";
+import { isDifference, ROUND_COUNT, rules, verdictOf, type Rule } from "./verdict.ts";
 
 /** The results of a run, as shown in the terminal and the report. */
 export interface Comparison {
@@ -41,7 +41,7 @@ function withVerdicts(row: Row): Row {
   const [baseline, ...others] = row.figures;
   if (row.isDetail || baseline === undefined) return row;
   const figures = others.map(
-    (figure) => figure && { ...figure, verdict: rules[row.goal](figure.values, baseline.values) },
+    (figure) => figure && { ...figure, verdict: verdictOf(row.goal, figure, baseline) },
   );
   return { ...row, figures: [baseline, ...figures] };
 }
@@ -54,16 +54,21 @@ function whyNoVerdicts({ isQuick }: Plan, { throughput, latency }: Findings): st
     rounds: readonly Turn[][],
     of: (turn: Turn) => number,
   ): boolean =>
-    rule(
-      rounds.map((round) => of(round[0]!)),
-      rounds.map((round) => of(round.at(-1)!)),
-    ).kind !== "same";
+    isDifference(
+      rule(
+        rounds.map((round) => of(round[0]!)),
+        rounds.map((round) => of(round.at(-1)!)),
+      ),
+    );
   const isNoisy =
     differs(rules.throughput, throughput, (turn) => turn.bytesPerSecond) ||
     differs(rules.latency, latency, (turn) => turn.p99Ms);
   if (!isNoisy) return undefined;
   return "No verdicts: this machine is too noisy, for the baseline's own two turns differ. Stop other work, or give more --time.";
 }
+
+const INCONCLUSIVE =
+  '"Inconclusive": the results show neither a difference nor equality. If rounds vary, stop other work or raise --time.';
 
 const atLeastReasons = {
   throughput: "a thread of the load was always busy, so the brokers may be able to do more",
@@ -77,6 +82,7 @@ function caveats(rows: readonly Row[], { throughput }: Findings): string[] {
   for (const { goal, figures } of rows) {
     if (figures.some((figure) => figure?.isAtLeast))
       notes.add(`"At least" in ${goal}: ${atLeastReasons[goal]}.`);
+    if (figures.some((figure) => figure?.verdict?.kind === "inconclusive")) notes.add(INCONCLUSIVE);
     const count = figures.find((figure) => figure?.remark !== undefined && figure.value === 0)
       ?.values.length;
     if (count === undefined) continue;

@@ -3,7 +3,7 @@ import { settingText } from "../goals/combine-goals.ts";
 import type { Goal } from "../goals/goal-settings.ts";
 import type { Candidate } from "./candidates.ts";
 import type { Row } from "./rows.ts";
-import { rules, verdictText, type Verdict } from "./verdict.ts";
+import { isDifference, verdictOf, verdictText, type Verdict } from "./verdict.ts";
 
 /** The effect of one setting: a comparison of the goal with and without that setting. */
 interface Effect extends NonNullable<Candidate["without"]> {
@@ -34,7 +34,7 @@ export function explain(contestants: readonly Candidate[], rows: readonly Row[])
       .flatMap((row) => {
         const [present, absent] = [row.figures[whole], row.figures[candidateIndex]];
         if (row.isDetail || present === undefined || absent === undefined) return [];
-        const verdict = rules[row.goal](present.values, absent.values);
+        const verdict = verdictOf(row.goal, present, absent);
         return verdict.kind === "same" ? [] : { row, verdict };
       });
     return [{ ...without, differences }];
@@ -61,14 +61,24 @@ function conclusion(effects: readonly Effect[]): string {
   const useful = effects.filter((effect) =>
     goalsThatAre("better", effect).some((goal) => effect.goal.split(",").includes(goal)),
   );
-  const idle = effects.filter(({ differences }) => differences.length === 0);
-  const sentences = effects
-    .filter((effect) => !useful.includes(effect) && !idle.includes(effect))
+  const others = effects.filter((effect) => !useful.includes(effect));
+  const idle = others.filter(({ differences }) => differences.length === 0);
+  const unclear = others.filter((effect) => !idle.includes(effect) && isUnclear(effect));
+
+  const sentences = others
+    .filter((effect) => !idle.includes(effect) && !unclear.includes(effect))
     .map(uselessSentence);
+  if (unclear.length > 0) sentences.push(`The effect of ${keysOf(unclear)} is inconclusive.`);
   if (idle.length > 0) sentences.push(`${keysOf(idle)} made no difference when left out alone.`);
-  if (useful.length > 0)
-    sentences.push(`${keysOf(useful)} did ${sentences.length > 0 ? "the rest" : "it"}.`);
+  if (useful.length > 0) sentences.push(`${keysOf(useful)} helped.`);
   return sentences.join(" ");
+}
+
+function isUnclear(effect: Effect): boolean {
+  return (
+    goalsThatAre("inconclusive", effect).some((goal) => effect.goal.split(",").includes(goal)) ||
+    !effect.differences.some(({ verdict }) => isDifference(verdict))
+  );
 }
 
 /** Describes a setting that has an effect, but does not help its own goal. */

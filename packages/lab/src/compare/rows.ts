@@ -13,6 +13,8 @@ export interface Figure {
   readonly value: number;
   /** One value per round or failure trial. */
   readonly values: readonly number[];
+  /** The lowest and highest round. With six rounds, a 97% confidence interval of the median. */
+  readonly interval?: readonly [low: number, high: number];
   readonly isAtLeast: boolean;
   /** A summary of the trials, such as `lost in 3 of 40`. */
   readonly remark?: string | undefined;
@@ -126,7 +128,13 @@ function speedRows<Turn>(
         candidateIndex === 0 ? Math.sqrt(value * (second[round] ?? value)) : value,
       );
       const boundCount = rounds.filter((round) => line.isAtLeast?.(round[candidateIndex]!)).length;
-      return { value: median(values), values, isAtLeast: boundCount >= rounds.length / 2 };
+      const interval = [Math.min(...values), Math.max(...values)] as const;
+      return {
+        value: median(values),
+        values,
+        interval,
+        isAtLeast: boundCount >= rounds.length / 2,
+      };
     });
     return rowOf(line, figures, rounds.length === 0 ? ENDED_EARLY : line.missing);
   });

@@ -51,7 +51,8 @@ export function curveChart(row: Row, names: readonly string[]): Markup {
 }
 
 export function toneOf(figure: Figure | undefined): string {
-  return figure?.verdict?.kind ?? "same";
+  const kind = figure?.verdict?.kind ?? "same";
+  return kind === "inconclusive" ? "same" : kind;
 }
 
 export function rowTitle({ unit, failure }: Row): string {

@@ -45,7 +45,18 @@ function cellsOf(
     valueText(figure),
     figure?.verdict === undefined ? "" : verdictText(figure.verdict),
   ]);
-  if (failure === undefined) return [[title, isDetail ? `  ${unit}` : unit, ...cells]];
+  if (failure === undefined) {
+    if (isDetail) return [[title, `  ${unit}`, ...cells]];
+    const intervals = figures.flatMap((figure) => [
+      figure?.interval?.map(figureText).join(" to ") ?? "",
+      "",
+    ]);
+    return [
+      [title, unit, ...cells],
+      ["", "  range of the rounds", ...intervals],
+    ];
+  }
+
   const remarks = figures.flatMap((figure) => [figure?.remark ?? "", ""]);
   return [
     ...(unit === above?.unit ? [] : [[title, unit]]),

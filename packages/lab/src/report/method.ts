@@ -25,7 +25,8 @@ export const definitions: Readonly<Record<Goal, string>> = {
 export const method: readonly string[] = [
   "Each turn has a fresh topic, and its first quarter does not count. The baseline has two turns in each round.",
   "Speed is better or worse if it was so in all six rounds (by luck: once in 32), and by 5 % or more in the median. " +
-    "If the baseline's own two turns differ by that rule, there are no verdicts.",
+    "It is the same if every round is within 10 %, and otherwise inconclusive. " +
+    "If the baseline's own two turns are better or worse than each other, there are no verdicts.",
   "For failures a difference counts from a factor of 1.5 on; gaps below a second are all alike.",
   `During failures each partition gets a small numbered record every ${TICK_MS} ms, and every ${DENSE_TICK_MS} ms ` +
     "just before a leader is killed. All contestants meet a failure at the same moment.",
