@@ -42,7 +42,8 @@ export {
 export { alignColumns } from "./report/align-columns.ts";
 export { comparisonLines } from "./report/comparison-lines.ts";
 export { reportPage } from "./report/report-page.ts";
-export { busiestHour } from "./size/busiest-hour.ts";
+export { busiestHour, type BusiestHour } from "./size/busiest-hour.ts";
+export { busiestPartitionLines, type BusiestPartition } from "./size/busiest-partition.ts";
 export { handlerLimit } from "./size/handler-limit.ts";
 export { newestRecords } from "./size/newest-records.ts";
 export { sizeLines } from "./size/size-topic.ts";

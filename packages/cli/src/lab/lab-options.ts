@@ -17,7 +17,7 @@ const maxBytes = {
   kind: "text",
   value: "SIZE",
   default: "10GB",
-  doc: "Maximum disk usage at any time, including replicas.",
+  doc: "Maximum disk usage at any time, including replicas. Lowered to half of the free space.",
 } as const;
 
 const sample = {
@@ -168,7 +168,7 @@ export const profileDeclaration = {
     },
     {
       line: "naru lab profile application.yml",
-      doc: "Find conflicting settings in your configuration.",
+      doc: "List the risks and conflicts in your configuration.",
     },
     {
       line: "naru lab profile durability --topic orders",
@@ -264,8 +264,16 @@ export const sizeDeclaration = {
       kind: "integer",
       value: "N",
       doc:
-        "Threads per server. Default: 1, or the number of group members on one host. With " +
+        "Threads per server. Default: 1, or the group members on one host times --concurrency. With " +
         "--handler: the maximum concurrency to test (default 4096).",
+    },
+    {
+      name: "concurrency",
+      kind: "integer",
+      value: "N",
+      doc:
+        "Records that each member of --group currently processes at once. Default: --threads " +
+        "divided by the members on one host, or 1.",
     },
     {
       name: "handler",

@@ -11,11 +11,11 @@ async function withTopic() {
   const { clock } = rig.sim;
   return {
     rig,
-    send: (count: number, ageMs = 0) =>
+    send: (count: number, ageMs = 0, partitionCount = 2) =>
       producer.send(
         indexes(count).map((index) => ({
           topic: "emails",
-          partition: index % 2,
+          partition: index % partitionCount,
           value: "x",
           timestamp: clock.nowMs() - ageMs,
         })),
@@ -73,16 +73,35 @@ test("the arrival rate is taken from the busiest hour of the last day", async ()
   );
 });
 
-test("the per-server rate is measured from group members that lag", async () => {
-  const { rig, send, work } = await withTopic();
-  await rig.sim.run(send(600));
-  for (const _ of indexes(2)) void work(250);
-  await rig.sim.clock.advance(1_000);
-  const { out } = await rig.line(
-    "lab size --topic emails --group g --rate 100/s --time 40s --json",
-  );
-  const { perServer, threadsPerServer } = JSON.parse(out);
-  assert.deepEqual([Math.round(perServer), threadsPerServer], [8, 2]);
+for (const [flags, expected] of [
+  ["--json", [8, 2]],
+  ["--json --threads 100", [8, 100]],
+  ["--json --concurrency 5", [8, 10]],
+  ["--json --concurrency 1 --threads 4", [16, 4]],
+] as const) {
+  test(`the per-server rate is measured from group members that lag, with ${flags}`, async () => {
+    const { rig, send, work } = await withTopic();
+    await rig.sim.run(send(600));
+    for (const _ of indexes(2)) void work(250);
+    await rig.sim.clock.advance(1_000);
+    const { out } = await rig.line(
+      `lab size --topic emails --group g --rate 100/s --time 40s ${flags}`,
+    );
+    const { perServer, threadsPerServer } = JSON.parse(out);
+    assert.deepEqual([Math.round(perServer), threadsPerServer], expected);
+  });
+}
+
+test("lab size warns about a skewed partition only if it exceeds the rate of one thread", async () => {
+  const { rig, send } = await withTopic();
+  const sizeAt = async (perServer: string) =>
+    (await rig.line(`lab size --topic emails --rate 100/s --per-server ${perServer}`)).out;
+  await rig.sim.run(send(40));
+  assert.doesNotMatch(await sizeAt("30/s"), /skewed/);
+
+  await rig.sim.run(send(160, 0, 1));
+  assert.match(await sizeAt("30/s"), /busiest partition \(0\) receives 90% .* 108\/s/);
+  assert.doesNotMatch(await sizeAt("110/s"), /skewed/);
 });
 
 test("lab size refuses to measure a group that keeps up, even if it shows lag between commits", async () => {

@@ -1,6 +1,7 @@
 import type { ConsumerRecord, Kafka, TopicPartition } from "@naru/client";
 import { agentProcesses } from "@naru/lab/node";
 import * as lab from "@naru/lab/tools";
+import { messageOf } from "@naru/runtime";
 import { importUserModule } from "../import-user-module.ts";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
@@ -27,12 +28,14 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
   }
   if (!/^\d+(\.\d+)? ?%?$/.test(headroom)) refuse("headroom", headroom, "a percentage such as 20");
   countOf("threads", options.threads, 1);
+  if (countOf("concurrency", options.concurrency, 1) !== undefined && group === undefined)
+    throw new Error("--concurrency describes the members of a group, and requires --group.");
   const terms = await withKafka(services, options, (kafka) =>
     new SizingInputs({ options, kafka, services, io }).gather(),
   );
   for (const line of options.json
     ? [JSON.stringify({ ...terms, ...lab.sizeTopic(terms) })]
-    : lab.sizeLines(terms))
+    : [...lab.sizeLines(terms), ...lab.busiestPartitionLines(terms, terms.busiestPartition)])
     io.out(line);
   return 0;
 });
@@ -54,17 +57,18 @@ class SizingInputs {
   readonly #parts: Parts;
   readonly #timeMs: number;
   #sample: ConsumerRecord[] | undefined;
+  #hour: Promise<lab.BusiestHour | undefined> | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
     this.#timeMs = durationOf("time", parts.options.time);
   }
 
-  async gather(): Promise<lab.SizeTerms> {
+  async gather(): Promise<lab.SizeTerms & { busiestPartition: lab.BusiestPartition | undefined }> {
     const { options } = this.#parts;
     const typedIn = rateOf("per-partition", options.perPartition);
     const { perSecond: arriving, unit } =
-      rateOf("rate", options.rate) ?? (await this.#busiestHour());
+      rateOf("rate", options.rate) ?? (await this.#arrivalRate());
     await using environment =
       unit === "bytes" && typedIn === undefined ? await this.#environment() : undefined;
     if (environment === undefined && options.set.length > 0) {
@@ -88,14 +92,35 @@ class SizingInputs {
       perServer,
       threadsPerServer: server.threads,
       perPartition,
+      busiestPartition: await this.#busiestPartition(),
     };
   }
 
-  async #busiestHour(): Promise<lab.Rate> {
-    const { options, kafka, services, io } = this.#parts;
+  #busiestHour(): Promise<lab.BusiestHour | undefined> {
+    const { kafka, services } = this.#parts;
+    const query = { nowMs: services.runtime.clock.nowMs(), signal: services.stop };
+    this.#hour ??= this.#partitions("the incoming rate. Alternatively, specify --rate").then(
+      (partitions) => lab.busiestHour(kafka.admin(), partitions, query),
+    );
+    return this.#hour;
+  }
+
+  async #busiestPartition(): Promise<lab.BusiestPartition | undefined> {
+    const { options, services, io } = this.#parts;
+    if (options.topic === undefined) return undefined;
+    try {
+      return (await this.#busiestHour())?.busiestPartition;
+    } catch (error) {
+      services.stop.throwIfAborted();
+      io.err(`The load per partition was not checked: ${messageOf(error)}`);
+      return undefined;
+    }
+  }
+
+  async #arrivalRate(): Promise<lab.Rate> {
+    const { options, services, io } = this.#parts;
     const nowMs = services.runtime.clock.nowMs();
-    const partitions = await this.#partitions("the incoming rate. Alternatively, specify --rate");
-    const hour = await lab.busiestHour(kafka.admin(), partitions, { nowMs, signal: services.stop });
+    const hour = await this.#busiestHour();
     if (hour === undefined)
       throw new Error(
         `topic ${options.topic} has no records from the last day. Specify the rate instead, as in --rate 100/s.`,
@@ -159,9 +184,17 @@ class SizingInputs {
       clock: services.runtime.clock,
       signal: services.stop,
     });
-    io.err(`${lab.countText(laggingCount, "member")} lagged. Each member counts as one thread.`);
-    const threads = options.threads ?? membersPerServer;
-    return { rate: { perSecond: perMember * threads, unit: "records" }, threads };
+
+    // Brokers do not know a member's concurrency. Unless it is given, the measured members are
+    // assumed to run all of --threads already, which never overstates a server's rate.
+    const given = options.handler === undefined ? options.threads : undefined;
+    const concurrency = options.concurrency ?? Math.max(1, (given ?? 1) / membersPerServer);
+    const threads = given ?? membersPerServer * concurrency;
+    io.err(
+      `${lab.countText(laggingCount, "member")} lagged, at ${lab.figureText(perMember)} records/s each. ` +
+        `Assuming a concurrency of ${lab.figureText(concurrency)} per member (--concurrency).`,
+    );
+    return { rate: { perSecond: (perMember / concurrency) * threads, unit: "records" }, threads };
   }
 
   async #call(file: string): Promise<Server> {
