@@ -7,6 +7,7 @@ export type {
   LabCluster,
   OwnBrokers,
 } from "./cluster/lab-cluster.ts";
+export { diskLimitText, fitDiskLimit, type FreeSpace } from "./cluster/free-space.ts";
 export { ledPartitions, reachBrokers, survey } from "./cluster/survey.ts";
 export { waitUntil } from "./cluster/wait-until.ts";
 export { compare } from "./compare/comparison.ts";

@@ -285,3 +285,30 @@ test("a workload ends early if it would exceed the disk budget", async () => {
   assert.match(trouble ?? "", /--max-bytes/);
   assert.ok(faulty.recordCount <= 60);
 });
+
+function reportFreeSpace({ sim }: FaultyBroker, megabytes: number): void {
+  sim.disk.space = () => ({ totalBytes: 100 * lab.MB, usableBytes: megabytes * lab.MB });
+}
+
+test("a measurement and a workload stop and clean up when another writer fills the disk", async () => {
+  const faulty = await FaultyBroker.start();
+  const stopped = /stopped because only 19 MB is free in .* of broker 1/;
+  const fillAfter = (ms: number): void => {
+    reportFreeSpace(faulty, 80);
+    faulty.sim.clock.schedule(ms, () => reportFreeSpace(faulty, 19));
+  };
+
+  fillAfter(2_000);
+  await assert.rejects(faulty.sim.run(faulty.bench().latency(settingsWith(), 9_000, KB)), stopped);
+
+  fillAfter(10_000);
+  assert.match((await runWorkload(faulty, {})).trouble!, stopped);
+  assert.deepEqual(await leftovers(faulty), []);
+});
+
+test("a measurement's disk budget is half of the free space", async () => {
+  const faulty = await FaultyBroker.start();
+  reportFreeSpace(faulty, 80);
+  const bench = faulty.bench({ payloads: [new Uint8Array(500 * KB)] });
+  await assert.rejects(faulty.sim.run(bench.check(settingsWith())), /40 MB of disk .* Free some/);
+});

@@ -41,3 +41,16 @@ test("lab commands report an unreachable cluster", async () => {
     assert.match(err, /cannot be reached.*Is it running/);
   }
 });
+
+test("the plan fits the disk limit to the free space before it asks for confirmation", async () => {
+  const rig = await CommandRig.start();
+  for (const [usableBytes, message] of [
+    [-1, /at most 10 GB. Warning: the free space is unknown.*--yes/s],
+    [2 ** 36, /at most 10 GB \(64 GB is free/],
+    [2 ** 28, /at most 128 MB, lowered from 10 GB/],
+    [2 ** 25, /only 32 MB is free .* needs 64 MB/],
+  ] as const) {
+    rig.sim.disk.space = () => ({ totalBytes: usableBytes, usableBytes });
+    assert.match((await rig.line(`lab compare latency ${THERE}`)).err, message);
+  }
+});

@@ -113,10 +113,7 @@ async function readFlags(options: ComparisonOptions, services: Services, io: Io)
   return {
     bytesMax,
     processCount,
-    loadFact: [
-      "load",
-      `${records}; ${clients}, one process each; at most ${lab.bytesText(bytesMax)} of disk space`,
-    ] as const,
+    loadFact: ["load", `${records}; ${clients}, one process each`] as const,
     payloads: await payloadsOf(sample, services),
     baseline: {
       name: set.length > 0 ? "baseline" : path.basename(file ?? "defaults"),

@@ -1,11 +1,19 @@
 import { once } from "node:events";
 import * as os from "node:os";
-import { countText, figureText, survey, type FailureStage, type LabCluster } from "@naru/lab/tools";
+import {
+  countText,
+  diskLimitText,
+  figureText,
+  survey,
+  type FailureStage,
+  type FreeSpace,
+  type LabCluster,
+} from "@naru/lab/tools";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { settingsIn, type Services } from "../services.ts";
 import { brokerProgram, naruRules, type ProgramFlags } from "../local-cluster/broker-programs.ts";
-import { atMostOne } from "./flag-values.ts";
+import { atMostOne, bytesMaxOf } from "./flag-values.ts";
 import { leftoverDirectories, LocalCluster } from "../local-cluster/local-cluster.ts";
 import { commandedStage, realStage, type FailureFlags } from "./real-stage.ts";
 import { simulatedStage } from "./simulated-stage.ts";
@@ -13,6 +21,7 @@ import { simulatedStage } from "./simulated-stage.ts";
 export interface EnvironmentFlags extends ProgramFlags, FailureFlags {
   readonly bootstrapServer: string | undefined;
   readonly commandConfig: string | undefined;
+  readonly maxBytes: string;
   /** Client properties from another source. Those in --command-config take precedence. */
   readonly properties?: string | undefined;
 }
@@ -21,6 +30,7 @@ export interface EnvironmentFlags extends ProgramFlags, FailureFlags {
 export interface LabEnvironment extends AsyncDisposable {
   readonly cluster: LabCluster;
   readonly stage: FailureStage;
+  readonly freeSpace: FreeSpace | undefined;
   /** A description of the environment, printed in the plan and the report. */
   readonly facts: readonly [subject: string, text: string][];
   /** Caveats that apply to measurements in this environment. */
@@ -58,13 +68,19 @@ async function localEnvironment(
   const program = await brokerProgram(flags);
   for (const folder of leftoverDirectories())
     io.err(`An interrupted run left ${folder} behind. You can delete it.`);
+  const { usableBytes: bytes } = runtime.disk.space(os.tmpdir());
+  const freeSpace = bytes < 0 ? undefined : { location: os.tmpdir(), bytes };
+  const diskLimit = diskLimitText(bytesMaxOf(flags), freeSpace);
+
   const cluster = await LocalCluster.prepare({ program, brokerCount: 3, runtime, signal: stop });
   const isSimulated = flags.kafkaHome === undefined;
   return {
     cluster,
     stage: isSimulated ? simulatedStage(naruRules(flags)) : realStage(cluster),
+    freeSpace,
     facts: [
       ["cluster", `${program.name}: 3 local brokers and a controller, with data in ${os.tmpdir()}`],
+      ["disk", diskLimit],
     ],
     limits: [
       "The brokers and the load generator share one machine's CPUs and disk, and " +
@@ -104,7 +120,7 @@ async function externalEnvironment(
   ].join("\n");
   const cluster = { access: { bootstrapServers, properties }, runtime: services.runtime };
   const stage = commandedStage(cluster, flags);
-  const { brokerCount, topicCount, recordsPerSecond, leftTopics } = await survey(
+  const { brokerCount, topicCount, recordsPerSecond, leftTopics, freeSpace } = await survey(
     cluster,
     services.stop,
   );
@@ -119,6 +135,7 @@ async function externalEnvironment(
   return {
     cluster,
     stage,
+    freeSpace,
     facts: [
       [
         "cluster",
@@ -128,6 +145,7 @@ async function externalEnvironment(
         "traffic",
         `${figureText(recordsPerSecond)} records/s into ${countText(topicCount, "topic")}`,
       ],
+      ["disk", diskLimitText(bytesMaxOf(flags), freeSpace)],
     ],
     limits: [
       "All load is generated on one machine and competes with the cluster's existing traffic.",

@@ -21,13 +21,8 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
   } = services;
   const workload = await workloadOf(options, services, io);
   const driver = await driverOf(options, services, io);
-  const bytesMax = bytesMaxOf(options);
   const processCount = countOf("processes", options.processes, 1) ?? defaultProcessCount();
-  const settings = lab.workloadSettings(
-    workload,
-    [...driver.changes, ...options.set.flatMap(settingsInWord)],
-    bytesMax,
-  );
+  const changes = [...driver.changes, ...options.set.flatMap(settingsInWord)];
   const payloads = payloadsOf(workload, options.workload, services);
   const date = javaDateFormat("yyyy-MM-dd-HH-mm-ss")(clock.nowMs());
   const output =
@@ -40,7 +35,9 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
     services,
     io,
   );
-  const { cluster } = environment;
+  const { cluster, freeSpace } = environment;
+  const bytesMax = lab.fitDiskLimit(bytesMaxOf(options), freeSpace);
+  const settings = lab.workloadSettings(workload, changes, bytesMax);
   for (const key of Object.keys(settings.broker)) {
     const obstacle = environment.brokerObstacle(key);
     if (obstacle !== undefined) throw new Error(`${key} cannot be set: ${obstacle}.`);

@@ -2,6 +2,7 @@ import type { Admin, ClusterNode, OffsetQuery, TopicPartition } from "@naru/clie
 import { messageOf } from "@naru/runtime";
 import { sum } from "../statistics.ts";
 import { connect } from "./access.ts";
+import { leastFreeSpace, type FreeSpace } from "./free-space.ts";
 import type { LabCluster } from "./lab-cluster.ts";
 import { LAB_PREFIX } from "./lab-topics.ts";
 
@@ -16,6 +17,7 @@ export interface Survey {
   readonly recordsPerSecond: number;
   /** Topics of another lab run that was killed or is still in progress. */
   readonly leftTopics: readonly string[];
+  readonly freeSpace: FreeSpace | undefined;
 }
 
 /** Observes a cluster for two seconds, without modifying it. */
@@ -35,6 +37,7 @@ export async function survey(cluster: LabCluster, signal: AbortSignal): Promise<
     topicCount: names.length,
     recordsPerSecond: written > 0 ? (written * 1_000) / (clock.monotonicMs() - fromMs) : 0,
     leftTopics: names.filter((name) => name.startsWith(LAB_PREFIX)),
+    freeSpace: await leastFreeSpace(admin),
   };
 }
 

@@ -1,4 +1,5 @@
 import { messageOf } from "@naru/runtime";
+import { fitDiskLimit, leastFreeSpace, watchFreeSpace } from "../cluster/free-space.ts";
 import { LabTopics } from "../cluster/lab-topics.ts";
 import { layeredSettings, replicaCountOf, type Setting, type Settings } from "../goals/settings.ts";
 import type { ConsumerSpec } from "../load/load-agent.ts";
@@ -38,7 +39,8 @@ export function workloadSettings(
   const backlogBytes = (workload.consumerBacklogSizeGB * GB * replicaCount) / subscriptionsPerTopic;
   if (backlogBytes > bytesMax) {
     throw new Error(
-      `the backlog takes ${bytesText(backlogBytes)} with its replicas, expected at most ${bytesText(bytesMax)}. Raise --max-bytes.`,
+      `the backlog takes ${bytesText(backlogBytes)} with its replicas, expected at most ${bytesText(bytesMax)}. ` +
+        "Raise --max-bytes, or free some disk space.",
     );
   }
   const segmentBytes =
@@ -79,9 +81,12 @@ async function runOn(
   workload: Workload,
   run: WorkloadRun,
 ): Promise<WorkloadOutcome> {
-  const { cluster, settings, signal, payloads, bytesMax } = run;
+  const { cluster, settings, signal, payloads } = run;
   const { clock, random } = cluster.runtime;
   await checkBrokerCount(labTopics, settings);
+  const free = await leastFreeSpace(labTopics.admin);
+  const bytesMax = fitDiskLimit(run.bytesMax, free);
+
   const topics: string[] = [];
   const groups: ConsumerSpec[] = [];
   while (topics.length < workload.topics) {
@@ -104,10 +109,12 @@ async function runOn(
   await load.open(groups.length * workload.partitionsPerTopic, signal);
   const diskBytes = (workload.messageSize + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
   const guard = new DiskGuard({ admin: labTopics.admin, topics, groups, bytesMax, diskBytes });
+  using space = watchFreeSpace(labTopics.admin, clock, free);
   return await new WorkloadPhases({
     workload,
     load,
     guard,
+    lowSpace: space.signal,
     clock,
     signal,
     onPeriod: run.onPeriod,

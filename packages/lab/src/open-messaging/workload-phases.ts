@@ -29,6 +29,8 @@ export interface WorkloadParts {
   readonly workload: Workload;
   readonly load: Load;
   readonly guard: DiskGuard;
+  /** Aborts when a disk is about to fill. */
+  readonly lowSpace: AbortSignal;
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly onPeriod: PhaseListener;
@@ -101,15 +103,16 @@ export class WorkloadPhases {
   }
 
   async #step(phase: Phase): Promise<LoadSample> {
-    const { load, guard, clock, signal } = this.#parts;
+    const { load, guard, lowSpace, clock, signal } = this.#parts;
     await clock.after(SAMPLE_MS, signal);
+    lowSpace.throwIfAborted();
     const sample = await load.sample();
     const isFull = sample.sent >= guard.recordCountMax;
     if (isFull || sample.atMs - this.#periodStart!.atMs >= PERIOD_MS)
       await this.#endPeriod(phase, sample);
     if (isFull)
       throw new Error(
-        "the brokers did not delete consumed records in time to stay within --max-bytes. Raise it.",
+        "the brokers did not delete consumed records in time to stay within --max-bytes. Raise it, or free some disk space.",
       );
     await this.#throttle?.apply(sample);
     if (sample.atMs >= this.#reclaimAtMs) {

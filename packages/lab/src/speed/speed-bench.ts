@@ -1,4 +1,10 @@
 import { DiskBudget } from "../cluster/disk-budget.ts";
+import {
+  fitDiskLimit,
+  leastFreeSpace,
+  watchFreeSpace,
+  type FreeSpace,
+} from "../cluster/free-space.ts";
 import type { LabCluster } from "../cluster/lab-cluster.ts";
 import { LabTopics } from "../cluster/lab-topics.ts";
 import { brokerConfig } from "../cluster/survey.ts";
@@ -38,6 +44,7 @@ export class SpeedBench {
   readonly recordBytes: number;
   readonly #parts: SpeedBenchParts;
   #budget: DiskBudget | undefined;
+  #initialSpace: FreeSpace | undefined;
 
   constructor(parts: SpeedBenchParts) {
     this.#parts = parts;
@@ -91,12 +98,13 @@ export class SpeedBench {
     const run = async (): Promise<{ result: Result; sent: number }> => {
       await checkBrokerCount(topics, settings);
       const recordCountMax = await this.#reserve(topics, { turnMs, diskBytes });
+      using space = watchFreeSpace(topics.admin, cluster.runtime.clock, this.#initialSpace);
       await using load = await this.#load(topics, settings, reading);
       const isRead = reading !== "not at all";
       await load.open(isRead ? partitionCountOf(settings) : 0, signal);
       const result = await measure({
         load,
-        signal,
+        signal: AbortSignal.any([signal, space.signal]),
         turnMs,
         recordCountMax,
         isRead,
@@ -118,7 +126,9 @@ export class SpeedBench {
     { admin }: LabTopics,
     { turnMs, diskBytes }: Record<"turnMs" | "diskBytes", number>,
   ): Promise<number> {
-    const { cluster, bytesMax, signal } = this.#parts;
+    const { cluster, signal } = this.#parts;
+    if (this.#budget === undefined) this.#initialSpace = await leastFreeSpace(admin);
+    const bytesMax = fitDiskLimit(this.#parts.bytesMax, this.#initialSpace);
     if (this.#budget === undefined) {
       const delay = await brokerConfig(admin, "log.segment.delete.delay.ms");
       const deleteDelayMs = Number(delay ?? KAFKA_DELETE_DELAY_MS) + DELETE_SLACK_MS;
@@ -126,8 +136,10 @@ export class SpeedBench {
     }
     const count = Math.floor((await this.#budget.reserve(turnMs, signal)) / diskBytes);
     if (count >= TURN_RECORDS_MIN) return count;
+
+    const advice = bytesMax < this.#parts.bytesMax ? "Free some disk space" : "Raise --max-bytes";
     throw new Error(
-      `${bytesText(bytesMax)} of disk leave a turn ${count} records, expected at least ${TURN_RECORDS_MIN}. Raise --max-bytes.`,
+      `${bytesText(bytesMax)} of disk leave a turn ${count} records, expected at least ${TURN_RECORDS_MIN}. ${advice}.`,
     );
   }
 
