@@ -19,10 +19,8 @@ export { failures, WRITE_BACK_MS, type FailureName } from "./failures/failures.t
 export { runTrial } from "./failures/run-trial.ts";
 export type { TrialOutcome } from "./failures/trial.ts";
 export { combineGoals, parseGoals } from "./goals/combine-goals.ts";
-export { goalLines, reviewLines } from "./goals/goal-text.ts";
+export { goalLines } from "./goals/goal-text.ts";
 export { profileFile } from "./goals/profile-file.ts";
-export { readSettings } from "./goals/read-settings.ts";
-export { reviewSettings } from "./goals/review-settings.ts";
 export { isIdentityKey, SettingKeys } from "./goals/setting-keys.ts";
 export { layeredSettings, type Setting, type Settings } from "./goals/settings.ts";
 export { topicChanges } from "./goals/topic-changes.ts";
@@ -43,6 +41,9 @@ export {
 export { alignColumns } from "./report/align-columns.ts";
 export { comparisonLines } from "./report/comparison-lines.ts";
 export { reportPage } from "./report/report-page.ts";
+export { readConfiguration, readSettings } from "./review/read-settings.ts";
+export { reviewLines } from "./review/review-lines.ts";
+export { reviewSettings } from "./review/review-settings.ts";
 export { busiestHour, type BusiestHour } from "./size/busiest-hour.ts";
 export { busiestPartitionLines, type BusiestPartition } from "./size/busiest-partition.ts";
 export { handlerLimit } from "./size/handler-limit.ts";

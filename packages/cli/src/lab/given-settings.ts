@@ -17,8 +17,9 @@ export async function settingsInFile(
   io: Io,
 ): Promise<readonly Setting[]> {
   const file = { name, text: await services.readText(name), env: process.env };
-  const { settings, unusedKeys } = readSettings(file, settingKeys);
+  const { settings, unusedKeys, notes } = readSettings(file, settingKeys);
   warnUnused(name, unusedKeys, io);
+  for (const note of notes) io.err(`${name}: ${note}`);
   return settings;
 }
 

@@ -80,15 +80,19 @@ test("lab profile reviews a Spring file that has custom serializers and unresolv
   );
   const { out, err } = await rig.line("lab profile application.yml");
   assert.equal(err, "");
-  assert.match(out, /^application.yml is tuned for throughput\./);
-  assert.match(out, /acks=1 turns enable.idempotence off/);
-  assert.match(out, /linger.ms=0 and batch.size=65536: /);
+  assert.match(
+    out,
+    /^Read .* Spring .*\n\nRisks to durability:\n +acks=1\n.* lost .*\n +Fix: Set acks=all/,
+  );
+  assert.match(out, /enable.idempotence=false is implied by acks=1/);
+  assert.match(out, /linger.ms=0, batch.size=65536: /);
 });
 
 test("Spring's default commit setting is not mistaken for user tuning", async () => {
   const rig = await CommandRig.start();
   rig.files.set("application.yml", "spring.kafka.producer.compression-type: lz4");
-  assert.match((await rig.line("lab profile application.yml")).out, /is tuned for throughput\./);
+  const { out } = await rig.line("lab profile application.yml --format json");
+  assert.deepEqual(JSON.parse(out).tunedFor, ["throughput"]);
 });
 
 test("lab profile reviews the topic defaults in server.properties as topic settings", async () => {
@@ -96,21 +100,19 @@ test("lab profile reviews the topic defaults in server.properties as topic setti
   rig.files.set("server.properties", "default.replication.factor=2\r\nmin.insync.replicas=2\r\n");
   assert.match(
     (await rig.line("lab profile server.properties")).out,
-    /min.insync.replicas=2 and replication.factor=2: writes/,
+    /min.insync.replicas=2, default.replication.factor=2\n.* writes/,
   );
 });
 
-test("keys that the lab cannot apply cause a warning, not an error", async () => {
+test("keys that no rule examines are listed, and are not an error", async () => {
   const rig = await CommandRig.start();
   rig.files.set(
     "a.properties",
     "send.buffer.bytes=9\nschema.registry.url=x\ncompression.type=producer",
   );
-  const { code, err } = await rig.line("lab profile a.properties");
-  assert.deepEqual(
-    [code, err],
-    [0, "a.properties: the lab does not use send.buffer.bytes, schema.registry.url."],
-  );
+  const { code, out } = await rig.line("lab profile a.properties");
+  assert.equal(code, 0);
+  assert.match(out, /not reviewed:\n +send.buffer.bytes\n +schema.registry.url\n/);
 });
 
 test("all invalid lines of a file are reported together", async () => {
@@ -140,4 +142,8 @@ test("the generated topic script adds replicas and sets only changed configs, an
     /"replicas":\[2,[13],[13]\].*--add-config min.insync.replicas=2$.*topics.enable=false/ms,
   );
   assert.deepEqual(await cluster.run(topicChanges(admin, goal)), script);
+
+  const { settings } = combineGoals(["availability"]);
+  const available = await cluster.run(topicChanges(admin, { ...goal, settings }));
+  assert.match(available.join("\n"), /reassign-partitions.*unclean/s);
 });

@@ -1,8 +1,10 @@
+import { ConfigError } from "@naru/config";
 import {
   combineGoals,
   goalLines,
   parseGoals,
   profileFile,
+  readConfiguration,
   reviewLines,
   reviewSettings,
   topicChanges,
@@ -11,7 +13,7 @@ import { shellLine } from "../shell-word.ts";
 import { printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { atMostOne } from "./flag-values.ts";
-import { settingsInFile } from "./given-settings.ts";
+import { settingKeys } from "./given-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
 import { requireTopic } from "./require-topic.ts";
 
@@ -22,8 +24,8 @@ export async function profile(
   io: Io,
 ): Promise<number> {
   atMostOne({ format: options.format, topic: options.topic });
-  const linesOf = /[./\\]/.test(options.goal) ? ofFile : ofGoals;
-  for (const text of await linesOf(options, services, io)) printText(io, text);
+  if (/[./\\]/.test(options.goal)) await reviewFile(options, services, io);
+  else for (const text of await ofGoals(options, services, io)) printText(io, text);
   return 0;
 }
 
@@ -45,14 +47,21 @@ async function ofGoals(options: ProfileOptions, services: Services, io: Io): Pro
   });
 }
 
-async function ofFile(
+/** Prints the review of the readable settings, and then throws if there are others. */
+async function reviewFile(
   { goal: file, format, topic }: ProfileOptions,
   services: Services,
   io: Io,
-): Promise<string[]> {
+): Promise<void> {
   if (topic !== undefined || (format ?? "json") !== "json") {
     throw new Error(`found the file ${file}, expected a goal with --topic and with this --format.`);
   }
-  const review = reviewSettings(await settingsInFile(file, services, io));
-  return format === "json" ? [JSON.stringify(review, undefined, 2)] : reviewLines(file, review);
+
+  const text = await services.readText(file);
+  const configuration = readConfiguration({ name: file, text, env: process.env }, settingKeys);
+  const review = reviewSettings(configuration);
+  const lines =
+    format === "json" ? [JSON.stringify(review, undefined, 2)] : reviewLines(file, review);
+  for (const line of lines) printText(io, line);
+  if (configuration.problems.length > 0) throw new ConfigError(configuration.problems);
 }

@@ -327,6 +327,14 @@ const needlessRebalance = {
 
 const availability = [
   {
+    ...threeReplicas,
+    scope: "topic",
+    key: "replication.factor",
+    default: "1",
+    reason:
+      "Another replica becomes the leader when a broker fails. With one replica, no election can help.",
+  },
+  {
     scope: "consumer",
     key: "session.timeout.ms",
     value: 10_000,

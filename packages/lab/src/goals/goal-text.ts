@@ -1,7 +1,5 @@
-import { alignColumns } from "../report/align-columns.ts";
 import { combineGoals, settingText } from "./combine-goals.ts";
 import { agedAdvice, goals, type Goal, type GoalSetting } from "./goal-settings.ts";
-import type { Review } from "./review-settings.ts";
 
 /** Formats the goals' settings for a terminal, each with its default, reason, cost and source. */
 export function goalLines(order: readonly Goal[]): string[] {
@@ -20,25 +18,6 @@ export function goalLines(order: readonly Goal[]): string[] {
       "Outdated advice",
       order.flatMap((goal) => agedAdvice[goal]),
     ),
-  ];
-}
-
-/** Formats the review of a configuration file for a terminal. */
-export function reviewLines(name: string, { tunedFor, settings, conflicts }: Review): string[] {
-  const rows = settings.map((setting) => [
-    setting.scope,
-    settingText(setting) + (setting.isDefault ? " (the default)" : ""),
-    setting.serves.join(", ") || "-",
-    setting.costs.join(", ") || "-",
-  ]);
-  return [
-    tunedFor.length === 0
-      ? `${name} changes none of Kafka's defaults in favour of a goal.`
-      : `${name} is tuned for ${tunedFor.join(" and ")}.`,
-    ...(rows.length === 0 ? [] : ["", ...alignColumns([["", "", "serves", "costs"], ...rows])]),
-    ...(conflicts.length === 0
-      ? ["", "None of its settings work against each other."]
-      : listed("Settings that work against each other", conflicts)),
   ];
 }
 
@@ -77,6 +56,7 @@ function prices({ price }: GoalSetting): string[] {
   return lines.length === 0 ? ["No cost to the other goals."] : lines;
 }
 
-function listed(title: string, lines: readonly string[]): string[] {
+/** Formats a titled list, or nothing if it is empty. */
+export function listed(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : ["", `${title}:`, ...lines.map((line) => `  ${line}`)];
 }

@@ -8,7 +8,7 @@ import {
   type ConfigTable,
 } from "@naru/config";
 import type { Scope } from "./goal-settings.ts";
-import { everyGoalSetting, type Setting } from "./settings.ts";
+import { isStreamsKey, type Setting } from "./settings.ts";
 
 /**
  * Server-side configuration tables. The caller passes them, as the lab cannot import the broker.
@@ -60,8 +60,18 @@ export class SettingKeys {
       ["broker", broker],
     ];
     for (const [key, { brokerKey }] of Object.entries(topic)) {
-      if (brokerKey !== null && brokerKey !== key) this.#topicKeys.set(brokerKey, key);
+      if (brokerKey !== null) this.#topicKeys.set(brokerKey, key);
     }
+  }
+
+  /** Returns whether any component has this key. */
+  has(key: string): boolean {
+    return isStreamsKey(key) || this.#tables.some(([, table]) => Object.hasOwn(table, key));
+  }
+
+  /** Returns the topic key whose default a broker key sets, if there is one. */
+  topicKeyOf(brokerKey: string): string | undefined {
+    return this.#topicKeys.get(brokerKey);
   }
 
   /**
@@ -82,16 +92,14 @@ export class SettingKeys {
       throw new ConfigError([{ key, source, problem }]);
     };
     if (found.length === 0) {
-      const isOfStreams = everyGoalSetting.some(
-        (each) => each.scope === "streams" && each.key === key,
-      );
-      if (isOfStreams) return [{ scope: "streams", key, value }];
+      if (isStreamsKey(key) && (wanted ?? "streams") === "streams")
+        return [{ scope: "streams", key, value: value.trim() }];
       const nearest = nearestKey(
         key,
-        this.#tables.flatMap(([, table]) => Object.keys(table)),
+        tables.flatMap(([, table]) => Object.keys(table)),
       );
-      if (nearest === undefined || nearest === key) return [];
-      refuse(`${key} is not a configuration of Kafka. Did you mean ${nearest}?`);
+      if (nearest === undefined || this.has(key)) return [];
+      refuse(`${key} is not a configuration of Apache Kafka 4. Did you mean ${nearest}?`);
     }
     return found.flatMap(([scope, table]) => {
       const definition = table[key]!;

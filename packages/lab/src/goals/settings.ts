@@ -1,10 +1,7 @@
 import { goals, goalSettings, scopes, type GoalSetting, type Scope } from "./goal-settings.ts";
 
 /** A Kafka configuration key and its value. An empty value selects the cluster's default. */
-export interface Setting extends Pick<GoalSetting, "scope" | "key" | "value"> {
-  /** Whether the user's framework sets it implicitly. */
-  readonly isImplied?: boolean;
-}
+export type Setting = Pick<GoalSetting, "scope" | "key" | "value">;
 
 /** Values by scope and key. `replication.factor` and `partitions` are treated as topic keys. */
 export type Settings = Readonly<Record<Scope, Readonly<Record<string, string>>>>;
@@ -44,8 +41,13 @@ export function layeredSettings(...layers: readonly (readonly Setting[])[]): Set
 
 const IDEMPOTENCE = "enable.idempotence";
 
+/** Returns whether a key is a goal's setting for Kafka Streams. */
+export function isStreamsKey(key: string): boolean {
+  return everyGoalSetting.some((each) => each.scope === "streams" && each.key === key);
+}
+
 /** Returns whether this setting is incompatible with an idempotent producer. */
-export function disablesIdempotence({ key, value }: Setting): boolean {
+function disablesIdempotence({ key, value }: Setting): boolean {
   return (key === "acks" && value !== "all") || (key === "retries" && Number(value) === 0);
 }
 

@@ -96,7 +96,7 @@ function reassignment(
   return [
     `echo '${JSON.stringify({ version: 1, partitions })}' > ${topic}-replicas.json`,
     `${command} --execute`,
-    "# Go on when this says that all partitions are complete. Until then writes would be refused.",
+    "# Repeat this command until all reassignments are complete, and then continue.",
     `${command} --verify`,
   ];
 }

@@ -2,7 +2,8 @@
 import { parse } from "yaml";
 import { parseProperties } from "@naru/config";
 import { messageOf, type Random } from "@naru/runtime";
-import { readSettings, type SettingsFile } from "../goals/read-settings.ts";
+import type { SettingsFile } from "../review/file-entries.ts";
+import { readSettings } from "../review/read-settings.ts";
 import type { SettingKeys } from "../goals/setting-keys.ts";
 import type { Setting } from "../goals/settings.ts";
 import { indexes } from "../statistics.ts";

@@ -1,0 +1,103 @@
+import { IDEMPOTENCE, IN_FLIGHT, JAVA, type Rule } from "./rule.ts";
+
+const NO_PRODUCER = "The producer fails to start.";
+const NO_CONSUMER = "The consumer fails to start.";
+
+/** The requirements of an idempotent producer. */
+const idempotenceLimits = [
+  { key: "acks", isBroken: (acks: string) => acks !== "all", fix: "Set acks=all." },
+  { key: "retries", isBroken: (count: string) => count === "0", fix: "Remove retries." },
+  {
+    key: IN_FLIGHT,
+    isBroken: (count: string) => Number(count) > 5,
+    fix: "Allow at most 5 requests in flight.",
+  },
+];
+
+/** The combinations that a client rejects at startup. */
+export const startupRules: readonly Rule[] = [
+  ...idempotenceLimits.map(({ key, isBroken, fix }): Rule => ({
+    keys: [key, IDEMPOTENCE],
+    // The default of idempotence yields to acks and retries, but not to the in-flight limit.
+    explicit: key === IN_FLIGHT ? [key] : [key, IDEMPOTENCE],
+    applies: (value, isIdempotent) => isIdempotent === "true" && isBroken(value),
+    effect: NO_PRODUCER,
+    fix,
+  })),
+  {
+    keys: ["transactional.id", IDEMPOTENCE],
+    applies: (_, isIdempotent) => isIdempotent === "false",
+    effect: NO_PRODUCER,
+    fix: `Set ${IDEMPOTENCE}=true.`,
+  },
+  {
+    keys: ["delivery.timeout.ms", "linger.ms", "request.timeout.ms"],
+    kinds: JAVA,
+    applies: (delivery, linger, request) =>
+      Number(delivery) < Math.min(2 ** 31 - 1, Number(linger) + Number(request)),
+    effect: NO_PRODUCER,
+    fix: "Raise delivery.timeout.ms to at least the sum of the other two.",
+  },
+  ...["session.timeout.ms", "heartbeat.interval.ms"].map((key): Rule => ({
+    keys: ["group.protocol", key],
+    explicit: [key],
+    applies: (protocol) => protocol === "consumer",
+    effect: NO_CONSUMER,
+    fix: `Set consumer.${key} on the group instead.`,
+  })),
+  {
+    keys: ["heartbeat.interval.ms", "session.timeout.ms"],
+    kinds: JAVA,
+    applies: (heartbeat, session) => Number(heartbeat) >= Number(session),
+    effect: "A consumer in a group fails to start.",
+    fix: "Lower heartbeat.interval.ms to a third of the session timeout.",
+  },
+  {
+    keys: ["processing.guarantee"],
+    applies: (guarantee) => !["at_least_once", "exactly_once_v2"].includes(guarantee),
+    effect: "Kafka Streams 4 fails to start.",
+    fix: "Use exactly_once_v2 or at_least_once.",
+  },
+];
+
+/** The valid combinations in which one setting defeats another. */
+export const conflictRules: readonly Rule[] = [
+  ...["default.replication.factor", "replication.factor"].map((key): Rule => ({
+    keys: ["min.insync.replicas", key],
+    applies: (least, count) => count === "1" && Number(least) > 1,
+    effect: "One replica cannot meet this minimum.",
+    fix: `Set ${key}=3.`,
+  })),
+  {
+    keys: ["acks", "min.insync.replicas"],
+    applies: (acks, least) => acks !== "all" && Number(least) > 1,
+    effect: "The producer does not wait for those replicas.",
+    fix: "Set acks=all.",
+  },
+  {
+    keys: ["min.insync.replicas", "unclean.leader.election.enable"],
+    applies: (least, isUnclean) => Number(least) > 1 && isUnclean === "true",
+    effect:
+      "The first rejects writes to protect records, and the second discards records to accept writes.",
+    fix: "Choose one goal.",
+  },
+  {
+    keys: ["linger.ms", "fetch.min.bytes"],
+    applies: (ms, bytes) => ms === "0" && Number(bytes) >= 1_024,
+    effect: "The producer sends immediately, but the consumer waits for more data.",
+    fix: "Set fetch.min.bytes=1.",
+  },
+  {
+    keys: ["linger.ms", "batch.size"],
+    explicit: ["batch.size"],
+    applies: (ms, bytes) => ms === "0" && Number(bytes) > 16_384,
+    effect: "Batches fill only while records arrive faster than they are sent.",
+    fix: "Raise linger.ms.",
+  },
+  {
+    keys: ["heartbeat.interval.ms", "session.timeout.ms"],
+    applies: (heartbeat, session) => Number(heartbeat) * 3 > Number(session),
+    effect: "Fewer than three heartbeats fit into a session, so a delay can start a rebalance.",
+    fix: "Lower heartbeat.interval.ms.",
+  },
+];

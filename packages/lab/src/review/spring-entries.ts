@@ -1,0 +1,134 @@
+import { readSpringFile } from "@naru/client/config";
+import { ConfigError, parseProperties, type ConfigProblem } from "@naru/config";
+import { parseAllDocuments } from "yaml";
+import { isStreamsKey } from "../goals/settings.ts";
+import { CLIENTS, type FileEntries, type FileEntry, type SettingsFile } from "./file-entries.ts";
+
+type SpringSettings = ReturnType<typeof readSpringFile>;
+
+/** Spring keys that do not affect tuning, so unresolved placeholders in them are not errors. */
+const NOT_TUNING =
+  /bootstrap|ssl|sasl|jaas|security|auth|url|id(-prefix)?$|^(listener|template|streams|spring)\./i;
+const KAFKA_NAME = /kafka|producer|consumer|^spring\.cloud\.stream\./i;
+/** Bounds the walk of a YAML alias that refers to itself. */
+const DEPTH_MAX = 16;
+
+/** Returns whether a file name has a YAML extension. */
+export function isYaml(name: string): boolean {
+  return /\.ya?ml$/i.test(name);
+}
+
+/** Reads `spring.kafka` from a file, its imports and the files of its active profiles. */
+export function springEntries(file: SettingsFile): FileEntries {
+  const { read, notes } = readWithImports(file);
+  const entries = [
+    ...(["common", ...CLIENTS] as const).flatMap((part) =>
+      read[part].map((entry) => ({
+        ...entry,
+        name: nameIn(entry.source) ?? entry.source,
+        scopes: part === "common" ? CLIENTS : [part],
+      })),
+    ),
+    ...Object.entries(read.handedOn)
+      .toSorted(([a], [b]) => Number(a.startsWith("streams.")) - Number(b.startsWith("streams.")))
+      .map(([path, value]) => frameworkEntry(path, value, file.name)),
+  ];
+
+  // Naru's client explains why it ignores these keys, but its reasons may not apply to Spring.
+  const ignored = [
+    ...read.notes,
+    ...[...read.streams, ...read.problems].map(({ source }) => source),
+  ];
+  const unread = [
+    ...ignored.flatMap((source) => nameIn(source ?? "") ?? []),
+    ...namesOf(file).filter(
+      (name) => KAFKA_NAME.test(name) && !/^(spring\.kafka|logging)\b/i.test(name),
+    ),
+  ].map((name) => ({ name, key: name, value: "", source: file.name, scopes: [] }));
+
+  return {
+    kind: "spring",
+    entries: [...entries, ...unread],
+    problems: problemsOf(read, entries, file.name),
+    notes: [
+      ...notes,
+      ...read.notes
+        .filter((note) => /\(spring\.kafka\.(producer|consumer)\..*no such key/.test(note))
+        .map((note) => `Spring Boot does not pass ${nameIn(note)} to Kafka.`),
+      "Only the active profiles were read. Set SPRING_PROFILES_ACTIVE to select others.",
+      ...(/application-[^/\\]+$/.test(file.name)
+        ? ["The main application file was not read. Pass that file to include it."]
+        : []),
+    ],
+  };
+}
+
+function readWithImports({ name: path, text, env }: SettingsFile): {
+  read: SpringSettings;
+  notes: string[];
+} {
+  try {
+    return { read: readSpringFile(text, { env, path }), notes: [] };
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error;
+    const read = readSpringFile(text, { env, path, skipImports: [""] });
+    return {
+      read,
+      notes: ["All of spring.config.import was skipped, because an import cannot be read."],
+    };
+  }
+}
+
+function frameworkEntry(path: string, value: string, source: string): FileEntry {
+  const entry = { name: `spring.kafka.${path}`, value, source };
+  if (path === "producer.transaction-id-prefix")
+    return { ...entry, key: "transactional.id", scopes: ["producer"] };
+
+  const key =
+    path === "streams.replication-factor"
+      ? "replication.factor"
+      : path.replace(/^(streams\.)?properties\./, "");
+  return { ...entry, key, scopes: isStreamsKey(key) ? ["streams"] : [] };
+}
+
+function problemsOf(
+  read: SpringSettings,
+  entries: readonly FileEntry[],
+  source: string,
+): ConfigProblem[] {
+  if (entries.length === 0 && read.problems.every(({ key }) => key.startsWith("spring."))) {
+    return [
+      {
+        key: "",
+        source,
+        problem: "found no client settings under spring.kafka in the active profiles.",
+      },
+    ];
+  }
+  return read.problems
+    .filter(({ key }) => !NOT_TUNING.test(key))
+    .map((problem) => ({ ...problem, key: kafkaKeyOf(problem.key) }));
+}
+
+/** Returns Kafka's key for a path below `spring.kafka`, by binding a sample value to it. */
+function kafkaKeyOf(path: string): string {
+  const { common, producer, consumer } = readSpringFile(`spring.kafka.${path}=1`, {});
+  return [...common, ...producer, ...consumer][0]?.key ?? path;
+}
+
+/** Extracts the key from a location such as `application.yml line 3 (spring.kafka.client-id)`. */
+function nameIn(source: string): string | undefined {
+  return /line \d+ \(([^)]+)\)/.exec(source)?.[1];
+}
+
+function namesOf({ name, text }: SettingsFile): string[] {
+  if (!isYaml(name)) return parseProperties(text).map(({ key }) => key);
+  const documents = parseAllDocuments(text, { uniqueKeys: false, logLevel: "error" });
+  return documents.flatMap((document) => leafNames(document.toJS(), []));
+}
+
+function leafNames(node: unknown, path: readonly string[]): string[] {
+  if (typeof node !== "object" || node === null || Array.isArray(node) || path.length > DEPTH_MAX)
+    return [path.join(".")];
+  return Object.entries(node).flatMap(([key, child]) => leafNames(child, [...path, key]));
+}
