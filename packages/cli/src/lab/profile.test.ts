@@ -147,3 +147,8 @@ test("the generated topic script adds replicas and sets only changed configs, an
   const available = await cluster.run(topicChanges(admin, { ...goal, settings }));
   assert.match(available.join("\n"), /reassign-partitions.*unclean/s);
 });
+
+test("the availability profile works on one broker, and keeps the replicas of a later goal", () => {
+  assert.equal(profile("availability").topic.replicationFactor, undefined);
+  assert.equal(profile("availability", "durability").topic.replicationFactor, 3);
+});

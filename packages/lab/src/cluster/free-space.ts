@@ -53,7 +53,8 @@ export function diskLimitText(bytesMax: number, free: FreeSpace | undefined): st
   if (free === undefined) {
     return `${limit}. Warning: the free space is unknown. Check that every broker has that much, or lower --max-bytes`;
   }
-  return `${limit}${fitted < bytesMax ? `, lowered from ${bytesText(bytesMax)}` : ""} (${freeText(free)})`;
+  const lowered = fitted < bytesMax ? `, lowered from ${bytesText(bytesMax)}` : "";
+  return `${limit}${lowered} (${freeText(free)})`;
 }
 
 /** Polls the free space until disposed. The signal aborts when a disk is about to fill. */

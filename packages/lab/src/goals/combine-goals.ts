@@ -36,6 +36,9 @@ export function combineGoals(order: readonly Goal[]): CombinedGoals {
         contradictions.push(
           `${goal} wants ${settingText(setting)}, but ${winner.goal} comes first with ${settingText(winner)}.`,
         );
+      } else if (winner.when !== undefined) {
+        // A condition of the earlier goal must not remove a setting that this goal always needs.
+        settings[settings.indexOf(winner)] = { ...setting, goal };
       }
     }
   }

@@ -331,6 +331,7 @@ const availability = [
     scope: "topic",
     key: "replication.factor",
     default: "1",
+    when: "the cluster has at least three brokers",
     reason:
       "Another replica becomes the leader when a broker fails. With one replica, no election can help.",
   },

@@ -61,13 +61,20 @@ export function readSettings(file: SettingsFile, keys: SettingKeys): FileSetting
 /** Reads a file, and returns invalid values as problems. Throws if it cannot be parsed. */
 export function readConfiguration(file: SettingsFile, keys: SettingKeys): Configuration {
   const found = entriesOf({ ...file, text: file.text.replace(/^\uFEFF/, "") });
+  const caveat = found.kind === "zookeeper" ? " (validated against Kafka 4)" : "";
   const rejected: ConfigProblem[] = [];
   const entries = found.entries.map((entry) => {
     try {
       return { ...entry, settings: settingsOf(entry, found.kind, keys) };
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
-      rejected.push(...error.problems.map((problem) => ({ ...problem, key: entry.key })));
+      rejected.push(
+        ...error.problems.map((each) => ({
+          ...each,
+          key: entry.key,
+          problem: each.problem + caveat,
+        })),
+      );
       return { ...entry, settings: [] };
     }
   });
