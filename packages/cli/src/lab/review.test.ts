@@ -24,6 +24,7 @@ const risks = [
   [`${BROKER} controller.quorum.voters=1@a:1,2@b:1,3@c:1 log.dirs=/data/tmp/a`],
   [`${BROKER} log.dirs=/tmp/a log.flush.interval.messages=1`, "temporary", "sync"],
   [`${BROKER} default.replication.factor={{replicas}}`],
+  ["node.id=1 default.replication.factor=3 min.insync.replicas="],
   ["process.roles=broker"],
   ["process.roles=controller offsets.topic.replication.factor=1"],
   ["min.insync.replicas=3"],

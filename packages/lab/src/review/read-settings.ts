@@ -106,7 +106,8 @@ function settingsOf(entry: FileEntry, kind: FileKind, keys: SettingKeys): Settin
 
   if (scopes === undefined) return keys.resolve(entry);
   return scopes.flatMap((scope) => {
-    const topicKey = scope === "broker" ? keys.topicKeyOf(key) : undefined;
+    // An empty value selects the default of a topic key, but not of a broker key.
+    const topicKey = scope === "broker" && value !== "" ? keys.topicKeyOf(key) : undefined;
     return keys.resolve({
       ...entry,
       key: topicKey === undefined ? `${scope}/${key}` : `topic/${topicKey}`,
