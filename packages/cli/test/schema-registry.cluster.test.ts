@@ -7,6 +7,7 @@ import { endAllProcesses, run, RunningProcess } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { RestClient } from "@naru/schema-registry/tools";
+import { startTestBroker } from "@naru/testing";
 
 const cwd = newFolder("schema-registry");
 const wordsOf = (line: string): string[] => [
@@ -163,4 +164,28 @@ test("the registry of naru start logs in the format of --log-format", async () =
   assert.partialDeepStrictEqual(JSON.parse(line), { level: "warn", component: "schema-registry" });
   child.signal("SIGTERM");
   assert.equal((await child.exited).code, 0, child.output);
+});
+
+test("naru produce warns once about each unknown field, and --strict rejects the line", async () => {
+  await using broker = await startTestBroker({ topics: ["t"], schemaRegistry: true });
+  const url = broker.schemaRegistryUrl!;
+  const fields = [{ name: "id", type: ["null", "int"], default: null }];
+  const schema = JSON.stringify({ type: "record", name: "R", fields });
+  await new RestClient({ url }).request("POST", "/subjects/r/versions", { schema });
+  write("typos", '{}|{"id":{"int":1}}\n{"di":2}|{}\n{"di":3}|{"di":3}\n');
+  const produce =
+    "produce t --file typos --key-separator | --key-schema r --value-schema r " +
+    `--schema-registry ${url} --bootstrap-server ${broker.bootstrapServers}`;
+
+  assert.match(await naru(`${produce} --strict`, 1), /Line 2 .* key schema has no field di/);
+  assert.deepEqual(
+    (await broker.records("t")).map(({ value }) => value?.slice(5)),
+    ["\x02\x02"],
+  );
+
+  assert.deepEqual((await naru(produce)).match(/line \d[^.]*/g), [
+    "line 2: the key schema has no field di",
+    "line 3: the value schema has no field di",
+  ]);
+  assert.equal((await broker.records("t")).length, 4);
 });

@@ -1,40 +1,48 @@
-import {
-  recordHeaders,
-  type KafkaOptions,
-  type Payload,
-  type ProducerRecord,
-  type Serde,
-} from "@naru/client";
+import type { KafkaOptions, Payload, ProducerRecord } from "@naru/client";
 import { messageOf } from "@naru/runtime";
 import { loadJsonText, RestClient } from "@naru/schema-registry/tools";
+import type { Io } from "../io.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
 import type { ProduceOptions } from "./produce-options.ts";
 
+/** Maximum number of unknown fields that get a warning. */
+const WARNINGS_MAX = 100;
+
 /** Returns a function that serializes a line's JSON with its schema, and skips blank lines. */
 export async function recordEncoder(
-  { topic, schemaRegistry, keySchema, valueSchema, keySeparator }: ProduceOptions,
+  { strict, schemaRegistry, keySchema, valueSchema, keySeparator }: ProduceOptions,
   settings: KafkaOptions,
+  io: Io,
 ): Promise<(record: ProducerRecord, lineNumber: number) => Promise<ProducerRecord | undefined>> {
   if (keySchema !== undefined && keySeparator === undefined)
     throw new Error("--key-schema requires --key-separator.");
-  const rest = new RestClient(registryConnection(schemaRegistry, settings));
-  const serdes = {
-    key: await serdeFor(rest, keySchema),
-    value: await serdeFor(rest, valueSchema ?? (keySchema === undefined ? "latest" : undefined)),
+
+  let currentLine = 0;
+  const warned = new Set<string>();
+  const onUnknownField = (name: string, part: string): void => {
+    const problem = `the ${part} schema has no field ${name}`;
+    if (strict) throw new TypeError(`${problem} (--strict)`);
+    if (warned.has(problem) || warned.size >= WARNINGS_MAX) return;
+    warned.add(problem);
+    io.err(
+      `Warning: line ${currentLine}: ${problem}. The field is dropped from every line. Use --strict to reject it.`,
+    );
   };
+
+  const rest = new RestClient(registryConnection(schemaRegistry, settings));
+  const value = valueSchema ?? (keySchema === undefined ? "latest" : undefined);
+  const encode = (await loadJsonText()).jsonRecordEncoder(rest, {
+    schemas: { key: keySchema, value },
+    isStrict: strict,
+    onUnknownField,
+  });
+
   return async (record, lineNumber) => {
     if (record.key === undefined && record.value !== null && textOf(record.value).trim() === "")
       return undefined;
-    const headers = [...((record.headers ?? []) as [string, Payload | null][])];
-    const setHeader = (name: string, value: Payload | undefined): void =>
-      void headers.push([name, value ?? null]);
-    const encode = async (part: "key" | "value"): Promise<Payload | null> => {
-      const [serde, json = null] = [serdes[part], record[part]];
-      const context = { topic, isKey: part === "key", headers: recordHeaders([]), setHeader };
-      return serde === undefined || json === null ? json : serde.serialize(textOf(json), context);
-    };
+    currentLine = lineNumber;
     try {
-      return { ...record, key: await encode("key"), value: await encode("value"), headers };
+      return await encode(record);
     } catch (cause) {
       throw new Error(
         `Line ${lineNumber} and the lines after it were not written. ${messageOf(cause)}`,
@@ -42,22 +50,6 @@ export async function recordEncoder(
       );
     }
   };
-}
-
-async function serdeFor(
-  rest: RestClient,
-  flag: string | undefined,
-): Promise<Serde<string> | undefined> {
-  if (flag === undefined) return undefined;
-  const [schema = "", message] = flag.split(/#(?=[\w.]+$)/);
-  const isId = /^\d+$/.test(schema);
-  return (await loadJsonText()).jsonTextSerde(rest, {
-    message,
-    autoRegisterSchemas: false,
-    useLatestVersion: !isId,
-    useSchemaId: isId ? Number(schema) : -1,
-    subject: isId || schema === "latest" ? undefined : schema,
-  });
 }
 
 function textOf(payload: Payload): string {

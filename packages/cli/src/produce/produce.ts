@@ -31,7 +31,7 @@ export async function produce(
   const split = options.raw ? rawLines : lines;
   const toRecord = recordOfLine(options);
   const failure = await withCluster(services, options, async (cluster, settings) => {
-    const encode = await encoderFor(options, settings);
+    const encode = await encoderFor(options, settings, io);
     let lineNumber = 0;
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const delivery = new Delivery(producer, progress);
@@ -63,10 +63,11 @@ export async function produce(
 }
 
 /** Loads the serdes only if an option needs them. */
-async function encoderFor(options: ProduceOptions, settings: KafkaOptions) {
-  if ((options.schemaRegistry ?? options.valueSchema ?? options.keySchema) === undefined)
-    return undefined;
-  return (await import("./encode-record.ts")).recordEncoder(options, settings);
+async function encoderFor(options: ProduceOptions, settings: KafkaOptions, io: Io) {
+  if ((options.schemaRegistry ?? options.valueSchema ?? options.keySchema) !== undefined)
+    return (await import("./encode-record.ts")).recordEncoder(options, settings, io);
+  if (options.strict) throw new Error("--strict requires --value-schema or --key-schema.");
+  return undefined;
 }
 
 /** Returns the producer options. Flags override the --command-config file. */

@@ -1,10 +1,10 @@
-import type { Serde } from "@naru/client";
+import { recordHeaders, type Payload, type ProducerRecord, type Serde } from "@naru/client";
 import type { RestClient } from "../client/rest-client.ts";
 import { SchemaLookups } from "../client/schema-lookups.ts";
 import type { SchemaSource } from "../client/schema-source.ts";
 import { avroDecoder, avroFormat } from "./avro/avro-codec.ts";
 import { jsonOf } from "./avro/avro-json.ts";
-import type { Decode, Encoder } from "./codec.ts";
+import type { Decode, Encoder, FieldCheck } from "./codec.ts";
 import { jsonFormat, jsonPayload } from "./json/json-codec.ts";
 import { protobufFormat, protobufJsonDecoder } from "./protobuf/protobuf-codec.ts";
 import { serdeOf } from "./registry-serde.ts";
@@ -24,6 +24,7 @@ export function jsonTextDecoder(writer: SchemaSource, settings?: SerdeSettings):
 export function jsonTextSerde(
   rest: RestClient,
   { message, ...options }: Omit<ProtobufOptions, "schema" | "references"> = {},
+  check?: FieldCheck,
 ): Serde<string> {
   const settings = serdeSettings(rest.settings, options);
   const formats = { AVRO: avroFormat, JSON: jsonFormat, PROTOBUF: protobufFormat(message) };
@@ -33,9 +34,59 @@ export function jsonTextSerde(
     const inner = formats[schema.type].codec(undefined, settings).encoder(schema);
     return {
       ...inner,
-      encode: (text, prefix) => inner.encode(inner.parseJson(text as string), prefix),
+      encode: (text, prefix) => inner.encode(inner.parseJson(text as string, check), prefix),
     };
   };
   const codec = { encoder, decoder: (writer: SchemaSource) => jsonTextDecoder(writer, settings) };
   return serdeOf({ lookups: new SchemaLookups(rest), settings, codec, own: undefined });
+}
+
+type Part = "key" | "value";
+
+/** The schemas of a record, and the handling of fields that they do not declare. */
+export interface JsonRecordOptions extends Pick<FieldCheck, "isStrict"> {
+  /** "latest", a subject or a schema ID, with an optional `#Message`. Undefined means no schema. */
+  readonly schemas: Readonly<Partial<Record<Part, string | undefined>>>;
+  /** Throws to reject the record. */
+  readonly onUnknownField: (name: string, part: Part) => void;
+}
+
+/** Returns a function that serializes a record's JSON key and value with registered schemas. */
+export function jsonRecordEncoder(
+  rest: RestClient,
+  { schemas, isStrict, onUnknownField }: JsonRecordOptions,
+): (record: ProducerRecord) => Promise<ProducerRecord> {
+  const serdeFor = (part: Part): Serde<string> | undefined => {
+    const check = { isStrict, onUnknownField: (name: string) => onUnknownField(name, part) };
+    const schema = schemas[part];
+    return schema === undefined ? undefined : jsonTextSerde(rest, selectionOf(schema), check);
+  };
+  const serdes = { key: serdeFor("key"), value: serdeFor("value") };
+
+  return async (record) => {
+    const { topic } = record;
+    const headers = [...((record.headers ?? []) as [string, Payload | null][])];
+    const setHeader = (name: string, value: Payload | undefined): void =>
+      void headers.push([name, value ?? null]);
+
+    const encode = (part: Part) => {
+      const [serde, json = null] = [serdes[part], record[part]];
+      if (serde === undefined || json === null) return json;
+      const context = { topic, isKey: part === "key", headers: recordHeaders([]), setHeader };
+      return serde.serialize(Buffer.from(json).toString(), context);
+    };
+    return { ...record, key: await encode("key"), value: await encode("value"), headers };
+  };
+}
+
+function selectionOf(text: string): ProtobufOptions {
+  const [schema = "", message] = text.split(/#(?=[\w.]+$)/);
+  const isId = /^\d+$/.test(schema);
+  return {
+    message,
+    autoRegisterSchemas: false,
+    useLatestVersion: !isId,
+    useSchemaId: isId ? Number(schema) : -1,
+    subject: isId || schema === "latest" ? undefined : schema,
+  };
 }

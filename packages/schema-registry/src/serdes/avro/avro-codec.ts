@@ -6,7 +6,7 @@ import { simpleNameOf, type AvroType } from "../../formats/avro/avro-type.ts";
 import type { Decode, Encoder } from "../codec.ts";
 import type { SerdeFormat } from "../registry-serde.ts";
 import { schemaIdEnd } from "../wire-format.ts";
-import { fromJson } from "./avro-json.ts";
+import { fromJson } from "./json-input.ts";
 import { BinaryDecoder } from "./binary-decoder.ts";
 import { BinaryEncoder } from "./binary-encoder.ts";
 import { datumReader } from "./datum-reader.ts";
@@ -78,7 +78,7 @@ function avroEncoder({ root, rootName }: AvroParser, own: AvroType): Encoder {
   const { Output, idle } = root.kind === "bytes" ? pools.raw : pools.standard;
   return {
     recordName: rootName,
-    parseJson: (text) => fromJson(root, parseExact(text)),
+    parseJson: (text, check) => fromJson(root, parseExact(text), check),
     encode(value, prefix) {
       const output = idle.pop() ?? new Output();
       output.fixed(prefix);

@@ -5,6 +5,17 @@ import { isRecord } from "../codec.ts";
 import { storedValue, conversionOf } from "./logical-types.ts";
 import { scalarOf } from "./scalar-types.ts";
 
+/** A union value whose branch was named in Avro's JSON encoding. */
+export class BranchValue {
+  readonly branch: AvroType;
+  readonly value: unknown;
+
+  constructor(branch: AvroType, value: unknown) {
+    this.branch = branch;
+    this.value = value;
+  }
+}
+
 /** Returns the union branch for a value. A sole candidate is validated later, by its writer. */
 export function selectBranch(branches: readonly AvroType[], value: unknown): AvroType | undefined {
   if (value === null) return branches.find(isNull);
@@ -23,6 +34,8 @@ export function selectBranch(branches: readonly AvroType[], value: unknown): Avr
 export function fits(type: AvroType, value: unknown, options = { isExact: false }): boolean {
   switch (type.kind) {
     case "union":
+      if (value instanceof BranchValue)
+        return type.branches.includes(value.branch) && fits(value.branch, value.value, options);
       return candidatesFor(type.branches, value).some((each) => fits(each, value ?? null, options));
     case "array":
       return Array.isArray(value) && value.every((item) => fits(type.element, item, options));

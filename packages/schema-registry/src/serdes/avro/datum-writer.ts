@@ -14,7 +14,7 @@ import {
 } from "../../formats/avro/avro-type.ts";
 import { isRecord } from "../codec.ts";
 import type { BinaryEncoder } from "./binary-encoder.ts";
-import { fits, propertyOf, selectBranch } from "./branch-selection.ts";
+import { BranchValue, fits, propertyOf, selectBranch } from "./branch-selection.ts";
 import { generateFunction, literal, oncePerPair } from "./code-generation.ts";
 import { defaultOf } from "./default-values.ts";
 import { InvalidValue } from "./invalid-value.ts";
@@ -64,8 +64,10 @@ function haveSameBranches({ target, own }: Pair): boolean {
 function unionWriter({ target, own }: Pair): Write {
   const branches = branchesOf(target);
   const writes: Write[] = [];
-  return (output, value) => {
-    const branch = selectBranch(branches, value ?? null);
+  return (output, given) => {
+    const isNamed = given instanceof BranchValue;
+    const value = isNamed ? given.value : given;
+    const branch = isNamed ? given.branch : selectBranch(branches, value ?? null);
     if (branch === undefined) throw new InvalidValue(value, target);
     const index = branches.indexOf(branch);
     output.int(index);

@@ -4,6 +4,7 @@ import { printJson } from "../../formats/exact-json.ts";
 import { tagOf } from "../codec.ts";
 import { DECIMAL_DIGITS_MAX, decimalBytes, decimalText } from "./decimal.ts";
 
+const NANOS_PER_MS = 1_000_000n;
 const DAY_MS = 86_400_000;
 /** The range of a Date. Larger values, which often represent infinity, stay integers. */
 const DATE_MS_MAX = 8.64e15;
@@ -29,15 +30,20 @@ const conversions: Readonly<Record<string, (schema: AnnotatedSchema) => Conversi
   "fixed uuid": ({ size }) => (size === 16 ? uuid : undefined),
   "int date": () => date,
   "long timestamp-millis": () => ({
-    expected: "a Date or milliseconds",
+    expected: expectedTimestamp("milliseconds"),
     read: (ms: bigint) => (Math.abs(Number(ms)) <= DATE_MS_MAX ? new Date(Number(ms)) : ms),
-    write: (value) => timeMsOf(value) ?? value,
+    write: (value) => {
+      if (typeof value !== "string") return dateMsOf(value) ?? value;
+      return parseTimestamp(value, 1n) ?? value;
+    },
   }),
   "long timestamp-micros": () => preciseTimestamp("microseconds", 1_000n),
-  "long timestamp-nanos": () => preciseTimestamp("nanoseconds", 1_000_000n),
+  "long timestamp-nanos": () => preciseTimestamp("nanoseconds", NANOS_PER_MS),
 };
 
 const TIME_UNIT = /^(?:time|timestamp|local-timestamp)-(millis|micros|nanos)$/;
+/** Captures the date, and the digits that follow the milliseconds. */
+const ISO_TIMESTAMP = /^([\d+-]+)T[\d:]+(?:\.\d{1,3}(\d{0,6}))?(?:Z|[+-][\d:]+)$/;
 const byType = new WeakMap<AvroType, Conversion | undefined>();
 
 /** Returns the `logicalType` attribute, or an empty string. */
@@ -125,22 +131,35 @@ function dateText(days: number): string | number {
 /** A Date would drop digits, so these timestamps are read as a bigint. */
 function preciseTimestamp(unit: string, unitsPerMs: bigint): Conversion {
   return {
-    expected: `a Date or ${unit}`,
+    expected: expectedTimestamp(unit),
     read: (stored) => stored,
     write(value) {
-      const ms = timeMsOf(value);
+      if (typeof value === "string") return parseTimestamp(value, unitsPerMs) ?? value;
+      const ms = dateMsOf(value);
       return ms === undefined || Number.isNaN(ms) ? value : BigInt(ms) * unitsPerMs;
     },
   };
 }
 
-function timeMsOf(value: unknown): number | undefined {
-  if (typeof value === "object")
-    return tagOf(value) === "Date" ? (value as Date).getTime() : undefined;
-  const isIso =
-    typeof value === "string" && /^[\d+-]+T[\d:]+(?:\.\d{1,3})?(?:Z|[+-][\d:]+)$/.test(value);
-  // Date.parse would turn February 30 into March 2.
-  return isIso && !overflowsMonth(value.split("T")[0]!) ? Date.parse(value) : undefined;
+function expectedTimestamp(unit: string): string {
+  return `a Date or ${unit}, or an ISO 8601 time in whole ${unit} with a UTC offset`;
+}
+
+function dateMsOf(value: unknown): number | undefined {
+  const isDate = typeof value === "object" && tagOf(value) === "Date";
+  return isDate ? (value as Date).getTime() : undefined;
+}
+
+/** Returns undefined if the text is invalid, or more precise than the unit. */
+function parseTimestamp(text: string, unitsPerMs: bigint): bigint | number | undefined {
+  const [, day, digits = ""] = ISO_TIMESTAMP.exec(text) ?? [];
+  // Date.parse would turn February 30 into March 2. It ignores the digits after the milliseconds.
+  const ms = day === undefined || overflowsMonth(day) ? NaN : Date.parse(text);
+  if (Number.isNaN(ms)) return undefined;
+  if (Number(digits) === 0) return unitsPerMs === 1n ? ms : BigInt(ms) * unitsPerMs;
+
+  const scaled = (BigInt(ms) * NANOS_PER_MS + BigInt(digits.padEnd(6, "0"))) * unitsPerMs;
+  return scaled % NANOS_PER_MS === 0n ? scaled / NANOS_PER_MS : undefined;
 }
 
 function overflowsMonth(day: string): boolean {

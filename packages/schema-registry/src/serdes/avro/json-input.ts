@@ -1,0 +1,136 @@
+// Converts JSON to Avro values. A document is in one of two encodings:
+//
+//             plain, as `jsonOf` prints it    the JSON encoding of the Avro specification
+//   union     "Seoul"                         {"string": "Seoul"}
+//   bytes     base64                          one character for each byte
+//   decimal   "19.99"                         its bytes
+//
+// A document is plain unless it has a union wrapper that is not also a valid plain value.
+// Not detected: Avro's encoding of bytes in a document without such a wrapper.
+import { labelOf, simpleNameOf, type AvroType } from "../../formats/avro/avro-type.ts";
+import { fieldName, isRecord, type FieldCheck } from "../codec.ts";
+import { BranchValue, fits, selectBranch } from "./branch-selection.ts";
+import { conversionOf, logicalTypeOf } from "./logical-types.ts";
+
+type Encoding = "plain" | "avro";
+type Union = Extract<AvroType, { kind: "union" }>;
+
+const EXACTLY = { isExact: true };
+
+/** Converts parsed JSON to a value. An invalid part is unchanged, and fails when written. */
+export function fromJson(type: AvroType, json: unknown, check?: FieldCheck): unknown {
+  const value = convert(type, json, hasWrapper(type, json) ? "avro" : "plain");
+  if (check !== undefined) reportUnknownFields(type, value, [], check);
+  return value;
+}
+
+function hasWrapper(type: AvroType, json: unknown): boolean {
+  if (type.kind !== "union") {
+    if (!hasMembers(type, json)) return false;
+    return Object.keys(json).some((key) => {
+      const inner = typeof json[key] === "object" ? memberType(type, key) : undefined;
+      return inner !== undefined && hasWrapper(inner, json[key]);
+    });
+  }
+
+  const looksWrapped =
+    unwrap(type, json) !== undefined || type.branches.some((branch) => hasWrapper(branch, json));
+  return looksWrapped && !fits(type, convert(type, json, "plain"), EXACTLY);
+}
+
+function unwrap({ branches }: Union, json: unknown): BranchValue | undefined {
+  if (!isRecord(json)) return undefined;
+  const [name, other] = Object.keys(json);
+  if (name === undefined || other !== undefined) return undefined;
+
+  const branch =
+    branches.find((each) => labelOf(each) === name) ??
+    branches.find((each) => simpleNameOf(labelOf(each)) === name);
+  return branch && new BranchValue(branch, json[name]);
+}
+
+function convert(type: AvroType, json: unknown, encoding: Encoding): unknown {
+  if (type.kind === "union") return fromUnion(type, json, encoding);
+  if (typeof json === "string") return fromString(type, json, encoding);
+  if (typeof json === "bigint")
+    return type.kind === "double" || type.kind === "float" ? Number(json) : json;
+  if (Array.isArray(json) && type.kind === "array")
+    return json.map((item) => convert(type.element, item, encoding));
+  if (!hasMembers(type, json)) return json;
+
+  const value = { ...json };
+  for (const key of Object.keys(json)) {
+    const inner = memberType(type, key);
+    if (inner !== undefined) value[key] = convert(inner, json[key], encoding);
+  }
+  return value;
+}
+
+function fromUnion(type: Union, json: unknown, outer: Encoding): unknown {
+  const named = outer === "avro" ? unwrap(type, json) : undefined;
+  if (named) return new BranchValue(named.branch, convert(named.branch, named.value, outer));
+
+  const encoding = outer === "avro" && hasWrapper(type, json) ? "avro" : "plain";
+  if (encoding === "plain" && fits(type, json)) return json;
+
+  const values = type.branches.map((branch) => convert(branch, json, encoding));
+  return values.find((value) => value !== json && fits(type, value)) ?? json;
+}
+
+function fromString(type: AvroType, text: string, encoding: Encoding): unknown {
+  const { kind } = type;
+  if (kind === "long") return /^-?\d{1,19}$/.test(text) ? BigInt(text) : text;
+  if (kind === "float" || kind === "double")
+    return /^(?:NaN|-?Infinity)$/.test(text) ? Number(text) : text;
+  if (kind !== "bytes" && kind !== "fixed") return text;
+  if (encoding === "avro") return fromByteString(type, text);
+  if (conversionOf(type) !== undefined) return text;
+
+  const bytes = Buffer.from(text, "base64");
+  return bytes.toString("base64") === text ? bytes : text;
+}
+
+function fromByteString(type: AvroType, text: string): unknown {
+  if (logicalTypeOf(type) === "decimal" && /^-?\d+\.\d+$/.test(text))
+    throw new TypeError(
+      `the decimal "${text}" is ambiguous, because JSON with union wrappers holds a decimal's bytes. ` +
+        "Remove its quotes, or the wrappers",
+    );
+
+  const bytes = Buffer.from(text, "latin1");
+  if (bytes.toString("latin1") !== text || (type.kind === "fixed" && bytes.length !== type.size))
+    return text;
+  return conversionOf(type)?.read(bytes as never) ?? bytes;
+}
+
+function reportUnknownFields(
+  type: AvroType,
+  value: unknown,
+  path: readonly string[],
+  check: FieldCheck,
+): void {
+  if (value instanceof BranchValue)
+    return reportUnknownFields(value.branch, value.value, path, check);
+  const written = type.kind === "union" ? selectBranch(type.branches, value) : type;
+  if (written === undefined || !hasMembers(written, value)) return;
+
+  for (const key of Object.keys(value)) {
+    const inner = memberType(written, key);
+    const step = written.kind === "record" ? key : "*";
+    if (inner === undefined) {
+      if (key !== "$type") check.onUnknownField(fieldName([...path, key]));
+    } else if (typeof value[key] === "object")
+      reportUnknownFields(inner, value[key], [...path, step], check);
+  }
+}
+
+/** Returns whether the value is the record, map or array that the type describes. */
+function hasMembers({ kind }: AvroType, value: unknown): value is Record<string, unknown> {
+  if (kind === "array") return Array.isArray(value);
+  return (kind === "record" || kind === "map") && isRecord(value);
+}
+
+function memberType(type: AvroType, key: string): AvroType | undefined {
+  if (type.kind === "record") return type.fields.get(key)?.type;
+  return "element" in type ? type.element : undefined;
+}
