@@ -23,6 +23,7 @@ import {
   createDeclaration,
   deleteDeclaration,
   describeDeclaration,
+  emptyDeclaration,
   listDeclaration,
 } from "./topic/topic-options.ts";
 
@@ -38,6 +39,7 @@ export const commands: readonly Command[] = [
     async () => (await import("./topic/describe-topics.ts")).describeTopics,
   ),
   command(alterDeclaration, async () => (await import("./topic/alter-topic.ts")).alterTopic),
+  command(emptyDeclaration, async () => (await import("./topic/empty-topics.ts")).emptyTopics),
   command(deleteDeclaration, async () => (await import("./topic/delete-topics.ts")).deleteTopics),
   command(group.listDeclaration, async () => (await import("./group/list-groups.ts")).listGroups),
   command(

@@ -20,12 +20,13 @@ export { describeShareGroupOffsetsCall } from "./admin/groups/share-group-offset
 export { ItemError } from "./admin/calls/item-results.ts";
 export { requestGroupOffsets, type FetchedGroup } from "./admin/groups/offset-fetch.ts";
 export { isConfigRejected } from "./admin/topics/config-fallback.ts";
+export { emptyTopic } from "./admin/topics/empty-topic.ts";
 export { isRecreated } from "./admin/topics/topic-ref.ts";
 export { ANY_BROKER } from "./admin/calls/routing.ts";
 export { withFallback } from "./admin/calls/version-fallback.ts";
 export { requestGroups } from "./admin/groups/list-groups.ts";
 export { requestListOffsets } from "./admin/partitions/list-offsets.ts";
-export { fetchBatchesCall } from "./admin/partitions/fetch-batches.ts";
+export { fetchBatches, fetchBatchesCall } from "./admin/partitions/fetch-batches.ts";
 export type { FetchedBatches } from "./admin/partitions/fetch-batches.ts";
 export { authorizedTopicOperations } from "./admin/topics/describe-topics.ts";
 export { kafkaOptionsOf } from "./config/kafka-options-of.ts";

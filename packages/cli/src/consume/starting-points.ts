@@ -1,7 +1,10 @@
 import { Admin, type Cluster, type TopicPartition, type TopicView } from "@naru/client/tools";
 import { timeMs } from "../group/times.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
+import { tailOffset } from "./tail-offset.ts";
 import { noTopic } from "../topic/no-topic.ts";
+
+type IsolationLevel = "read_uncommitted" | "read_committed";
 
 interface StartingPoint extends TopicPartition {
   readonly offset: number;
@@ -18,7 +21,7 @@ export interface Plan {
 export async function planOf(
   cluster: Cluster,
   options: ConsumeOptions,
-  isolationLevel: "read_uncommitted" | "read_committed" = "read_uncommitted",
+  isolationLevel: IsolationLevel = "read_uncommitted",
 ): Promise<Plan | string> {
   const admin = new Admin(cluster);
   const [view] = await admin.describeTopics([options.topic]);
@@ -27,7 +30,7 @@ export async function planOf(
   }
   const partitions = partitionsOf(options.partition, view);
   if (typeof partitions === "string") return partitions;
-  const offsets = await startOffsets(admin, options);
+  const offsets = await startOffsets(cluster, options, isolationLevel);
   if (typeof offsets === "string") return offsets;
   const [earliest, latest] = await Promise.all([
     admin.listOffsets(options.topic, "earliest"),
@@ -35,9 +38,11 @@ export async function planOf(
     admin.listOffsets(options.topic, "latest", { isolationLevel }),
   ]);
   const plan = { start: [] as StartingPoint[], notes: [] as string[] };
-  for (const partition of partitions) {
+  const resolving = partitions.map(async (partition) => {
     const bounds = { start: earliest.get(partition) ?? 0, end: latest.get(partition) ?? 0 };
-    const offset = offsets(partition, bounds);
+    return { partition, bounds, offset: await offsets(partition, bounds) };
+  });
+  for (const { partition, bounds, offset } of await Promise.all(resolving)) {
     const name = `${options.topic}-${partition}`;
     if (offset > bounds.end) {
       return (
@@ -71,17 +76,22 @@ interface Bounds {
   readonly end: number;
 }
 
-type OffsetOf = (partition: number, bounds: Bounds) => number;
+type OffsetOf = (partition: number, bounds: Bounds) => number | Promise<number>;
 
 /** Parses --offset into a function that returns a partition's start offset, or an error message. */
 async function startOffsets(
-  admin: Admin,
+  cluster: Cluster,
   { offset = "latest", fromBeginning, topic }: ConsumeOptions,
+  isolationLevel: IsolationLevel,
 ): Promise<OffsetOf | string> {
   if (fromBeginning || offset === "earliest") return (_, { start }) => start;
   if (offset === "latest") return (_, { end }) => end;
   if (/^\d+$/.test(offset)) return () => Number(offset);
-  if (/^-\d+$/.test(offset)) return (_, { start, end }) => Math.max(start, end + Number(offset));
+  if (/^-\d+$/.test(offset)) {
+    const isCommitted = isolationLevel === "read_committed";
+    return (partition, bounds) =>
+      tailOffset(cluster, { topic, partition, ...bounds, isCommitted }, -Number(offset));
+  }
   const timestampMs = timeMs(offset);
   if (timestampMs === undefined) {
     return (
@@ -89,7 +99,7 @@ async function startOffsets(
       `or a time with the year first, such as 2026-01-31T12:00:00Z.`
     );
   }
-  const found = await admin.listOffsets(topic, { timestampMs });
+  const found = await new Admin(cluster).listOffsets(topic, { timestampMs });
   return (partition, { end }) => {
     const at = found.get(partition) ?? -1;
     // No record has a timestamp that late, so start at the end offset.

@@ -106,6 +106,22 @@ export const alterDeclaration = {
   ],
 } as const satisfies CommandDeclaration;
 
+export const emptyDeclaration = {
+  words: "topic empty",
+  summary: "Delete all records of topics, and keep the topics.",
+  details:
+    "Partitions, configuration and committed offsets are kept, and offsets do not restart at 0. " +
+    "Internal topics and topics with cleanup.policy=compact cannot be emptied.",
+  arguments: [names],
+  options: [
+    { name: "yes", kind: "switch", doc: "Do not ask for confirmation." },
+    ...clusterOptions,
+  ],
+  examples: [
+    { line: "naru topic empty orders --yes", doc: "Purge a topic. This cannot be undone." },
+  ],
+} as const satisfies CommandDeclaration;
+
 export const deleteDeclaration = {
   words: "topic delete",
   summary: "Delete topics and all their records.",
@@ -121,4 +137,5 @@ export type CreateOptions = OptionsOf<typeof createDeclaration>;
 export type ListOptions = OptionsOf<typeof listDeclaration>;
 export type DescribeOptions = OptionsOf<typeof describeDeclaration>;
 export type AlterOptions = OptionsOf<typeof alterDeclaration>;
+export type EmptyOptions = OptionsOf<typeof emptyDeclaration>;
 export type DeleteOptions = OptionsOf<typeof deleteDeclaration>;

@@ -5,10 +5,12 @@ import {
   batchesIn,
   EMPTY_BYTES,
   errorByCode,
+  ProtocolError,
   type ErrorName,
   type RecordBatch,
 } from "@naru/protocol";
 import { decodeFetchResponse, encodeFetchRequest } from "@naru/protocol/messages/fetch";
+import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { byTopic } from "../calls/by-topic.ts";
 
@@ -65,3 +67,32 @@ export const fetchBatchesCall: ApiCall<BatchesRequest, FetchedBatches[]> = {
       }),
     ),
 };
+
+/** Fetches from a partition's leader, with retries. OFFSET_OUT_OF_RANGE is returned, not thrown. */
+export function fetchBatches(
+  cluster: Cluster,
+  from: TopicPartition & { offset: number; maxBytes: number; isCommitted: boolean },
+  options: { lane?: string; timeoutMs?: number; signal?: AbortSignal } = {},
+): Promise<FetchedBatches> {
+  const { topic, partition, maxBytes, isCommitted } = from;
+  const request = { places: [from], maxBytes, partitionMaxBytes: maxBytes, isCommitted };
+  const { signal: _signal, ...requestOptions } = options;
+
+  const attempt = async (): Promise<FetchedBatches> => {
+    try {
+      const leader = cluster.metadata.leaderOf(topic, partition);
+      const [fetched] =
+        leader === undefined
+          ? []
+          : await cluster.requestNode(leader, fetchBatchesCall, request, requestOptions);
+      // A throttled response omits the partition.
+      const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
+      if (error === "NONE" || error === "OFFSET_OUT_OF_RANGE") return fetched!;
+      throw new ProtocolError(error, `${topic}-${partition} cannot be read: ${error}.`);
+    } catch (error) {
+      await cluster.refresh([topic]);
+      throw error;
+    }
+  };
+  return cluster.withRetries(`${topic}-${partition}`, attempt, options);
+}
