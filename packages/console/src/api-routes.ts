@@ -5,15 +5,16 @@ import type { Changes, Questions, SearchEvent, Session } from "./api.ts";
 import type { HandlerContext } from "./handler-context.ts";
 import { errorResponse } from "./error-response.ts";
 import { brokerMetrics, brokers, configs } from "./handlers/brokers.ts";
-import { group, groups, history, resetOffsets, resetPlan } from "./handlers/groups.ts";
+import { deleteGroup, group, groups, history, resetOffsets, resetPlan } from "./handlers/groups.ts";
 import { produce, produceAgain, record, RECORD_BYTES_MAX } from "./handlers/records.ts";
-import { subject, subjects } from "./handlers/schemas.ts";
+import { subject, subjects, topicSubjects } from "./handlers/schemas.ts";
 import { search } from "./handlers/search.ts";
 import {
   addPartitions,
   configureTopic,
   createTopic,
   deleteTopic,
+  emptyTopic,
   overview,
   topic,
   topics,
@@ -48,6 +49,7 @@ const queries: Table<Questions> = {
   configs: [configs, "DESCRIBE_CONFIGS for $type $name"],
   resetPlan: [resetPlan, "DESCRIBE on group $group and its topics"],
   record: [record, READ_TOPIC],
+  topicSubjects: [topicSubjects],
   subjects: [subjects],
   subject: [subject],
 };
@@ -57,6 +59,8 @@ const mutations: Table<Changes> = {
   addPartitions: [addPartitions, "ALTER on topic $topic"],
   configureTopic: [configureTopic, "ALTER_CONFIGS on topic $topic"],
   deleteTopic: [deleteTopic, "DELETE on topic $topic"],
+  emptyTopic: [emptyTopic, "DELETE on topic $topic"],
+  deleteGroup: [deleteGroup, "DELETE on group $group"],
   produce: [produce, "WRITE on topic $topic"],
   produceAgain: [produceAgain, "READ and WRITE on topic $topic"],
   resetOffsets: [resetOffsets, "READ on group $group and its topics"],

@@ -28,6 +28,7 @@ export interface Questions {
     PlannedOffset[],
   ];
   record: [RecordPlace & Formats, RecordDetail];
+  topicSubjects: [{ topic: string }, TopicSubjects];
   subjects: [object, string[]];
   subject: [{ subject: string; version: string; base: string }, SubjectDetail];
 }
@@ -39,10 +40,13 @@ export interface Changes {
   /** A null value resets the key to its default. */
   configureTopic: [{ topic: string; key: string; value: string | null }, null];
   deleteTopic: [{ topic: string; typed: string }, null];
+  emptyTopic: [{ topic: string; typed: string }, null];
+  deleteGroup: [{ group: string; typed: string }, null];
   produce: [
     {
       topic: string;
       partition: string;
+      /** "text" is serialized with the topic's schemas, if it has any. "raw" and "hex" are not. */
       encoding: string;
       key: string | null;
       value: string | null;
@@ -53,6 +57,9 @@ export interface Changes {
   produceAgain: [RecordPlace, RecordPlace];
   resetOffsets: [{ group: string; offsets: RecordPlace[] }, null];
 }
+
+/** The subjects that are registered for a topic's keys and values. */
+export type TopicSubjects = Readonly<Partial<Record<"key" | "value", string>>>;
 
 export interface Pair {
   readonly name: string;

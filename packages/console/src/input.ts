@@ -2,7 +2,7 @@ import { HTTPException } from "hono/http-exception";
 
 /** Creates an HTTP error whose message the page displays. */
 export function httpError(
-  status: 400 | 401 | 403 | 404 | 409 | 429,
+  status: 400 | 401 | 403 | 404 | 409 | 429 | 503,
   message: string,
 ): HTTPException {
   return new HTTPException(status, { message });
@@ -58,6 +58,13 @@ export class Input {
 
   pairs(name: string): [string, string][] {
     return this.list(name).map((pair) => [pair.text("name"), pair.text("value")]);
+  }
+
+  /** Returns the name of a topic or group, if the user has typed it as a confirmation. */
+  confirmed(field: "topic" | "group"): string {
+    const name = this.text(field);
+    if (this.textOrNull("typed") === name) return name;
+    throw httpError(400, `The confirmation does not match the ${field} name '${name}'.`);
   }
 
   place(): { topic: string; partition: number; offset: number } {

@@ -85,6 +85,8 @@ test("remote access requires a token, logout ends the session, and read-only mod
   assert.deepEqual(await statuses(), [401, 401, 401, 401]);
   await page.logIn("", token);
   assert.deepEqual(await statuses(), [200, 200, 200, 403]);
+  for (const name of ["emptyTopic", "deleteGroup"])
+    assert.match(await (await page.post(name, {})).text(), /--read-only/);
   await page.post("logOut", {});
   assert.deepEqual(await statuses(), [401, 401, 401, 401]);
 });
@@ -163,6 +165,10 @@ test("a Kafka user's ACLs restrict all reads and changes, including lag and hist
     /requires WRITE on topic orders/,
   );
   assert.equal((await page.post("deleteTopic", { topic: "orders", typed: "orders" })).status, 403);
+  for (const name of ["emptyTopic", "deleteGroup"]) {
+    const response = await page.post(name, { topic: "orders", group: "orders", typed: "orders" });
+    assert.match(await response.text(), /requires DELETE on (topic|group) orders/);
+  }
 });
 
 test("a Kafka user sees only the subjects of topics that they may describe", async () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LagHistory } from "@naru/monitor/words";
 import type { RecordPlace } from "../src/api.ts";
-import { group, history, resetOffsets, resetPlan } from "../src/handlers/groups.ts";
+import { deleteGroup, group, history, resetOffsets, resetPlan } from "../src/handlers/groups.ts";
 import { withConsole } from "./handlers.fixture.ts";
 
 const COMMITTED = "orders-0@5 orders-1@1 refunds-0@17";
@@ -103,4 +103,19 @@ test("history averages the known rates of the trailing minute", (t) =>
       history(call).points.map(({ inPerSecond }) => inPerSecond),
       rows.map(({ mean }) => mean),
     );
+  }));
+
+test("a group is deleted only after confirmation, and while it has no members", () =>
+  withConsole(async ({ kafka, request }) => {
+    const remove = async (typed: string) => deleteGroup(await request({ group: "shop", typed }));
+    await assert.rejects(remove("Shop"), { status: 400 });
+
+    const consumer = kafka.consumer({ groupId: "shop", topics: ["orders"] });
+    await consumer.poll();
+    await assert.rejects(remove("shop"), { status: 409 });
+
+    await consumer.close();
+    await remove("shop");
+    assert.deepEqual((await request()).view.summaries(), []);
+    await assert.rejects(remove("shop"), { status: 404 });
   }));

@@ -6,6 +6,7 @@ import {
   configureTopic,
   createTopic,
   deleteTopic,
+  emptyTopic,
   overview,
   topic,
   topics,
@@ -141,4 +142,15 @@ test("the overview lists eight groups, and excludes abandoned groups from the un
 
     const { groups, worstGroups, unread } = overview(call);
     assert.deepEqual([groups, worstGroups.length, unread], [11, 8, 13]);
+  }));
+
+test("a topic is emptied only if the confirmation matches its name", () =>
+  withConsole(async ({ request }) => {
+    const recordCount = async () => (await topic(await request({ topic: "orders" }))).row.records;
+
+    await assert.rejects(emptyTopic(await request({ topic: "orders" })), { status: 400 });
+    assert.equal(await recordCount(), 14);
+
+    await emptyTopic(await request({ topic: "orders", typed: "orders" }));
+    assert.equal(await recordCount(), 0);
   }));

@@ -182,6 +182,32 @@ export async function resetShareGroup(visitor: Visitor, kafka: Kafka): Promise<v
   assert.equal((await kafka.admin().listShareGroupOffsets("workers"))[0]?.lag, 7);
 }
 
+/** Empties the topic invoices, and deletes a group that has consumed it. */
+export async function emptyTopicAndDeleteGroup(visitor: Visitor, kafka: Kafka): Promise<void> {
+  const admin = kafka.admin();
+  await admin.alterConsumerGroupOffsets("retired", [
+    { topic: "invoices", partition: 0, offset: 1 },
+  ]);
+  const confirm = async (kind: string, name: string): Promise<void> => {
+    assert.ok(await visitor.find("button", "Delete permanently").isDisabled());
+    await visitor.find("textbox", `Type the ${kind}'s name`).fill(name);
+    await visitor.audit(`confirm-${kind}`);
+    await visitor.press("button", "Delete permanently");
+  };
+
+  await visitor.open("topics/invoices");
+  await visitor.press("button", "Empty the topic");
+  await confirm("topic", "invoices");
+  await visitor.sees("No records were found.");
+
+  await visitor.open("groups/retired");
+  await visitor.press("button", "Delete the group");
+  await confirm("group", "retired");
+  await visitor.find("link", "billing").waitFor();
+  assert.equal(await visitor.find("link", "retired").count(), 0);
+  assert.deepEqual(await admin.listConsumerGroupOffsets("retired"), []);
+}
+
 /** Must run last, because the many topics make the cluster slow to start. */
 export async function findTopicAmongMany(
   visitor: Visitor,

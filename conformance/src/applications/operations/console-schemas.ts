@@ -32,3 +32,19 @@ export async function compareSchemas(visitor: Visitor, kafka: Kafka, url: string
   await visitor.open("topics/invoices");
   await visitor.sees('{"id":7,"note":"<b>none</b>"}');
 }
+
+/** Produces to the Avro topic of `compareSchemas`, first with a misspelled field. */
+export async function produceWithSchema(visitor: Visitor): Promise<void> {
+  await visitor.press("button", "Produce a record");
+  await visitor.sees("latest schema of invoices-value");
+  await visitor.find("textbox", "Value").fill('{"id":8,"ntoe":"paid"}');
+  await visitor.press("button", "Produce");
+  await visitor.sees("the schema has no field ntoe");
+  await visitor.audit("produce-schema");
+
+  await visitor.find("textbox", "Value").fill('{"id":8}');
+  await visitor.press("button", "Produce");
+  // Only serialization with the schema adds the default.
+  await visitor.sees('"note": "<b>none</b>"');
+  await visitor.page.keyboard.press("Escape");
+}

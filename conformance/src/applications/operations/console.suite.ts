@@ -11,8 +11,13 @@ import { command } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { Visitor } from "./console-browser.ts";
-import { findTopicAmongMany, resetShareGroup, visits } from "./console-scenarios.ts";
-import { compareSchemas } from "./console-schemas.ts";
+import {
+  emptyTopicAndDeleteGroup,
+  findTopicAmongMany,
+  resetShareGroup,
+  visits,
+} from "./console-scenarios.ts";
+import { compareSchemas, produceWithSchema } from "./console-schemas.ts";
 import { WAIT_MS } from "./metrics-backends.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
@@ -63,6 +68,10 @@ export const consoleSuite: Suite = {
       await check("a share group is shown and reset", () => resetShareGroup(visitor, kafka));
     await check("two versions of a schema are compared", () =>
       compareSchemas(visitor, kafka, registry.url),
+    );
+    await check("a record is produced with the topic's schema", () => produceWithSchema(visitor));
+    await check("a topic is emptied and a group is deleted, each after a confirmation", () =>
+      emptyTopicAndDeleteGroup(visitor, kafka),
     );
     await registry.close();
     await check("a Korean browser gets Korean text, including the lag reason", async () =>

@@ -103,6 +103,12 @@ export const korean = {
   "New lag": "새 랙",
   Preview: "미리 보기",
   "Commit these offsets": "이 오프셋으로 커밋",
+  "Delete the group": "그룹 삭제",
+  "Type the group's name": "그룹 이름을 입력하세요",
+  "A group can be deleted only while it is empty. Stop its consumers first.":
+    "그룹이 비어 있을 때만 삭제할 수 있습니다. 먼저 컨슈머를 멈추세요.",
+  "{0} and its offsets will be permanently deleted. Its consumers may then skip or reprocess records.":
+    "{0} 그룹과 오프셋이 영구 삭제됩니다. 이후 컨슈머가 레코드를 건너뛰거나 다시 처리할 수 있습니다.",
   "Offsets can be reset only while the group is empty. Stop its consumers first.":
     "그룹이 비어 있을 때만 오프셋을 재설정할 수 있습니다. 먼저 컨슈머를 멈추세요.",
   "Records to skip: {0}. Records to reprocess: {1}.": "{0}건을 건너뛰고 {1}건을 다시 읽습니다.",
@@ -134,6 +140,9 @@ export const korean = {
   "Existing keys may map to different partitions afterwards. Partitions cannot be removed.":
     "이후에는 같은 키가 다른 파티션으로 갈 수 있고, 파티션은 다시 줄일 수 없습니다.",
   "Delete the topic": "토픽 삭제",
+  "Empty the topic": "토픽 비우기",
+  "All records of {0} will be permanently deleted. Records: {1}. Consumer groups: {2}.":
+    "{0}의 모든 레코드가 영구 삭제됩니다. 레코드: {1}. 컨슈머 그룹: {2}.",
   "Delete permanently": "영구 삭제",
   "{0} will be permanently deleted. Records: {1}. Consumer groups: {2}.":
     "{0} 토픽과 레코드 {1}건이 영구 삭제됩니다. 이 토픽을 읽는 그룹은 {2}개입니다.",
@@ -225,5 +234,13 @@ export const korean = {
     "같은 바이트를 같은 파티션으로 보내며, 모든 그룹이 다시 읽습니다.",
   "Tombstone (null value)": "툼스톤(값 없음)",
   "Headers (one name=value per line)": "헤더(한 줄에 이름=값 하나)",
+  "JSON with the schema": "스키마를 적용한 JSON",
+  "Text without a schema": "스키마 없는 텍스트",
+  "Enter the key as JSON. It is serialized with the latest schema of {0}.":
+    "키를 JSON으로 입력하세요. {0}의 최신 스키마로 직렬화됩니다.",
+  "Enter the value as JSON. It is serialized with the latest schema of {0}.":
+    "값을 JSON으로 입력하세요. {0}의 최신 스키마로 직렬화됩니다.",
+  "This topic has a schema. Its consumers may fail on a record that does not use it.":
+    "이 토픽에는 스키마가 있습니다. 스키마를 따르지 않는 레코드는 컨슈머에서 오류를 일으킬 수 있습니다.",
   "Key and value format": "키와 값의 형식",
 };

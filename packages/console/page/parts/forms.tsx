@@ -185,3 +185,26 @@ export function Action(props: {
     </>
   );
 }
+
+/** A form for a deletion, which is enabled once the user has typed a name. */
+export function DeletionForm(props: {
+  name: string;
+  label: Text;
+  warning: string;
+  onConfirm: (typed: string) => Promise<unknown>;
+}): VNode {
+  const [typed, setTyped] = useState("");
+  return (
+    <Form
+      action="Delete permanently"
+      isDangerous
+      isReady={typed === props.name}
+      onSubmit={() => props.onConfirm(typed)}
+    >
+      <p class="note bad">{props.warning}</p>
+      <Field label={props.label}>
+        <input autocomplete="off" onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
+      </Field>
+    </Form>
+  );
+}

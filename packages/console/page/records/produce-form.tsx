@@ -1,10 +1,11 @@
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { RecordDetail, RecordPlace, Shown } from "../../src/api.ts";
 import { t } from "../language/language.ts";
 import { Field, Form, pairsOf, Select, titled, type FieldOf } from "../parts/forms.tsx";
 import { setQueryParams } from "../route.ts";
-import { change } from "../server.ts";
-import { PRODUCED } from "./use-search.ts";
+import { change, useQuery } from "../server.ts";
+import { RECORDS_CHANGED } from "./use-search.ts";
 
 /** Returns whether the record can be edited in the form without changing any of its bytes. */
 export function isEditable({ key, value, headers, headerCount }: RecordDetail): boolean {
@@ -23,7 +24,7 @@ export function isEditable({ key, value, headers, headerCount }: RecordDetail): 
 
 /** Refreshes the record list and opens the record that was just produced. */
 export function showProduced({ partition, offset }: RecordPlace): void {
-  document.dispatchEvent(new Event(PRODUCED));
+  document.dispatchEvent(new Event(RECORDS_CHANGED));
   setQueryParams({ tab: "", record: `${partition}:${offset}` });
 }
 
@@ -70,6 +71,19 @@ export function ProduceForm({
       <Field label="Headers (one name=value per line)">
         <textarea name="headers" rows={3} spellcheck={false} defaultValue={headers ?? ""} />
       </Field>
+      <PartitionAndFormat topic={topic} />
+    </Form>
+  );
+}
+
+function PartitionAndFormat({ topic }: { topic: string }): VNode {
+  const [encoding, setEncoding] = useState("text");
+  const { key, value } = useQuery("topicSubjects", { topic }, { once: true }).data ?? {};
+  const hasSchema = (key ?? value) !== undefined;
+  const text = hasSchema ? "JSON with the schema" : "Text";
+
+  return (
+    <>
       <div class="pair">
         <Field label="Partition">
           <input name="partition" type="number" min="0" placeholder={t("Automatic")} />
@@ -77,9 +91,26 @@ export function ProduceForm({
         <Select
           label="Key and value format"
           name="encoding"
-          choices={titled({ text: "Text", hex: "Hex" })}
+          value={encoding}
+          onChange={setEncoding}
+          choices={titled({ text, raw: "Text without a schema", hex: "Hex" })}
         />
       </div>
-    </Form>
+      {encoding === "text" && key && (
+        <p class="note">
+          {t("Enter the key as JSON. It is serialized with the latest schema of {0}.", key)}
+        </p>
+      )}
+      {encoding === "text" && value && (
+        <p class="note">
+          {t("Enter the value as JSON. It is serialized with the latest schema of {0}.", value)}
+        </p>
+      )}
+      {encoding !== "text" && hasSchema && (
+        <p class="note warn">
+          {t("This topic has a schema. Its consumers may fail on a record that does not use it.")}
+        </p>
+      )}
+    </>
   );
 }

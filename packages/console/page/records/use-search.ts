@@ -5,7 +5,7 @@ import { searchEvents } from "../server.ts";
 const LIVE_RECORDS_MAX = 200;
 const WARNINGS_MAX = 5;
 /** An event on `document` that reruns the current search. */
-export const PRODUCED = "naru-produced";
+export const RECORDS_CHANGED = "naru-records-changed";
 
 export interface Found {
   readonly state: "running" | "stopped" | "done";
@@ -55,10 +55,10 @@ export function useSearch(search: Omit<Search, "rest">): Searching {
   useLayoutEffect(() => {
     const again = (): void => run();
     run();
-    if (!isLive) document.addEventListener(PRODUCED, again);
+    if (!isLive) document.addEventListener(RECORDS_CHANGED, again);
     return () => {
       running.current.abort();
-      document.removeEventListener(PRODUCED, again);
+      document.removeEventListener(RECORDS_CHANGED, again);
     };
   }, [JSON.stringify(search)]);
   const stop = (): void => {

@@ -16,6 +16,7 @@ import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { setQueryParams, chosen, link, queryParam } from "../route.ts";
 import { useQuery } from "../server.ts";
+import { DeleteGroup } from "./delete-group.tsx";
 import { GroupHealth } from "./groups.tsx";
 import { ResetOffsets } from "./reset-offsets.tsx";
 
@@ -77,6 +78,7 @@ export function Group({ name }: { name: string }): VNode {
   return (
     <>
       <Heading title={name} above="Groups">
+        {data && <Action title="Delete the group">{() => <DeleteGroup {...data} />}</Action>}
         {data && (
           <Action title="Reset offsets">
             {(close) => <ResetOffsets group={data} onDone={close} />}

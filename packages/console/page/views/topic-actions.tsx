@@ -1,8 +1,8 @@
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import type { TopicRow } from "../../src/api.ts";
 import { count, t } from "../language/language.ts";
-import { Action, Field, Form, pairsOf, type FieldOf } from "../parts/forms.tsx";
+import { Action, DeletionForm, Field, Form, pairsOf, type FieldOf } from "../parts/forms.tsx";
+import { RECORDS_CHANGED } from "../records/use-search.ts";
 import { link } from "../route.ts";
 import { change } from "../server.ts";
 
@@ -72,29 +72,50 @@ export function AddPartitions({ name, partitions }: TopicRow): VNode {
   );
 }
 
-export function DeleteTopic(row: TopicRow): VNode {
-  return <Action title="Delete the topic">{() => <DeleteForm {...row} />}</Action>;
+export function EmptyTopic({ name, records, readers }: TopicRow): VNode {
+  const empty = async (typed: string): Promise<void> => {
+    await change("emptyTopic", { topic: name, typed });
+    document.dispatchEvent(new Event(RECORDS_CHANGED));
+  };
+  return (
+    <Action title="Empty the topic">
+      {(close) => (
+        <DeletionForm
+          name={name}
+          label="Type the topic's name"
+          warning={t(
+            "All records of {0} will be permanently deleted. Records: {1}. Consumer groups: {2}.",
+            name,
+            count(records),
+            readers,
+          )}
+          onConfirm={(typed) => empty(typed).then(close)}
+        />
+      )}
+    </Action>
+  );
 }
 
-function DeleteForm({ name, records, readers }: TopicRow): VNode {
-  const [typed, setTyped] = useState("");
-  const remove = async (): Promise<void> => {
+export function DeleteTopic({ name, records, readers }: TopicRow): VNode {
+  const remove = async (typed: string): Promise<void> => {
     await change("deleteTopic", { topic: name, typed });
     location.hash = link("topics");
   };
   return (
-    <Form action="Delete permanently" isDangerous isReady={typed === name} onSubmit={remove}>
-      <p class="note bad">
-        {t(
-          "{0} will be permanently deleted. Records: {1}. Consumer groups: {2}.",
-          name,
-          count(records),
-          readers,
-        )}
-      </p>
-      <Field label="Type the topic's name">
-        <input autocomplete="off" onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
-      </Field>
-    </Form>
+    <Action title="Delete the topic">
+      {() => (
+        <DeletionForm
+          name={name}
+          label="Type the topic's name"
+          warning={t(
+            "{0} will be permanently deleted. Records: {1}. Consumer groups: {2}.",
+            name,
+            count(records),
+            readers,
+          )}
+          onConfirm={remove}
+        />
+      )}
+    </Action>
   );
 }

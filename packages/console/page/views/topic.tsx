@@ -11,7 +11,7 @@ import { chosen, link } from "../route.ts";
 import { useQuery } from "../server.ts";
 import { Configs } from "./configs.tsx";
 import { GroupLink } from "./groups.tsx";
-import { AddPartitions, DeleteTopic } from "./topic-actions.tsx";
+import { AddPartitions, DeleteTopic, EmptyTopic } from "./topic-actions.tsx";
 
 type Reader = TopicDetail["readers"][number];
 
@@ -72,6 +72,7 @@ export function Topic({ name }: { name: string }): VNode {
         {query.data && (
           <>
             <DeleteTopic {...query.data.row} />
+            <EmptyTopic {...query.data.row} />
             <Action title="Produce a record" look="primary">
               {(close) => <ProduceForm topic={name} onDone={close} />}
             </Action>

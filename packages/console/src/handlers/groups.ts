@@ -86,13 +86,30 @@ export async function resetOffsets({ input, caller }: HandlerContext): Promise<n
   const shareGroup = await tools.findShareGroup(groupId, CALL_TIMEOUT);
   const described =
     shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], CALL_TIMEOUT))[0]!;
-  if (described.members.length > 0)
-    throw httpError(409, `Group ${groupId} has active members. Stop its consumers first.`);
+  if (described.members.length > 0) hasMembers(groupId);
   const offsets = input.list("offsets").map((each) => each.place());
   if (shareGroup === undefined)
     await caller.admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
   else await tools.resetShareGroup(groupId, offsets, CALL_TIMEOUT);
   return null;
+}
+
+/** Deletes a group of any type, with its offsets. Fails if the group has active members. */
+export async function deleteGroup({ input, caller }: HandlerContext): Promise<null> {
+  const groupId = input.confirmed("group");
+  try {
+    await caller.admin.deleteConsumerGroups([groupId], CALL_TIMEOUT);
+  } catch (error) {
+    const { code } = ((error as Error).cause ?? error) as { code?: string };
+    if (code === "NON_EMPTY_GROUP") hasMembers(groupId);
+    if (code === "GROUP_ID_NOT_FOUND") noGroup(groupId);
+    throw error;
+  }
+  return null;
+}
+
+function hasMembers(groupId: string): never {
+  throw httpError(409, `Group ${groupId} has active members. Stop its consumers first.`);
 }
 
 function noGroup(groupId: string): never {

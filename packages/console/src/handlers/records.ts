@@ -1,11 +1,13 @@
 import type { ProducerRecord } from "@naru/client";
 import { clusterBehind } from "@naru/client/tools";
+import { loadJsonText } from "@naru/schema-registry/tools";
 import { formats, type Formats, type RecordDetail, type RecordPlace } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError, type Input } from "../input.ts";
 import { fetchChunk } from "../records/fetch-chunk.ts";
 import type { Opened } from "../records/record-details.ts";
+import { topicSubjects } from "./schemas.ts";
 
 /** Bounds the console's memory use. The topic's own size limit still applies. */
 export const RECORD_BYTES_MAX = 16 * 1_048_576;
@@ -28,24 +30,40 @@ export async function record(call: HandlerContext): Promise<RecordDetail> {
   };
 }
 
-export function produce(call: HandlerContext): Promise<RecordPlace> {
+export async function produce(call: HandlerContext): Promise<RecordPlace> {
   const { input } = call;
-  const isHex = input.choice("encoding", ["text", "hex"]) === "hex";
+  const encoding = input.choice("encoding", ["text", "raw", "hex"]);
   const bytesOf = (name: string): string | Buffer | null => {
     const text = input.textOrNull(name);
-    if (text === null || !isHex) return text;
+    if (text === null || encoding !== "hex") return text;
     const digits = text.replace(/\s/g, "");
     if (/[^\da-f]/i.test(digits) || digits.length % 2 === 1)
       throw httpError(400, `The ${name} is not valid hex, expected pairs such as 00 ff.`);
     return Buffer.from(digits, "hex");
   };
-  return send(call, {
+  const entered = {
     topic: input.text("topic"),
     partition: input.optionalInteger("partition"),
     key: bytesOf("key"),
     value: bytesOf("value"),
     headers: input.pairs("headers"),
+  };
+  return send(call, encoding === "text" ? await withSchemas(call, entered) : entered);
+}
+
+/** Serializes the key and the value with the topic's latest schemas, if it has any. */
+async function withSchemas(call: HandlerContext, entered: ProducerRecord): Promise<ProducerRecord> {
+  const schemas = await topicSubjects(call);
+  if (Object.keys(schemas).length === 0) return entered;
+
+  const encode = (await loadJsonText()).jsonRecordEncoder(call.registry!.rest, {
+    schemas,
+    isStrict: false,
+    onUnknownField(name) {
+      throw new TypeError(`the schema has no field ${name}`);
+    },
   });
+  return encode(entered);
 }
 
 /** Produces an exact copy of a record to the same partition, from its undecoded bytes. */

@@ -1,7 +1,16 @@
-import { subjectPath, type RestClient, type SchemaVersion } from "@naru/schema-registry/tools";
-import type { SubjectDetail, SubjectVersion } from "../api.ts";
+import { messageOf } from "@naru/runtime";
+import {
+  subjectPath,
+  type RestClient,
+  type SchemaRegistryError,
+  type SchemaVersion,
+} from "@naru/schema-registry/tools";
+import type { SubjectDetail, SubjectVersion, TopicSubjects } from "../api.ts";
+import { CALL_TIMEOUT } from "../caller.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { httpError } from "../input.ts";
+
+const SUBJECT_NOT_FOUND = 40401;
 
 /** Returns the subjects that the caller may see. */
 export async function subjects(call: HandlerContext): Promise<string[]> {
@@ -40,6 +49,30 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
       .catch(() => undefined),
   ]);
   return { versions, shown, base: compared, compatibility: config?.compatibilityLevel ?? null };
+}
+
+/** Returns the subjects that TopicNameStrategy selects for a topic, if they exist. */
+export async function topicSubjects(call: HandlerContext): Promise<TopicSubjects> {
+  const { registry, input } = call;
+  const topic = input.text("topic");
+  if (registry === undefined) return {};
+  // The broker authorizes the caller, because the registry sees only the console's credentials.
+  await call.caller.admin.describeTopic(topic, CALL_TIMEOUT);
+
+  const find = async (part: "key" | "value"): Promise<TopicSubjects> => {
+    try {
+      await registry.latest(`${topic}-${part}`);
+      return { [part]: `${topic}-${part}` };
+    } catch (error) {
+      if ((error as SchemaRegistryError).errorCode === SUBJECT_NOT_FOUND) return {};
+      throw httpError(
+        503,
+        `Cannot check whether ${topic} has a schema. ${messageOf(error)} To produce anyway, select "Text without a schema".`,
+      );
+    }
+  };
+  const [key, value] = await Promise.all([find("key"), find("value")]);
+  return { ...key, ...value };
 }
 
 function restOf({ registry }: HandlerContext): RestClient {

@@ -1,4 +1,4 @@
-import { clusterBehind } from "@naru/client/tools";
+import { clusterBehind, emptyTopic as deleteAllRecords } from "@naru/client/tools";
 import type { LagView } from "@naru/monitor";
 import { MINUTE_MS } from "@naru/monitor/words";
 import { groupBy } from "@naru/runtime";
@@ -100,10 +100,12 @@ export async function configureTopic({ input, caller }: HandlerContext): Promise
 }
 
 export async function deleteTopic({ input, caller }: HandlerContext): Promise<null> {
-  const name = changeable(input.text("topic"));
-  if (input.text("typed") !== name)
-    throw httpError(400, `The confirmation does not match the topic name '${name}'.`);
-  await caller.admin.deleteTopic(name, CALL_TIMEOUT);
+  await caller.admin.deleteTopic(changeable(input.confirmed("topic")), CALL_TIMEOUT);
+  return null;
+}
+
+export async function emptyTopic({ input, caller }: HandlerContext): Promise<null> {
+  await deleteAllRecords(caller.admin, input.confirmed("topic"), CALL_TIMEOUT);
   return null;
 }
 

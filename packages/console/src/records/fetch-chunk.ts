@@ -1,12 +1,7 @@
 import type { Kafka } from "@naru/client";
-import {
-  clusterBehind,
-  fetchBatchesCall,
-  type Cluster,
-  type FetchedBatches,
-} from "@naru/client/tools";
-import { ProtocolError, type RecordBatch } from "@naru/protocol";
-import type { OffsetRange, RecordPlace, ShownRecord } from "../api.ts";
+import { clusterBehind, fetchBatches, type FetchedBatches } from "@naru/client/tools";
+import type { RecordBatch } from "@naru/protocol";
+import type { OffsetRange, ShownRecord } from "../api.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 
 /** Uses a separate connection, so that large fetches do not delay the monitor's requests. */
@@ -41,11 +36,7 @@ export async function fetchChunk(
   const cluster = clusterBehind(kafka);
   const { partition, low, high } = range;
   const ask = (how: { isCommitted: boolean }): Promise<FetchedBatches> =>
-    cluster.withRetries(
-      `${topic}-${partition}`,
-      () => fetchOnce(cluster, { topic, partition, offset: low }, { ...how, maxBytes }),
-      { signal, ...CALL_TIMEOUT },
-    );
+    fetchBatches(cluster, { topic, partition, offset: low, maxBytes, ...how }, { signal, ...LANE });
   const stable = await ask({ isCommitted: true });
   if (stable.error === "OFFSET_OUT_OF_RANGE") {
     // Retention has deleted the offset, or the log was truncated.
@@ -71,27 +62,4 @@ export async function fetchChunk(
     bytes: wanted[0]?.bytes ?? new Uint8Array(),
     batches: wanted.map((batch) => ({ position: batch.position, transaction: stateOf(batch) })),
   };
-}
-
-async function fetchOnce(
-  cluster: Cluster,
-  place: RecordPlace,
-  how: { maxBytes: number; isCommitted: boolean },
-): Promise<FetchedBatches> {
-  const { topic, partition } = place;
-  try {
-    const leader = cluster.metadata.leaderOf(topic, partition);
-    const request = { places: [place], partitionMaxBytes: how.maxBytes, ...how };
-    const [fetched] =
-      leader === undefined
-        ? []
-        : await cluster.requestNode(leader, fetchBatchesCall, request, LANE);
-    // A throttled response omits the partition.
-    const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
-    if (error === "NONE" || error === "OFFSET_OUT_OF_RANGE") return fetched!;
-    throw new ProtocolError(error, `${topic}-${partition} cannot be read: ${error}.`);
-  } catch (error) {
-    await cluster.refresh([topic]);
-    throw error;
-  }
 }
