@@ -13,6 +13,8 @@ import { install, nestPackages, packedProject, testRunners } from "./project.ts"
 const LIMIT_MS = 300_000;
 /** NestJS 12 is an ES module, which CommonJS declarations can import only since TypeScript 5.8. */
 const NEST_VERSION = "11.2.14";
+const MISSPELLED_RECORD = `import { Kafka } from "naru/client";
+new Kafka().producer().send({ topic: "orders", value: "book", partiton: 1 });`;
 const compilers = { oldest: "5.4.5", newest: naru.devDependencies.typescript };
 const libraries = (
   ["zod", "valibot", "arktype", "typebox", "@sinclair/typebox", "@bufbuild/protobuf"] as const
@@ -50,6 +52,14 @@ export const types: Suite = {
       await check(`TypeScript ${version}: inferred types are nameable, without skipLibCheck`, () =>
         compile(["inferred.mts", "inferred.cts"], {}),
       );
+      if (name === "newest")
+        await check(`TypeScript ${version}: the error for a record names its wrong field`, () => {
+          fs.writeFileSync(path.join(project, "misspelled.mts"), MISSPELLED_RECORD);
+          return assert.rejects(
+            compile(["misspelled.mts"], { skipLibCheck: true }),
+            /'partiton' does not exist/,
+          );
+        });
     }
     await check("only the constructors of Producer and Admin are deprecated", async () =>
       checkHovers(project),

@@ -11,6 +11,16 @@ export interface SendOptions {
 /** The argument of `send`: a record or an array of records. */
 export type AnyRecords = ProducerRecord<string | Topic> | readonly ProducerRecord<string | Topic>[];
 
+// TypeScript 7 reports only the error of the last overload that it tries, so that overload accepts
+// both forms. As an earlier declaration, it is tried last without changing `Parameters` or
+// `ReturnType`, which use the last overload that is declared.
+export interface SendRecords {
+  <T extends string | Topic, const Each extends readonly (string | Topic)[]>(
+    records: ProducerRecord<T> | { readonly [Index in keyof Each]: ProducerRecord<Each[Index]> },
+    options?: SendOptions,
+  ): Promise<RecordMetadata | SentRecords>;
+}
+
 /**
  * Sends a record or an array of records, and resolves when they are acknowledged according to
  * `acks`. An array settles after all its records have. If some fail, it rejects with a
